@@ -17,7 +17,7 @@ pub mod watch;
 
 use etcdtool_client::base::process::{Signal, Signals};
 
-/// Waits for a signal, without end if there is nothing to listen to.
+/// Waits for the next signal; never returns if `signals` is `None`.
 async fn next_signal(signals: &mut Option<Signals>) -> Signal {
     match signals {
         Some(signals) => signals.next().await,

@@ -67,7 +67,7 @@ pub async fn run(args: &CompactionArgs, cx: &Context, printer: &mut Printer) -> 
         revision,
         physical: args.physical,
     };
-    // An earlier run may have compacted a relative revision: that is no failure.
+    // With --latest or --keep, an earlier run may already have compacted this revision, so that is not a failure.
     let is_relative = given.is_none();
     let compacted = if is_relative && revision <= 1 {
         false
@@ -101,7 +101,7 @@ pub(in crate::commands) async fn revision_to_keep(
     connection: &Connection,
     keep: i64,
 ) -> Result<i64> {
-    // The header of any response has the revision.
+    // Read any key, because every response header has the current revision.
     let answer = connection.kv().await?.get("\0", None).await?;
     let current = answer.header().map_or(0, |header| header.revision());
     Ok(current.saturating_sub(keep).max(1))
@@ -119,7 +119,7 @@ pub(in crate::commands) async fn has_history_before(
     let mut kv = connection.kv().await?;
     match kv.get("\0", Some(options)).await.map_err(Error::from) {
         Err(error) if error.is(ServerError::Compacted) => Ok(false),
-        // Reading takes a permission that compacting does not.
+        // Reading needs a permission that compacting does not, so assume that there is history.
         Err(error) if error.kind() == Kind::Refused => Ok(true),
         read => read.map(|_| true),
     }
@@ -137,7 +137,7 @@ pub(in crate::commands) async fn compact(
     let mut kv = connection.kv().await?;
     let answer = kv.compact(request.revision, Some(options)).await;
     let find_applied = async |reading: &Connection| {
-        // --physical also waits for the backend, which a read does not show.
+        // With --physical the outcome stays unknown, because a read cannot show whether the backend has finished.
         let is_applied =
             !request.physical && !has_history_before(request.revision, reading).await?;
         Ok(is_applied.then_some(()))

@@ -77,7 +77,7 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
         printer.allow_controls();
     }
     let levels = args.levels.levels()?;
-    // etcd 3.7 returns leases only with the values.
+    // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with them.
     let with_values = args.has_sizes() || printer.shows_fields();
     let (source, request) = args.levels.open(with_values, cx).await?;
     let names = if args.null {
@@ -130,8 +130,8 @@ async fn one_level(
 
 async fn all(args: &LsArgs, mut scan: Scan, mut show: ShowRows<'_, Listed>) -> Result<()> {
     show.begin(*scan.header())?;
-    while let Some(piece) = scan.next().await? {
-        for pair in piece.pairs() {
+    while let Some(chunk) = scan.next().await? {
+        for pair in chunk.pairs() {
             show.row(Listed::Key(Entry::new(&pair?, args.has_sizes())))?;
         }
     }

@@ -29,7 +29,7 @@ deleted. Leases are not mirrored. Other keys at the destination stay.";
 
 /// Copy changes of keys to another cluster, as etcdctl does
 #[derive(Args, Clone, Debug)]
-// The abbreviation is ambiguous without an alias.
+// The alias keeps `ma` working, which would otherwise be an ambiguous abbreviation.
 #[command(after_help = EXAMPLES, alias = "ma")]
 pub struct MakeMirrorArgs {
     /// Endpoints of the destination cluster, separated by commas

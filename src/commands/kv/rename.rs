@@ -39,7 +39,7 @@ const HINT: &str = "--batched uses several transactions; until the end, readers 
 
 /// Move keys to another prefix
 #[derive(Args, Clone, Debug)]
-// The abbreviation is ambiguous without an alias.
+// The alias keeps `re` working, which would otherwise be an ambiguous abbreviation.
 #[command(after_help = EXAMPLES, alias = "re")]
 pub struct RenameArgs {
     /// Prefix of the keys
@@ -175,7 +175,7 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
     Err(Error::new(Kind::ConditionNotMet, message).hint("--overwrite replaces them"))
 }
 
-/// Whether the keys do not fit into one transaction. The rename itself reports other problems.
+/// Whether the keys are too many or too large for one transaction. Other errors are left for the rename itself to report.
 async fn is_too_large(args: &RenameArgs, preview: &RenamePreview, request: &CopyRequest) -> bool {
     let Some(copies) = &preview.copies else {
         return true;
@@ -204,7 +204,7 @@ fn ask(preview: &RenamePreview, offers_batches: bool, cx: &Context) -> Result<()
     cx.agree(&format!("Rename {keys} with --batched?"))
 }
 
-/// Renames the keys. A dry run only has the servers check the transaction.
+/// Renames the keys in one transaction. A dry run only asks the server to check that transaction.
 async fn in_one_transaction(
     args: &RenameArgs,
     preview: RenamePreview,

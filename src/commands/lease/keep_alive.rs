@@ -68,7 +68,7 @@ pub(crate) async fn renew_until_lost(
     }
 }
 
-/// `-w simple` has a last line.
+/// Prints the final "expired or revoked" line, which only `-w simple` has.
 pub(crate) fn print_end(id: i64, printer: &mut Printer) -> Result<()> {
     if printer.format() != Format::Etcdctl(WriteOut::Simple) {
         return Ok(());

@@ -100,16 +100,16 @@ async fn catch_up(connection: &Connection) -> Result<bool> {
     connection.connect().await?;
     let read = Box::pin(kv::read_from_majority(&connection));
     let read = Deadline::after(CATCH_UP).limit(read).await;
-    // etcd refuses a user only after the majority has confirmed the read.
+    // A permission error counts as success, because etcd checks permissions only after a majority has confirmed the read.
     Ok(read.is_some_and(|read| !read.is_err_and(|error| error.kind() == Kind::Unreachable)))
 }
 
-/// Returns none for a lease that has expired meanwhile.
+/// Reads a lease's TTL and keys. Returns `None` if the lease has expired meanwhile.
 pub(super) async fn get(connection: &Connection, id: i64) -> Result<Option<Lease>> {
-    // Each request has a timeout of its own: all together may take longer.
+    // Give each request its own timeout, because all of them together may take longer than one.
     let read = async |keys| lease::time_to_live(&connection.with_command_timeout(), id, keys).await;
     let (left, has_keys) = match read(true).await {
-        // Only the keys need a permission.
+        // Retry without the keys, because only listing them needs a permission.
         Err(error) if error.is(ServerError::PermissionDenied) => (read(false).await?, false),
         left => (left?, true),
     };

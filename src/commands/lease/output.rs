@@ -236,7 +236,7 @@ pub struct LeaseListOutput {
     /// Response header.
     header: Header,
     /// The leases, ordered by ID.
-    // They are written as they arrive.
+    // Always empty, because the leases are printed as they arrive.
     leases: Vec<Lease>,
     /// The IDs, which are all that etcdctl shows.
     #[serde(skip)]
@@ -339,7 +339,7 @@ impl List for LeaseListOutput {
         })
     }
 
-    /// The response has all IDs.
+    /// Writes the whole list at the beginning, because etcdctl shows only the IDs and the response already has them all.
     fn write_out(
         &self,
         format: WriteOut,
@@ -364,7 +364,7 @@ impl List for LeaseListOutput {
     }
 }
 
-// Go's client has structures of its own for leases, except for a revocation. The header's fields are among the others.
+// Go's client has its own structs for all lease responses except revoke, with the header's fields inlined.
 go_structs! {
     LeaseGrantOutput as lease {
         ..lease.header,
@@ -393,8 +393,7 @@ fn write_fields(out: &mut Text<'_>, header: Header, id: LeaseId, ttl: i64) -> io
     fields::bare(out, "TTL", ttl)
 }
 
-/// Writes JSON, or the header for `protobuf`: Go's client has structures of its own for leases, which contain nothing else
-/// that can be encoded.
+/// Writes JSON, or only the header for `protobuf`, because the header is the only part of Go's lease structs that can be encoded.
 fn json_or_header(
     format: WriteOut,
     out: &mut Text<'_>,

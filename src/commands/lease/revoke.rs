@@ -77,7 +77,7 @@ async fn dry_run(id: i64, cx: &Context) -> Result<LeaseTimetoliveOutput> {
     Ok(LeaseTimetoliveOutput::new(lease, true))
 }
 
-/// Asks before it deletes more than one key. Returns whether it asked.
+/// Asks for confirmation if the lease has more than one key. Returns whether it asked.
 async fn ask(id: i64, connection: &Connection, cx: &Context) -> Result<bool> {
     let keys = lease::time_to_live(connection, id, true).await?.keys;
     if keys.len() <= 1 {

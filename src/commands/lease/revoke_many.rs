@@ -22,8 +22,8 @@ use crate::output::{Auto, LeaseId, Lines, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, LeaseArgument};
 
-/// Number of concurrent requests. etcd applies revocations one by one, and can sync its database after each. The requests of
-/// all other clients wait behind them, and so does a revocation after its check.
+/// Number of concurrent requests. It is low because etcd applies revocations one by one and may sync after each, which delays
+/// other clients and widens the gap between checking a lease and revoking it.
 const CONCURRENT: usize = 4;
 
 pub(super) async fn run(
@@ -41,7 +41,7 @@ pub(super) async fn run(
             let leases = counted(ids.len(), "lease", "leases");
             cx.agree(&format!("Revoke {leases} and delete the attached keys?"))?;
         }
-        // A prompt must not come between the check of a lease and its revocation.
+        // Confirm now, because a prompt must not come between checking a lease and revoking it.
         connection.confirm("revoking the leases").await?;
     }
     let progress = cx
@@ -50,7 +50,7 @@ pub(super) async fn run(
     let has_failed = Cell::new(false);
     let revoke = async |id: i64| {
         let result = check_and_revoke(id, with_keys, guard.dry_run, &connection, cx).await;
-        // A missing permission concerns one lease. Other errors would repeat for each further lease.
+        // Continue after a missing permission, which affects only one lease. Stop after other errors, because they would repeat.
         if result
             .as_ref()
             .is_err_and(|error| !error.is(ServerError::PermissionDenied))
@@ -60,7 +60,7 @@ pub(super) async fn run(
         progress.advance(1);
         (id, result)
     };
-    // Nothing is printed meanwhile: a slow reader would delay a revocation after its check.
+    // Print only at the end, because a slow reader would delay a revocation after its check.
     let pending = stream::iter(ids.iter().copied()).take_while(|_| ready(!has_failed.get()));
     let results: Vec<_> = pending.map(revoke).buffered(CONCURRENT).collect().await;
     drop(progress);
@@ -99,7 +99,8 @@ pub(super) async fn run(
     let has_revoked = leases.iter().any(|it| it.result == Revocation::Revoked);
     let shown = printer.print(&LeaseRevokeManyOutput { leases });
     if let Some(error) = failure {
-        // The exit code for unreachable members states that nothing has changed.
+        // Use the general failure code once a lease was revoked, because the "unreachable" exit code promises that nothing
+        // changed.
         let kind = match error.kind() {
             Kind::Unreachable if has_revoked => Kind::Failed,
             kind => kind,
@@ -143,7 +144,7 @@ fn ids(arguments: &[LeaseArgument], cx: &Context) -> Result<Vec<i64>> {
     Ok(ids)
 }
 
-/// The ID that stands alone in the line, or is in a line of `lease list`.
+/// Parses a line that is either a bare ID or a line of `lease list`. Returns `None` for a blank line or the heading.
 fn id_in(line: &str) -> Option<std::result::Result<i64, String>> {
     match Vec::from_iter(line.split_whitespace().take(4)).as_slice() {
         [] | ["found", _, "leases"] => None,
@@ -152,7 +153,8 @@ fn id_in(line: &str) -> Option<std::result::Result<i64, String>> {
     }
 }
 
-/// Returns the result, and the number of keys. etcd has no conditional revocation, so the keys are read right before it.
+/// Revokes a lease if allowed, and returns the result with its key count. etcd has no conditional revocation, so the keys are
+/// checked immediately before.
 async fn check_and_revoke(
     id: i64,
     with_keys: bool,

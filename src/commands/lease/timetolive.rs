@@ -36,7 +36,7 @@ pub struct TimetoliveArgs {
 }
 
 impl TimetoliveArgs {
-    /// Returns none for a key.
+    /// The argument as a lease ID; `None` if it is a key.
     pub(crate) fn lease_id(&self) -> Option<i64> {
         lease_id(self.lease_or_key.to_str()?).ok()
     }
@@ -52,7 +52,7 @@ pub async fn run(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveO
     if lease.ttl >= 0 {
         return Ok(LeaseTimetoliveOutput::new(lease, args.keys));
     }
-    // Keys such as `db` consist of hex digits.
+    // A key such as `db` is also a valid hex ID, so add a hint if a key with this name has a lease.
     Err(match lease_of(&key, &connection).await {
         Ok(other) if other != id => no_such_lease(id).hint(message!(
             "'{}' was read as a lease ID; for the key of that name, run `{}`",
@@ -67,7 +67,7 @@ async fn lease_of(key: &[u8], connection: &Connection) -> Result<i64> {
     if key.is_empty() {
         return Err(Error::usage("the lease ID or key is empty"));
     }
-    // With `keys_only`, etcd 3.7 does not return the lease.
+    // Read the value too, because with `keys_only` etcd 3.7 does not return the lease.
     let found = connection.kv().await?.get(key, None).await?.0;
     let key = printable(key);
     let message = match found.kvs.first().map(|kv| kv.lease) {

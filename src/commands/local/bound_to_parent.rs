@@ -53,7 +53,7 @@ fn bind(args: &BoundToParentArgs) -> io::Result<()> {
     use rustix::process::{Signal, getppid, set_parent_process_death_signal};
     let signal = if args.ask { Signal::TERM } else { Signal::KILL };
     set_parent_process_death_signal(Some(signal))?;
-    // The parent may have ended before this call; then there is another one now.
+    // Check that the parent is still the same, because it may have exited before the death signal was set.
     if getppid().is_some_and(|now| now.as_raw_pid().cast_unsigned() == args.parent) {
         return Ok(());
     }
@@ -62,7 +62,7 @@ fn bind(args: &BoundToParentArgs) -> io::Result<()> {
     ))
 }
 
-/// Only Linux can do this.
+/// Does nothing, because only Linux has a parent death signal.
 #[cfg(all(unix, not(target_os = "linux")))]
 fn bind(_: &BoundToParentArgs) -> io::Result<()> {
     Ok(())

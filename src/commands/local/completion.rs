@@ -1,4 +1,4 @@
-//! `completion`
+//! `completion`: prints a shell completion script.
 
 use clap::{Args, Command, ValueEnum};
 use clap_complete_nushell::Nushell;
@@ -42,7 +42,7 @@ pub struct CompletionArgs {
     shell: Shell,
 }
 
-/// The scripts run the program on each TAB, but that for Nushell is made from the grammar.
+/// Prints the script. Nushell's is generated from the grammar; all others call the program on each TAB.
 pub fn run(
     args: &CompletionArgs,
     grammar: impl Fn(Mode) -> Command,

@@ -1,4 +1,4 @@
-//! `man`
+//! `man`: writes man pages.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -24,7 +24,7 @@ pub struct ManArgs {
     dir: PathBuf,
 }
 
-/// `examples` returns the examples of a command, as in its help.
+/// Writes a man page for each command. `examples` returns the examples from a command's help.
 pub fn run(
     args: &ManArgs,
     mut grammar: Command,
@@ -32,7 +32,7 @@ pub fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.refuse_formats("a man page")?;
-    // Completes names and usages.
+    // Build the grammar, so that clap fills in the display names and usage lines.
     grammar.build();
     let dir = &args.dir;
     let written = fs::create_dir_all(dir).and_then(|()| write_pages(&grammar, &examples, dir));
@@ -60,7 +60,8 @@ fn write_pages(
 
 fn page(command: &Command, examples: &str) -> io::Result<Vec<u8>> {
     let is_root = command.get_name() == "etcdtool";
-    // The options of all commands have one place, the page of the program. `endpoint --cluster` has no heading.
+    // List the global options only on the program's own page. `endpoint --cluster` is global too, but has no heading, so it
+    // stays.
     let own = command.clone().mut_args(|option| {
         if option.is_global_set() && option.get_help_heading().is_some() && !is_root {
             option.hide(true)
@@ -94,14 +95,14 @@ fn page(command: &Command, examples: &str) -> io::Result<Vec<u8>> {
     Ok(page)
 }
 
-/// Indented lines are commands, and keep their line breaks.
+/// Builds the EXAMPLES section. Indented lines are commands, so they keep their line breaks.
 fn example_section(examples: &str) -> Roff {
     let mut section = Roff::new();
     section.control("SH", ["EXAMPLES"]);
     let mut is_filled = true;
     for line in examples.lines().skip(1) {
         let command = line.strip_prefix("  ");
-        // Each change of the mode breaks the line.
+        // Switch the fill mode only when it changes, because each switch breaks the line.
         if is_filled != command.is_none() {
             is_filled = command.is_none();
             section.control(if is_filled { "fi" } else { "nf" }, []);

@@ -1,4 +1,4 @@
-//! `options`
+//! `options`: shows the global flags.
 
 use clap::Args;
 use etcdtool_client::base::Outcome;
@@ -17,7 +17,7 @@ pub struct OptionsArgs {}
 
 pub fn run(help: &str, printer: &mut Printer) -> Result<Outcome> {
     printer.refuse_formats("a help text")?;
-    // For its colours.
+    // Allow control characters, so that the colours are kept.
     printer.allow_controls();
     printer.raw(help.as_bytes())?;
     Ok(Outcome::DONE)

@@ -57,7 +57,7 @@ pub async fn run(args: &PlaygroundArgs, cx: &Context, printer: &mut Printer) -> 
         }
         run_until_signal(&mut cluster, &mut signals, cx, printer).await
     } else {
-        // A shell looks the same inside and outside of the playground.
+        // Announce the start and the end, because a shell looks the same inside and outside of the playground.
         let note = |text: &str| {
             if cx.reporter().is_for_people() {
                 cx.reporter().status(&format!("playground: {text}"));
@@ -127,7 +127,7 @@ async fn run_until_signal(
     }
 }
 
-/// Uses the error for the user, if there is one in the chain.
+/// Extracts our own `Error` from the chain if there is one, and otherwise converts the `anyhow` error.
 pub(in crate::commands) fn explain(error: anyhow::Error) -> Error {
     error.downcast().unwrap_or_else(Error::from)
 }

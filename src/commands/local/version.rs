@@ -1,4 +1,4 @@
-//! `version`
+//! `version`: shows the versions of the program and the server.
 
 use std::io::{self, Write};
 
@@ -22,7 +22,7 @@ Examples:
 #[command(after_help = EXAMPLES)]
 pub struct VersionArgs {}
 
-/// Succeeds even if no server can be reached.
+/// Returns the versions. Succeeds even if no server can be reached.
 pub async fn run(_: &VersionArgs, cx: &Context) -> Result<VersionOutput> {
     let server = server(cx).await;
     Ok(VersionOutput::with_server(server.ok()))
@@ -40,7 +40,7 @@ async fn server(cx: &Context) -> Result<ServerVersion> {
 /// The version of etcdctl and etcdutl that the drop-in is compatible with.
 const ETCDCTL_VERSION: &str = "3.7.3";
 
-/// The output of `version` of etcdctl or etcdutl.
+/// The text that the `version` command of etcdctl or etcdutl prints.
 pub fn version_of_original(program: &str) -> String {
     format!("{program} version: {ETCDCTL_VERSION}\nAPI version: 3.7\n")
 }

@@ -1,11 +1,11 @@
-//! The line that shows a person what a good verdict is based on.
+//! The "checked ..." line, which shows on a terminal what a successful check has covered.
 
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::OutputChoice::{Auto, Plain};
 
-/// Whether a person reads the plain text of a command whose default that is.
+/// Whether the output is plain text on a terminal, for a command whose default format is plain text.
 pub fn is_read_by_person(printer: &Printer) -> bool {
     printer.is_terminal() && matches!(printer.format(), Format::Ours(Auto | Plain))
 }

@@ -5,13 +5,13 @@ use etcdtool_client::base::error::Result;
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
 
-/// Prints the warning. On a terminal it also asks the question, unless `yes` is set.
-pub fn confirm(warning: &str, question: &str, yes: bool, cx: &Context) -> Result<()> {
+/// Prints the warning. On a terminal it also asks for confirmation, unless `yes` is set.
+pub fn confirm(warning: &str, prompt: &str, yes: bool, cx: &Context) -> Result<()> {
     let dry_run = false;
     if !cx.must_ask(GuardOptions { yes, dry_run }) {
         cx.reporter().warn(warning);
         return Ok(());
     }
     cx.reporter().warn_always(warning);
-    cx.agree(question)
+    cx.agree(prompt)
 }

@@ -1,7 +1,7 @@
 //! Writes whose response was lost: a read finds out whether they were applied.
 //!
-//! An unanswered write may still be applied after any read, and a value may have been written by another client. So only
-//! changes that the read proves count as applied; all others stay unknown: exit code 8.
+//! An unanswered write may still be applied after any read, and another client may have written the same value. So a change
+//! counts as applied only if the read proves it; otherwise the outcome stays unknown (exit code 8).
 
 use std::time::Duration;
 
@@ -12,14 +12,14 @@ use etcdtool_client::{Connection, maintenance};
 
 use crate::settings::context::Context;
 
-/// Time for the member that didn't respond to report its cluster ID.
+/// How long to wait for the unresponsive member to report its cluster ID.
 const STATUS_TIMEOUT: Duration = Duration::from_millis(500);
-/// The number of reads. A write in flight is applied soon, or never.
+/// How many times to check. A few reads are enough, because a write in flight is applied either soon or never.
 const READS: usize = 7;
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// Returns the answer of a write. If it was lost, `find_applied` reads whether the write was applied, at another member if
-/// possible, and returns what the answer would have been.
+/// Returns the response to a write. If it was lost, `find_applied` checks whether the write was applied, on another member if
+/// possible, and returns what the response would have been.
 pub async fn recover<A>(
     cx: &Context,
     connection: &Connection,
@@ -32,13 +32,13 @@ pub async fn recover<A>(
     };
     let mut causes = lost.causes().iter();
     let failed = causes.find_map(|cause| cause.endpoint.as_deref());
-    // Once its cluster is known, reads from members of other clusters are refused.
+    // Try to learn the member's cluster ID, so that the reads below reject members of other clusters.
     if let Some(member) = failed.and_then(|failed| connection.only(failed)) {
         let _ = maintenance::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
     }
     let reading = connection.elsewhere(failed);
     let reading = if lost.is(ServerError::TimedOut) {
-        // The member has only stopped waiting. It answers when a large change is complete.
+        // The member only timed out and answers once the large change is complete, so allow the full command timeout.
         reading.with_command_timeout()
     } else {
         reading.with_capped_timeout(reading.dial_timeout())
@@ -63,7 +63,7 @@ pub async fn recover<A>(
     Err(lost)
 }
 
-/// The answer of `member add`, once there is a member with these peer URLs that is not one of those `before`.
+/// Reconstructs the response to `member add` if a member with these peer URLs exists whose ID is not in `before`.
 pub async fn added(
     reading: &Connection,
     urls: &[String],
@@ -82,7 +82,7 @@ pub async fn added(
     }))
 }
 
-/// The list of members, once it shows the change.
+/// Returns the member list if it already shows the change.
 pub async fn changed(
     reading: &Connection,
     is_applied: impl Fn(&[PbMember]) -> bool,

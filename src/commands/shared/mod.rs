@@ -1,4 +1,4 @@
-//! What commands of several groups use.
+//! Code shared by several command groups.
 
 pub mod checked;
 pub mod likely_mistake;

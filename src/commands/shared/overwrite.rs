@@ -27,8 +27,8 @@ pub struct OverwriteOptions {
 }
 
 impl OverwriteOptions {
-    /// Asks on a terminal before files are replaced, and otherwise prints what they had. `source` is the file that the
-    /// command reads. Must be called before signals are handled, so that Ctrl-C ends the question.
+    /// Asks on a terminal before files are replaced, and otherwise prints what they contained. `source` is the file that the
+    /// command reads. Call this before handling signals, so that Ctrl-C cancels the prompt.
     pub fn confirm<P: AsRef<Path>>(
         self,
         files: impl IntoIterator<Item = P>,
@@ -50,10 +50,10 @@ impl OverwriteOptions {
         self.confirm_replacing(&replaced, cx)
     }
 
-    /// The same for an object.
+    /// Like [`Self::confirm`], for an object in an object store.
     pub fn confirm_object(self, object: &Bucket, cx: &Context) -> Result<()> {
         let size = match object.size() {
-            // The user may be allowed only to write.
+            // Treat the object as missing, because the user may have permission to write but not to read.
             Err(error) if error.kind() == Kind::Refused && !self.no_overwrite => None,
             size => size?,
         };
@@ -120,7 +120,7 @@ impl OverwriteOptions {
         Upload::start(object, !self.no_overwrite).await
     }
 
-    /// The draft of a file that fails to replace another one if the user forbids that.
+    /// With `--no-overwrite`, makes the draft fail instead of replacing an existing file.
     pub fn protect(self, draft: Draft) -> Draft {
         if self.no_overwrite {
             draft.without_replacing()
@@ -130,7 +130,7 @@ impl OverwriteOptions {
     }
 }
 
-/// Refuses files that must not be lost: the source, and the database of a member, without which etcd does not start.
+/// Refuses to replace the command's own source, or a member's database, without which etcd does not start.
 fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
     if Address::new(file).is_object() && !file.parent().is_some_and(Path::exists) {
         let message = format!(
@@ -142,13 +142,13 @@ fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
             Suggestion::on_cluster("backup create")
         )));
     }
-    let Ok(place) = file.canonicalize() else {
+    let Ok(canonical) = file.canonicalize() else {
         return Ok(());
     };
     let source = source.and_then(|source| database_path(source).canonicalize().ok());
-    let reason = if source.as_ref() == Some(&place) {
+    let reason = if source.as_ref() == Some(&canonical) {
         "the command reads it"
-    } else if place.ends_with("member/snap/db") {
+    } else if canonical.ends_with("member/snap/db") {
         "it is the database of a member"
     } else {
         return Ok(());

@@ -1,4 +1,4 @@
-//! A view that fills the terminal. The terminal is restored in any case.
+//! A full-screen view. The terminal is always restored, even after a panic.
 
 use std::io::{self, IsTerminal, Stdout, Write};
 use std::time::Duration;
@@ -26,7 +26,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
 pub(crate) struct Screen {
     terminal: Terminal<CrosstermBackend<Stdout>>,
-    /// None while another program has the terminal.
+    /// The input events; `None` while another program uses the terminal.
     keyboard: Option<EventStream>,
     signals: Signals,
     jobs: JobControl,
@@ -37,13 +37,13 @@ pub(crate) struct Screen {
 #[derive(Clone, Debug)]
 pub(crate) enum Input {
     Key(KeyEvent),
-    /// Pasted text, which must never count as keys.
+    /// Pasted text, which must never be treated as key presses.
     Paste(String),
-    /// Only after [`Screen::use_mouse`].
+    /// A mouse event. These arrive only after [`Screen::use_mouse`].
     Mouse(MouseEvent),
     /// Ctrl-Z: the caller calls [`Screen::stop`].
     Stop,
-    /// For example a new size.
+    /// The screen must be redrawn, for example after a resize.
     Draw,
     /// Ctrl-C, a signal, or a terminal that is gone.
     End(Outcome),
@@ -70,7 +70,7 @@ impl Screen {
         Ok(screen)
     }
 
-    /// Cancelling the call loses no input.
+    /// Waits for the next input. Cancel-safe.
     pub(crate) async fn next(&mut self) -> Result<Input> {
         let event = async {
             match &mut self.keyboard {
@@ -104,7 +104,7 @@ impl Screen {
         })
     }
 
-    /// Receives the mouse, or leaves it to the terminal, which then selects text with it.
+    /// Turns mouse capture on or off. While it is off, the terminal uses the mouse to select text.
     pub(crate) fn use_mouse(&mut self, has_mouse: bool) {
         if std::mem::replace(&mut self.has_mouse, has_mouse) != has_mouse {
             capture_mouse(has_mouse);
@@ -135,7 +135,7 @@ impl Screen {
         }
     }
 
-    /// Nothing reads the keyboard until [`Screen::resume`].
+    /// Restores the terminal, and stops reading the keyboard until [`Screen::resume`].
     fn pause(&mut self) -> Result<()> {
         self.keyboard = None;
         leave().map_err(failed)
@@ -149,13 +149,14 @@ impl Screen {
             execute!(io::stdout(), EnterAlternateScreen)
         };
         set_up().map_err(failed)?;
-        // Old consoles of Windows lack bracketed paste.
+        // Ignore a failure, because old Windows consoles have no bracketed paste.
         let _ = execute!(io::stdout(), EnableBracketedPaste);
         if self.has_mouse {
             capture_mouse(true);
         }
         self.keyboard.get_or_insert_default();
-        // Draws everything again. `clear` would wait for the position of the cursor, which the keyboard's thread reads.
+        // Force a full redraw with `resize`, because `clear` would wait for the cursor position, which the keyboard thread
+        // consumes.
         let area = Rect::from((Position::ORIGIN, self.size()?));
         self.terminal.resize(area).map_err(failed)
     }
@@ -178,7 +179,7 @@ impl Screen {
 
 impl Drop for Screen {
     fn drop(&mut self) {
-        // Nothing else can be done about a terminal that is gone.
+        // Ignore a failure, because nothing can be done if the terminal is gone.
         let _ = leave();
     }
 }
@@ -194,7 +195,7 @@ pub(crate) fn cluster_name(cx: &Context) -> String {
 }
 
 fn capture_mouse(is_captured: bool) {
-    // Everything works without a mouse.
+    // Ignore a failure, because everything works without a mouse.
     let _ = if is_captured {
         execute!(io::stdout(), EnableMouseCapture)
     } else {
@@ -210,7 +211,7 @@ fn leave() -> io::Result<()> {
     is_cooked
 }
 
-/// Waits until the terminal is gone. A process that ignores SIGHUP would read from it without end.
+/// Returns once the terminal is gone. Without this check, a process that ignores SIGHUP would read from it forever.
 async fn closed() {
     while io::stdin().is_terminal() {
         tokio::time::sleep(CHECK_INTERVAL).await;

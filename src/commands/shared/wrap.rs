@@ -16,7 +16,7 @@ pub(crate) fn wrap_hanging(line: &Line<'_>, width: usize, indent: usize) -> Vec<
     let (mut spans, mut used) = (Vec::new(), 0);
     for span in &line.spans {
         let mut text = String::new();
-        // The width of an emoji is not the sum of the widths of its characters.
+        // Measure whole graphemes, because an emoji's width is not the sum of its characters' widths.
         for grapheme in span.styled_graphemes(Style::new()) {
             let needed = grapheme.symbol.width();
             if used + needed > width && used > 0 {
@@ -33,7 +33,7 @@ pub(crate) fn wrap_hanging(line: &Line<'_>, width: usize, indent: usize) -> Vec<
     lines
 }
 
-/// Breaks a sentence between its words. A view cuts longer lines off, so commands and words that do not fit are broken, too.
+/// Wraps text between words. Commands and words that do not fit are broken too, because a view would cut them off.
 pub(crate) fn wrap_words(text: &str, width: usize) -> Vec<String> {
     let lines = fill(words(text), width, 0).into_iter();
     let lines = lines.flat_map(|line| fill(line.split_inclusive(' '), width, 0));

@@ -9,7 +9,7 @@ use super::output::WatchOutput;
 
 /// Steady writes delay the command by at most this many quiet periods.
 const MAX_PERIODS: u32 = 10;
-/// The size of the collected messages at which the command runs at once, in bytes.
+/// Once the collected messages reach this many bytes, the command runs at once.
 const MAX_SIZE: usize = 8 << 20;
 
 /// A message that was shown. It counts as delivered once the command has run for it.
@@ -21,7 +21,7 @@ pub(super) struct Shown {
 
 pub(super) struct Burst {
     quiet: Duration,
-    /// Also those without events, which must not move a cursor past the others.
+    /// The collected messages. Those without events are queued too, so that they do not move a cursor past pending events.
     messages: Vec<Shown>,
     size: usize,
     /// When the first and the last event arrived.

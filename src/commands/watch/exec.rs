@@ -22,7 +22,7 @@ pub(crate) struct FailedCommand {
 }
 
 impl FailedCommand {
-    /// The exit code of the watch, which ends with the command.
+    /// Reports that the failed command has ended the watch, and returns the command's exit code.
     pub(super) fn outcome(&self, cx: &Context) -> Outcome {
         let code = process::exit_code(self.status);
         cx.reporter().status(&format!(
@@ -96,17 +96,17 @@ async fn run_once(
     let mut child = if input.is_some() {
         spawn_within_limits(command.stdin(Stdio::piped()), variables, reporter)?
     } else {
-        // `watch -i` reads standard input.
+        // Give the command no input, because `watch -i` reads standard input itself.
         command.stdin(Stdio::null()).spawn()?
     };
     if let (Some(mut stdin), Some(input)) = (child.stdin.take(), input) {
-        // The command need not read it.
+        // Write from a separate task, because the command may never read its input.
         tokio::spawn(async move { stdin.write_all(&input).await });
     }
     child.wait().await
 }
 
-/// Starts the command. If the system refuses the size of its environment, the key or the value or both are left out.
+/// Starts the command. If the environment is too large, retries without the key's or the value's variable, or both.
 fn spawn_within_limits(
     command: &mut Command,
     [_, _, key, value]: [(&'static str, String); 4],

@@ -11,7 +11,7 @@ use crate::settings::context::Context;
 
 const PROMPT: &str = "watch KEY [RANGE_END] [--prefix] [--rev N] [--prev-kv] [-- COMMAND], or progress; Ctrl-D ends:";
 
-/// `command` is for the watches without a command of their own. At the end of a script's input, its watches continue.
+/// Runs the interactive watch. `command` applies to watches without their own. Watches keep running after piped input ends.
 pub(super) async fn run(
     mut watches: Watches<'_>,
     command: &[OsString],
@@ -37,7 +37,7 @@ pub(super) async fn run(
                     watches.end()?;
                     return Ok(failed.outcome(cx));
                 }
-                // The other watches continue.
+                // Only report the error for now, because the other watches continue.
                 Some(End::Watch(canceled)) => {
                     cx.reporter().line(&canceled.error.to_string());
                     last_error = Some(canceled.error);
@@ -59,7 +59,7 @@ fn run_line(
         Ok(Line::Watch(requests, own)) if !own.is_empty() => watches.add(requests, &own),
         Ok(Line::Watch(requests, _)) => watches.add(requests, command),
         Ok(Line::Progress) => watches.request_progress(),
-        // At a terminal the line can be typed again.
+        // On a terminal, only report the error, because the line can be typed again.
         Err(error) if cx.is_interactive() => cx.reporter().line(&error.to_string()),
         Err(error) => return Err(error),
     }

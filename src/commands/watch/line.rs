@@ -54,7 +54,7 @@ fn read_watch(words: &[Vec<u8>], cx: &Context) -> Result<Line> {
         .map(|word| os_string(word))
         .collect::<Result<Vec<_>>>()?;
     let separator = words.iter().position(|word| word == "--");
-    if separator.is_some_and(|place| place + 1 == words.len()) {
+    if separator.is_some_and(|index| index + 1 == words.len()) {
         return Err(line::nothing_after_separator());
     }
     let parsed = line::read_line::<WatchLine>(&mut words, Mode::Native);

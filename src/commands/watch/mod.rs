@@ -61,7 +61,7 @@ and waits until one is reachable. At the start it fails if no member is reachabl
 
 /// Show changes of keys as they happen
 #[derive(Args, Clone, Debug)]
-// These abbreviations are ambiguous without an alias.
+// The aliases keep `w` and `wa` working, which would otherwise be ambiguous abbreviations.
 #[command(after_help = EXAMPLES, aliases = ["w", "wa"])]
 pub struct WatchArgs {
     #[command(flatten)]
@@ -190,11 +190,11 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     watches.is_filtered = is_filtered;
     watches.burst = args.debounce.map(Burst::new);
     if args.cursor.is_some() || args.resync {
-        // The order of the words does not matter for the files.
+        // Sort the prefixes, so that each gets the same cursor file regardless of the argument order.
         requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));
         let ranges = watch.ranges(cx)?;
         let cursors = requests.iter().map(|request| {
-            // Prefixes without a watch of their own count, too: earlier versions wrote files for them.
+            // Also count nested prefixes that have no watch of their own, because earlier versions wrote cursor files for them.
             let before = ranges.iter().filter(|it| it.key() < request.range.key());
             let number = before.count() + 1;
             let path = args.cursor.as_ref().map(|file| cursor_path(file, number));
@@ -202,7 +202,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
                 path.map(|path| CursorFile::open(&path, &request.range)?.for_events(request.only));
             cursor.transpose()
         });
-        // All files are checked before anything is sent.
+        // Open all cursor files first, so that a bad one fails before anything is sent.
         let cursors = cursors.collect::<Result<Vec<_>>>()?;
         for (cursor, request) in cursors.into_iter().zip(&mut requests) {
             let connection = cx.endless_connection();
@@ -213,7 +213,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         }
     }
     watches.add(requests, &watch.command);
-    // Beside the watch, which must not start later because of the note.
+    // Run the check for the --prefix note concurrently, so that it does not delay the start of the watch.
     let note = async {
         if let Some(range) = &first {
             mention_prefix_if_missing(range, cx).await;

@@ -18,7 +18,7 @@ use crate::settings::options::WriteOut;
 pub struct WatchOutput {
     /// From the server, or synthetic.
     pub response: WatchResponse,
-    /// Whether the events are the result of a list after a gap, rather than the actual changes.
+    /// Whether the events were derived from listing the keys after a gap, instead of being the actual changes.
     pub synthetic: bool,
     /// Revisions missing before the next response.
     pub gap: Option<Gap>,
@@ -46,7 +46,7 @@ pub struct WatchDocument<'a> {
     gap: Option<Gap>,
 }
 
-/// Events whose views are made one by one, to save memory.
+/// Serializes the events one at a time, to save memory.
 struct Events<'a>(&'a WatchOutput);
 
 impl WatchOutput {
@@ -157,7 +157,7 @@ impl Output for WatchOutput {
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
         let response = &self.response;
         if response.events.is_empty() && !response.canceled {
-            // The same line in every format.
+            // This line is printed in every etcdctl format.
             writeln!(out, "progress notify: {}", self.revision())?;
         }
         match format {

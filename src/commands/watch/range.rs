@@ -36,7 +36,7 @@ impl OneWatchArgs {
     }
 }
 
-/// The prefixes that are not part of another one, each once, so that no event is in two of them.
+/// Removes duplicate prefixes and those inside another prefix, so that no event is reported twice.
 pub(super) fn outermost(prefixes: Vec<KeyRange>) -> Vec<KeyRange> {
     let mut numbered: Vec<_> = prefixes.into_iter().enumerate().collect();
     numbered.sort_by(|(_, one), (_, other)| one.key().cmp(other.key()));
@@ -57,7 +57,7 @@ pub(crate) fn range_of(words: &[OsString], is_prefix: bool) -> Result<KeyRange> 
     }
 }
 
-/// The key and the end of the range.
+/// The key and the range end from the environment variables.
 pub(crate) fn variables(cx: &Context) -> Vec<OsString> {
     let variable = |variable| Some(OsString::from(cx.environment().get(variable)?.value));
     let key = variable(env::WATCH_KEY);
@@ -65,7 +65,7 @@ pub(crate) fn variables(cx: &Context) -> Vec<OsString> {
     key.into_iter().chain(end).collect()
 }
 
-/// Refuses the end of a range without a key.
+/// Fails if the environment sets a range end but no key.
 pub(crate) fn check_variables(cx: &Context) -> Result<()> {
     let variable = |variable| cx.environment().get(variable);
     match (variable(env::WATCH_KEY), variable(env::WATCH_RANGE_END)) {

@@ -37,13 +37,13 @@ No change is missed between two reads, so a value that is replaced at once count
 member fails, the command continues at another one. After the timeout the key is read once more:
 exit code 5 if the condition does not hold, 3 if the cluster does not respond.";
 
-/// How the command waits for members: until the timeout.
+/// Keep retrying unreachable members; only `--timeout` ends the wait.
 const RETRY_POLICY: RetryPolicy = RetryPolicy::Native {
     give_up_after: None,
 };
 
-/// For each read, with a shorter --timeout.
-const MIN_PATIENCE: Duration = Duration::from_secs(1);
+/// The minimum timeout for each read, even if `--timeout` is shorter.
+const MIN_READ_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Wait until a key exists, is deleted, or has a value
 #[derive(Args, Clone, Debug)]
@@ -142,11 +142,11 @@ pub async fn run(args: &WaitArgs, cx: &Context, printer: &mut Printer) -> Result
 
 async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     let limit = args.timeout.map_or_else(Deadline::never, Deadline::after);
-    // A read needs some time, but without a quorum its response never comes.
-    let patience = args.timeout.filter(|timeout| !timeout.is_zero());
-    let patience = patience.map_or(cx.command_timeout(), |it| it.max(MIN_PATIENCE));
-    let patience = patience.min(cx.command_timeout());
-    let options = ScanOptions::new(patience);
+    // Limit each read: it needs some time even with a short --timeout, but without a quorum it would never return.
+    let read_timeout = args.timeout.filter(|timeout| !timeout.is_zero());
+    let read_timeout = read_timeout.map_or(cx.command_timeout(), |it| it.max(MIN_READ_TIMEOUT));
+    let read_timeout = read_timeout.min(cx.command_timeout());
+    let options = ScanOptions::new(read_timeout);
     let mut found = read(args, options, cx).await?;
     // With --absent, a forgotten --prefix ends the wait at once, so a script gets the note, too.
     if found.count == 0 && (args.absent || cx.reporter().is_for_people()) {
@@ -161,7 +161,7 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
         }
         match limit.limit(follow(args, &mut found, cx)).await {
             Some(followed) => followed?,
-            // The watch is also silent if all members are down.
+            // Read once more, because a silent watch could also mean that all members are down.
             None => {
                 let timed_out = format!("timed out after {}", go_duration(limit.allowed()));
                 let last = read(args, options, cx).await;
@@ -219,7 +219,7 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
             let reason = &response.cancel_reason;
             return Err(refusal("waiting failed", watcher.endpoint(), reason));
         }
-        // The changes of a transaction count together.
+        // Apply all events of a revision before checking, because a transaction's changes are atomic.
         let revision = |event: &Event| event.kv.as_ref().map(|kv| kv.mod_revision);
         for events in response
             .events

@@ -25,7 +25,7 @@ use crate::settings::options::OutputChoice;
 /// The maximum size of the values in a history, in bytes.
 const MAX_VALUES: usize = 32 << 20;
 
-/// What `diff --values` prints below the key.
+/// Renders the lines that `diff --values` prints below a key into a string.
 pub(super) struct DiffText {
     printed: Buffer,
     printer: Printer,
@@ -56,7 +56,7 @@ impl DiffText {
         }
     }
 
-    /// The values of a Kubernetes secret are hidden, unless they are wanted.
+    /// Renders the difference. A Kubernetes secret gets a placeholder instead, unless `shows_secrets` is set.
     pub(super) fn of(&mut self, difference: KeyDifference, shows_secrets: bool) -> Result<String> {
         let mut states = difference.old.iter().chain(&difference.new);
         if !shows_secrets && states.any(is_secret) {
@@ -96,7 +96,7 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
     let KeySource::Cluster(connection) = &reader.source else {
         return Err(Error::usage("the history is only in a cluster"));
     };
-    // The member reads all revisions from this one on.
+    // Start at the key's creation, because the member has to read every revision after the starting one.
     let current = reader.value(key).await?;
     let (created, since) = match &current {
         Some(kv) => (kv.create_revision, "since the key was created or compacted"),

@@ -11,30 +11,30 @@ use serde_json::Value;
 use crate::output::json_text::{Token, indented, tokens};
 use crate::output::readable_size;
 
-/// The maximum size of a text, and that of a binary value, in bytes.
+/// Display limits for a text value and for a binary value, in bytes.
 pub(super) const MAX_TEXT: usize = 1 << 20;
 const MAX_BINARY: usize = 64 << 10;
-/// From this number of keys on, the content of a prefix is not read again after each change.
+/// A prefix with at least this many keys is not reloaded after each change.
 pub(super) const MAX_COUNTED: i64 = 1_000;
 const BYTES_PER_LINE: usize = 8;
 /// The maximum length of a value beside its key, in characters.
 const MAX_PREVIEW: usize = 300;
 const TAB: &str = "    ";
-/// The copy of an object that kubectl stores in it.
+/// The annotation in which kubectl stores a copy of the object.
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Content {
     pub summary: String,
-    /// Without control characters.
+    /// The lines to display, with control characters removed.
     pub lines: Vec<Line<'static>>,
-    /// Whether the lines have all of a value.
+    /// Whether `lines` show the whole stored value, unchanged.
     pub is_whole: bool,
-    /// The stored bytes of a value, for a search that the lines do not match.
+    /// The stored bytes of the value, so that a search also finds text that `lines` do not show.
     pub stored: Vec<u8>,
     /// What `Y` copies; none for binary values.
     pub copied: Option<String>,
-    /// The revision of the last write of the key, or the one at which the directory was read.
+    /// The key's last modification revision, or the revision at which the directory was read.
     pub revision: i64,
     /// The lease of the key; 0 for none.
     pub lease: i64,
@@ -75,7 +75,7 @@ impl Content {
                 hex(&kv.value).into_iter().map(Line::from).collect(),
             ),
         };
-        // The original of a text that is shown with other line breaks.
+        // Copy the stored text, because the displayed text may be reformatted. Kubernetes objects are copied as displayed.
         let is_original = text.is_some() && !syntax.starts_with("Kubernetes");
         let original = std::str::from_utf8(&kv.value).ok();
         Self {
@@ -150,7 +150,7 @@ fn json_line(line: &str) -> Line<'static> {
     spans.collect()
 }
 
-/// The start of a value in one line. A Kubernetes object has only its kind, since it can be a secret.
+/// A one-line preview of a value. A Kubernetes object shows only its kind and size, because it may be a secret.
 pub(super) fn preview(kv: &PbKeyValue) -> String {
     let size = readable_size(kv.value.len() as u64);
     if is_object(&kv.value) {
@@ -180,7 +180,7 @@ fn text_of(kv: &PbKeyValue, shows_secrets: bool) -> (&'static str, Option<String
     if let Some(mut object) = object_of(kv) {
         let is_hidden = !shows_secrets && hide_secret(&mut object);
         if let Some(Value::Object(metadata)) = object.get_mut("metadata") {
-            // It can be longer than the rest.
+            // Hide managedFields, because it can be longer than the rest of the object.
             metadata.remove("managedFields");
         }
         let kind = if is_hidden {
@@ -197,7 +197,7 @@ fn text_of(kv: &PbKeyValue, shows_secrets: bool) -> (&'static str, Option<String
         Some(Syntax::Json) if !text.trim_end().contains('\n') => {
             ("JSON", indented(text).or(Some(text.to_owned())))
         }
-        // Each line with a colon is YAML.
+        // Any line with a colon parses as YAML, so name the syntax only for text with several lines.
         Some(syntax) if text.trim_end().contains('\n') => (syntax.name(), Some(text.to_owned())),
         _ => ("text", Some(text.to_owned())),
     }

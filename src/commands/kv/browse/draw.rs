@@ -38,7 +38,7 @@ Change, after a question
 Other               r  reload    q  quit    ?  this help
 Signs               ●  changed within 5 seconds    200+  not all keys searched";
 
-/// The first line.
+/// What the top line of the screen shows.
 pub(super) struct Heading {
     /// The cluster or the file.
     pub(super) source: String,
@@ -49,7 +49,7 @@ pub(super) struct Heading {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Status {
     Loading,
-    /// Changes of other clients arrive.
+    /// The watch is running, so other clients' changes appear.
     Live,
     Disconnected,
     /// The cluster does not allow the watch.
@@ -59,7 +59,7 @@ pub(super) enum Status {
 
 pub(super) fn draw(frame: &mut Frame<'_>, state: &State, heading: &Heading) {
     let (whole, areas) = (frame.area(), state.areas);
-    // The terminal can have shrunk since the areas were computed.
+    // Clip the areas, because the terminal may have shrunk since they were computed.
     let [top, tree, pane, bottom] =
         [areas.top, areas.tree, areas.pane, areas.bottom].map(|it| it.intersection(whole));
     frame.render_widget(top_line(state, heading), top);
@@ -86,12 +86,12 @@ pub(super) fn draw(frame: &mut Frame<'_>, state: &State, heading: &Heading) {
     }
 }
 
-/// The status comes first, since the endpoints can be longer than the line.
+/// Builds the top line. The status comes first, because the endpoints can be longer than the line.
 fn top_line(state: &State, heading: &Heading) -> Line<'static> {
     let alarm = Style::new().fg(Color::Red).add_modifier(Modifier::REVERSED);
     let status = match heading.status {
         Status::Loading => Span::raw("loading"),
-        // As long as `loading`, so that the rest of the line stands still.
+        // Padded to the length of `loading`, so that the rest of the line does not shift.
         Status::Live => Span::styled("live   ", Style::new().fg(Color::Green)),
         Status::Disconnected => Span::styled("no connection", alarm),
         Status::Unwatched => Span::styled("no updates", alarm),
@@ -119,7 +119,7 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
     let numbers = counts(state).into_iter().chain(position);
     let mut numbers: String = numbers.map(|it| format!("  {it}")).collect();
     let mut room = usize::from(state.areas.top.width).saturating_sub(line.width());
-    // A part of a number would be a wrong number.
+    // Drop the numbers if they do not fit, because a truncated number would be misleading.
     if numbers.len() > room {
         numbers.clear();
     }
@@ -167,7 +167,7 @@ fn pane_lines(state: &State) -> Vec<Line<'static>> {
         .heading()
         .into_iter()
         .map(|line| Line::styled(line, style));
-    // It belongs to the row that was selected before.
+    // Dim the content while it still belongs to the previously selected row.
     let is_old = state.subject() != pane.subject;
     let lines = pane.visible().map(|(line, is_selected)| {
         let style = match (is_old, is_selected) {

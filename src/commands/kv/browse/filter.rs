@@ -17,7 +17,7 @@ pub(super) struct Filter {
 }
 
 impl Filter {
-    /// Without capital letters in the text, the case does not matter.
+    /// Creates a filter that ignores case unless the text has a capital letter.
     pub(super) fn new(text: &str, has_values: bool) -> Result<Self> {
         let ignores_case = !text.contains(char::is_uppercase);
         let pattern = RegexBuilder::new(&regex::escape(text))
@@ -31,12 +31,12 @@ impl Filter {
         })
     }
 
-    /// The bytes of each match.
+    /// The byte range of each match.
     pub(super) fn find_in(&self, text: &[u8]) -> impl Iterator<Item = Range<usize>> {
         self.pattern.find_iter(text).map(|it| it.range())
     }
 
-    /// A key also matches in its displayed form, since other bytes cannot be typed.
+    /// Whether a key passes the filter. Its escaped form is tried too, because unprintable bytes cannot be typed.
     pub(super) fn matches(&self, key: &[u8], value: &[u8]) -> bool {
         self.pattern.is_match(key)
             || self.text.contains('\\') && self.pattern.is_match(printable(key).as_bytes())

@@ -1,4 +1,4 @@
-//! What the keys and the mouse do.
+//! Handles keyboard and mouse input.
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::{Message, Suggestion, message, printable};
@@ -13,10 +13,10 @@ use super::state::{Focus, State};
 use super::tree::{Kind, Tree};
 
 const READ_ONLY: &str = "read-only: a snapshot or an earlier revision";
-/// The number of lines for a step of the mouse wheel.
+/// How many lines one step of the mouse wheel scrolls.
 const WHEEL: isize = 3;
 
-/// What the event loop has to do after a key.
+/// What the event loop has to do after a key press.
 #[derive(Clone, Debug)]
 pub(super) enum Action {
     Draw,
@@ -25,9 +25,9 @@ pub(super) enum Action {
     Reload,
     /// The user has answered a prompt.
     Answer(Purpose, Vec<u8>),
-    /// The text in the prompt of the filter may have changed.
+    /// The text in the filter prompt may have changed.
     DraftFilter,
-    /// The user has left the prompt of the filter with Esc.
+    /// The user has left the filter prompt with Esc.
     DiscardFilter,
     /// Stop the search, and show all keys.
     Unfilter,
@@ -119,7 +119,7 @@ impl State {
         Action::Draw
     }
 
-    /// Only a prompt takes pasted text.
+    /// Inserts pasted text into the open prompt. Without a prompt, the text is ignored.
     pub(super) fn paste(&mut self, text: &str) -> Action {
         let Some(mut prompt) = self.prompt.take() else {
             self.notice = "pasted text is ignored: / opens the filter".into();
@@ -149,7 +149,7 @@ impl State {
             }
             KeyCode::Esc => {
                 return match prompt.purpose {
-                    // An edited text must be kept.
+                    // Treat Esc as the answer "no", so that an edited text is still saved to a file.
                     Purpose::Confirm(write) | Purpose::Context(write) => {
                         Action::Answer(Purpose::Confirm(write), Vec::new())
                     }
@@ -161,7 +161,7 @@ impl State {
                     _ => Action::Draw,
                 };
             }
-            // For a change that is longer than the screen.
+            // Allow scrolling during a prompt, because the change to confirm can be longer than the screen.
             KeyCode::Down => self.pane.scroll(1),
             KeyCode::Up => self.pane.scroll(-1),
             KeyCode::PageDown => self.pane.scroll(page),
@@ -179,7 +179,7 @@ impl State {
     pub(super) fn point(&mut self, mouse: MouseEvent) {
         let position = Position::new(mouse.column, mouse.row);
         let is_on_pane = self.areas.pane.contains(position);
-        // The selection stays while a question is about it.
+        // Keep the selection while a prompt is open, because the prompt refers to the selected row.
         let is_free = self.prompt.is_none() && !self.shows_help;
         let is_on_tree = is_free && self.areas.tree.contains(position);
         match mouse.kind {
@@ -191,14 +191,14 @@ impl State {
                 self.focus = Focus::Pane
             }
             MouseEventKind::Down(MouseButton::Left) if is_on_tree => {
-                let place = self.first_row() + usize::from(mouse.row - self.areas.tree.y);
-                let Some(is_directory) = self.tree.rows().get(place).map(|row| row.is_directory())
+                let index = self.first_row() + usize::from(mouse.row - self.areas.tree.y);
+                let Some(is_directory) = self.tree.rows().get(index).map(|row| row.is_directory())
                 else {
                     return;
                 };
                 self.notice = Message::default();
                 self.go_to_tree();
-                self.follow(|tree| tree.select(place));
+                self.follow(|tree| tree.select(index));
                 if is_directory {
                     self.enter(KeyCode::Enter);
                 }
@@ -207,7 +207,7 @@ impl State {
         }
     }
 
-    /// Goes to the pane. If no key has the text of the filter, it is searched in the values instead.
+    /// Moves the focus to the pane. If the filter matches no key, extends the filter to the values instead.
     fn leave_tree(&mut self) -> Action {
         match &self.filter {
             Some(filter) if self.tree.rows().is_empty() => {
@@ -240,7 +240,7 @@ impl State {
         }
     }
 
-    /// Begins the change that this key stands for.
+    /// Starts the change (add, edit, rename, delete, revert or undo) that the pressed key is bound to.
     fn change(&mut self, key: KeyCode) -> Action {
         let is_loaded = self.pane.subject == self.subject();
         let row = self.tree.selected_row().filter(|row| !row.is_gap());
@@ -266,7 +266,7 @@ impl State {
                 );
                 return Action::Reload;
             }
-            // Also for a single key: a key is pressed by accident sooner than a command is typed.
+            // Confirm even a single deletion, because pressing `d` by accident is easier than typing a command.
             (KeyCode::Char('d'), Some(row)) => {
                 let (content, name) = (&self.pane.content, printable(&row.name));
                 let keys = row.is_directory().then_some(content.keys);
@@ -298,7 +298,7 @@ impl State {
         Action::Draw
     }
 
-    /// Whether the pane lists a large prefix, whose number of keys has changed since.
+    /// Whether the pane lists a large prefix whose key count has changed since the list was loaded.
     fn has_outdated_list(&self, prefix: &[u8]) -> bool {
         let listed = self.pane.content.keys;
         listed >= MAX_COUNTED
@@ -313,7 +313,7 @@ impl State {
         let is_enter = key == KeyCode::Enter;
         match self.tree.selected_row().map(|row| &row.kind) {
             Some(Kind::Key) if is_enter => self.focus = Focus::FullPane,
-            // A value that is visible as a whole has nothing to scroll.
+            // Focus the pane only if it is hidden or has something to scroll.
             Some(Kind::Key) if self.areas.pane.is_empty() || self.pane.position().is_some() => {
                 self.focus = Focus::Pane
             }

@@ -15,8 +15,8 @@ use super::tree::TreeChange;
 /// Changes are collected for this time, so that the screen is not drawn for each of them.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// The watch ends after this time without a member that responds and has a leader.
-const PATIENCE: Duration = Duration::from_secs(4);
+/// How long the watch waits for a reachable member with a leader before giving up.
+const GIVE_UP_AFTER: Duration = Duration::from_secs(4);
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 pub(super) struct Live {
@@ -26,13 +26,13 @@ pub(super) struct Live {
 
 /// A written or deleted key.
 pub(super) struct Change {
-    /// For the tree, a key that does not pass the filter is deleted.
+    /// The change to apply to the tree, in which a key that does not pass the filter counts as deleted.
     pub(super) shown: TreeChange,
     /// 1 for a new key, -1 for a deleted one, otherwise 0.
     pub(super) added_keys: i64,
 }
 
-/// The end of the watch.
+/// Why the watch has ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Ended {
     /// Changes were missed, so the keys must be read again.
@@ -48,7 +48,7 @@ impl Live {
     pub(super) fn new(connection: Connection, reader: &Reader, revision: i64) -> Self {
         let reporter = connection.reporter().clone();
         let policy = RetryPolicy::Native {
-            give_up_after: Some(PATIENCE),
+            give_up_after: Some(GIVE_UP_AFTER),
         };
         let mut watcher = Watcher::new(connection, reporter, policy);
         for range in &reader.ranges {
@@ -66,7 +66,7 @@ impl Live {
         }
     }
 
-    /// The next changes.
+    /// Waits for a change, then returns it with all others that arrive within `PAUSE`.
     pub(super) async fn next(&mut self) -> std::result::Result<Vec<Change>, Ended> {
         let first = self.watcher.next().await;
         let mut changes = self.changes(first)?;

@@ -1,4 +1,4 @@
-//! The requests that run beside the event loop: at most one of each kind, so that a slow cluster delays no key.
+//! Background requests of the event loop, at most one of each kind. They keep a slow cluster from delaying key presses.
 
 use std::time::Duration;
 
@@ -22,7 +22,7 @@ use super::tree::Page;
 use crate::commands::kv::shared::readable::permitted_ranges;
 
 const RETRY_DELAY: Duration = Duration::from_secs(1);
-/// The server counts the keys of a directory, which is not needed while the user passes by.
+/// Delay before loading previews and counts, so that the server does no work for rows that the user only scrolls past.
 const PREVIEW_DELAY: Duration = Duration::from_millis(80);
 /// The number of values that are read at the same time for their previews.
 const CONCURRENT_READS: usize = 8;
@@ -30,20 +30,20 @@ const CONCURRENT_READS: usize = 8;
 /// The result of a request.
 pub(super) enum Message {
     Page(Result<Page>),
-    /// None if the key or the directory does not exist any more.
+    /// The content for the pane; `None` if the key or the directory no longer exists.
     Content(Subject, Result<Option<Content>>),
     Changes(Vec<Change>),
     Unwatched(Ended),
-    /// The number of keys in a directory that can be empty.
+    /// The key count of a directory that may have become empty.
     Counted(Vec<u8>, i64),
-    /// Prefixes and their numbers of keys; none after an error.
+    /// Prefixes with their key counts; `None` where counting failed.
     Counts(Vec<(Vec<u8>, Option<Counted>)>),
     Found(Result<Option<Vec<u8>>>),
-    /// Keys and the starts of their values.
+    /// Keys with the previews of their values.
     Previews(Vec<(Vec<u8>, String)>),
     /// A lease and its remaining time, if that is known.
     Lease(i64, Option<Duration>),
-    /// The keys that the user may read, after the error of a request for others.
+    /// The error of the refused first request, and the ranges that the user is allowed to read.
     Permitted(Error, Vec<KeyRange>),
 }
 
@@ -52,17 +52,17 @@ pub(super) struct Loads {
     sender: mpsc::UnboundedSender<Message>,
     messages: mpsc::UnboundedReceiver<Message>,
     page: Option<Task>,
-    /// Whether the last page or content has failed, so that the next request waits.
+    /// Whether the last page or content request failed. The next one is then delayed.
     has_failed: bool,
     content: Option<(Subject, Task)>,
     previews: Option<Task>,
     counts: Option<Task>,
-    /// The watch begins after the first page, so it would miss changes after an earlier count.
+    /// Whether a page has been loaded. Counting waits for that, because the watch that updates the counts starts only then.
     has_page: bool,
     lease: Option<(i64, Task)>,
     check: Option<Task>,
     search: Option<Task>,
-    /// The watch, or the wait for the cluster after it was lost.
+    /// The watch, or the task that waits for the cluster after the connection was lost.
     live: Option<Task>,
 }
 
@@ -102,14 +102,14 @@ impl Loads {
     fn start(&self, work: impl Future<Output = Message> + Send + 'static) -> Task {
         let sender = self.sender.clone();
         Task(tokio::spawn(async move {
-            // Without a receiver the program is about to end.
+            // Ignore a send error, because the receiver is gone only when the result is no longer needed.
             let _ = sender.send(work.await);
         }))
     }
 
-    /// Requests what the screen lacks.
+    /// Starts requests for the data that the screen still needs.
     pub(super) fn request(&mut self, state: &mut State) {
-        // A draft of a filter gets a single page.
+        // While a filter is still being typed, load only one page.
         let is_draft = self.reader.filter.as_ref().is_some_and(|it| it.is_draft);
         if self.page.is_none()
             && !(is_draft && self.has_page)
@@ -135,7 +135,7 @@ impl Loads {
             self.check = Some(self.start(async move {
                 sleep(RETRY_DELAY).await;
                 let found = reader.preview(&directory).await;
-                // After an error, the directory stays.
+                // After an error, assume one key, so that the directory stays in the tree.
                 Message::Counted(directory, found.map_or(1, |found| found.count))
             }));
         }
@@ -147,7 +147,7 @@ impl Loads {
             state.pane.show(None, Content::default());
             return;
         };
-        // Keep the request for the selected row: the response may refresh the shown value.
+        // Cancel only a request for another row: a request for the selected row may refresh the shown value.
         state.is_outdated |= self.content.take_if(|(it, _)| *it != subject).is_some();
         let is_shown = state.pane.subject.as_ref() == Some(&subject) && !state.is_outdated;
         if !is_shown && self.content.is_none() && !matches!(subject, Subject::Proposal(_)) {
@@ -176,7 +176,7 @@ impl Loads {
         let reads = stream::iter(keys).map(move |key| {
             let reader = reader.clone();
             async move {
-                // The pane shows the error when the key is selected.
+                // Ignore errors here, because the pane shows them when the key is selected.
                 let kv = reader.value(&key).await.ok().flatten();
                 (key, kv.as_ref().map(preview).unwrap_or_default())
             }
@@ -187,7 +187,7 @@ impl Loads {
         }));
     }
 
-    /// Counts one prefix after the other, since the server visits each key.
+    /// Counts the visible prefixes one at a time, because the server visits every key to count it.
     fn request_counts(&mut self, state: &mut State) {
         if self.counts.is_some() || !self.has_page {
             return;
@@ -207,7 +207,7 @@ impl Loads {
         }));
     }
 
-    /// Asks for the remaining time again and again, since the owner of a lease renews it.
+    /// Polls the lease's remaining time, because its owner may renew it.
     fn request_lease(&mut self, id: i64) {
         self.lease.take_if(|(requested, _)| *requested != id);
         let cluster = self
@@ -244,7 +244,7 @@ impl Loads {
         }));
     }
 
-    /// Watches all keys from the revision after this one on.
+    /// Starts watching the shown keys for changes after `revision`.
     pub(super) fn watch(&mut self, revision: i64) {
         let Some(connection) = self.reader.live_cluster() else {
             return;
@@ -264,7 +264,7 @@ impl Loads {
         })));
     }
 
-    /// Finds the keys that the user may read, after this error.
+    /// Looks up the ranges that the user may read, after a read was refused with `error`.
     pub(super) fn find_permitted(&mut self, connection: Connection, user: String, error: Error) {
         let within = self.reader.request.range.clone();
         self.page = Some(self.start(async move {
@@ -275,7 +275,7 @@ impl Loads {
         }));
     }
 
-    /// Searches the match after this row, or the one before it.
+    /// Starts a search for the next or the previous match, from the row `name`.
     pub(super) fn search(&mut self, filter: Filter, name: Vec<u8>, is_backward: bool) {
         let reader = self.reader.clone();
         self.search = Some(self.start(async move {
@@ -287,14 +287,14 @@ impl Loads {
         self.search = None;
     }
 
-    /// Forgets all requests.
+    /// Cancels all requests and drops their pending results.
     pub(super) fn reset(&mut self) {
         *self = Self::new(self.reader.clone());
     }
 
-    /// Cancelling the call loses no message.
+    /// Waits for the next message. Cancel-safe.
     pub(super) async fn next(&mut self) -> Message {
-        // This has a sender, too, so the channel never ends.
+        // `self` holds a sender too, so the channel never closes.
         let Some(message) = self.messages.recv().await else {
             return std::future::pending().await;
         };
@@ -336,7 +336,7 @@ impl Loads {
 async fn content(reader: &Reader, subject: &Subject) -> Result<Option<Content>> {
     match subject {
         Subject::Value { key, shows_secrets } => {
-            // A reload keeps the selected row, whose value may no longer pass the filter.
+            // Check the filter again, because a reload keeps the selected row even if its value no longer matches.
             let filter = reader.filter.as_ref();
             let kv = reader.value(key).await?;
             let Some(kv) = kv.filter(|kv| filter.is_none_or(|it| it.matches(&kv.key, &kv.value)))
@@ -344,7 +344,7 @@ async fn content(reader: &Reader, subject: &Subject) -> Result<Option<Content>> 
                 return Ok(None);
             };
             let shows_secrets = *shows_secrets;
-            // Large values take a while.
+            // Format on a blocking thread, because large values take a while.
             let content = spawn_blocking(move || Content::of_value(&kv, shows_secrets));
             Ok(Some(content.await.unwrap_or_default()))
         }

@@ -7,12 +7,12 @@ use std::time::{Duration, Instant};
 use super::tree::{Kind, Row};
 
 const LIFETIME: Duration = Duration::from_secs(5);
-/// Beyond this number of keys, the older half loses its marks early.
+/// When this many keys are marked, the older half is unmarked early.
 const MAX_MARKS: usize = 10_000;
 
 #[derive(Default)]
 pub(super) struct Marks {
-    /// The time and the number of the last change of each key.
+    /// The time and the sequence number of each key's last change.
     keys: BTreeMap<Vec<u8>, (Instant, usize)>,
     changes: usize,
 }
@@ -33,7 +33,7 @@ impl Marks {
         self.keys.retain(|_, (time, _)| now - *time < LIFETIME);
     }
 
-    /// A closed prefix has the marks of its keys, also of deleted ones.
+    /// Whether the row changed recently. A closed prefix is marked if any key below it was written or deleted.
     pub(super) fn is_marked(&self, row: &Row) -> bool {
         match row.kind {
             Kind::Key => self.keys.contains_key(&row.name),

@@ -81,7 +81,7 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
     let (source, request) = args.levels.open(true, cx).await?;
     let mut levels = args.levels.levels()?;
     let first_directory = [&*levels.prefix, &levels.separator].concat();
-    // Rows have whole names, also if the prefix ends inside one.
+    // Cut the prefix back to its last separator, so that rows show whole names even if the prefix ends inside one.
     let length = common_directory(&levels, &levels.prefix, &levels.prefix, 0);
     levels.prefix.truncate(length);
     let reader = Reader {
@@ -100,12 +100,12 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
         status: Status::Loading,
         has_colors: printer.is_colorful(),
     };
-    // Messages would overwrite the screen.
+    // Silence the reporter, because its messages would overwrite the screen.
     cx.reporter().set_silent(true);
     let mut browser = Box::new(Browser::new(heading, reader, first_directory, cx));
     let ended = Box::pin(browser.run()).await;
     cx.reporter().set_silent(false);
-    // The screen breaks a long command into lines, which cannot be pasted.
+    // Print the undo commands again, because the screen wraps long commands so that they cannot be pasted.
     for command in &browser.undo_commands {
         let command = command.render(cx.connection_flags());
         cx.reporter().labelled("undo", &command);

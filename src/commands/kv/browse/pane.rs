@@ -12,7 +12,7 @@ use super::search::{Search, highlighted};
 use crate::commands::shared::wrap::{wrap_hanging, wrap_words};
 use crate::output::human_duration;
 
-/// The rest of an indented line is indented by this many further columns.
+/// Extra indentation for the continuation lines of an indented line, in columns.
 const HANGING: usize = 2;
 
 /// What the pane is about.
@@ -40,9 +40,9 @@ impl Subject {
     }
 }
 
-/// A part of a line of the content that fits into the pane.
+/// One screen line of a wrapped content line.
 struct Part {
-    /// The number of the line, and the first byte of the part in that line.
+    /// The index of the content line, and the byte offset at which this part starts in it.
     original: usize,
     start: usize,
     indent: usize,
@@ -67,7 +67,7 @@ pub(super) struct Pane {
 impl Pane {
     pub(super) fn show(&mut self, subject: Option<Subject>, content: Content) {
         if subject == self.subject {
-            // New versions come first, and must not move the selection to another one.
+            // New versions are inserted at the top, so find the selected version again by its revision.
             let revision = self.version().map(|kv| kv.mod_revision);
             let mut versions = content.versions.iter();
             self.version = versions
@@ -111,7 +111,7 @@ impl Pane {
         lines
     }
 
-    /// Marks the text in the lines, and scrolls to the first match. An empty text ends the search.
+    /// Highlights `text` in the lines, and scrolls to the first match. An empty text ends the search.
     pub(super) fn search(&mut self, text: &str) {
         let text = Filter::new(text, true).ok().filter(|_| !text.is_empty());
         self.search = text.map(|text| Search::new(text, &self.content));
@@ -129,7 +129,7 @@ impl Pane {
         self.select_match();
     }
 
-    /// In a history, Enter must revert to the version that is on the screen.
+    /// Scrolls to the current match. In a history it also selects that version, so that Enter reverts to what is on screen.
     fn select_match(&mut self) {
         self.version = self.version_of_match().unwrap_or(self.version);
         self.show_match();
@@ -173,8 +173,7 @@ impl Pane {
         self.first = self.first.max(end.saturating_sub(self.height)).min(start);
     }
 
-    /// Whether a change of this key changes the content. Large directories are not read again, since the server counts their
-    /// keys.
+    /// Whether a change of `key` requires a reload. Large directories are not reloaded, because the server would recount them.
     pub(super) fn is_changed_by(&self, key: &[u8]) -> bool {
         match &self.subject {
             Some(Subject::Value { key: shown, .. } | Subject::History { key: shown, .. }) => {
@@ -231,7 +230,7 @@ impl Pane {
         self.first = self.first.saturating_add_signed(lines).min(last);
     }
 
-    /// The lines on the screen, and whether each one names the selected version.
+    /// The visible lines, each with a flag for whether it is the heading of the selected version.
     pub(super) fn visible(&self) -> impl Iterator<Item = (Line<'static>, bool)> {
         let selected = self.content.versions.get(self.version).map(|it| it.0);
         let lines = self.lines.iter().skip(self.first).take(self.height);
@@ -244,7 +243,7 @@ impl Pane {
         })
     }
 
-    /// The visible part of the lines in percent, if there are more.
+    /// The scroll position in percent; `None` if all lines fit.
     pub(super) fn position(&self) -> Option<usize> {
         let last = self.lines.len().checked_sub(self.height)?;
         (last > 0).then(|| self.first * 100 / last)

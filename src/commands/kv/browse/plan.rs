@@ -1,4 +1,4 @@
-//! New keys, renames, reverts and undos. Each one reads the keys, is shown, and is written only if they are still the same.
+//! Plans for new keys, renames, reverts and undos. A plan is shown first, and written only if its keys have not changed since.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,7 +33,7 @@ pub(super) enum Intent {
     Undo(Written),
 }
 
-/// A write that can be undone. The history of the cluster has the keys before and after it.
+/// A write that can be undone. The keys before and after it are read from the cluster's history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Written {
     pub(super) ranges: Vec<KeyRange>,
@@ -41,7 +41,7 @@ pub(super) struct Written {
     pub(super) description: Description,
 }
 
-/// Names a change in notices and questions.
+/// Describes a change in notices and prompts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Description {
     /// As in "deleted 'a'".
@@ -59,13 +59,13 @@ impl Description {
     }
 }
 
-/// A key or a prefix for a description, which must not fill the screen.
+/// Quotes a key or a prefix for a description, shortened so that it does not fill the screen.
 pub(super) fn quoted(name: &[u8]) -> String {
     format!("'{}'", without_middle(&printable(name), 70))
 }
 
 impl Written {
-    /// For a deletion of more keys than one transaction can restore.
+    /// The command that undoes a deletion of more keys than one transaction can restore.
     pub(super) fn undelete_command(&self) -> Suggestion {
         Suggestion::on_cluster("undelete --rev")
             .arg(self.revision - 1)
@@ -82,7 +82,7 @@ impl Written {
 }
 
 pub(super) struct Plan {
-    /// From the current state of each key to the wanted one.
+    /// Each key's current state (`old`) and its wanted state (`new`).
     changes: Vec<KeyDifference>,
     pub(super) question: String,
     pub(super) description: Description,
@@ -140,7 +140,7 @@ impl Plan {
         self.changes.first().map_or(&[], KeyDifference::key)
     }
 
-    /// The keys that change, and the values of a single one.
+    /// The pane content for the confirmation: the changed keys and, for a single key, the difference of its values.
     pub(super) fn content(&self, shows_secrets: bool) -> Result<Content> {
         let mut text = String::new();
         for change in &self.changes {
@@ -171,7 +171,7 @@ impl Plan {
         let mut batch = Batch::default();
         for change in &self.changes {
             let key = change.key();
-            // A missing key has the revision 0.
+            // etcd compares the revision of a missing key as 0.
             let seen = change.old.as_ref().map_or(0, |kv| kv.mod_revision);
             let write = match &change.new {
                 Some(kv) => Write::Put {
@@ -214,7 +214,7 @@ async fn rename(
         KeyRange::single(from)
     };
     let keys = read(connection, &[range], 0).await?;
-    // Each key needs a put and a deletion.
+    // Each key needs a put and a delete, so only half as many keys fit into the transaction.
     if keys.len() > OPERATIONS / 2 {
         return Err(too_many().hint(message!("use `{}`", Suggestion::on_cluster("rename"))));
     }
@@ -239,7 +239,7 @@ async fn rename(
     Ok(Plan::of(changes, question, description))
 }
 
-/// The key keeps its lease, as in an edit.
+/// Plans writing an earlier value again. The key keeps its current lease, as in an edit.
 async fn revert(connection: &Connection, earlier: PbKeyValue) -> Result<Plan> {
     let mut keys = read(connection, &[KeyRange::single(&*earlier.key)], 0).await?;
     let Some(current) = keys.remove(&earlier.key) else {
@@ -291,8 +291,8 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     let mut changes = Vec::new();
     for key in keys {
         let (mut old, new) = (before.remove(&key), now.remove(&key));
-        // Revisions cannot be compared: each undo writes a new one, and the next undo must accept it.
-        // A key that the undo deletes belongs to another client if its lease has changed.
+        // Compare values, not revisions, because each undo writes a new revision that the next undo must accept. If the undo
+        // deletes the key, compare its lease too: a different lease means that another client owns the key.
         let is_deleted = old.is_none();
         let [current, written] = [new.as_ref(), after.get(&key)]
             .map(|kv| kv.map(|kv| (&kv.value, is_deleted.then_some(kv.lease))));
@@ -335,7 +335,7 @@ async fn require_absent(connection: &Connection, keys: &[KeyRange]) -> Result<()
     }
 }
 
-/// The keys at a revision; of each range at most one more than a transaction can have.
+/// Reads the ranges at a revision. Each is limited to one key more than fits into a transaction, so callers can detect that.
 async fn read(connection: &Connection, ranges: &[KeyRange], revision: i64) -> Result<Keys> {
     let mut keys = Keys::new();
     for range in ranges {

@@ -1,4 +1,4 @@
-//! The starts of the values that a wide window shows beside their keys.
+//! Value previews, which a wide window shows beside the keys.
 
 use std::collections::HashMap;
 
@@ -7,7 +7,7 @@ pub(super) struct Previews(HashMap<Vec<u8>, Preview>);
 
 #[derive(Default)]
 struct Preview {
-    /// After a change it stays until the new one is loaded, so that the row does not flicker.
+    /// The preview. After a change, the old text stays until the new one is loaded, so that the row does not flicker.
     text: String,
     /// Whether the value was requested since its last change.
     is_requested: bool,
@@ -18,7 +18,7 @@ impl Previews {
         self.0.get(key).map_or("", |preview| &preview.text)
     }
 
-    /// Forgets all other keys, and returns those that must be loaded. Each one is returned once.
+    /// Forgets the keys that are not visible, and returns the visible ones that must be loaded, each only once.
     pub(super) fn take_missing(&mut self, visible: &[&[u8]]) -> Vec<Vec<u8>> {
         self.0.retain(|key, _| visible.contains(&key.as_slice()));
         let mut missing = Vec::new();

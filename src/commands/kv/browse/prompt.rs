@@ -1,4 +1,4 @@
-//! A question in the last line, and the typed answer.
+//! The prompt in the last line, and the typed answer.
 
 use etcdtool_client::base::printable;
 use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
@@ -11,7 +11,7 @@ use crate::commands::shared::wrap::{wrap, wrap_words};
 pub(super) struct Prompt {
     pub(super) purpose: Purpose,
     question: String,
-    /// The answer before and after the cursor. It can begin as the name of a key, which need not be UTF-8.
+    /// The answer before and after the cursor. Stored as bytes, because it may be prefilled with a key that is not UTF-8.
     before: Vec<u8>,
     after: Vec<u8>,
 }
@@ -32,14 +32,14 @@ pub(super) enum Purpose {
         is_directory: bool,
     },
     Confirm(Confirmed),
-    /// Confirm the name of a protected context, before this is done.
+    /// The name of a protected context, which the user must type before this write runs.
     Context(Confirmed),
 }
 
 /// A write that needs a confirmation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Confirmed {
-    /// Delete a key, or a directory with a number of keys, unless it has changed since the revision.
+    /// Delete a key, or a directory that holds `keys` keys, unless it has changed since `revision`.
     Delete {
         name: Vec<u8>,
         keys: Option<i64>,
@@ -80,7 +80,7 @@ impl Prompt {
         String::from_utf8_lossy(&self.answer()).into_owned()
     }
 
-    /// The question, broken between words, and the answer with the cursor.
+    /// The word-wrapped prompt, followed by the answer with the cursor.
     pub(super) fn lines(&self, width: usize) -> Vec<Line<'static>> {
         let mut question = wrap_words(self.question.trim_end(), width);
         let last = question.pop().unwrap_or_default();
@@ -100,12 +100,12 @@ impl Prompt {
     }
 
     pub(super) fn press(&mut self, key: KeyEvent) {
-        // AltGr arrives as Ctrl and Alt on Windows.
+        // Require Ctrl alone, because AltGr arrives as Ctrl plus Alt on Windows.
         let has_control = key.modifiers == KeyModifiers::CONTROL;
         let starts_character = |byte: &u8| byte & 0xc0 != 0x80;
         let previous = self.before.iter().rposition(starts_character).unwrap_or(0);
         let next = self.after.iter().skip(1).position(starts_character);
-        let next = next.map_or(self.after.len(), |place| place + 1);
+        let next = next.map_or(self.after.len(), |index| index + 1);
         match key.code {
             KeyCode::Char('u') if has_control => self.before.clear(),
             KeyCode::Char(c) if !has_control => self.before.extend(c.to_string().bytes()),

@@ -18,7 +18,7 @@ use super::tree::{Page, Tree, Wanted, end_of};
 
 /// The maximum number of steps to find the last keys: two for each byte of a key.
 const MAX_STEPS: usize = 200;
-/// The number of keys that show the content of a directory.
+/// How many keys of a directory the pane lists.
 const PREVIEW: i64 = 100;
 /// A filter that is still being typed reads at most this many keys, values and bytes.
 const DRAFT_KEYS: i64 = 10_000;
@@ -29,11 +29,11 @@ const DRAFT_BYTES: usize = 2 << 20;
 pub(super) struct Reader {
     pub source: KeySource,
     pub levels: Levels,
-    /// All keys that can be read, sorted.
+    /// The sorted ranges that the user may read.
     pub ranges: Vec<KeyRange>,
-    /// Selects the keys of pages.
+    /// With a filter, pages contain only the matching keys.
     pub filter: Option<Filter>,
-    /// Its revision applies to each read.
+    /// The template for every read, including the revision to read at.
     pub request: GetRequest,
     pub timeout: Duration,
 }
@@ -52,7 +52,8 @@ impl Reader {
         Tree::new(self.shown_levels(), self.request.range.clone())
     }
 
-    /// Filtered keys are one list: a directory would hide matches, and deleting it would delete keys that are not shown.
+    /// The levels to display. With a filter the keys form a flat list, because a directory would hide matches, and deleting it
+    /// would also delete keys that are not shown.
     fn shown_levels(&self) -> Levels {
         let mut levels = self.levels.clone();
         if self.filter.is_some() {
@@ -61,14 +62,14 @@ impl Reader {
         levels
     }
 
-    /// Reads a part of a gap. Large directories are skipped by the next request.
+    /// Reads one page of a gap. If the page ends inside a directory, the next request skips the rest of that directory.
     pub(super) async fn page(&self, mut wanted: Wanted) -> Result<Page> {
         let (range, limit) = (&wanted.gap.range, wanted.gap.page);
         let response = match &self.filter {
             Some(filter) => self.matches(filter, range, limit, wanted.from_end).await?,
             None if wanted.from_end => {
                 let end = self.last_keys(range, limit).await?;
-                // No key is left out before the first one.
+                // If the last keys are the whole range, nothing is left before them, so treat the page as read from the start.
                 wanted.from_end = end != *range;
                 self.keys(end, limit).await?
             }
@@ -102,7 +103,7 @@ impl Reader {
         'ranges: for range in self.readable(range) {
             let request = GetRequest {
                 range,
-                // One more key shows that the search is incomplete.
+                // Read one extra key to detect that the search is incomplete.
                 limit: if filter.is_draft { keys_left + 1 } else { 0 },
                 keys_only: !filter.has_values,
                 ..self.request.clone()
@@ -110,8 +111,8 @@ impl Reader {
             let options = ScanOptions::new(self.timeout);
             let mut scan = Scan::start(self.source.clone(), request, options).await?;
             response.header.get_or_insert(*scan.header());
-            while let Some(piece) = scan.next().await? {
-                for pair in piece.pairs() {
+            while let Some(chunk) = scan.next().await? {
+                for pair in chunk.pairs() {
                     let pair = pair?;
                     if keys_left == 0 || bytes_left == 0 {
                         response.more = true;
@@ -140,7 +141,7 @@ impl Reader {
         Ok(response)
     }
 
-    /// The match after this row, or the one before it. The search continues at the other end of the keys.
+    /// The next or the previous match from the row `name`. The search wraps around.
     pub(super) async fn next_match(
         &self,
         filter: &Filter,
@@ -161,17 +162,17 @@ impl Reader {
         Ok(None)
     }
 
-    /// The end of a range with at most `limit` keys. A server that sorts in descending order would read the whole range, so
-    /// the keys in smaller and smaller parts of it are counted, with few round trips.
+    /// Finds the tail of a range that holds at most `limit` keys. A descending sort would make the server read the whole range,
+    /// so this counts the keys in ever smaller parts instead, in few round trips.
     async fn last_keys(&self, range: &KeyRange, limit: i64) -> Result<KeyRange> {
         let all = self.keys(range.clone(), 1).await?;
         let Some(kv) = all.kvs.into_iter().next().filter(|_| all.count > limit) else {
             return Ok(range.clone());
         };
         let mut rest = range.clone();
-        // Most keys of a level begin alike.
+        // Most keys of a level share a prefix, so begin by splitting at the prefixes of the first key.
         let mut parts = split_at_prefixes(range, &kv.key);
-        // If other clients delete the keys meanwhile, the search may not end.
+        // Limit the steps, because the search might never end while other clients delete keys.
         for _ in 0..MAX_STEPS {
             let counts = parts.iter().map(|part| self.keys(part.clone(), 1));
             let counts = join_all(counts).await;
@@ -222,7 +223,7 @@ impl Reader {
     async fn keys(&self, range: KeyRange, limit: i64) -> Result<PbRangeResponse> {
         let mut found = PbRangeResponse::default();
         for range in self.readable(&range) {
-            // The counts of all parts must be of one revision.
+            // Read the later parts at the first part's revision, so that the counts are consistent.
             let first = found.header.filter(|_| self.live_cluster().is_some());
             let request = GetRequest {
                 range,
@@ -237,7 +238,7 @@ impl Reader {
             found.more |= part.more;
             found.kvs.extend(part.kvs);
         }
-        // The header has the current revision, also in a read of an earlier one.
+        // etcd returns the current revision even for a read of an earlier one, so replace it with the requested revision.
         if let Some(header) = found.header.as_mut().filter(|_| self.request.revision > 0) {
             header.revision = self.request.revision;
         }

@@ -10,7 +10,7 @@ use super::state::{Focus, State};
 use super::tree::{Kind, Row};
 use crate::commands::shared::wrap::without_middle;
 
-/// The columns between a name and the start of its value, with room for the mark.
+/// Columns between a name and its value preview, including room for `MARK`.
 const SPACE: usize = 3;
 /// Follows the name of a row that has just changed.
 const MARK: &str = " ●";
@@ -55,7 +55,7 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
         pad(line, start);
         line.push_span(Span::styled(detail, Modifier::DIM));
         if row == selected {
-            // The mark has the width of the tree.
+            // Pad the line, so that the selection highlight spans the whole tree.
             pad(line, width);
             let mark = if state.focus == Focus::Tree {
                 Modifier::REVERSED
@@ -73,11 +73,11 @@ fn pad(line: &mut Line<'static>, width: usize) {
     line.push_span(" ".repeat(rest));
 }
 
-/// Shows the depth of rows in less than half of the width.
+/// Indents rows by their depth, using less than half of the width.
 struct Indent {
     /// The text for one level.
     level: &'static str,
-    /// The number of levels that are left out, so that those around the selection differ.
+    /// How many outer levels are omitted, so that the levels near the selection can still be distinguished.
     hidden: usize,
     most: usize,
 }
@@ -102,13 +102,13 @@ impl Indent {
     }
 }
 
-/// Long names keep their ends, by which pods differ.
+/// Formats a row's name. Long names are shortened in the middle, because pod names differ at the end.
 fn name_line(state: &State, row: &Row, indent: String, width: usize) -> Line<'static> {
     let own = printable(row.name.get(row.known..).unwrap_or_default());
     let (sign, name, style) = match row.kind {
         Kind::Directory { is_open: true } => ("▾ ", &*own, Modifier::BOLD),
         Kind::Directory { is_open: false } => ("▸ ", &*own, Modifier::BOLD),
-        // A key can have the name of its directory.
+        // A key can equal its directory's prefix, which leaves no name, so show `""`.
         Kind::Key if own.is_empty() => ("  ", "\"\"", Modifier::empty()),
         Kind::Key => ("  ", &*own, Modifier::empty()),
         Kind::Gap(_) => ("  ", "…", Modifier::DIM),

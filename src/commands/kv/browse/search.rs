@@ -21,10 +21,10 @@ const CURRENT: Style = Style::new()
 
 pub(super) struct Search {
     text: Filter,
-    /// The number of the line, and the bytes in that line.
+    /// Each match as its line index and its byte range in that line.
     matches: Vec<(usize, Range<usize>)>,
     current: usize,
-    /// The first match in the stored value, which formatting or shortening can hide.
+    /// The offset of the first match in the stored value. Formatting or shortening can hide that match in the lines.
     stored_at: Option<usize>,
 }
 
@@ -40,7 +40,7 @@ impl Search {
         search
     }
 
-    /// Finds the matches in a new content.
+    /// Searches again after the content has changed.
     pub(super) fn update(&mut self, content: &Content) {
         self.stored_at = self.text.find_in(&content.stored).next().map(|it| it.start);
         self.matches.clear();
@@ -56,7 +56,7 @@ impl Search {
         self.current = self.current.min(self.matches.len().saturating_sub(1));
     }
 
-    /// Selects the next or the previous match, and continues at the other end.
+    /// Selects the next or the previous match, wrapping around at the ends.
     pub(super) fn step(&mut self, is_backward: bool) {
         let count = self.matches.len().max(1);
         self.current = (self.current + if is_backward { count - 1 } else { 1 }) % count;
@@ -68,7 +68,7 @@ impl Search {
         Some((*line, bytes.start))
     }
 
-    /// `is_whole` is whether the lines have the whole value.
+    /// Describes the search result for the heading. `is_whole` is whether the lines show the whole value.
     pub(super) fn summary(&self, is_whole: bool) -> String {
         let (text, count) = (printable(self.text.text.as_bytes()), self.matches.len());
         let scope = if is_whole {
@@ -99,7 +99,7 @@ impl Search {
     }
 }
 
-/// Adds styles to sorted ranges of bytes. The spans begin at the byte `start`.
+/// Applies styles to the sorted byte `ranges` of a line. `spans` begin at byte `start` of that line.
 pub(super) fn highlighted(
     spans: &[Span<'_>],
     mut start: usize,

@@ -5,7 +5,7 @@ use etcdtool_client::kv::KeyRange;
 /// How often the parts of a range are halved in one step.
 const HALVINGS: usize = 4;
 
-/// Splits a range after the keys that share each prefix of this one.
+/// Splits a range where each prefix of `key` ends, from the longest prefix to the shortest.
 pub(super) fn split_at_prefixes(range: &KeyRange, key: &[u8]) -> Vec<KeyRange> {
     let mut parts = Vec::new();
     let mut start = range.key().to_vec();
@@ -21,7 +21,7 @@ pub(super) fn split_at_prefixes(range: &KeyRange, key: &[u8]) -> Vec<KeyRange> {
     parts
 }
 
-/// Splits a range at texts that are about equally distant.
+/// Splits a range into parts that cover about equal shares of the key space.
 pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
     let mut ends = vec![
         range.key().to_vec(),
@@ -43,16 +43,16 @@ pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
         .collect()
 }
 
-/// A short text between two others, read as fractions. An end of NUL is no bound.
+/// A short key halfway between `low` and `high`, which are read as base-256 fractions. A `high` of NUL means no upper bound.
 fn middle(low: &[u8], high: &[u8]) -> Vec<u8> {
-    let digit = |text: &[u8], place: usize| u16::from(text.get(place).copied().unwrap_or(0));
+    let digit = |text: &[u8], index: usize| u16::from(text.get(index).copied().unwrap_or(0));
     let is_unbounded = high == b"\0";
     let mut middle = Vec::new();
-    // The remainder of the sum of all earlier digits, divided by two.
+    // Add both keys digit by digit, propagate the carries, then halve the sum.
     let mut sums = Vec::new();
-    for place in 0..=low.len().max(high.len()) {
-        let high = if is_unbounded { 0 } else { digit(high, place) };
-        sums.push(digit(low, place) + high);
+    for index in 0..=low.len().max(high.len()) {
+        let high = if is_unbounded { 0 } else { digit(high, index) };
+        sums.push(digit(low, index) + high);
     }
     let mut carry = 0;
     for sum in sums.iter_mut().rev() {
@@ -65,7 +65,7 @@ fn middle(low: &[u8], high: &[u8]) -> Vec<u8> {
         let value = (rest << 8) + sum;
         middle.push(u8::try_from(value >> 1).unwrap_or(u8::MAX));
         rest = value & 1;
-        // The rest of the digits is not needed.
+        // Stop as soon as the result is greater than `low`, to keep it short.
         if middle.as_slice() > low {
             break;
         }

@@ -16,9 +16,9 @@ use super::prompt::{Confirmed, Prompt, Purpose};
 use super::tree::{Kind, Page, Row, Tree, Wanted};
 use crate::commands::shared::wrap::{without_middle, wrap, wrap_words};
 
-/// A narrower terminal shows either the tree or the pane.
+/// The minimum width for showing both the tree and the pane.
 const MIN_BOTH: u16 = 70;
-/// From this width on, each key has the start of its value beside it.
+/// The minimum width for showing a value preview beside each key.
 const MIN_WIDE: u16 = 120;
 
 const TREE_KEYS: &str =
@@ -41,17 +41,17 @@ pub(super) struct State {
     /// Whether the pane must be loaded again, since the key has changed.
     pub(super) is_outdated: bool,
     pub(super) prompt: Option<Prompt>,
-    /// The result of the last action. It stays until the next key.
+    /// The result of the last action. It stays until the next key press.
     pub(super) notice: Message,
     /// A notice about an outage, and the text that replaces it when the cluster is back.
     pub(super) outage: Option<[Message; 2]>,
-    /// For the commands in a notice.
+    /// The connection flags to include in commands that a notice suggests.
     flags: ConnectionFlags,
-    /// Why the view is incomplete. It stays as long as its cause.
+    /// Why the view is incomplete. It is shown until the cause is gone.
     pub(super) problem: Option<String>,
     /// The filter of the shown keys.
     pub(super) filter: Option<Filter>,
-    /// Whether the draft of a filter has left keys unread.
+    /// Whether the draft filter stopped before it had searched all keys.
     pub(super) has_unread_keys: bool,
     /// Whether only the keys that the user may read are shown.
     pub(super) is_limited: bool,
@@ -62,11 +62,11 @@ pub(super) struct State {
     pub(super) areas: Areas,
     /// The line of the selected row on the screen.
     line: usize,
-    /// Steps that wait until a gap is loaded.
+    /// Selection moves that are pending until a gap is loaded.
     steps: isize,
 }
 
-/// The part in which keys move.
+/// The part of the screen that receives key presses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Focus {
     Tree,
@@ -130,7 +130,7 @@ impl State {
             _ if size.width >= MIN_WIDE || self.filter.is_some() => size.width / 2,
             _ => size.width * 2 / 5,
         };
-        // A line and a space stand between both.
+        // Leave two columns between the tree and the pane, for a vertical line and a space.
         let between = if (1..size.width).contains(&tree_width) {
             2
         } else {
@@ -145,7 +145,7 @@ impl State {
             bottom,
         };
         self.line = self.line.min(self.height().saturating_sub(1));
-        // A hidden pane is later shown in the whole width.
+        // Wrap a hidden pane at the full width, because it will be shown at that width.
         let width = if pane.is_empty() {
             size.width
         } else {
@@ -154,7 +154,7 @@ impl State {
         self.pane.fit(width.into(), self.height());
     }
 
-    /// The full name of the selected row, and below it the question, the notice or the most useful keys.
+    /// The full name of the selected row, and below it the prompt, the notice or the main key bindings.
     pub(super) fn bottom_lines(&self, size: Size) -> Vec<Line<'static>> {
         let width = usize::from(size.width);
         let subject = self.subject();
@@ -191,7 +191,7 @@ impl State {
         self.areas.top.width >= MIN_WIDE
     }
 
-    /// The first visible row of the tree. The screen is not left empty while rows are hidden above it.
+    /// The first visible row of the tree, chosen so that no space stays empty while rows are hidden above.
     pub(super) fn first_row(&self) -> usize {
         let last_page = self.tree.rows().len().saturating_sub(self.height());
         self.tree
@@ -208,7 +208,7 @@ impl State {
             .take(self.height())
     }
 
-    /// The gap to load next: the nearest one on the screen, or a page above or below.
+    /// The gap to load next: the one nearest to the selection, on the screen or within one page of it.
     pub(super) fn wanted(&self) -> Option<Wanted> {
         let (first, height) = (self.first_row(), self.height().max(1));
         self.tree
@@ -232,7 +232,7 @@ impl State {
         self.counts.take_missing(&Vec::from_iter(prefixes))
     }
 
-    /// Whether the rows have every key that passes the filter.
+    /// Whether every key that passes the filter has been loaded.
     pub(super) fn has_all_matches(&self) -> bool {
         !self.has_unread_keys && !self.tree.rows().iter().any(Row::is_gap)
     }
@@ -273,7 +273,7 @@ impl State {
         self.prompt = Some(Prompt::confirmation(Confirmed::Proposal, question));
     }
 
-    /// Replaces a notice about an outage, whose reason and advice no longer hold.
+    /// Replaces the outage notice once the cluster is back, because its reason and advice no longer apply.
     pub(super) fn end_outage(&mut self) {
         if let Some([during, after]) = self.outage.take()
             && self.notice == during
@@ -302,7 +302,7 @@ impl State {
         self.steps = self.follow(|tree| tree.step(rows + waiting));
     }
 
-    /// Adds loaded rows, and takes the steps that have waited for them.
+    /// Adds loaded rows, and makes the selection moves that were waiting for them.
     pub(super) fn fill(&mut self, page: Page) {
         self.has_unread_keys = page.has_more && self.filter.as_ref().is_some_and(|it| it.is_draft);
         self.tree.fill(page);
@@ -318,7 +318,7 @@ impl State {
         self.line = self.height() / 2;
     }
 
-    /// Selects another row, and scrolls only if that one is not on the screen.
+    /// Changes the selection with `select`, and scrolls only if the new row is off screen.
     pub(super) fn follow<T>(&mut self, select: impl FnOnce(&mut Tree) -> T) -> T {
         let first = self.first_row();
         let result = select(&mut self.tree);

@@ -31,10 +31,10 @@ pub enum Relocation {
 }
 
 impl CopyOutput {
-    /// The result for people.
+    /// The human-readable result.
     fn sentence(&self) -> String {
         let counts = &self.counts;
-        // `copy` does not write equal keys.
+        // `rename` also writes keys that are equal at the destination, while `copy` skips them.
         let (done, planned, written, equal) = match self.what {
             Relocation::Copy => ("copied", "would copy", 0, counts.equal),
             Relocation::Rename => ("renamed", "would rename", counts.equal, 0),

@@ -17,7 +17,7 @@ pub(crate) enum Mistake {
 }
 
 impl Mistake {
-    /// Says how to go on after a rename. The line in the warning no longer works then, because its source is gone.
+    /// Explains how to fix the name after a rename. The command in the first warning no longer works, because its source is gone.
     pub(crate) fn report_renamed(&self, request: &CopyRequest, cx: &Context) {
         let to = request.rewrite.to();
         cx.reporter().warn_always(&match self {
@@ -25,7 +25,7 @@ impl Mistake {
                 "the key has already moved: `{}` corrects its name",
                 Suggestion::on_cluster("rename --exact").operand(to).operand(name)
             ),
-            // Other keys can have the same prefix, so one command for all of them would be a guess.
+            // Other keys may share the prefix, so a single command that fixes all names would be a guess.
             Self::Prefix => message!(
                 "the keys have already moved, so that line no longer finds them: `{}` lists their new names, and rename --exact corrects each",
                 Suggestion::on_cluster("get --keys-only --prefix").operand(to)
@@ -34,7 +34,7 @@ impl Mistake {
     }
 }
 
-/// Prints the warning with the line that was probably meant. `command` is that line without the two names.
+/// Warns about a probable slash mistake and suggests the corrected command. `command` is that command without the two names.
 pub(crate) async fn warn(
     request: &CopyRequest,
     selection: &Selection,
@@ -47,7 +47,7 @@ pub(crate) async fn warn(
     }
     let with_slash = |name: &[u8]| [name, b"/"].concat();
     let (source, destination) = (printable(from), printable(to));
-    // Also with --quiet, because the next such copy overwrites this one.
+    // Warn even with --quiet, because the next copy with the same mistake would overwrite this one.
     let warn = |effect: String, meant: Suggestion| {
         let warning = message!("{effect}; you probably meant `{}`", meant);
         cx.reporter().warn_always(&warning);
@@ -67,7 +67,7 @@ pub(crate) async fn warn(
         }));
     }
     if is_folder(to) {
-        // Without such keys, the slash is probably meant, as from `job-1` to `jobs/1`.
+        // If no key is below `from/`, the slash is probably intended, as in renaming `job-1` to `jobs/1`.
         if request.count(KeyRange::prefix(with_slash(from))).await? == 0 {
             return Ok(None);
         }
@@ -76,7 +76,8 @@ pub(crate) async fn warn(
             command.operand(with_slash(from)).operand(to),
         );
     } else {
-        // A destination such as `old-` is meant as a prefix, and a single key named `archive/` is getting a proper name.
+        // Do not warn if the destination is clearly a prefix, such as `old-`, or if a single key like `archive/` is being
+        // renamed.
         let is_meant = request.is_exact
             || to.last().is_some_and(u8::is_ascii_punctuation)
             || selection.keys == 1 && request.count(KeyRange::single(from)).await? == 1;

@@ -17,7 +17,7 @@ pub(crate) struct Selection {
     pub(super) is_key: bool,
 }
 
-/// Refuses the names that are wrong whatever keys exist.
+/// Rejects names that are invalid regardless of which keys exist.
 pub(crate) fn check_names(
     rewrite: &PrefixRewrite,
     is_exact: bool,
@@ -70,7 +70,7 @@ pub(crate) async fn select(
             "'{name}' also selects {others} with this prefix; --exact selects only '{name}'"
         );
         if asks {
-            // It explains the question.
+            // Warn even with --quiet, because the warning explains the prompt that follows.
             cx.reporter().warn_always(&warning);
         } else {
             cx.reporter().warn(&warning);
@@ -90,7 +90,7 @@ pub(super) fn is_folder(name: &[u8]) -> bool {
     name.is_empty() || name.ends_with(b"/")
 }
 
-/// The copies would be copied again, or overwrite keys that are not copied yet.
+/// The error for overlapping prefixes: copies would be copied again, or would overwrite keys that are not copied yet.
 fn overlapping_prefixes() -> Error {
     Error::usage("within one cluster, neither prefix may begin with the other").hint(
         "--exact selects a single key; for all keys with the prefix, use a third prefix in between",

@@ -29,8 +29,8 @@ pub(super) async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> 
         .filtered(&args.filter.patterns(), 0)
         .with_progress(cx.reporter());
     let mut selected = Vec::new();
-    while let Some(piece) = scan.next().await? {
-        for pair in piece.pairs() {
+    while let Some(chunk) = scan.next().await? {
+        for pair in chunk.pairs() {
             let pair = pair?;
             selected.push(Compare {
                 key: pair.key.to_vec(),
@@ -47,7 +47,7 @@ pub(super) async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> 
             counted(selected.len(), "key", "keys")
         ))?;
     }
-    // A signal must not end the command before it has printed its undo command.
+    // Handle signals, so that the undo command is printed even after an interruption.
     let (stopper, stop) = watch::channel(false);
     let work = delete(selected, *scan.header(), connection, cx, printer, stop);
     run_until_signal(Box::pin(work), stopper, cx).await
@@ -72,7 +72,7 @@ async fn delete(
     };
     let mut writer = BulkWriter::new(connection, options);
     let mut written = Ok(());
-    // The writer sends its first transaction alone.
+    // Queue one conditional delete per key. The writer sends its first transaction on its own, before any other.
     for (index, unchanged) in selected.iter().enumerate() {
         let entry = Entry {
             conditions: std::slice::from_ref(unchanged),
@@ -95,7 +95,7 @@ async fn delete(
             WriteResult::Written(revision) => {
                 deleted += 1;
                 revisions.add(revision);
-                // The key existed, because its condition held.
+                // The condition held, so the key existed and its deletion belongs in the checksum.
                 if let Some(unchanged) = selected.get(index) {
                     checksum.add(revision, &unchanged.key, None);
                 }
@@ -115,7 +115,7 @@ async fn delete(
     );
     let is_stopped = *stop.borrow();
     match refused.and(written) {
-        // After a signal nothing waits for the cluster.
+        // After a signal the writer stops waiting for the cluster, so report the interruption instead of this error.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
         written => written.map_err(|error| error.after_writing(deleted))?,
     }
@@ -137,7 +137,8 @@ async fn delete(
     }))
 }
 
-/// The only selected key, or the longest prefix of all of them, and whether it is a prefix. The keys are in ascending order.
+/// The scope of the undo command: the only selected key or the keys' longest common prefix, and whether it is a prefix.
+/// `selected` must be in ascending order.
 fn scope(selected: &[Compare]) -> (Vec<u8>, bool) {
     let [first, last] =
         [selected.first(), selected.last()].map(|it| it.map_or(&[][..], |it| &it.key));

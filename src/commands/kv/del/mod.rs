@@ -1,4 +1,4 @@
-//! `del`: deletes keys, after checks and questions that prevent accidents.
+//! `del`: deletes keys, after checks and prompts that prevent accidents.
 
 mod matching;
 pub mod output;
@@ -32,7 +32,8 @@ Examples:
   etcdtool del a f --range                 # a up to, not including, f
   etcdtool del leader --if-value $HOSTNAME # exit code 5 if another host leads";
 
-/// With more keys, only their number is compared after the question: to compare revisions, members read all values.
+/// Up to this many keys, a confirmed deletion checks that no key has changed since the prompt. Above it, only the key count is
+/// compared, because comparing revisions makes the members read all values.
 const MAX_COMPARED: i64 = 1000;
 
 /// Delete a key or a range of keys
@@ -68,7 +69,7 @@ impl DelArgs {
         }
     }
 
-    /// A flag that has no effect inside a transaction.
+    /// The first given flag that has no effect inside a transaction.
     pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
         let flags = [
             (self.guard.dry_run, "--dry-run"),
@@ -84,7 +85,7 @@ impl DelArgs {
             .find_map(|(given, flag)| given.then_some(flag))
     }
 
-    /// Refuses probable mistakes. A dry run shows their effect.
+    /// Rejects probable mistakes. A dry run only warns about a missing `--all`, so that it can show the effect.
     fn check(&self, request: &DeleteRequest, cx: &Context) -> Result<()> {
         let is_conditional = !self.conditions.compares(request.range.key()).is_empty();
         if is_conditional && !request.range.is_single() {
@@ -140,7 +141,7 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
                     .await;
             }
             if count(&connection, &request.range).await?.count != confirmed.count {
-                return Err(changed_since_question());
+                return Err(changed_since_prompt());
             }
         }
     }
@@ -170,8 +171,8 @@ pub(crate) async fn delete(connection: &Connection, request: &DeleteRequest) -> 
     Ok(response.into())
 }
 
-/// Deletes a range. etcd stops waiting after some seconds, although it goes on with a large deletion: then a read shows that no
-/// key is left.
+/// Deletes a range. For a large deletion, etcd times out after some seconds but keeps deleting, so after a lost response a read
+/// checks whether any key is left.
 async fn delete_range(
     connection: &Connection,
     request: &DeleteRequest,
@@ -179,7 +180,7 @@ async fn delete_range(
 ) -> Result<DelOutput> {
     let mut kv = connection.kv().await?;
     let key = request.range.key();
-    // For the number of deleted keys. The user may not be allowed to read.
+    // Note the revision, to count the deleted keys if the response is lost. Ignore errors: the user may not be allowed to read.
     let before = kv.get(key, None).await.ok();
     let before = before.and_then(|found| Some(found.header()?.revision()));
     let deleted = kv.delete(key, Some(request.options())).await;
@@ -200,7 +201,7 @@ async fn delete_range(
         if now.count > 0 {
             return Ok(None);
         }
-        // A range that was empty anyway proves nothing: the request may still wait, and delete later keys.
+        // An already empty range proves nothing, because the request may still be pending and delete keys later.
         let deleted = count(before).await?.count;
         Ok((deleted > 0).then_some(PbDeleteResponse {
             header: now.header,
@@ -226,7 +227,7 @@ pub(crate) async fn delete_unchanged(
     delete_if(connection, &request, &[unchanged], &FenceOptions::default()).await
 }
 
-/// Deletes the keys with a prefix, unless they have changed since this revision, at which there were `keys` of them.
+/// Deletes the `keys` keys that had this prefix at `revision`, unless they have changed since.
 pub(crate) async fn delete_unchanged_prefix(
     connection: &Connection,
     prefix: &[u8],
@@ -246,7 +247,7 @@ pub(crate) async fn delete_unchanged_prefix(
     } else if count(connection, &request.range).await?.count == keys {
         delete_range(connection, &request, cx).await
     } else {
-        Err(changed_since_question())
+        Err(changed_since_prompt())
     }
 }
 
@@ -269,13 +270,13 @@ async fn delete_if(
     }
 }
 
-/// The range when the user was asked.
+/// The state of the range when the user was asked.
 struct Confirmed {
     count: i64,
     revision: i64,
 }
 
-/// Deletes the range, unless one of its keys was written since the question.
+/// Deletes the range, unless one of its keys was written since the prompt.
 async fn delete_confirmed(
     connection: &Connection,
     request: &DeleteRequest,
@@ -296,11 +297,11 @@ async fn delete_confirmed(
         Some(PbTxnOpResponse::ResponseDeleteRange(deleted)) => {
             Ok(PbDeleteResponse { header, ..deleted }.into())
         }
-        _ => Err(changed_since_question()),
+        _ => Err(changed_since_prompt()),
     }
 }
 
-fn changed_since_question() -> Error {
+fn changed_since_prompt() -> Error {
     let message =
         "nothing was deleted: keys of the range were written after the confirmation prompt";
     Error::new(Kind::ConditionNotMet, message).hint("run the same command again")
@@ -346,7 +347,7 @@ async fn dry_run(
     Ok(Outcome::DONE)
 }
 
-/// Returns none if there is at most one key, which needs no question.
+/// Asks for confirmation, and returns the confirmed state. Returns `None` without asking if there is at most one key.
 async fn ask(
     connection: &Connection,
     request: &DeleteRequest,

@@ -116,7 +116,7 @@ impl DiffArgs {
         [&self.old, &self.new].map(|source| source.clone().unwrap_or(Compared::Revision(0)))
     }
 
-    /// Whether the current cluster and its settings are not used.
+    /// Whether neither source needs the current cluster or its settings.
     pub fn is_local(&self) -> bool {
         !self.sources().iter().any(Compared::needs_cluster)
     }
@@ -127,7 +127,7 @@ impl DiffArgs {
 }
 
 pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    // With a variable that is not set, any two sources would be equal.
+    // Reject an empty prefix, as from an unset variable, because it would make any two sources look equal.
     if args.exclude.iter().any(|prefix| prefix.is_empty()) {
         return Err(Error::usage("--exclude: an empty prefix excludes all keys"));
     }
@@ -136,7 +136,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
             "only one of OLD and NEW can be standard input",
         ));
     }
-    // Refuses a wrong format before anything is sent.
+    // Reject an unsupported output format before anything is sent.
     printer.check::<DiffSummaryOutput>()?;
     let mut show = if args.summary {
         None
@@ -160,7 +160,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
         }
     }
     let (stats, (old_revision, new_revision)) = (diff.stats(), diff.revisions());
-    // Removes the progress bar.
+    // Drop the diff now to remove its progress bar.
     drop(diff);
     let text_files = args
         .sources()
@@ -197,7 +197,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     Outcome::of_verdict(shown, failure)
 }
 
-/// Warns if the prefix selects no key at all, or none of a file. `text_files` is whether each source is such a file.
+/// Warns if the prefix selects no key at all, or none in a text file. `text_files` marks the sources that are text files.
 fn warn_of_wrong_prefix(args: &DiffArgs, stats: DiffStats, text_files: [bool; 2], cx: &Context) {
     if stats.changed + stats.equal > 0 {
         return;
@@ -219,7 +219,7 @@ fn warn_of_wrong_prefix(args: &DiffArgs, stats: DiffStats, text_files: [bool; 2]
     }
 }
 
-/// A pipe is read as a snapshot by default, and looks damaged if it has another format.
+/// Adds a hint about `--format`, because a pipe is read as a snapshot by default and any other format looks damaged.
 fn mention_format(args: &DiffArgs, error: Error) -> Error {
     if error.kind() != Kind::Unhealthy || !args.sources().iter().any(Compared::is_stream) {
         return error;
@@ -273,7 +273,7 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
                     "the endpoints are members of one cluster: comparing both as of revision {revision}"
                 ));
             }
-            // The address may be that of a mirror's destination, which is not behind the tunnel.
+            // The user may mean a mirror's destination outside the tunnel, so refuse to compare the cluster with itself.
             if may_be_itself && !are_members && is_same_behind_tunnel(old, new, timeout).await? {
                 return Err(Error::usage("OLD and NEW are the same cluster: HOST:PORT is also reached through the tunnel")
                     .hint("for a cluster outside the tunnel, create a context and write @NAME; to compare two members, name both"));

@@ -25,9 +25,9 @@ const REVISION: &str = "rev=";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Compared {
-    /// The current cluster as of a revision; 0 for the current one.
+    /// The current cluster as of a revision; 0 means the latest revision.
     Revision(i64),
-    /// The name with the `@`.
+    /// A context name, including the `@`.
     Context(String),
     Endpoints(String),
     File(Address),
@@ -58,7 +58,7 @@ impl Compared {
         matches!(self, Self::Revision(_) | Self::Endpoints(_))
     }
 
-    /// Whether it is a single endpoint, and so perhaps a certain member.
+    /// Whether the source is a single endpoint, and so may stand for one specific member.
     pub(crate) fn is_endpoint(&self) -> bool {
         matches!(self, Self::Endpoints(list) if !list.contains(','))
     }
@@ -75,8 +75,8 @@ impl Compared {
         matches!(self, Self::File(_))
     }
 
-    /// The file, if it is in a format of `import`. A stream can be read only once, so it is a snapshot unless a flag
-    /// describes its text.
+    /// The file's path, if it is in a text format that `import` reads. A stream can be read only once, so it counts as a snapshot
+    /// unless a flag such as `--format` is given.
     pub(super) fn text_file(&self, options: &FileOptions, cx: &Context) -> Option<&Path> {
         let Self::File(address) = self else {
             return None;
@@ -138,7 +138,7 @@ impl Compared {
     }
 }
 
-/// The keys with a prefix in a state of the current cluster.
+/// Opens the current cluster's keys with this prefix, as of `when`.
 pub(super) async fn stored(when: &When, prefix: Vec<u8>, cx: &Context) -> Result<DiffSource> {
     let range = KeyRange::prefix(prefix.clone());
     let State { keys, revision, .. } = when.open(&range, Purpose::Show, &cx.access()).await?;
@@ -159,14 +159,14 @@ pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Resul
 
 /// The settings of `@NAME`.
 pub(crate) fn of_context(name: &str, cx: &Context) -> Result<Settings> {
-    // The variables of the current cluster and of a destination don't apply.
+    // Ignore the environment variables for the current cluster and for a destination, because they describe other clusters.
     let environment = cx.environment().clone().without_cluster();
     let flags = DestinationOptions::default();
     let settings = cx.settings().of_context(name, &flags, &environment)?;
     settings.ok_or_else(|| Error::usage(format!("{name} is no context")))
 }
 
-/// The settings with the same certificates and user as for `--endpoints`.
+/// Settings for these endpoints, with the certificates and the user that `--endpoints` would get.
 fn of_endpoints(list: &str, cx: &Context) -> Result<ConnectionSettings> {
     let settings = cx.settings().with_endpoints(list, cx.environment())?;
     for warning in &settings.warnings {

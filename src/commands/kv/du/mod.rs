@@ -74,7 +74,7 @@ impl DuArgs {
         &self.levels.source
     }
 
-    /// The depth to sum up, and on a terminal the order of the rows.
+    /// How many levels to sum up, and on a terminal the ranking that sorts the rows.
     fn layout<R: Ranked>(&self, levels: &Levels, printer: &Printer) -> (usize, Option<Ranking<R>>) {
         if !printer.is_auto_on_terminal() {
             return (self.depth.unwrap_or(1), None);
@@ -83,7 +83,7 @@ impl DuArgs {
         (self.depth.unwrap_or(MAX_DEPTH), Some(ranking))
     }
 
-    /// The keys with which `current` is compared, and their revision.
+    /// Opens the earlier state to compare `current` with, and returns it with its revision.
     async fn earlier(
         &self,
         current: &KeySource,
@@ -93,7 +93,7 @@ impl DuArgs {
         let options = &self.source().when;
         let when = match (&self.since, self.since_rev) {
             (Some(since), _) if self.source().file() != Some(since) => self.since(since)?,
-            // With --rev, the current source can be a file that lacks the earlier revision.
+            // Look the revision up in the backups, because with --rev the current source can be a file that does not have it.
             (None, Some(revision))
                 if options.from.is_none()
                     && options.time.at.is_none()
@@ -107,7 +107,7 @@ impl DuArgs {
         Ok((state.keys, state.revision))
     }
 
-    /// The value of `--since` is a time unless there is such a file.
+    /// Interprets the value of `--since`: as a file if that exists, and otherwise as a time.
     fn since(&self, since: &Address) -> Result<When> {
         let (text, file) = (since.to_string(), When::snapshot(since.clone()));
         if since.file().is_none_or(Path::exists) {
@@ -139,9 +139,9 @@ pub async fn run(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<O
     let options = ScanOptions::new(cx.command_timeout());
     let mut scan = Scan::start(source, request, options).await?;
     show.begin(*scan.header())?;
-    while let Some(piece) = scan.next().await? {
-        progress.advance(piece.len() as u64);
-        for pair in piece.pairs() {
+    while let Some(chunk) = scan.next().await? {
+        progress.advance(chunk.len() as u64);
+        for pair in chunk.pairs() {
             for used in usage.add(&pair?) {
                 add_row(used, &mut ranking, &mut show)?;
             }

@@ -1,4 +1,4 @@
-//! The table of `du` on a terminal: the largest directories first, down to the level at which the keys divide.
+//! The table of `du` on a terminal: the largest directories first, down to the first level that has several directories.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -13,12 +13,12 @@ use crate::output::{Cell, Text, prefixes};
 
 /// The deepest level that is shown without `--depth`.
 pub(super) const MAX_DEPTH: usize = 4;
-/// The number of directories that are kept of each level.
+/// How many directories to keep per level.
 const MAX_ROWS: usize = 100;
 
 pub(super) trait Ranked: Row {
     fn name(&self) -> &[u8];
-    /// Empty for a directory.
+    /// The label of a special row, such as the total; empty for a directory.
     fn note(&self) -> &'static str;
     /// The keys, bytes and revisions, or their growth.
     fn numbers(&self) -> [i128; 3];
@@ -27,7 +27,7 @@ pub(super) trait Ranked: Row {
 
 /// Collects the largest directories.
 pub(super) struct Ranking<R> {
-    /// None if all levels are shown.
+    /// Used to choose the depth automatically; `None` if all levels are shown.
     levels: Option<Levels>,
     rows: BTreeMap<usize, Largest<R>>,
     /// The total, and the top keys.
@@ -37,7 +37,7 @@ pub(super) struct Ranking<R> {
 
 struct Largest<R> {
     rows: Vec<R>,
-    /// Includes the rows that were dropped.
+    /// The number of directories on this level, including those dropped from `rows`.
     count: usize,
 }
 
@@ -85,8 +85,8 @@ impl<R: Ranked> Ranking<R> {
         out.table(table)
     }
 
-    /// The difference between the total and the directories. If a level is shown because the one above it has a single
-    /// directory, that level counts, and otherwise the first one.
+    /// The numbers for the "other keys" row: the total minus the shown directories. Among nested directories, the innermost ones
+    /// count if the depth was chosen automatically, and otherwise the outermost.
     fn rest(&self, directories: &[R]) -> Option<[i128; 3]> {
         let mut rest = self.last.first()?.numbers();
         for row in directories {
@@ -128,7 +128,7 @@ impl<R: Ranked> Ranking<R> {
     }
 }
 
-/// The number of names between the prefix and the end of the directory. It is 0 for `/`, which has no name.
+/// How many levels `directory` is below the prefix. `/` is level 0, because it has no name.
 fn level(directory: &[u8], levels: &Levels) -> usize {
     let start = levels.prefix.len();
     let next = |known: &usize| levels.below(directory, *known).map(<[u8]>::len);

@@ -8,23 +8,23 @@ use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::private;
 use etcdtool_client::base::process::{self, TemporaryFolder};
 
-/// The start of the names of temporary files and folders.
+/// The name prefix of temporary files and folders.
 const PREFIX: &str = "etcdtool-edit-";
-/// The system has it.
+/// The editor to use if VISUAL and EDITOR are not set.
 const DEFAULT: &str = if cfg!(windows) { "notepad" } else { "vi" };
 
 pub(super) struct Editor {
     command: Vec<OsString>,
-    /// The end of the file's name.
+    /// The file extension, including the dot.
     suffix: String,
-    /// What the editor was opened with first; later texts have changes of the user.
+    /// The text that the editor was first opened with, to detect whether the user has changed it.
     text: Option<String>,
     /// The content of the file when the editor last ended.
     saved: Option<Vec<u8>>,
 }
 
 impl Editor {
-    /// `extension` selects the syntax in the editor.
+    /// Finds the user's editor. `extension` is the file extension, from which the editor chooses its syntax highlighting.
     pub(super) fn new(extension: &str) -> Result<Self> {
         let variables = ["VISUAL", "EDITOR"].into_iter().filter_map(env::var_os);
         let mut variables = variables.filter(|command| !command.is_empty());
@@ -43,7 +43,7 @@ impl Editor {
     /// Opens the text in the editor, and returns the saved text.
     pub(super) async fn edit(&mut self, text: &str) -> Result<String> {
         self.text.get_or_insert_with(|| text.to_owned());
-        // Editors write swap and backup files beside the file.
+        // Use a temporary folder, because editors write swap and backup files beside the file.
         let folder = TemporaryFolder::create(&env::temp_dir(), PREFIX);
         let folder =
             folder.map_err(|error| failed("cannot create a temporary directory", &error))?;
@@ -61,7 +61,7 @@ impl Editor {
         let status = status
             .await
             .map_err(|error| failed(&format!("cannot run {name}"), &error))?;
-        // Some editors replace the file, so it is opened again.
+        // Open the file again by its path, because some editors replace it.
         let saved = fs::read(&path);
         self.saved = saved.as_ref().ok().cloned();
         if !status.success() {
@@ -73,7 +73,7 @@ impl Editor {
             .map_err(|_| Error::failed("nothing was written: the saved text is not UTF-8"))
     }
 
-    /// Writes a text that the user has changed to a private file, and mentions the file in the error.
+    /// If the user has changed the text, saves it to a private file and names that file in the error's hint.
     pub(super) fn keep_text(self, error: Error) -> Error {
         let first = self.text.map(String::into_bytes);
         let Some(saved) = self.saved.filter(|saved| Some(saved) != first.as_ref()) else {

@@ -27,7 +27,7 @@ use crate::settings::options::bytes_of;
 const MAX_ATTEMPTS: u32 = 200;
 /// Maximum delay after a conflict.
 const MAX_DELAY: Duration = Duration::from_secs(1);
-/// Far more than etcd accepts by default. It ends a filter that prints without end.
+/// The limit for a filter's output, which stops a filter that prints forever. It is far more than etcd accepts by default.
 const MAX_OUTPUT: usize = 64 << 20;
 
 pub(super) async fn run(
@@ -68,8 +68,8 @@ pub(super) async fn run(
         if args.asks(cx) {
             connection = cx.connection_after_question();
         }
-        // Only a failed condition proves that nothing was written. After a lost response, another run could apply the
-        // filter twice.
+        // Retry only after a failed condition, which proves that nothing was written. Retrying after a lost response could apply
+        // the filter twice.
         let put = put_if_unchanged(&current, &value, &connection.with_command_timeout()).await?;
         if put.written {
             return printer.print(&put).map(|()| Outcome::DONE);
@@ -91,7 +91,7 @@ pub(super) async fn run(
     Err(Error::new(Kind::ConditionNotMet, message))
 }
 
-/// The state in which a missing key is passed to the filter.
+/// The stand-in for a missing key, with the value of `--default`.
 fn default(args: &EditArgs, key: &[u8]) -> Option<PbKeyValue> {
     Some(PbKeyValue {
         key: key.to_vec(),
@@ -116,7 +116,7 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
     let (stdin, stdout) = (child.stdin.take(), child.stdout.take());
     let write = async {
         if let Some(mut stdin) = stdin {
-            // A filter need not read its input.
+            // Ignore write errors, because a filter may exit without reading its input.
             let _ = stdin.write_all(value).await;
         }
         Ok(())
@@ -143,7 +143,7 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
     }
 }
 
-/// Removes the line breaks that filters add: those in JSON that was in one line, and one at the end of a text that had none.
+/// Removes the line breaks that filters add: inside JSON that was on one line, and at the end of a text that had none.
 fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
     let (Ok(before), Ok(text)) = (str::from_utf8(before), str::from_utf8(&output)) else {
         return output;
@@ -151,7 +151,7 @@ fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
     if let Some(json) = OneLine::of(before).and_then(|form| form.compact(text)) {
         return json.into_bytes();
     }
-    // In binary data, the byte of a line break can be a number.
+    // Leave binary data alone, because a newline byte in it may be part of a number.
     if before.contains(|it: char| it.is_control() && !it.is_whitespace()) {
         return output;
     }
@@ -162,7 +162,7 @@ fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
     }
 }
 
-/// The first mistake in a document that was valid before.
+/// The first syntax error in `value`, if the current value is a valid document.
 fn new_mistake(current: &PbKeyValue, value: &[u8]) -> Option<String> {
     let syntax = Syntax::of(str::from_utf8(&current.value).ok()?)?;
     mistake(syntax, &String::from_utf8_lossy(value))
@@ -180,7 +180,7 @@ fn json_damage(before: &[u8], after: &[u8]) -> Option<String> {
         return Some("the value is no longer a JSON object or array".to_owned());
     }
     let (old, new) = (literals(before), literals(after));
-    // Smaller integers are exact in floating point.
+    // Only integers from 2^53 on can be rounded, because smaller ones are exact in floating point.
     let large = |literal: &str| {
         let number = literal.parse::<f64>().ok()?;
         (number.abs() >= 2_f64.powi(53)).then(|| number.to_bits())

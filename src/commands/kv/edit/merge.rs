@@ -1,4 +1,4 @@
-//! Two versions of a text in one, with the markers that git uses.
+//! Merges two versions of a text, with conflict markers like git's.
 
 use similar::{DiffTag, TextDiff};
 
@@ -6,7 +6,7 @@ const OURS: &str = "<<<<<<< your version\n";
 const BETWEEN: &str = "=======\n";
 const THEIRS: &str = ">>>>>>> ";
 
-/// The lines of both texts; those that differ stand between markers.
+/// Merges both texts line by line, and puts the differing lines between conflict markers.
 pub(super) fn merge(ours: &str, theirs: &str, revision: i64) -> String {
     let diff = TextDiff::from_lines(ours, theirs);
     let mut merged = String::new();
@@ -33,7 +33,7 @@ pub(super) fn merge(ours: &str, theirs: &str, revision: i64) -> String {
     merged
 }
 
-/// Whether the text still has a marker.
+/// Whether the text still has a conflict marker.
 pub(super) fn has_markers(text: &str) -> bool {
     text.lines().any(|line| line.starts_with(THEIRS)) || text.contains(OURS)
 }

@@ -19,7 +19,7 @@ use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, OutputChoice, bytes_of};
 
-pub(crate) use self::step::{Edit, QUESTION, SAME};
+pub(crate) use self::step::{Edit, SAME, WRITE_PROMPT};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -66,7 +66,7 @@ impl EditArgs {
         cx.must_ask(self.guard)
     }
 
-    /// The key and the filter. A key that looks like a flag follows `--` itself.
+    /// Splits the arguments into the key and the filter. A key that looks like a flag comes after `--` too.
     fn key_and_filter(&self) -> Result<(Vec<u8>, &[OsString])> {
         match (&self.key, self.filter.as_slice()) {
             (Some(key), filter) => Ok((bytes_of(key), filter)),
@@ -93,7 +93,7 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
         return Err(Error::usage("--default needs a filter after the key"));
     }
     let mut edit = Edit::open(&key, &cx.connection()).await?;
-    // The editor of a script, such as sed, expects the stored text.
+    // Do not indent JSON in a script, because an editor such as sed expects the stored text.
     if !args.asks(cx) {
         edit.keep_layout();
     }
@@ -104,7 +104,7 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
     }
 }
 
-/// Returns none if nothing was written.
+/// Edits, confirms and writes the value, repeating after each conflict. Returns `None` if nothing was written.
 async fn write(
     args: &EditArgs,
     edit: &mut Edit,
@@ -154,7 +154,7 @@ fn confirm(
         cx.reporter().warn_always(&mistake);
     }
     if asks {
-        cx.agree(QUESTION)?;
+        cx.agree(WRITE_PROMPT)?;
     }
     Ok(!args.guard.dry_run)
 }

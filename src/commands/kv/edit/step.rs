@@ -19,7 +19,7 @@ use crate::output::diff::DiffOutput;
 use crate::output::json_text::{OneLine, indented};
 use crate::output::key_value::OwnedKeyValue;
 
-pub(crate) const QUESTION: &str = "Write this value?";
+pub(crate) const WRITE_PROMPT: &str = "Write this value?";
 pub(crate) const SAME: &str = "the value is the same: nothing was written";
 
 pub(crate) struct Edit {
@@ -48,12 +48,12 @@ impl Edit {
         })
     }
 
-    /// Opens the value as it is stored.
+    /// Makes the editor open the value as it is stored, without indenting JSON.
     pub(super) fn keep_layout(&mut self) {
         self.indents = false;
     }
 
-    /// The form in which an indented text is written back; none if the value is edited as it is.
+    /// The one-line layout to restore after editing indented JSON; `None` if the value is edited as stored.
     fn form(&self) -> Option<OneLine> {
         let text = text_of(&self.current).ok().filter(|_| self.indents)?;
         OneLine::of(text)
@@ -75,7 +75,7 @@ impl Edit {
         let shown = self.shown(before);
         let text = self.merged.as_deref().unwrap_or(&shown);
         let edited = without_additions(&self.editor.edit(text).await?, &shown);
-        // A text that is no longer JSON stays as it was saved.
+        // If the text is no longer valid JSON, keep it exactly as it was saved.
         let compact = self.form().and_then(|form| form.compact(&edited));
         let value = compact.unwrap_or(edited);
         if value == before {
@@ -92,7 +92,7 @@ impl Edit {
         difference(&self.current, value.as_bytes())
     }
 
-    /// The first mistake in a document that was valid before.
+    /// The first syntax error in `value`, if the stored value is a valid document.
     pub(crate) fn mistake(&self, value: &str) -> Option<String> {
         mistake(self.syntax?, value)
     }
@@ -116,13 +116,13 @@ impl Edit {
         Ok(None)
     }
 
-    /// The reason why [`Edit::write`] has returned none.
+    /// The message for a conflict, after [`Edit::write`] has returned `None`.
     pub(crate) fn conflict(&self) -> String {
         let revision = self.current.mod_revision;
         format!("another client has changed the value at revision {revision}: merge both versions")
     }
 
-    /// Keeps a text that the user has changed, and mentions its file in the error.
+    /// If the user has changed the text, saves it to a file and names that file in the error's hint.
     pub(crate) fn keep_text(self, error: Error) -> Error {
         self.editor.keep_text(error)
     }
@@ -142,7 +142,7 @@ pub(super) fn difference(current: &PbKeyValue, value: &[u8]) -> DiffOutput {
     }
 }
 
-/// The first mistake in a document.
+/// Describes the first syntax error in `value`.
 pub(super) fn mistake(syntax: Syntax, value: &str) -> Option<String> {
     let mistake = syntax.check(value).err()?;
     let name = syntax.name();
@@ -167,7 +167,7 @@ pub(super) async fn put_if_unchanged(
     Ok(put.with_lease(current.lease))
 }
 
-/// False for the start of `--default`. etcd compares the revision of a missing key as 0.
+/// Whether `kv` is a stored key, not the stand-in for `--default`. The stand-in has revision 0, like a missing key in etcd.
 pub(super) fn exists(kv: &PbKeyValue) -> bool {
     kv.mod_revision != 0
 }
@@ -216,11 +216,11 @@ fn without_additions(edited: &str, before: &str) -> String {
     if !before.ends_with('\n')
         && let Some(line) = text.strip_suffix('\n')
     {
-        // A CR at the end of the value is no part of the added line break.
+        // If the original value ends with a CR, keep that CR: it is not part of the added line break.
         let without_cr = line.strip_suffix('\r').filter(|_| !before.ends_with('\r'));
         text = without_cr.unwrap_or(line);
     }
-    // A value with both kinds of line breaks, of which the editor has made one.
+    // If the editor has only converted mixed line breaks to CRLF, keep the original value.
     if has_only_crlf
         && text.replace('\r', "") == before.replace('\r', "")
         && text.len() > before.len()

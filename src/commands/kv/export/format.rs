@@ -31,7 +31,7 @@ impl ExportFormat {
     }
 }
 
-/// Without a file, `-o` selects the format, too. With one, it is that of the report.
+/// Chooses the export format. For standard output, `-o` can select it too; with a file, `-o` only formats the report.
 pub(super) fn choose(
     flag: Option<ExportFormat>,
     file: Option<&Path>,
@@ -56,7 +56,7 @@ pub(super) fn choose(
     })
 }
 
-/// A `.json` file gets JSON lines like any other, on which scripts rely. A person may expect a tree.
+/// Notes on a terminal that a `.json` file gets JSON lines, because a person may expect a tree. Scripts rely on the lines.
 pub(super) fn mention_tree(flag: Option<ExportFormat>, file: &Path, cx: &Context) {
     let is_json = file.extension().is_some_and(|it| it == "json");
     if is_json && flag.is_none() && cx.reporter().is_terminal() {

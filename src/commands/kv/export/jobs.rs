@@ -26,7 +26,7 @@ pub(super) async fn run(
         .file()
         .ok_or_else(|| Error::usage("--jobs needs FILE: the names of the parts derive from it"))?;
     printer.check::<ExportJobsOutput>()?;
-    // Fails before anything is read if the files cannot be written.
+    // Create and drop a draft, to fail before reading anything if the files cannot be written.
     drop(Draft::beside(file)?);
     let (source, mut request) = (&state.keys, args.request(state));
     let dividing = cx.reporter().live();
@@ -45,7 +45,7 @@ pub(super) async fn run(
         let mut request = request.clone();
         request.range = range;
         let work = Work {
-            // With one connection the parts would wait for each other.
+            // Give each part its own connection, because on a shared one the parts would wait for each other.
             source: source.with_connection(cx.endless_connection()),
             request,
             filter: args.filter(),
@@ -56,7 +56,7 @@ pub(super) async fn run(
     }
     let parts = try_join_all(jobs).await?;
     drop(progress);
-    // The files appear once all are complete.
+    // Finish the drafts only now, so that no file appears before all are complete.
     let mut files = Vec::new();
     for (file, draft) in parts {
         draft.finish()?;
@@ -65,7 +65,7 @@ pub(super) async fn run(
     printer.print(&ExportJobsOutput::from(files))
 }
 
-/// The file appears with [`Draft::finish`].
+/// Exports one part into a draft. The file appears only when the caller runs [`Draft::finish`].
 async fn fill(
     file: PathBuf,
     work: Work,

@@ -43,7 +43,7 @@ All keys are as of one revision; exit code 1 if it is compacted during the expor
 only once it is complete, and only its owner may read it. Its last line has the number of keys, so
 that an incomplete copy is detected.";
 
-/// The name with which a tree on standard output is verified. `import` treats `.json` in the same way.
+/// The file name to assume when verifying a tree for standard output. It also serves for JSON, which `import` reads the same way.
 const STDOUT_NAME: &str = "keys.yaml";
 
 /// Write keys to a file, with their lease IDs and revisions
@@ -97,14 +97,14 @@ impl ExportArgs {
         }
     }
 
-    /// None for standard output.
+    /// The file to write; `None` for standard output.
     pub(super) fn file(&self) -> Option<&Path> {
         let file = self.file.as_deref();
         file.filter(|&file| file != Path::new("-") && !is_stdout(file))
     }
 }
 
-/// Refuses names that look like a prefix, or that promise another format.
+/// Rejects a file name that looks like a key prefix, or whose extension suggests an unsupported format.
 pub fn check_name(file: &Path) -> Result<()> {
     let end = file.as_os_str().as_encoded_bytes().last();
     if end.is_some_and(|&end| is_separator(end.into())) {
@@ -137,7 +137,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         let source = state.keys.address().and_then(Address::file);
         args.overwrite.confirm(files, source, cx)?;
     }
-    // A signal drops the export, which removes the incomplete file.
+    // A signal drops the export future, which removes the incomplete file.
     let exported = export(args, state, tree, cx, printer);
     let exported = Signals::for_command()?.until_signal(exported).await;
     if let Some(file) = args
@@ -189,13 +189,13 @@ async fn export(
     printer.print(&work.write(file, args.overwrite, cx).await?)
 }
 
-/// The keys of a file.
+/// The keys to export into one file, and the file's format.
 pub struct Work {
     pub source: KeySource,
     pub request: GetRequest,
     pub filter: KeyFilter,
     pub part: Option<FilePart>,
-    /// None for JSON lines.
+    /// The syntax of a tree export; `None` for JSON lines.
     pub tree: Option<TreeSyntax>,
 }
 
@@ -216,7 +216,7 @@ impl Work {
         Ok(ExportOutput::new(file.to_owned(), &header, exported))
     }
 
-    /// Returns the keys and the header of the file.
+    /// Starts the scan, and returns it with the header for the file.
     pub(super) async fn start(self, cx: &Context) -> Result<(Scan, Header)> {
         let range = (&self.request.range).into();
         let revision = self.request.revision;

@@ -10,8 +10,8 @@ use etcdtool_keys::past::State;
 use super::ExportArgs;
 use crate::settings::context::Context;
 
-/// Fails if the prefix is the name of an export, the file is not, and no key has the prefix. Another extension only causes a
-/// warning, since keys such as `app.json` are common.
+/// Fails if the prefix looks like an export file, the file name does not, and no key has the prefix. A prefix with another
+/// extension only causes a warning, because keys such as `app.json` are common.
 pub(super) async fn check(
     args: &ExportArgs,
     state: &State,

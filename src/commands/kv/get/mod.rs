@@ -29,13 +29,13 @@ Examples:
   etcdtool get greeting --from backup.db        # needs no server
   etcdtool get greeting --at '2 hours ago' --backups /var/backups/etcd";
 
-/// For a compaction during the read.
+/// The hint for a compaction during the read.
 const COMPACTED_HINT: &str =
     "keep more history on the servers, or continue at later revisions with --consistent=false";
 
 /// Read a key or a range of keys
 #[derive(Args, Clone, Debug)]
-// etcdctl takes a negative revision, too.
+// --rev accepts negative numbers, because etcdctl does.
 #[command(after_help = EXAMPLES, mut_arg("rev", |rev| rev.value_parser(integer::parse)))]
 pub struct GetArgs {
     #[command(flatten)]
@@ -120,13 +120,13 @@ impl GetArgs {
         })
     }
 
-    /// The request for what the output needs. `shows_fields`: the output has the lease of each key.
+    /// The request, adjusted to fetch what the output needs. `shows_fields` is whether the output includes each key's lease.
     fn native_request(&self, shows_fields: bool) -> Result<GetRequest> {
         let request = self.request()?;
         let is_filtered = !self.filter.is_empty();
-        // The server's count ignores bounds on revisions.
+        // Count on the client if there is a filter or a revision bound, because the server's count ignores them.
         let counts_here = self.count_only && (is_filtered || request.has_bounds());
-        // etcd 3.7 returns leases only with the values.
+        // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with them.
         let needs_values = self.filter.needs_values() || self.keys_only && shows_fields;
         Ok(GetRequest {
             limit: if is_filtered || counts_here {
@@ -166,7 +166,7 @@ impl GetArgs {
         }
     }
 
-    /// A flag that has no effect inside a transaction.
+    /// The first given flag that has no effect inside a transaction.
     pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
         let flags = [
             (self.raw, "--raw"),
@@ -263,7 +263,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let scan = Scan::start(source.clone(), first, options).await?;
     let scan = scan.followed_by(source.clone(), rest, options);
     let mut scan = scan.filtered(&args.filter.patterns(), args.limit);
-    // The bar would erase a last line that has no line break yet.
+    // Show no progress bar with --raw or --null on a terminal, because it would erase a last line that has no line break.
     if !(printer.is_terminal() && (args.raw || args.null)) {
         scan = scan.with_progress(cx.reporter());
     }
@@ -281,7 +281,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
             "found only {count} of {}",
             counted(each.len(), "key", "keys")
         );
-        // Without the keys, a script would take a value for that of the missing key.
+        // Fail if only values are printed, because a script could mistake another key's value for the missing one.
         if args.exit_code || args.print_value_only || args.raw {
             return Err(Error::new(Kind::NotFound, message));
         }
@@ -343,11 +343,11 @@ pub(super) async fn show_list(
         style,
         ..GetOutput::default()
     };
-    // If the first read fails, nothing is printed.
+    // Read the first chunk before the output begins, so that nothing is printed if that read fails.
     let mut next = scan.next().await?;
     show.begin(&listed)?;
-    while let Some(piece) = next {
-        for pair in piece.pairs() {
+    while let Some(chunk) = next {
+        for pair in chunk.pairs() {
             show.item(&listed, pair?)?;
         }
         next = scan.next().await?;
@@ -356,12 +356,12 @@ pub(super) async fn show_list(
     show.end(&listed)
 }
 
-/// For --raw and --null.
+/// Prints the unformatted bytes, for `--raw` and `--null`.
 async fn show_bytes(args: &GetArgs, scan: &mut Scan, printer: &mut Printer) -> Result<()> {
     printer.allow_controls();
-    while let Some(piece) = scan.next().await? {
-        let mut bytes = Vec::with_capacity(piece.wire().len());
-        for pair in piece.pairs() {
+    while let Some(chunk) = scan.next().await? {
+        let mut bytes = Vec::with_capacity(chunk.wire().len());
+        for pair in chunk.pairs() {
             add_bytes(args, pair?, &mut bytes);
         }
         printer.piece(&bytes)?;

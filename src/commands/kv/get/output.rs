@@ -171,7 +171,7 @@ impl List for GetOutput {
                 out.write_all(b"}\n")
             }
 
-            // The encodings of a message's parts, one after the other, are the encoding of the message.
+            // Concatenated protobuf encodings form one message, so the response can be written part by part.
             (WriteOut::Protobuf, ListPart::Begin) => {
                 let range = PbRangeResponse {
                     header,

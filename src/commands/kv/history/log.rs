@@ -18,7 +18,7 @@ use crate::output::key_value::{Key, lease_id, text_or_base64};
 use crate::output::{List, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
-/// `since` is a Unix time.
+/// Shows the logged writes to `range`. `since` is a Unix time.
 pub(super) fn show(
     history: &LoggedHistory,
     range: &KeyRange,
@@ -50,7 +50,7 @@ pub(super) fn show(
     })?;
     list.warnings = cx.reporter().warnings();
     show.end(&list)?;
-    // The hint of the other commands names a flag that this one lacks.
+    // Replace the default hint, because it names a flag that this command does not have.
     log.check_intact()
         .map_err(|error| error.hint("use the write-ahead log of another member"))?;
     if is_empty {
@@ -67,7 +67,7 @@ pub struct LogHistoryOutput {
     /// Index of its last entry.
     last_index: u64,
     /// The requested changes, the newest one last.
-    // They are written as they are read.
+    // Always empty, because the changes are printed as they are read.
     changes: Vec<RequestedChange<'static>>,
     /// The warnings on standard error.
     warnings: Vec<String>,
@@ -116,7 +116,7 @@ fn range_end<'a>(write: &LoggedWrite<'a>) -> Option<&'a [u8]> {
     }
 }
 
-/// What the key and the value do not show.
+/// The notes for a write: its Kubernetes object, range, user and outcome.
 fn notes(write: &LoggedWrite<'_>) -> Vec<String> {
     let change = match (write.change, range_end(write)) {
         (_, Some(end)) if KeyRange::prefix(write.key).end() == Some(end) => {

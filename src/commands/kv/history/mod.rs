@@ -108,7 +108,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
     let mut history = History::start(connection, range.clone(), args.rev, args.diff).await?;
     let mut list = HistoryOutput::new(history.header(), args.diff, Vec::new());
     let progress = cx.reporter().progress("reading", None, Unit::Items);
-    // If the first read fails, nothing is printed.
+    // Read before the output begins, so that nothing is printed if the first read fails.
     let mut next = history.next().await?;
     if next.is_none() {
         explain_nothing(&range, args.rev, history.header().revision, cx);
@@ -138,10 +138,10 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
     Ok(Outcome::DONE)
 }
 
-/// Explains a history without changes from `first` on.
+/// Explains why there are no changes from revision `first` on.
 fn explain_nothing(range: &KeyRange, first: i64, current: i64, cx: &Context) {
     let reporter = cx.reporter();
-    // A script that polls asks for the next revision.
+    // Do not warn about the very next revision, because a polling script asks for it.
     if first > current.saturating_add(1) {
         reporter.warn(&format!(
             "revision {first} is in the future: the cluster is at revision {current}"

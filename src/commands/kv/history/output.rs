@@ -22,7 +22,7 @@ pub struct HistoryOutput {
     /// Response header. The history ends at its revision.
     header: Header,
     /// The changes, the newest one last.
-    // They are written as they arrive.
+    // Always empty, because the changes are printed as they arrive.
     changes: Vec<Change<'static>>,
     /// Revision of the last compaction that has removed changes; 0 if none has.
     pub compact_revision: i64,
@@ -93,7 +93,7 @@ fn pair(event: &Event) -> Pair<'_> {
 }
 
 impl HistoryOutput {
-    /// `times` are those of revisions, the oldest one first.
+    /// Creates an empty list. `times` pairs revisions with their times, oldest first.
     pub fn new(header: PbResponseHeader, with_diff: bool, times: Vec<(i64, String)>) -> Self {
         Self {
             header: Some(header).into(),
@@ -113,7 +113,7 @@ impl HistoryOutput {
     /// The known times between which this revision was made.
     fn times_around(&self, revision: i64) -> (Option<&str>, Option<&str>) {
         let next = self.times.partition_point(|(known, _)| *known < revision);
-        let time = |place: usize| self.times.get(place).map(|(_, time)| time.as_str());
+        let time = |index: usize| self.times.get(index).map(|(_, time)| time.as_str());
         (next.checked_sub(1).and_then(time), time(next))
     }
 

@@ -18,8 +18,8 @@ use super::source::{ImportSource, total_keys};
 use crate::commands::kv::shared::kubernetes;
 use crate::settings::context::Context;
 
-/// Asks on a terminal before the import overwrites more than one key, deletes any or removes a lease, and returns the revision at that time. Elsewhere it only warns
-/// about Kubernetes objects.
+/// On a terminal, asks before the import overwrites more than one key, deletes a key or removes a lease, and returns the revision
+/// at the time of the prompt. Without a terminal, only warns about Kubernetes objects.
 pub(super) async fn confirm(
     args: &ImportArgs,
     plan: &ImportOptions,
@@ -38,7 +38,7 @@ pub(super) async fn confirm(
     let asks = cx.must_ask(args.guard);
     let total = total_keys(sources, inspected);
     if total.is_none() {
-        // A stream can be read only once.
+        // A stream can be read only once, so ask without a preview.
         if asks {
             cx.agree("Overwrite the keys that exist?")?;
         }
@@ -79,11 +79,11 @@ pub(super) async fn confirm(
     Ok(Some(now.revision))
 }
 
-/// Whether Kubernetes has keys in the folders to which other data is written.
+/// Whether the import writes non-Kubernetes data into a folder that holds Kubernetes objects.
 async fn may_break_objects(inspected: &[Inspected], cx: &Context) -> Result<bool> {
     let folders = inspected.iter().flat_map(|file| &file.suspicious_folders);
     for folder in BTreeSet::from_iter(folders) {
-        // Without permission to read them, nothing is known about the keys.
+        // Assume that there are no objects if the read fails, for example without permission.
         if has_objects(&cx.endless_connection(), folder)
             .await
             .unwrap_or(false)

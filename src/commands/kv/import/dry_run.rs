@@ -27,7 +27,7 @@ pub(super) async fn run(
     let mut inspected = Vec::new();
     for source in sources {
         if let Some(file) = source.inspect(plan, cx, stop).await? {
-            // The keys of unreadable lines would be listed as deleted.
+            // With --prune, check the file first, because the keys on unreadable lines would be listed as deleted.
             if args.prune {
                 source.check(args, plan, &file, cx)?;
             }
@@ -54,7 +54,7 @@ pub(super) async fn run(
     check_tally(&preview.failed)
 }
 
-/// Also returns the first error that ended a file.
+/// Compares the files with the cluster. Also returns the first error that cut a file short.
 pub(super) async fn preview(
     args: &ImportArgs,
     plan: &ImportOptions,

@@ -21,7 +21,7 @@ pub struct ImportOutput {
     /// The format of each file.
     pub formats: Vec<RecordFormat>,
     pub warnings: Vec<String>,
-    /// None for an import.
+    /// The restored keys of `revert`, `undelete` or an undo file; `None` for a normal import.
     pub restored: Option<RestoredKeys>,
 }
 

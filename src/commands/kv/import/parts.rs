@@ -19,7 +19,7 @@ fn parts(headers: &[Header]) -> impl Iterator<Item = (&Header, FilePart)> {
     headers.filter_map(|header| Some((header, header.part?)))
 }
 
-/// Fails if the files are parts of different exports, or one of them is there twice: a shell pattern may include files of an
+/// Fails if the files belong to different exports, or a part is given twice. A shell pattern can easily include files of an
 /// earlier export, whose keys are older.
 pub(super) fn check(headers: &[Header]) -> Result<()> {
     let exports =

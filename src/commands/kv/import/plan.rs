@@ -1,4 +1,4 @@
-//! How keys are read and written, from the flags.
+//! Turns the flags into the options for reading and writing keys.
 
 use clap::ValueEnum;
 use etcdtool_client::base::error::{Error, Result};
@@ -46,7 +46,7 @@ impl ImportArgs {
     fn lease_plan(&self) -> Result<LeaseMode> {
         let ttl = self.lease_ttl.as_ref().map(Ttl::seconds).transpose()?;
         match (self.leases, ttl) {
-            // The leases of the records show which of them are skipped.
+            // Keep the records' leases, because they decide which keys are skipped.
             _ if self.skip_leased => Ok(LeaseMode::Keep(None)),
             (LeaseChoice::Drop, None) => Ok(LeaseMode::Drop),
             (LeaseChoice::Keep, ttl) => Ok(LeaseMode::Keep(ttl)),
@@ -60,7 +60,7 @@ impl ImportArgs {
         }
     }
 
-    /// Writes whose response was lost are repeated: they end in the same state.
+    /// The options for the bulk writer. A write whose response was lost is retried, because repeating it gives the same state.
     pub(super) fn bulk(&self, stop: &Stop) -> BulkOptions {
         BulkOptions {
             in_flight: usize::from(self.in_flight),

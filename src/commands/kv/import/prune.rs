@@ -31,7 +31,7 @@ pub(super) async fn find(
     Ok(plan.deletions)
 }
 
-/// Prints the command that takes the import back, if keys were written or deleted.
+/// Prints the command that undoes the import, if keys were written or deleted.
 pub(super) fn report_undo(prefix: &[u8], tally: &ImportStats, cx: &Context) {
     if let Some(checksum) = tally.checksum {
         undo::report(

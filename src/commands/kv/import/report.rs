@@ -38,12 +38,13 @@ pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {
     {
         let file = file.as_ref().map(|file| format!("{file}: "));
         let file = file.unwrap_or_default();
-        let place = match (line, key.as_slice()) {
+        let location = match (line, key.as_slice()) {
             (0, key) => printable(key).into_owned(),
             (line, []) => format!("line {line}"),
             (line, key) => format!("line {line} ({})", printable(key)),
         };
-        cx.reporter().problem(&format!("{file}{place}: {reason}"));
+        cx.reporter()
+            .problem(&format!("{file}{location}: {reason}"));
     }
     let shown = u64::try_from(tally.problems().len()).unwrap_or(u64::MAX);
     let others = (tally.failed + tally.conflicts).saturating_sub(shown);
@@ -58,13 +59,13 @@ pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {
     }
 }
 
-/// Reports keys that the file has several times, also with `--quiet`.
+/// Reports duplicate keys in a file, even with `--quiet`.
 pub(super) fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context) {
     let Some(RepeatedKey { key, lines }) = &repeated.first else {
         return;
     };
     let key = printable(key);
-    let place = match lines {
+    let location = match lines {
         [first, second] if first == second => "twice".to_owned(),
         [first, second] => format!("on lines {first} and {second}"),
     };
@@ -76,11 +77,11 @@ pub(super) fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context)
         ),
     };
     cx.reporter().warn_always(&format!(
-        "{file} has '{key}' {place}{others}: one value of each key remains"
+        "{file} has '{key}' {location}{others}: one value of each key remains"
     ));
 }
 
-/// Warns also with `--quiet`: the owner of a lease relies on the end of its keys.
+/// Warns that keys lose their lease, even with `--quiet`, because a lease's owner relies on its keys expiring.
 pub(super) fn warn_removed_leases(keys: &CountedKeys, cx: &Context) {
     if keys.count > 0 {
         cx.reporter().warn_always(&format!(
@@ -104,7 +105,7 @@ pub(super) fn warn_left_out(
         let message = format!("no key has the prefix: --prefix leaves out {keys}");
         cx.reporter().warn(&message);
     } else if formats.contains(&RecordFormat::Tree) && !args.prune {
-        // With --prune, this warning comes before the first write.
+        // Skip this with --prune, which has already warned before the first write.
         cx.reporter().warn(&keys.left_out_warning("the file"));
     }
 }
@@ -155,7 +156,7 @@ pub(super) fn check_tally(tally: &ImportStats) -> Result<()> {
     Ok(())
 }
 
-/// Reports the end of work that restores earlier values, after all keys or after a signal.
+/// Reports the result of restoring earlier values, whether the work finished or a signal stopped it.
 pub(in crate::commands::kv) fn report_restored(
     restored: Result<()>,
     tally: &ImportStats,
@@ -166,7 +167,7 @@ pub(in crate::commands::kv) fn report_restored(
 ) -> Result<()> {
     report_problems(tally, cx);
     match restored {
-        // After a signal nothing waits for the cluster.
+        // After a signal the writer stops waiting for the cluster, so report the interruption instead of this error.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
         restored => restored.map_err(|error| error.after_writing(tally.written))?,
     }

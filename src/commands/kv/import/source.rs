@@ -38,7 +38,7 @@ fn stamp(path: &Path) -> Option<Stamp> {
 }
 
 impl ImportSource {
-    /// Fails if a stream is one of several files: it cannot be checked first.
+    /// Builds a source for each file. A stream cannot be checked in advance, so it is rejected with other files or `--prune`.
     pub(super) fn all(args: &ImportArgs, cx: &Context) -> Result<Vec<Self>> {
         let is_one_of_several = args.files.len() > 1;
         let sources = args.files.iter().map(|path| Self {
@@ -104,7 +104,8 @@ impl ImportSource {
         self.is_one_of_several.then(|| self.name().into())
     }
 
-    /// Reads up to the first key; None if the import was stopped. `is_checked`: after [`ImportSource::inspect`].
+    /// Opens the file and reads up to its first key. Returns `None` if the import was stopped. `is_checked` is whether
+    /// [`ImportSource::inspect`] has already run.
     pub(super) async fn open(
         &self,
         is_checked: bool,
@@ -128,7 +129,7 @@ impl ImportSource {
         Feed::open(input, options, &self.name(), stop).await
     }
 
-    /// Reads the whole file, if it is no stream.
+    /// Reads the whole file to check it. Returns `None` for a stream, which can be read only once.
     pub(super) async fn inspect(
         &self,
         plan: &ImportOptions,
@@ -202,7 +203,7 @@ pub(super) fn total_keys(sources: &[ImportSource], inspected: &[Inspected]) -> O
     is_known.then(|| inspected.iter().map(|file| file.keys).sum())
 }
 
-/// The progress of all files.
+/// A progress bar that covers all files.
 pub(super) fn progress(action: &str, total: Option<u64>, cx: &Context) -> Progress {
     cx.reporter().progress(action, total, Unit::Items)
 }

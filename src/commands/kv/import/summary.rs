@@ -10,21 +10,21 @@ use etcdtool_keys::import::ImportStats;
 use crate::output::undecided::UndecidedKey;
 use crate::output::{Text, readable_size};
 
-/// The plan of a command that restores keys, as far as its output needs it.
+/// What the output of a restoring command shows about the planned keys.
 #[derive(Debug, Default)]
 pub struct RestoredKeys {
     /// The number of keys to restore, if it is known.
     pub total: Option<u64>,
-    /// A line for each of the first keys. It has the size instead of the value, since any value can be a secret.
+    /// A line for each of the first keys. It shows the size instead of the value, because any value can be a secret.
     lines: Vec<String>,
     /// The command that prints the values; none if all keys are deleted.
     get_command: Option<String>,
-    /// The keys that a write-ahead log does not decide; none for other sources.
+    /// The keys whose state the write-ahead log leaves uncertain; `None` for other sources.
     pub undecided: Option<Vec<UndecidedKey>>,
 }
 
 impl RestoredKeys {
-    /// The old side of each difference is the state to restore.
+    /// Summarizes the plan. The `old` side of each difference is the state to restore.
     pub fn new(
         differences: &[KeyDifference],
         undecided: Option<Vec<UndecidedKey>>,
@@ -47,7 +47,7 @@ impl RestoredKeys {
         }
     }
 
-    /// Without the names of the keys.
+    /// A summary with only the number of keys, not their names.
     pub fn counted(total: Option<u64>) -> Self {
         Self {
             total,
@@ -91,7 +91,7 @@ pub(super) fn write(
         }
     }
     out.sentence(&sentence)?;
-    // After a conflict, a failure or a signal, some of the planned keys have another value.
+    // List the keys only if all were restored. After a conflict, a failure or a signal, some have another value.
     let done = tally.written + tally.unchanged;
     let Some(keys) = restored.filter(|keys| keys.total == Some(done)) else {
         return Ok(());

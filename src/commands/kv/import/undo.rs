@@ -35,7 +35,7 @@ pub(super) async fn run(
         ));
     }
     if !args.guard.dry_run {
-        // It deletes the keys that the import has created.
+        // Ask first, because the undo deletes the keys that the import created.
         if cx.must_ask(args.guard) {
             let lines = file.lines();
             cx.agree(&format!("Undo {lines} writes of an import?"))?;

@@ -49,7 +49,7 @@ pub(super) async fn run(
     run_until_signal(Box::pin(work), stopper, cx).await
 }
 
-/// What was found before the first write.
+/// The results of the checks before the first write.
 struct Checked {
     inspected: Vec<Inspected>,
     /// The keys that `--prune` deletes.
@@ -73,7 +73,7 @@ async fn write(
     };
     let total = total_keys(sources, &inspected).map(|keys| keys + stale.len() as u64);
     let mut headers = parts::headers(&inspected);
-    // A stream was not checked.
+    // A stream was not inspected in advance, so take its header from the opened feed.
     if headers.is_empty() {
         headers.extend(first.header().cloned());
     }
@@ -86,7 +86,7 @@ async fn write(
     let is_confirmed = plan.confirmed_at.is_some();
     let mut importer = Importer::new(connection, cx.command_timeout(), plan, undo);
     let (mut first, mut formats, mut is_whole) = (Some(first), Vec::new(), true);
-    // The outer error ends the import, the inner one only its file: the keys before it are written.
+    // The outer error aborts the import. The inner one means that a file is broken; the keys before that point are written.
     let written: Result<Result<()>> = async {
         for source in sources {
             let feed = match first.take() {
@@ -109,7 +109,7 @@ async fn write(
         if stale.is_empty() || *stop.borrow() {
             return Ok(Ok(()));
         }
-        // A key that was not written may be the replacement of a stale one.
+        // Prune only if all keys were written, because an unwritten key may be the replacement for a stale one.
         if check_tally(importer.stats()).is_ok() {
             Box::pin(importer.prune(stale, &mut stop, &progress)).await?;
         } else {
@@ -123,7 +123,7 @@ async fn write(
     let is_stopped = *stop.borrow();
     let tally = importer.stats().clone();
     report_problems(&tally, cx);
-    // Otherwise the warning came before the question.
+    // If the user was asked, this warning was already shown before the prompt.
     if !is_confirmed {
         warn_removed_leases(&tally.removed_leases, cx);
     }
@@ -135,7 +135,7 @@ async fn write(
     }
     let ended = match written {
         Ok(ended) => ended,
-        // After a signal nothing waits for the cluster.
+        // After a signal the writer stops waiting for the cluster, so report the interruption instead of this error.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => Ok(()),
         Err(error) => return Err(error.after_writing(tally.written)),
     };

@@ -11,7 +11,7 @@ use secrecy::SecretString;
 
 use crate::settings::context::Context;
 
-/// Prompts for a missing password.
+/// Connects to the destination, and prompts for its password if that is missing.
 pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Result<Connection> {
     let ask = |name: &str| {
         let instead = format!("set ETCDTOOL_DEST_PASSWORD for the user {name}");
@@ -24,7 +24,7 @@ pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Resul
     connect_with(settings, ask, cx).await
 }
 
-/// Connects to another cluster than the current one. `ask` returns the password of a user if the settings lack it.
+/// Connects to a cluster other than the current one. `ask` returns a user's password if the settings have none.
 pub(in crate::commands) async fn connect_with(
     mut settings: ConnectionSettings,
     ask: impl Fn(&str) -> Result<SecretString>,
@@ -44,7 +44,7 @@ pub(in crate::commands) async fn connect_with(
     let (endpoints, reporter) = (settings.endpoints.clone(), cx.reporter().clone());
     let settings = Arc::new(settings);
     let connection = Connection::new(endpoints, settings, Deadline::never(), reporter);
-    // With a tunnel, the same address can mean two servers.
+    // Print the route, because with a tunnel the same address can mean two different servers.
     let route = match (connection.via(), &cx.settings().connection.tunnel) {
         (Some(via), _) => format!("through {via}"),
         (None, Some(first)) => format!("from this machine, not through {}", first.via()),
@@ -63,8 +63,8 @@ pub(crate) fn loop_error() -> Error {
         .hint("within one cluster, neither --prefix nor --dest-prefix may begin with the other")
 }
 
-/// Clusters that were started with the same names and URLs have the same ID. Then the revisions decide: those of one cluster
-/// never go back.
+/// Whether both connections reach the same cluster. Clusters started with the same names and URLs share an ID, so this also
+/// checks that the destination's revision lies between two reads of the source's.
 pub(in crate::commands) async fn is_same_cluster(
     source: &Connection,
     destination: &Connection,
@@ -84,7 +84,7 @@ pub(in crate::commands) async fn is_same_cluster(
     Ok((before.revision..=after.revision).contains(&other.revision))
 }
 
-/// The header of a read. The user can be limited to keys with the prefix.
+/// Reads a response header. It reads at `prefix`, because the user may have no access to other keys.
 async fn header(connection: &Connection, prefix: &[u8]) -> Result<PbResponseHeader> {
     let key = KeyRange::single(prefix).for_reading();
     let read = connection.kv().await?.get(key.key(), None).await?;

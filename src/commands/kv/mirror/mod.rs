@@ -48,7 +48,7 @@ when it is gone at the source.";
 
 /// Keep a copy of keys in another cluster, across restarts
 #[derive(Args, Clone, Debug)]
-// The abbreviation is ambiguous without an alias.
+// The alias keeps `mi` working, which would otherwise be an ambiguous abbreviation.
 #[command(after_help = EXAMPLES, alias = "mi")]
 pub struct MirrorArgs {
     /// Destination cluster: a context, or endpoints separated by commas
@@ -104,7 +104,7 @@ impl MirrorArgs {
         let to = to.unwrap_or_else(|| prefix.clone());
         let checkpoint_key = self.checkpoint_key.as_ref().map(bytes_of);
         let checkpoint = match (&checkpoint_key, &self.checkpoint_file) {
-            // A dry run writes nothing.
+            // A dry run writes no checkpoint, so do not open the checkpoint file.
             _ if self.guard.dry_run => CheckpointPlace::DefaultKey,
             (Some(key), _) => CheckpointPlace::Key(key.clone()),
             (None, Some(file)) => CheckpointPlace::File(Arc::new(CheckpointFile::open(file)?)),
@@ -212,8 +212,8 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
     Ok(())
 }
 
-/// Returns once TLS with one of the clusters has failed for some time. The mirror itself would wait for a new certificate.
-/// A single failure proves nothing: a load balancer also closes connections while its members restart.
+/// Returns an error once TLS to either cluster has kept failing for a while; the mirror itself would wait for a new certificate.
+/// A single failure is ignored, because a load balancer also closes connections while its members restart.
 async fn lasting_tls_error(mirror: &ContinuousMirror) -> Error {
     const INTERVAL: Duration = Duration::from_secs(2);
     const LIMIT: Duration = Duration::from_secs(20);
@@ -237,8 +237,8 @@ async fn lasting_tls_error(mirror: &ContinuousMirror) -> Error {
     }
 }
 
-/// Waits for both clusters, and checks that the mirror would not read its own copies. An untrusted certificate is an error
-/// here; later, it is probably being renewed.
+/// Waits for both clusters, and checks that the mirror would not read its own copies. An untrusted certificate is an error only
+/// here, because later it is probably just being renewed.
 async fn check(
     source: &Connection,
     destination: &Connection,

@@ -25,7 +25,7 @@ pub struct MirrorOutput {
 }
 
 impl MirrorOutput {
-    /// As `make-mirror` shows it.
+    /// The current progress, in the form that `make-mirror` prints.
     pub fn written(stats: &SharedStats) -> Self {
         let stats = stats.get();
         Self {

@@ -26,7 +26,7 @@ pub(crate) enum Mirroring {
     Simple,
 }
 
-/// Waits for the end of the work or a signal.
+/// Shows the progress until the work ends or a signal arrives.
 pub(crate) async fn show_until_end<T>(
     work: impl Future<Output = Result<T>>,
     stats: &SharedStats,
@@ -57,7 +57,7 @@ pub(crate) async fn show_until_end<T>(
             show.next(&mirrored())?;
         }
         if stats.get().phase != Phase::Following {
-            // The comparison has a progress line of its own.
+            // Remove the live line, because the comparison shows its own progress.
             live = None;
         } else if reporter.is_terminal() {
             live.get_or_insert_with(|| reporter.live())

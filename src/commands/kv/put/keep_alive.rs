@@ -1,7 +1,7 @@
 //! `put --keep-alive`: a key that exists while a command runs, or until a signal.
 //!
-//! Only the first write can replace a value: later ones need the key to be absent. The key is deleted only by revoking the
-//! lease. So a key that another client has taken stays as it is.
+//! Only the first write can replace a value; later writes require the key to be absent. The key is deleted only by revoking the
+//! lease, so a key that another client has taken over is left alone.
 
 use std::convert::Infallible;
 use std::io;
@@ -41,7 +41,7 @@ pub(super) async fn run(
         ttl,
     };
     let ended = registration.hold(args, &mut signals, printer).await;
-    // Nothing was written, and kine's leases are only numbers.
+    // Skip the revocation on kine, because nothing was written and its leases are only numbers.
     if ended
         .as_ref()
         .is_err_and(|error| error.is(ServerError::Kine))
@@ -49,7 +49,7 @@ pub(super) async fn run(
         return ended;
     }
     let key = printable(&registration.request.key);
-    // Further signals do not interrupt the revocation: many senders send several.
+    // Ignore further signals during the revocation, because a signal is often sent more than once.
     let Err(unrevoked) = registration.session.close().await else {
         return ended;
     };
@@ -63,10 +63,10 @@ pub(super) async fn run(
 
 struct Registration<'a> {
     cx: &'a Context,
-    /// Its lease keeps its ID after a loss, so that a key that has survived an outage is still recognized.
+    /// Reuses its lease ID after losing the lease, so that a key that survived an outage is still recognized as ours.
     session: Session,
     request: PutRequest,
-    /// In seconds.
+    /// The lease's TTL in seconds.
     ttl: i64,
 }
 
@@ -86,7 +86,7 @@ impl Registration<'_> {
         printer: &mut Printer,
     ) -> Result<Outcome> {
         let put = signals.until_signal(self.register(args)).await?;
-        // Standard output belongs to the command.
+        // Print the result only if no command runs, because standard output belongs to the command.
         if args.command.is_empty() || !put.written {
             show(args, &put, printer)?;
         }
@@ -152,7 +152,7 @@ impl Registration<'_> {
                     "another client has written '{key}': waiting until that key is deleted"
                 )),
                 Err(error) => {
-                    // The lease is gone, which the next renewal would show only later.
+                    // NotFound means that the lease is gone, so reopen it without waiting for the next renewal to fail.
                     is_lost |= error.kind() == Kind::NotFound;
                     Some(format!(
                         "cannot check or restore '{key}': {}",
@@ -171,7 +171,7 @@ impl Registration<'_> {
     async fn restore(&self) -> Result<Found> {
         let connection = self.session.connection().with_command_timeout();
         let key = self.request.key.as_slice();
-        // A read comes first, since a transaction with a write would go to the log of each member every time.
+        // Read first, because a transaction that contains a write would be appended to every member's log on each check.
         let mut present = connection.kv().await?.get(key, None).await?.0.kvs.pop();
         if present.is_none() {
             let absent = [condition::equal(key, CompareTarget::CreateRevision(0))];

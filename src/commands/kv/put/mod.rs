@@ -91,7 +91,7 @@ pub struct PutArgs {
 }
 
 impl PutArgs {
-    /// `stdin` returns the value if the arguments have none. `limit` is the maximum size of a file.
+    /// Builds the request. `stdin` supplies the value if the arguments have none. `limit` is the maximum size of `--file`.
     pub fn request(
         &self,
         limit: u64,
@@ -129,7 +129,7 @@ fn read(file: &PathBuf, limit: u64) -> Result<Vec<u8>> {
     })
 }
 
-/// An empty input is probably a mistake in a script.
+/// Rejects an empty value, which is probably a mistake in a script.
 fn not_empty(value: Vec<u8>) -> Result<Vec<u8>> {
     if value.is_empty() {
         return Err(
@@ -180,7 +180,7 @@ fn show(args: &PutArgs, put: &PutOutput, printer: &mut Printer) -> Result<Outcom
         printer.print(put)?;
         return Ok(Outcome::DONE);
     }
-    // etcdctl's formats have no form for this.
+    // Print the result only in our own formats, because etcdctl's cannot express a failed condition.
     if matches!(printer.format(), Format::Ours(_)) {
         printer.print(put)?;
     }
@@ -231,7 +231,7 @@ pub(crate) async fn put(connection: &Connection, request: &PutRequest) -> Result
     Ok(PutOutput::from(response).with_lease(request.lease))
 }
 
-/// Writes the key with a new lease. Without the write, the lease is revoked.
+/// Writes the key with a new lease, and revokes the lease if the key was not written.
 async fn put_with_ttl(
     connection: &Connection,
     request: PutRequest,
@@ -244,11 +244,11 @@ async fn put_with_ttl(
     let put = put_if(connection, &request, conditions, fence).await;
     let is_unwritten = match &put {
         Ok(put) => !put.written,
-        // The key may have the lease.
+        // Keep the lease if the write may have been applied, because revoking it would delete the key.
         Err(error) => !error.may_have_written(),
     };
     if is_unwritten {
-        // It expires anyway.
+        // Ignore a failure, because the lease expires anyway.
         let _ = lease::revoke_lease(connection, lease).await;
     }
     put

@@ -39,7 +39,7 @@ impl From<PbPutResponse> for PutOutput {
 }
 
 impl PutOutput {
-    /// A condition was not met. `present` is the current key and value.
+    /// The output for a write whose condition was not met. `present` is the current key and value.
     pub fn refused(header: Option<PbResponseHeader>, present: Option<PbKeyValue>) -> Self {
         Self {
             header: header.into(),

@@ -1,4 +1,4 @@
-//! `revert --changes`: takes the writes of some revisions back, and leaves all others.
+//! `revert --changes`: undoes the writes of the given revisions, and keeps all others.
 
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Outcome, Unit, counted, message};

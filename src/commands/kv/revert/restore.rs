@@ -63,7 +63,7 @@ impl RestoreOptions {
         }
     }
 
-    /// The earlier state of the keys.
+    /// Opens the earlier state of the keys.
     pub(crate) async fn open(&self, when: &When, cx: &Context) -> Result<State> {
         if self.when.from == Some(Address::Stdin) {
             cx.expect_input();
@@ -87,7 +87,7 @@ impl RestoreOptions {
         changes.map_err(mention_snapshot)
     }
 
-    /// The plan that writes the old states, which are from `state`. Asks about ended leases on a terminal.
+    /// Plans writing the old values, which come from `state`. On a terminal, asks what to do with keys whose lease has ended.
     pub(crate) async fn plan(
         &self,
         mut differences: Vec<KeyDifference>,
@@ -114,9 +114,9 @@ fn ask_about_leases(unleased: &[KeyDifference], cx: &Context) -> Result<EndedLea
     let names = unleased.iter().map(KeyDifference::key);
     cx.reporter().some_keys(names, unleased.len());
     let keys = counted(unleased.len(), "key", "keys");
-    let question =
+    let prompt =
         format!("{keys} had a lease that has ended. Restore without a lease, never to expire?");
-    match cx.agree(&question) {
+    match cx.agree(&prompt) {
         Ok(()) => Ok(EndedLeases::Permanent),
         Err(error) if error.is_declined() => Ok(EndedLeases::Skip),
         Err(error) => Err(error),
@@ -137,7 +137,7 @@ async fn renew_leases(restoration: &mut Restoration, cx: &Context) -> Result<()>
     Ok(())
 }
 
-/// Runs the plan, or prints it with `--dry-run`. Only a write-ahead log has `undecided` keys.
+/// Runs the plan, or prints it with `--dry-run`. `undecided` is set only if the source is a write-ahead log.
 pub(crate) async fn restore(
     options: &RestoreOptions,
     mut restoration: Restoration,
@@ -160,18 +160,18 @@ pub(crate) async fn restore(
         show(restoration.differences, undecided.as_deref(), cx, printer)?;
         return Ok(Outcome::DONE);
     }
-    // A time without a zone can mean another day than the user thinks.
+    // A time without a zone may mean a different day than the user intended, so confirm even a single key.
     let doubtful = options
         .when
         .time
         .at
         .as_ref()
         .filter(|at| at.warning.is_some());
-    // Backups can be of another cluster or history, which only a warning shows.
+    // Also confirm a single key after a warning, which may be the only sign that the backups are of another cluster or history.
     let is_plain = doubtful.is_none()
         && (options.when.time.backups().is_none() || cx.reporter().warnings().is_empty());
     if cx.must_ask(options.guard) && differences.len() > usize::from(is_plain) {
-        // As in `diff`, from the current state to the earlier one.
+        // Use the signs of `diff`, going from the current state to the earlier one.
         let lines = differences.iter().map(|key| {
             let sign = match (&key.old, &key.new) {
                 (None, _) => b"- ",

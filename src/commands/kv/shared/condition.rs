@@ -35,7 +35,7 @@ impl ConditionOptions {
         targets.map(|target| equal(key, target)).collect()
     }
 
-    /// Fails as a write would if a condition does not hold. `done` is what that write does with the key.
+    /// Fails as the write would if a condition does not hold. `done` is the verb for the error message, such as "deleted".
     pub(crate) async fn check(&self, key: &[u8], done: &str, cx: &Context) -> Result<()> {
         let conditions = self.compares(key);
         if conditions.is_empty() && !self.fence.is_given() {
@@ -70,7 +70,7 @@ pub(crate) async fn run_if(
     conditions: &[kv::Compare],
     operation: impl Into<Option<TxnOp>>,
 ) -> Result<Conditional> {
-    // Without conditions, the user needs no permission to read the key.
+    // Read the key only if there are conditions, so that the user otherwise needs no read permission.
     let read = conditions.first().map(|_| TxnOp::get(key, None));
     let conditions = conditions.iter().map(Compare::from).collect();
     let (write, read) = (Vec::from_iter(operation.into()), Vec::from_iter(read));
@@ -84,7 +84,7 @@ pub(crate) async fn run_if(
     Ok(Conditional { header, result })
 }
 
-/// `done` is what the command would have done with the key.
+/// The error for a failed condition. `done` is the verb for the message, such as "written".
 pub(crate) fn not_met(key: &[u8], present: Option<&PbKeyValue>, done: &str) -> Error {
     let key = printable(key);
     let why = match present {

@@ -1,7 +1,7 @@
-//! `--fence`: writes that need a lock.
+//! `--fence`: writes that require a lock.
 //!
-//! The lock is one more condition of the transaction. Nesting would be simpler, but many servers check no permissions inside a
-//! nested transaction.
+//! The lock is added as one more condition of the transaction. A nested transaction would be simpler, but many servers do not
+//! check permissions inside one.
 
 use std::ffi::OsString;
 
@@ -16,7 +16,7 @@ use etcdtool_client::kv::{Operation, TxnRequest};
 
 use crate::settings::options::bytes_of;
 
-/// How often a transaction is tried while other clients change the keys of its conditions.
+/// The maximum number of attempts while other clients keep changing the keys in the transaction's conditions.
 const ATTEMPTS: usize = 20;
 
 #[derive(Args, Clone, Debug, Default)]
@@ -31,7 +31,7 @@ impl FenceOptions {
         self.fence.is_some()
     }
 
-    /// Refuses the value of a variable that is not set, before anything is sent.
+    /// Rejects an empty `--fence`, as from an unset variable, before anything is sent.
     pub(crate) fn check(&self) -> Result<()> {
         if self.fence.as_ref().is_some_and(|key| key.is_empty()) {
             let error = Error::usage("--fence has no key of a lock");
@@ -54,7 +54,7 @@ impl FenceOptions {
         let lock = self.lock()?;
         if let Some((key, lease)) = &lock {
             connection.require_one_cluster().await?;
-            // The key alone can come back from a backup.
+            // Compare the key's lease, because the key alone could have been restored from a backup.
             conditions.push(Compare::lease(key.as_slice(), CompareOp::Equal, *lease));
             reads.push(TxnOp::get(key.as_slice(), None));
         }
@@ -72,7 +72,7 @@ impl FenceOptions {
         Ok(response)
     }
 
-    /// Runs a transaction, but none of its parts without the lock.
+    /// Runs a transaction in such a way that neither branch takes effect without the lock.
     pub(crate) async fn run_request(
         &self,
         connection: &Connection,
@@ -87,7 +87,7 @@ impl FenceOptions {
         if !self.is_given() || request.failure.iter().all(is_read) {
             return first_part(operations(&request.failure)).await;
         }
-        // Writes of the last part need a transaction of their own, in which the conditions must still fail.
+        // Writes in the failure branch need their own fenced transaction, which requires the compared keys to be unchanged.
         let keys = || request.compares.iter().map(|it| it.key.as_slice());
         for _ in 0..ATTEMPTS {
             let response = first_part(keys().map(|key| TxnOp::get(key, None)).collect()).await?;

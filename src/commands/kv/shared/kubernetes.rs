@@ -1,4 +1,4 @@
-//! Protects Kubernetes objects: if one is unreadable, the API server fails to list its whole kind.
+//! Protects Kubernetes objects, because one unreadable object keeps the API server from listing any object of that kind.
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
@@ -24,8 +24,8 @@ pub(crate) fn warn(broken: &BrokenObjects, cx: &Context) {
     ));
 }
 
-/// Returns the connection for these writes. Before objects are replaced by other data, it asks on a terminal, and warns
-/// elsewhere.
+/// Returns the connection for these writes. If they would replace Kubernetes objects with other data, warns first, and asks on a
+/// terminal.
 pub(crate) async fn connect_to_put<'a>(
     puts: impl Iterator<Item = &'a PutRequest>,
     cx: &Context,

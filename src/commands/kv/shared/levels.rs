@@ -40,7 +40,7 @@ impl LevelsOptions {
         })
     }
 
-    /// Where the keys are, and the request for them.
+    /// Opens the source of the keys, and returns it with the request that reads them.
     pub(crate) async fn open(
         &self,
         with_values: bool,

@@ -6,7 +6,7 @@ use etcdtool_keys::{KeySource, count_keys};
 
 use crate::settings::context::Context;
 
-/// Mentions `--prefix` if a key does not exist, but others below it do, as in a directory. `request` is that for the key.
+/// Suggests `--prefix` if the missing key has other keys below it, like a directory. `request` is the read of the missing key.
 pub(crate) async fn mention_prefix(source: KeySource, request: &GetRequest, cx: &Context) {
     mention_wildcard(request.range.key(), cx);
     mention_keys_below(source, request, cx).await;
@@ -37,7 +37,7 @@ async fn mention_keys_below(source: KeySource, request: &GetRequest, cx: &Contex
         range: KeyRange::prefix(directory.clone()),
         ..request.clone()
     };
-    // The command has succeeded: an error here is no failure.
+    // Ignore errors, because the command itself has succeeded and this is only a note.
     let Ok(found) = count_keys(source, below, cx.command_timeout()).await else {
         return;
     };
@@ -48,12 +48,12 @@ async fn mention_keys_below(source: KeySource, request: &GetRequest, cx: &Contex
     }
 }
 
-/// Notes on a terminal that a key is no pattern.
+/// Notes on a terminal that `*` in a key is not a wildcard.
 pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
     if !key.contains(&b'*') || !cx.reporter().is_for_people() {
         return;
     }
-    // For a star in the middle, the part before it would select too many keys.
+    // Suggest --prefix only for a trailing star, because the text before a star in the middle would select too many keys.
     let is_prefix = key
         .strip_suffix(b"*")
         .is_some_and(|start| !start.contains(&b'*'));
@@ -68,7 +68,7 @@ pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
         .status(&format!("note: * is no wildcard in a key: {advice}"));
 }
 
-/// What was not found.
+/// The message for a key or a range that was not found.
 pub(crate) fn nothing_in(range: &KeyRange) -> String {
     if range.is_single() {
         format!("no such key: '{}'", printable(range.key()))

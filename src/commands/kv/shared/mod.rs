@@ -1,4 +1,4 @@
-//! What several commands for keys use.
+//! Code shared by the key commands.
 
 pub mod condition;
 pub mod fence;

@@ -8,7 +8,7 @@ use etcdtool_client::{Connection, auth};
 
 use crate::settings::context::Context;
 
-/// This role may read everything.
+/// The role that may read everything.
 const ROOT: &str = "root";
 
 /// The request for each readable part of the range, in the order of the keys.
@@ -40,8 +40,7 @@ pub(crate) async fn readable(request: &GetRequest, cx: &Context) -> Result<Vec<G
     Ok(requests)
 }
 
-/// The keys that the roles of the user allow to read, in sorted ranges that neither overlap nor touch. None if these are all
-/// keys.
+/// The keys that the user's roles may read, as sorted ranges that neither overlap nor touch. `None` for the root role.
 pub(crate) async fn permitted_ranges(
     user: &str,
     connection: &Connection,
@@ -58,7 +57,7 @@ pub(crate) async fn permitted_ranges(
     Ok(Some(united(ranges)))
 }
 
-/// Whether the whole range may be read, as it is without authentication.
+/// Whether the user may read the whole range, which is always the case without authentication.
 async fn may_read(request: &GetRequest, connection: &Connection) -> Result<bool> {
     let first = GetRequest {
         limit: 1,

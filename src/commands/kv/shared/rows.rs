@@ -44,10 +44,10 @@ pub(crate) fn name_cell(key: &[u8], names: Option<KeyNames>) -> Option<Cell> {
     Some(printable(name.as_bytes()).into())
 }
 
-/// The width of keys with a name behind them. Rows are written as they arrive, so longer keys move their names.
+/// The column width for keys that are followed by an object name. Rows are streamed, so a longer key just shifts its name.
 const KEY_WIDTH: usize = 48;
 
-/// Writes the name of a Kubernetes object behind its key.
+/// Writes the name of a Kubernetes object after its key.
 pub(crate) fn write_name(
     out: &mut Text<'_>,
     key: &[u8],

@@ -7,8 +7,8 @@ use tokio::sync::watch;
 
 use crate::settings::context::Context;
 
-/// Waits for the end of the writes. The first signal sets `stopper`, so that they end after those that are under way; the
-/// second one ends the command at once. Prompts come before: they would delay the signals.
+/// Waits for the writes to finish. The first signal sets `stopper`, so that only the writes in flight complete; a second one
+/// exits at once. Show any prompt before calling this, because a prompt would delay the signals.
 pub(crate) async fn run_until_signal(
     writes: impl Future<Output = Result<()>>,
     stopper: watch::Sender<bool>,
@@ -28,14 +28,14 @@ pub(crate) async fn run_until_signal(
                     return Ok(Outcome::exit_code(signal.exit_code()));
                 }
                 cx.reporter().status("waiting for the writes that are under way");
-                // Fails only if the writes have ended.
+                // Ignore the error, which only means that the writes have already ended.
                 let _ = stopper.send(true);
             }
         }
     }
 }
 
-/// Reports how far the writes came, also with `--quiet`. `done` says what happened to the keys.
+/// Reports how far the writes got, even with `--quiet`. `done` is the verb for the message, such as "copied".
 pub(crate) fn report_interruption(keys: u64, total: Option<u64>, done: &str, cx: &Context) {
     let total = total.map(|total| format!(" of {}", grouped(total)));
     let (keys, total) = (grouped(keys), total.unwrap_or_default());

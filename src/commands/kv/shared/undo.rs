@@ -5,8 +5,8 @@ use etcdtool_keys::{Revisions, WriteChecksum};
 
 use crate::settings::context::Context;
 
-/// Prints the command that takes the writes back, if there are any. All of them must be of `key`, or have it as their prefix.
-/// `has_unknown` is whether there may be writes in other revisions.
+/// Prints the command that undoes the writes, if there were any. All of them must be to `key`, or to keys with that prefix.
+/// `has_unknown` is whether there may be writes outside `revisions`.
 pub(crate) fn report(
     revisions: &Revisions,
     checksum: WriteChecksum,

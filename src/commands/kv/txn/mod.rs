@@ -123,7 +123,8 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     let failed = !response.succeeded;
     printer.print(&TxnOutput { response })?;
     if failed {
-        // The output shows the failed comparison. Under the name etcdctl, also with flags of etcdtool, that is a success.
+        // The output already shows the failed comparison, so print no error. Under the name etcdctl this counts as success, even
+        // with etcdtool's flags.
         return Err(Error::already_reported(Kind::ConditionNotMet).etcdctl_code(exit::OK));
     }
     Ok(Outcome::DONE)
@@ -149,7 +150,7 @@ fn read_file(file: &Path, limit: u64) -> Result<TxnRequest> {
     parsed.map_err(|error| error.cause(Stage::Settings, None, format!("in the file {name}")))
 }
 
-/// Prompts for each part.
+/// Reads the transaction from standard input. On a terminal or with `-i`, prompts for each part.
 fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
     let mut reader = Reader::new(ScriptInput::Stdin);
     let mut prompted = None;
@@ -172,13 +173,13 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
             break;
         }
         if is_wrong && line.trim_ascii().is_empty() {
-            // The transaction would lack the wrong line, which may be its only condition.
+            // Do not end the part after a rejected line, because that line may have been the transaction's only condition.
             cx.reporter()
                 .line("the last line was wrong: type it again, or end with Ctrl-C");
             continue;
         }
         match push(&mut reader, line) {
-            // At a terminal the line can be typed again.
+            // On a terminal, only report the error, because the line can be typed again.
             Err(error) if typed => {
                 is_wrong = true;
                 cx.reporter().line(error.message());
@@ -203,7 +204,7 @@ fn push(reader: &mut Reader, line: Vec<u8>) -> Result<()> {
     pushed.map(drop).map_err(|error| syntax_error(&error))
 }
 
-/// `limit` is the maximum size of a file that a request names.
+/// Parses the script's requests. `limit` is the maximum size of a file that a request names.
 fn requests(script: &Script, limit: u64) -> Result<TxnRequest> {
     let operations = |lines: &[Line]| {
         let operations = lines.iter().map(|line| operation(line, limit));
@@ -232,7 +233,7 @@ pub fn check(script: &Script) -> Result<()> {
 }
 
 impl Request {
-    /// Parses the line. An error includes the words of the line.
+    /// Parses the line. On failure, returns the line's words together with the error.
     pub(crate) fn parse(
         line: &Line,
         mode: Mode,
@@ -245,7 +246,7 @@ impl Request {
         }
     }
 
-    /// Refuses options that have no effect inside a transaction: `del --dry-run` would delete.
+    /// Rejects options that have no effect inside a transaction; `del --dry-run`, for example, would really delete.
     pub(crate) fn check(&self, line: &Line) -> Result<()> {
         let flag = match self {
             Self::Put(put) if !put.conditions().is_empty() => {
@@ -270,7 +271,7 @@ impl Request {
 
     pub(crate) fn operation(&self, line: &Line, limit: u64) -> Result<Operation> {
         Ok(match self {
-            // The value cannot be on standard input, which has the transaction.
+            // Require an explicit value, because standard input carries the transaction itself.
             Self::Put(put) => Operation::Put(put.request(limit, || {
                 let message = format!("line {}: put has no value", line.number);
                 Err(Error::usage(message))

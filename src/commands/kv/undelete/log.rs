@@ -19,7 +19,7 @@ use crate::output::Printer;
 use crate::output::undecided::UndecidedKey;
 use crate::settings::context::Context;
 
-/// `index` is that of the chosen state, or else the end of the search for the last deletion.
+/// Restores deleted keys from the log. `index` is the entry of the chosen state, or else the last entry to search for a deletion.
 pub(super) async fn run(
     args: &UndeleteArgs,
     log: &Arc<LoggedHistory>,
@@ -51,7 +51,7 @@ pub(super) async fn run(
         .into_iter()
         .map(|(key, undecided)| UndecidedKey::new(key, &undecided.candidates))
         .collect();
-    // The writes need memory of their own.
+    // Free the log's state now, because the writes need memory too.
     drop((state, deletion));
     restore(options, restoration, Some(undecided), cx, printer).await
 }
@@ -68,7 +68,7 @@ async fn find_deletion(
     let (deletion, notice) = accept(found, &range, &LOG)?;
     report_notices([&notice], cx);
     report_notices(&refusal_warning(&deletion, &doubtful), cx);
-    // A copy of a log is soon behind, and so is the log of a member that is down.
+    // A copied log or a stopped member's log is soon out of date, so check that this deletion is still the last one.
     if has_later_entries(log.log(), cx).await? {
         let state = args.options.open(&When::entry(log, end), cx).await?;
         let differences = args.options.changes(&state, cx).await?.differences;
@@ -78,10 +78,10 @@ async fn find_deletion(
     Ok((deletion, last_incomplete))
 }
 
-/// Whether the cluster is that of the log, and has later entries.
+/// Whether the log belongs to the current cluster, and that cluster has entries beyond the end of the log.
 async fn has_later_entries(log: &WriteAheadLog, cx: &Context) -> Result<bool> {
     let connection = cx.endless_connection().with_command_timeout();
-    // Some versions allow the status only for root.
+    // Ignore a failure, because some etcd versions allow the status call only for root.
     let status = maintenance::status(&connection).await;
     if status.is_ok_and(|status| status.raft_index <= log.content().last_index) {
         return Ok(false);

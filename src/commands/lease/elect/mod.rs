@@ -90,7 +90,7 @@ pub async fn run(args: &ElectArgs, cx: &Context, printer: &mut Printer) -> Resul
                 ttl: args.ttl,
                 wait: args.options.wait,
                 command: match args.exec.split_first() {
-                    // As in `lock NAME -- COMMAND`.
+                    // Accept a leading `--`, as in `lock NAME -- COMMAND`.
                     Some((separator, command)) if separator == "--" => command,
                     _ => &args.exec,
                 },

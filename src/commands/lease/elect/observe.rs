@@ -1,4 +1,4 @@
-//! `elect` without a candidacy: shows the leader, or changes its proposal.
+//! `elect` without campaigning: shows the leader, or changes its proposal.
 
 use std::pin::pin;
 use std::time::{Duration, Instant};
@@ -17,7 +17,7 @@ use crate::commands::kv::put::output::PutOutput;
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::context::Context;
 
-/// Between two attempts to reach a member.
+/// The delay between two attempts to reach a member.
 const PAUSE: Duration = Duration::from_millis(250);
 
 pub(super) async fn leader(name: &[u8], cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -44,7 +44,8 @@ pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> 
     outcome
 }
 
-/// Continues at another member if one fails. Returns when none has responded within the command timeout.
+/// Shows each new leader, failing over to another member if necessary. Returns an error if no member responds within the command
+/// timeout.
 pub(crate) async fn show_leaders(
     name: &[u8],
     cx: &Context,
@@ -61,7 +62,7 @@ pub(crate) async fn show_leaders(
                 .kv
                 .as_ref()
                 .map(|kv| (kv.key.clone(), kv.mod_revision));
-            // A new member sends the current leader again.
+            // Skip a repeated leader, because after a failover the new member sends the current one again.
             if last == this {
                 return Ok(());
             }
@@ -75,7 +76,7 @@ pub(crate) async fn show_leaders(
         let failed = connection.endpoint();
         was_connected |= failed.is_some();
         if failed.is_some() && begun.elapsed() > PAUSE {
-            // The stream was open, although the leader did not change.
+            // The stream stayed open for a while, so count that as a response even though the leader did not change.
             last_answer = Instant::now();
         }
         let is_over = last_answer.elapsed() > connection.command_timeout();

@@ -18,7 +18,7 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::os_string;
 
-/// Time for the command to end once the claim is lost. Another client may already run its command.
+/// How long the command gets to exit after the claim is lost. Another client may already be running its own command.
 const TERMINATION_TIMEOUT: Duration = Duration::from_secs(3);
 const LOST_HINT: &str =
     "another client may hold it by now: check the state of your work before you try again";
@@ -37,13 +37,13 @@ pub(crate) struct Claim<'a> {
     pub(crate) name: Vec<u8>,
     /// The value of the key, which other candidates see.
     pub(crate) value: Vec<u8>,
-    /// In seconds.
+    /// The lease's TTL in seconds.
     pub(crate) ttl: i64,
     /// Maximum time to wait for the claim; None for no limit.
     pub(crate) wait: Option<Duration>,
     /// Runs while the claim is held. Without a command, the claim is held until a signal.
     pub(crate) command: &'a [OsString],
-    /// The revision that the command gets.
+    /// Selects the revision that the command gets in `ETCD_LOCK_REV`.
     pub(crate) revision: fn(&QueuePlace) -> i64,
 }
 
@@ -67,7 +67,7 @@ impl Claim<'_> {
             Err(error) if error.is_signal() => Err(error),
             Err(error) => return Err(self.not_acquired(error, session.close().await)),
         };
-        // Further signals do not interrupt the release: many senders send several.
+        // Ignore further signals during the release, because a signal is often sent more than once.
         match (ended, session.close().await) {
             (Ok(Outcome::DONE), Ok(false)) => {
                 let message = format!("the {self} was lost before it was released");
@@ -88,7 +88,7 @@ impl Claim<'_> {
         session.connection().require_one_cluster().await?;
         session.open(ttl).await?;
         let session = &*session;
-        // A missing lease or key is that of this claim.
+        // NotFound can only refer to this claim's own lease or key, so report the lease as lost.
         let explain = |error: Error| match error.kind() {
             Kind::NotFound => self.lost_while_waiting(&error),
             _ => error,
@@ -192,10 +192,11 @@ impl Claim<'_> {
         because(Error::new(kind, message), why)
     }
 
-    /// `closed` is whether the lease was revoked: then the outcome is known.
+    /// The error for a failed acquisition. `closed` is the result of revoking the lease; if that succeeded, the claim is not
+    /// held.
     pub(super) fn not_acquired(&self, error: Error, closed: Result<bool>) -> Error {
         match closed {
-            // Nothing was written, and kine's leases are only numbers.
+            // Ignore a failed revocation on kine, because nothing was written and its leases are only numbers.
             _ if error.is(ServerError::Kine) => error,
             Err(unrevoked) => self.not_released(&unrevoked).because(&error),
             Ok(_) if error.kind() == Kind::OutcomeUnknown => {

@@ -31,7 +31,7 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
         Err(error) if error.is_signal() => return session.close().await.and(Err(error)),
         Err(error) => return Err(claim.not_acquired(error, session.close().await)),
     };
-    // The time to wait for the lock has used up a part of the TTL.
+    // Renew the lease, because waiting for the lock has used up part of the TTL.
     let renewed = lease::renew(&session.connection().with_command_timeout(), session.id()).await;
     let printed = renewed.and_then(|renewed| {
         printer.print(&DetachedLockOutput {
@@ -42,7 +42,7 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
         })
     });
     if let Err(error) = printed {
-        // Without its token, the lock could not be released.
+        // Release the lock, because the user has no token to release it with.
         session.close().await?;
         return Err(error);
     }
@@ -71,7 +71,7 @@ pub(super) async fn release(token: &[u8], cx: &Context) -> Result<DoneOutput> {
     Ok(DoneOutput::new(revoked.header, message))
 }
 
-/// The lease of the lock. Another key is refused: its lease may belong to other data.
+/// Returns the lease of a held lock. Keys that are not locks are rejected, because their lease may belong to other data.
 async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
     let Some(lease) = lease_of_key(token) else {
         let message = format!("'{}' is no token of a lock", printable(token));
@@ -85,7 +85,7 @@ async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
     let mut kv = connection.kv().await?;
     let found = kv.get(token, Some(request.options())).await?.0;
     match found.kvs.first() {
-        // The key of a lock has no value.
+        // A lock's key has an empty value, so a key with a value is other data.
         Some(key) if key.lease == lease && key.value.is_empty() => Ok(lease),
         _ => Err(not_held(token)),
     }

@@ -33,7 +33,7 @@ write only while the lock is held with --fence $ETCD_LOCK_KEY.
 For work in several processes, --detach prints a token and leaves the lock held for its TTL. Exit
 code 4 if --renew or --release finds that the lock is no longer held.";
 
-/// etcdctl's default.
+/// The default TTL in seconds, the same as etcdctl's.
 const TTL: i64 = 10;
 
 /// Hold a lock while a command runs

@@ -17,7 +17,7 @@ use crate::output::key_value::OwnedKeyValue;
 use crate::output::{Auto, Cell, Header, Lines, Output, Table, Text, table};
 use crate::settings::context::Context;
 
-/// Maximum number of keys that are shown: the name may be the prefix of other data.
+/// The maximum number of keys to show, because the lock's name may also be the prefix of other data.
 const MAX_SHOWN: i64 = 1000;
 /// Number of concurrent requests for leases.
 const CONCURRENT: usize = 64;
@@ -25,7 +25,7 @@ const CONCURRENT: usize = 64;
 pub(super) async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput> {
     let connection = cx.endless_connection();
     connection.require_one_cluster().await?;
-    // Every key below the name counts, as it does for the clients that wait.
+    // Read every key below the name, because waiting clients treat all of them as part of the queue.
     let request = GetRequest {
         limit: MAX_SHOWN,
         sort: Sort {
@@ -49,7 +49,7 @@ pub(super) async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput
         cx.reporter().warn(&warning);
     }
     let keys = found.kvs.into_iter().enumerate();
-    let requests = keys.map(|(place, kv)| contender(place == 0, kv, &connection));
+    let requests = keys.map(|(index, kv)| contender(index == 0, kv, &connection));
     let queue = stream::iter(requests).buffered(CONCURRENT);
     Ok(LockStatusOutput {
         header: found.header.into(),
@@ -62,7 +62,7 @@ async fn contender(is_holder: bool, kv: PbKeyValue, connection: &Connection) -> 
     if kv.lease != 0 {
         let lease =
             lease::time_to_live(&connection.with_command_timeout(), kv.lease, false).await?;
-        // A lease that has just expired has a negative one.
+        // Clamp to 0, because a lease that has just expired reports a negative TTL.
         ttl = Some(lease.ttl.max(0));
     }
     let kv = OwnedKeyValue(kv);

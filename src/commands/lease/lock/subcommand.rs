@@ -1,4 +1,4 @@
-//! Guards against names of locks and elections that were meant as a subcommand: `lock status deploy` runs `deploy`.
+//! Catches lock and election names that were meant as a subcommand: `lock status deploy` would run the program `deploy`.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -19,7 +19,8 @@ fn like_subcommand(name: &[u8]) -> Option<&'static str> {
     words.find(|word| word.as_bytes() == name)
 }
 
-/// A command with arguments, or the path of a file, is not the name of a lock.
+/// Warns, and asks on a terminal, if the lock's name looks like a subcommand. Skipped if `command` has arguments or is a file,
+/// because it then cannot be the intended lock name.
 pub(super) fn confirm_lock(
     name: &[u8],
     command: &[OsString],
@@ -41,8 +42,8 @@ pub(super) fn confirm_lock(
     let warning = format!(
         "'{name}' is read as the name of a lock: lock has no subcommands; use --status, --renew or --release"
     );
-    let question = format!("Take the lock '{name}' and {action}?");
-    likely_mistake::confirm(&warning, &question, yes, cx)
+    let prompt = format!("Take the lock '{name}' and {action}?");
+    likely_mistake::confirm(&warning, &prompt, yes, cx)
 }
 
 pub(in crate::commands::lease) fn confirm_election(
@@ -56,6 +57,6 @@ pub(in crate::commands::lease) fn confirm_election(
     let warning = format!(
         "'{name}' is read as the name of an election: elect has no subcommands; use --leader or --listen"
     );
-    let question = format!("Campaign in the election '{name}'?");
-    likely_mistake::confirm(&warning, &question, yes, cx)
+    let prompt = format!("Campaign in the election '{name}'?");
+    likely_mistake::confirm(&warning, &prompt, yes, cx)
 }

@@ -58,7 +58,7 @@ pub fn run(args: &ImportEnvArgs, cx: &Context, printer: &mut Printer) -> Result<
     Ok(Outcome::DONE)
 }
 
-/// Fails if the config file has the context.
+/// Fails if the config file already has this context.
 pub(super) fn refuse_existing(file: &ConfigFile, name: &str) -> Result<()> {
     if file.context(name).is_err() {
         return Ok(());
@@ -75,7 +75,7 @@ fn value(cx: &Context, name: &str) -> Option<String> {
     Some(found.value)
 }
 
-/// The settings for the context. Of two that exclude each other it has the one that wins among variables.
+/// The settings to import from the environment. If two exclude each other, keeps the one that takes precedence.
 fn found(cx: &Context) -> Result<Vec<(&'static Setting, String)>> {
     let has = |name: &str| value(cx, name).is_some();
     let is_outranked = |name: &str| match name {
@@ -93,7 +93,7 @@ fn found(cx: &Context) -> Result<Vec<(&'static Setting, String)>> {
         };
         let value = match (setting.name, setting.kind) {
             ("user", _) => value.split(':').next().unwrap_or_default().to_owned(),
-            // The config file is used from other folders, too.
+            // Make paths absolute, because the config file is also used from other directories.
             (_, Kind::Path) => {
                 let path = std::path::absolute(&value).map_err(|error| {
                     let message = format!("cannot find the directory of {value}");

@@ -95,7 +95,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
             warning = Message::join([warning, hint.clone()], "; ");
         }
         cx.reporter().warn_always(&warning);
-        // k3s has no process of an API server whose flags would show that it uses kine.
+        // k3s has no API server process whose flags would reveal kine, so mention it as a possible cause.
         if tunnel.is_some() && error.kind() == Kind::Unreachable && !access.is_of_server {
             cx.reporter().warn_always("a cluster on kine, such as k3s with SQLite, has only a Unix socket, which no tunnel reaches");
         }
@@ -114,7 +114,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
 /// Reads the cluster with the saved context. Fails if that is impossible, and warns of each part that does not work.
 async fn try_context(name: &str, cx: &Context) -> Result<()> {
     let mut settings = of_context(&format!("@{name}"), cx)?;
-    // One log-in serves both.
+    // Reuse the open tunnel, so that the user logs in only once.
     settings
         .connection
         .tunnel
@@ -176,7 +176,8 @@ fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static str, &Path)>
         .filter_map(|(name, path)| Some((name, path.as_deref()?)))
 }
 
-/// Below a folder that only root enters, each installation seems to be present.
+/// Keeps the installations whose CA file is readable, or all if none is. Below a folder that only root can enter, every kind of
+/// installation appears to be present.
 async fn with_readable_authority(found: Vec<EtcdAccess>, tunnel: &Tunnel) -> Vec<EtcdAccess> {
     let mut readable = Vec::new();
     for access in found.iter().filter(|_| found.len() > 1) {
@@ -188,7 +189,7 @@ async fn with_readable_authority(found: Vec<EtcdAccess>, tunnel: &Tunnel) -> Vec
     if readable.is_empty() { found } else { readable }
 }
 
-/// The tunnel, and the files that the user can read on its host.
+/// The settings for the tunnel, and for the files that the user can read on its host.
 async fn settings_on_host(
     access: &EtcdAccess,
     tunnel: &Tunnel,
@@ -211,7 +212,7 @@ async fn settings_on_host(
         match tunnel.read_on_host(path, &paths).await {
             Ok(_) => settings.push((name, file_on_host(file).display().to_string())),
             Err(error) if Some((*name, *file)) != keys => return Err(error),
-            // k3s has this file only if it encrypts.
+            // Do not warn about a missing encryption config, because k3s has that file only if encryption is enabled.
             Err(error) if error.kind() == Kind::Usage && !access.is_of_server => {
                 cx.reporter().detail(&error.reason())
             }

@@ -25,7 +25,7 @@ use crate::settings::context::Context;
 pub enum ConfigCommand {
     #[command(aliases = ["list", "ls"])]
     GetContexts(get_contexts::GetContextsArgs),
-    // The names in kubectl.
+    // The aliases are kubectl's names for these commands.
     #[command(alias = "use-context")]
     Use(use_context::UseArgs),
     Set(set::SetArgs),
@@ -33,14 +33,14 @@ pub enum ConfigCommand {
     #[command(alias = "delete-context")]
     Delete(delete::DeleteArgs),
     Explain(explain::ExplainArgs),
-    // These abbreviations are ambiguous without an alias.
+    // The aliases keep these abbreviations working, which would otherwise be ambiguous.
     #[command(aliases = ["i", "im", "imp", "impo", "impor", "import", "import-"])]
     ImportEnv(import_env::ImportEnvArgs),
     ImportKube(import_kube::ImportKubeArgs),
 }
 
 impl ConfigCommand {
-    /// Whether it uses only the config file, and no other setting.
+    /// Whether the command uses only the config file, and no other setting.
     pub fn is_local(&self) -> bool {
         !matches!(self, Self::Explain(_) | Self::ImportEnv(_))
     }

@@ -6,7 +6,7 @@ use clap::builder::Styles;
 
 use super::{table, topics};
 
-/// Longer lines are hard to read.
+/// The maximum line width, because longer lines are hard to read.
 const MAX_WIDTH: usize = 100;
 
 pub(super) fn render(page: &str, width: usize, color: bool) -> String {
@@ -62,7 +62,7 @@ impl Text {
         if content.is_empty() {
             self.end_block();
         } else if content.starts_with("<!--") || content.starts_with("![") {
-            // Comments and pictures.
+            // Skip comments and images.
         } else if line.starts_with('#') {
             let style = self.styles.get_header();
             self.lines.push(format!("{style}{rest}{style:#}"));
@@ -80,7 +80,7 @@ impl Text {
 
     fn row(&mut self, line: &str) {
         if !line.starts_with("|--") {
-            // An escaped bar is a part of its cell.
+            // Hide escaped bars while splitting, because they belong to their cell.
             let line = line.replace("\\|", "\0");
             let cells = line.trim_matches('|').split('|');
             let cells = cells.map(|it| inline(&it.trim().replace('\0', "|")));
@@ -114,13 +114,13 @@ impl Text {
     }
 }
 
-/// The text without the marks of bold words, and with the command that shows a page in place of a link to it.
+/// Removes bold markup, and replaces links to manual pages with the command that shows them.
 fn inline(text: &str) -> String {
-    // Every second part is code, in which stars are patterns.
+    // Every second part is inline code, where stars are patterns and must stay.
     let parts = text
         .split('`')
         .enumerate()
-        .map(|(place, part)| match place % 2 {
+        .map(|(index, part)| match index % 2 {
             0 => part.replace("**", ""),
             _ => part.to_owned(),
         });

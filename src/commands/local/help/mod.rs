@@ -1,4 +1,4 @@
-//! `help`
+//! `help`: shows a command's help or a page of the manual.
 
 mod markdown;
 mod pager;
@@ -27,7 +27,7 @@ const WIDTH: usize = 100;
 
 /// Show the help of a command, or a page of the manual
 #[derive(Args, Clone, Debug)]
-// The abbreviation is ambiguous without an alias.
+// The alias keeps `h` working, which would otherwise be an ambiguous abbreviation.
 #[command(after_help = EXAMPLES, alias = "h")]
 pub struct HelpArgs {
     /// Command or topic; words after the name of a command are ignored
@@ -35,7 +35,7 @@ pub struct HelpArgs {
     pub(crate) command: Vec<String>,
 }
 
-/// `help_of` returns the help of a command. The drop-in has no topics and no pager.
+/// Shows the help. `help_of` returns a command's help text. The drop-in has no topics and no pager.
 pub async fn run(
     args: &HelpArgs,
     help_of: impl Fn(&[String], bool) -> Option<String>,
@@ -53,10 +53,10 @@ pub async fn run(
     }
     let text = parts.join("\n");
     let is_long = printer.rows().is_some_and(|it| text.lines().count() >= it);
-    // Without a keyboard, nobody could close the pager.
+    // Require a keyboard, because the pager could not be closed without one.
     let is_paged = printer.is_for_people() && is_long && cx.has_keyboard();
     if !is_paged || pager::show(&text, cx.environment()).await.is_none() {
-        // For its colours.
+        // Allow control characters, so that the colours are kept.
         printer.allow_controls();
         printer.raw(text.as_bytes())?;
     }

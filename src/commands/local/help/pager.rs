@@ -1,4 +1,4 @@
-//! Shows a long text in the pager of the user.
+//! Shows a long text in the user's pager.
 
 use std::ffi::OsString;
 use std::process::Stdio;
@@ -7,13 +7,13 @@ use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::process::{self, Signals};
 use tokio::io::AsyncWriteExt;
 
-/// End at once if the text fits, and leave the text on the screen, as for git.
+/// The default options for less: exit at once if the text fits, and leave the text on the screen, as git does.
 const LESS: &str = "-FX";
 
 /// Waits until the user has closed the pager. Returns `None` if there is no pager, or if it has failed.
 pub(super) async fn show(text: &str, environment: &Environment) -> Option<()> {
     let line = environment.pager()?;
-    // As for git and man, the variable can be a command of the shell.
+    // Run it through a shell if it has shell syntax, because git and man allow that in the variable too.
     let command = if cfg!(unix) && line.contains(['|', '&', ';', '<', '>', '$', '=', '~']) {
         Vec::from(["sh", "-c", line].map(OsString::from))
     } else {
@@ -24,15 +24,15 @@ pub(super) async fn show(text: &str, environment: &Environment) -> Option<()> {
     // -R shows the colours.
     let options = environment.named("LESS").unwrap_or(LESS);
     pager.env("LESS", format!("-R {options}"));
-    // Ctrl-C belongs to the pager: if it ended this process, the terminal would stay in the pager's mode.
+    // Catch Ctrl-C, which is meant for the pager. If it ended this process, the terminal would stay in the pager's mode.
     let mut signals = Signals::listen().ok()?;
     let mut pager = pager.stdin(Stdio::piped()).spawn().ok()?;
     let mut input = pager.stdin.take()?;
     let write = async move {
-        // The user can close the pager before the end of the text.
+        // Ignore write errors, because the user may close the pager before the end of the text.
         let _ = input.write_all(text.as_bytes()).await;
     };
     let ((), code) = tokio::join!(write, process::wait(&mut pager, &mut signals));
-    // From 128 on, a signal has ended it.
+    // A code of 128 or more means that a signal ended the pager, which is not a failure.
     matches!(code, Ok(0 | 128..)).then_some(())
 }

@@ -5,10 +5,10 @@ use clap::builder::styling::Style;
 use crate::output::wrap;
 
 const GAP: usize = 2;
-/// The last column is wrapped only if it has this width.
+/// The minimum width to which the last column is wrapped.
 const MIN_WRAPPED: usize = 36;
 
-/// The lines of a table whose first row is the heading: columns if they fit, and otherwise each cell below the other.
+/// Lays out a table whose first row is the heading: in columns if they fit, and otherwise with the cells stacked.
 pub(super) fn lines(rows: &[Vec<String>], width: usize, style: &Style) -> Vec<String> {
     let Some(heading) = rows.first() else {
         return Vec::new();
@@ -38,7 +38,7 @@ pub(super) fn lines(rows: &[Vec<String>], width: usize, style: &Style) -> Vec<St
     lines
 }
 
-/// `widths` lacks the last column.
+/// Lays out one row in columns. `widths` has the width of every column except the last.
 fn in_columns(row: &[String], widths: &[usize], width: usize) -> Vec<String> {
     let mut start = " ".repeat(GAP);
     for (cell, width) in row.iter().zip(widths) {
@@ -51,7 +51,7 @@ fn in_columns(row: &[String], widths: &[usize], width: usize) -> Vec<String> {
 fn stacked(heading: &[String], row: &[String], width: usize) -> Vec<String> {
     let cells = heading.iter().zip(row).enumerate();
     let cells = cells.filter(|(_, (_, cell))| !cell.is_empty());
-    let lines = cells.flat_map(|(place, (name, cell))| match place {
+    let lines = cells.flat_map(|(index, (name, cell))| match index {
         0 => hanging("  - ", 4, cell, width),
         _ => hanging("      ", 8, &format!("{name}: {cell}"), width),
     });

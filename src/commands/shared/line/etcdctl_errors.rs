@@ -1,4 +1,4 @@
-//! The errors of etcdctl and its parser, cobra, for a line that clap refuses: word for word, for scripts that match them.
+//! Reproduces the errors of etcdctl and its parser, cobra, for a line that clap rejects. They match word for word, for scripts.
 
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use etcdtool_client::base::golang::integer;
@@ -30,7 +30,7 @@ const SHORT: &[(&str, &str)] = &[
     ("--interactive", "-i, --interactive"),
     ("--listen", "-l, --listen"),
 ];
-/// Errors for arguments that exclude each other: the first one that clap's message contains decides.
+/// Errors for mutually exclusive arguments. The first entry whose name appears in clap's message is used.
 const EXCLUSIVE: &[(&str, &str)] = &[
     (
         "RANGE_END",
@@ -50,7 +50,7 @@ const EXCLUSIVE: &[(&str, &str)] = &[
     ),
 ];
 
-/// etcdctl's error, if it has one for this.
+/// etcdctl's message for this clap error, if it has one.
 pub(super) fn message(error: &Error, words: &[String]) -> Option<String> {
     let command = command(error);
     let argument = text(error, ContextKind::InvalidArg);
@@ -129,7 +129,7 @@ pub(super) fn refuses_more_arguments(error: &Error) -> bool {
     too_many_arguments(&command(error)).is_some() || is_counted_by_cobra(error)
 }
 
-/// Whether cobra counts the arguments, which has another exit code.
+/// Whether this is an argument count error that cobra reports itself, with a different exit code than etcdctl's own.
 pub(super) fn is_counted_by_cobra(error: &Error) -> bool {
     let argument = text(error, ContextKind::InvalidArg);
     COUNTED_BY_COBRA.contains(&command(error).as_str())
@@ -140,7 +140,7 @@ fn unknown_argument(command: &str, argument: &str, words: &[String]) -> Option<S
     if !argument.starts_with('-') {
         let mut message = too_many_arguments(command)?.to_owned();
         if command == "member add" {
-            // Each URL that does not follow the flag.
+            // Add a suggestion for each URL that does not follow --peer-urls.
             let before = std::iter::once("").chain(words.iter().map(String::as_str));
             for (url, before) in words.iter().zip(before) {
                 if before != "--peer-urls" && url.to_lowercase().starts_with("http") {
@@ -205,7 +205,7 @@ pub(super) fn lacks_value(error: &Error, words: &[String]) -> bool {
         && !last.contains('=')
 }
 
-/// The command that the error is about, from the usage that comes with it.
+/// The command that the error is about, taken from the error's usage line.
 pub(super) fn command(error: &Error) -> String {
     let usage = error.get(ContextKind::Usage).map(ToString::to_string);
     let usage = usage.unwrap_or_default();
@@ -218,7 +218,7 @@ pub(super) fn command(error: &Error) -> String {
     names.join(" ")
 }
 
-/// A part of the error.
+/// The first string of this kind in the error's context.
 pub fn text(error: &Error, kind: ContextKind) -> Option<String> {
     match error.get(kind)? {
         ContextValue::String(text) => Some(text.clone()),

@@ -10,14 +10,14 @@ use super::{etcdctl_code, lossy};
 
 /// Maximum length of an argument that errors repeat: longer ones are probably a key or a token.
 const MAX_LENGTH: usize = 40;
-/// Commands with values or passwords as arguments: what looks like an unknown flag may be a part of one.
+/// Commands whose arguments include values or passwords, so an apparent unknown flag may be part of a secret.
 const WITH_SECRETS: &[&str] = &["put", "elect", "user add", "user passwd"];
 
-/// The error, with the usage as its hint.
+/// Converts a clap error, and adds the usage line as its hint.
 pub fn explain(error: &clap::Error, words: &[OsString]) -> Error {
     let words = lossy(words);
     let message = reason(error);
-    // The usage has no list of flags.
+    // For an unknown flag, point to --help instead, because the usage line does not list the flags.
     let is_flag = text(error, ContextKind::InvalidArg).is_some_and(|it| it.starts_with('-'));
     let usage = error.get(ContextKind::Usage);
     let usage = usage.filter(|_| error.kind() != ErrorKind::UnknownArgument || !is_flag);
@@ -71,7 +71,7 @@ pub fn may_be_secret(error: &clap::Error) -> bool {
     WITH_SECRETS.contains(&command(error).as_str())
 }
 
-/// Whether it is written as our long flags are, and as hardly any password is.
+/// Whether `flag` looks like one of our long flags, a few lowercase words, and so is unlikely to be a password.
 pub fn is_in_words(flag: &str) -> bool {
     let is_word = |word: &str| {
         (1..=12).contains(&word.len()) && word.bytes().all(|it| it.is_ascii_lowercase())
@@ -81,7 +81,7 @@ pub fn is_in_words(flag: &str) -> bool {
 }
 
 fn unknown_command(error: &clap::Error) -> Option<String> {
-    // With a colon it may be NAME:PASSWORD.
+    // Do not repeat a word with a colon, because it may be NAME:PASSWORD.
     text(error, ContextKind::InvalidSubcommand).filter(|name| is_short(name) && !name.contains(':'))
 }
 
@@ -95,7 +95,7 @@ fn invalid_value(error: &clap::Error, argument: &str) -> String {
     });
     let known = match error.get(ContextKind::ValidValue) {
         Some(ContextValue::Strings(known)) if !known.is_empty() => {
-            // Some of etcdctl's flags also accept an empty value.
+            // Leave out the empty value, which some of etcdctl's flags accept.
             let known = known.iter().filter(|it| !it.is_empty());
             let known: Vec<_> = known.map(String::as_str).collect();
             Some(format!("expected {}", known.join(", ")))
@@ -119,7 +119,7 @@ fn invalid_value(error: &clap::Error, argument: &str) -> String {
     format!("invalid value{shown} for {argument}{why}")
 }
 
-/// Whether an error may repeat the argument.
+/// Whether the argument is short and plain enough to be repeated in an error.
 pub fn is_short(text: &str) -> bool {
     text.len() <= MAX_LENGTH && text.chars().all(|c| !c.is_whitespace() && !c.is_control())
 }

@@ -44,15 +44,15 @@ pub fn read_line<T: CommandFactory + FromArgMatches>(
         };
         if !ignores && is_superfluous(&error, mode) {
             ignores = true;
-        } else if let Some(place) = turned_off(&error, words) {
-            words.remove(place);
+        } else if let Some(position) = turned_off(&error, words) {
+            words.remove(position);
         } else {
             return Err(error);
         }
     }
 }
 
-/// Whether the drop-in has to ignore the argument, as most commands of etcdctl do with additional ones.
+/// Whether the error is about an extra argument that the drop-in must ignore, as most etcdctl commands do.
 pub fn is_superfluous(error: &clap::Error, mode: Mode) -> bool {
     if mode.is_native() || error.kind() != ErrorKind::UnknownArgument {
         return false;
@@ -67,19 +67,19 @@ pub fn ignoring(grammar: Grammar) -> Grammar {
         return grammar.mut_subcommands(ignoring);
     }
     let words = superfluous_words();
-    let place = grammar.get_positionals().count();
+    let position = grammar.get_positionals().count();
     let last = grammar.get_positionals().find(|arg| arg.is_last_set());
     match last.map(|last| (last.get_id().clone(), last.is_required_set())) {
         None => grammar.arg(words),
-        // The words after a separator are not superfluous.
+        // Insert the ignored words before the `--` argument, because the words after the separator must still be parsed.
         Some((last, false)) => grammar
-            .arg(words.index(place))
-            .mut_arg(last, |last| last.index(place + 1)),
+            .arg(words.index(position))
+            .mut_arg(last, |last| last.index(position + 1)),
         Some((_, true)) => grammar,
     }
 }
 
-/// The position of a switch that can be removed from conflicting arguments, since it is turned off by `=false`.
+/// After an argument conflict, finds a switch that `=false` turns off, so that the caller can remove it and parse again.
 pub fn turned_off(error: &clap::Error, words: &[OsString]) -> Option<usize> {
     if error.kind() != ErrorKind::ArgumentConflict {
         return None;
@@ -89,19 +89,19 @@ pub fn turned_off(error: &clap::Error, words: &[OsString]) -> Option<usize> {
         boolean::parse(value)
     };
     let options = words.iter().take_while(|word| *word != "--");
-    let place = options
+    let position = options
         .clone()
         .position(|word| value(word) == Some(false))?;
     let name = |word: &OsString| word.to_str()?.split('=').next().map(str::to_owned);
-    let switch = words.get(place).and_then(name)?;
-    // The last occurrence of a switch counts: remove earlier ones first.
+    let switch = words.get(position).and_then(name)?;
+    // The last occurrence of a switch wins, so remove earlier ones first.
     let mut same = options
         .enumerate()
         .filter(|(_, word)| name(word).as_ref() == Some(&switch));
-    same.next().map(|(first, _)| first.min(place))
+    same.next().map(|(first, _)| first.min(position))
 }
 
-/// etcdctl's error and exit code for a request of a transaction, unless it reports the whole line as invalid.
+/// etcdctl's message and exit code for an invalid request in a transaction; `None` if etcdctl reports the whole line as invalid.
 pub fn request_error(error: &clap::Error, words: &[OsString]) -> Option<(String, u8)> {
     let words = lossy(words);
     let code = etcdctl_code(error, &words);
@@ -111,7 +111,7 @@ pub fn request_error(error: &clap::Error, words: &[OsString]) -> Option<(String,
     (!is_line_invalid).then_some((message, code))
 }
 
-/// etcdctl's error, if it has one for this.
+/// etcdctl's message for this clap error, if it has one.
 pub fn etcdctl_message(error: &clap::Error, words: &[OsString]) -> Option<String> {
     etcdctl_errors::message(error, &lossy(words))
 }

@@ -51,7 +51,7 @@ impl Watches<'_> {
         let queue = watch.queue;
         self.watcher.expect_write(tracker.last_writes());
         self.watcher.add_again(number, request);
-        // Messages of other watches may have waited.
+        // Show the other watches' messages, which may have been held back during the resync.
         self.show_waiting(queue)
     }
 
@@ -88,7 +88,8 @@ impl Watches<'_> {
             format!("revision {next} was compacted, the oldest one is {oldest}")
         };
         let restart = if self.is_tracked() {
-            // --rev has no effect on an existing file, and old members lack a part of the oldest revision.
+            // Suggest a new file, because --rev has no effect with an existing one. Old members lose part of the oldest revision,
+            // so skip that revision if it is the one that failed.
             let first = if oldest == next { oldest + 1 } else { oldest };
             format!("start with another cursor file and --rev {first}")
         } else {

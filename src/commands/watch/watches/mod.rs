@@ -37,7 +37,7 @@ use crate::settings::context::Context;
 const MAX_WAITING: usize = 16;
 /// Minimum time between two saves of the cursor.
 const SAVE_INTERVAL: Duration = Duration::from_millis(100);
-/// The least time that `--timeout` leaves after a resync, so that its watch begins again and the next prefix gets its turn.
+/// The minimum time that `--timeout` leaves after a resync, so that the watch restarts and the next prefix gets its turn.
 const AFTER_RESYNC: Duration = Duration::from_secs(1);
 
 pub(crate) struct Watches<'a> {
@@ -46,7 +46,7 @@ pub(crate) struct Watches<'a> {
     /// Whether messages were shown that are not flushed yet.
     is_buffered: bool,
     watcher: Watcher,
-    /// By number.
+    /// The watches, indexed by `WatchNumber`.
     watches: Vec<Watch>,
     commands: FuturesUnordered<BoxFuture<'a, Result<Finished>>>,
     retry_policy: RetryPolicy,
@@ -92,7 +92,7 @@ pub(crate) enum End {
 
 pub(crate) struct Canceled {
     pub(crate) error: Error,
-    /// The server's words.
+    /// The reason as the server worded it.
     pub(crate) reason: String,
     pub(crate) response: WatchResponse,
 }
@@ -166,8 +166,8 @@ impl<'a> Watches<'a> {
         self.watcher.is_idle() && self.commands.is_empty()
     }
 
-    /// Runs until a watch or a command ends, or until the deadline. Signals end the run too, if there is a cursor to save or a
-    /// document to end.
+    /// Runs until a watch or a command ends, or until the deadline. Handles signals only if there is a cursor to save or an
+    /// output document to close.
     pub(super) async fn run(mut self) -> Result<Outcome> {
         self.watcher.follow_progress();
         self.watcher.expect_proxy(ProxyCare::Warn);
@@ -198,10 +198,10 @@ impl<'a> Watches<'a> {
     async fn run_until(&mut self, mut deadline: Deadline) -> Result<Option<End>> {
         let mut extensions = 0..self.watches.len();
         loop {
-            // A resync is not interrupted: that would kill its command, and the next run would begin it again.
+            // Ignore the deadline during a resync, because that would kill its command and the next run would start over.
             let is_resync = self.commands.is_empty() && !self.missing.is_empty();
             let step = tokio::select! {
-                // First, because the next step is always ready during a flood of events.
+                // Check the deadline first, because during a flood of events the next step is always ready.
                 biased;
                 () = deadline.over(), if !is_resync => return Ok(None),
                 step = self.step() => step?,
@@ -227,7 +227,6 @@ impl<'a> Watches<'a> {
         !self.trackers.is_empty()
     }
 
-    /// Ends the output.
     pub(crate) fn end(self) -> Result<()> {
         self.show.end()
     }
@@ -240,7 +239,7 @@ impl<'a> Watches<'a> {
         }
     }
 
-    /// Saves the cursors, never before the events up to them are written.
+    /// Saves the cursors. Flushes the output first, so that a cursor is never ahead of the printed events.
     fn save(&mut self) -> Result<()> {
         self.flush()?;
         for tracker in &mut self.trackers {
@@ -274,12 +273,13 @@ impl<'a> Watches<'a> {
                 Err(error) => self.fail(error).await,
             },
             () = sleep(time_left.unwrap_or_default()), if time_left.is_some() => Ok(None),
-            // Nothing else is ready: a flood of events is written in large pieces.
+            // Flush only when nothing else is ready, so that a flood of events is written in large chunks.
             () = ready(()), if self.is_buffered => self.flush().map(|()| None),
         }
     }
 
-    /// Ends with an error of the watcher. The revision that the error names for resuming is after the collected events.
+    /// Fails with the watcher's error. Runs the command for the collected events first, because the error suggests resuming after
+    /// them.
     async fn fail(&mut self, error: Error) -> Result<Option<End>> {
         self.flush()?;
         if self.has_burst() {
@@ -307,7 +307,7 @@ impl<'a> Watches<'a> {
         let Some(watch) = self.watches.get_mut(number) else {
             return Ok(None);
         };
-        // The cursor moves on, and --timeout can end the watch, after the commands of each revision.
+        // Split the message by revision, so that the cursor can advance and --timeout can stop after each revision's commands.
         if ends_between_revisions && !watch.command.is_empty() {
             watch.waiting.extend(message.by_revision());
         } else {
@@ -316,7 +316,7 @@ impl<'a> Watches<'a> {
         self.show_waiting(number)
     }
 
-    /// Shows the waiting messages of a watch, up to the next run of its command or a resync, which runs commands, too.
+    /// Shows a watch's waiting messages. Stops when its command starts or a resync is due, because a resync runs commands too.
     fn show_waiting(&mut self, number: WatchNumber) -> Result<Option<End>> {
         while self.missing.is_empty()
             && let Some(watch) = self.watches.get_mut(number)
@@ -324,7 +324,7 @@ impl<'a> Watches<'a> {
             && let Some(mut message) = watch.waiting.pop_front()
         {
             if message.response.canceled {
-                // The events before the end get their command first.
+                // Run the command for the collected events before handling the end of the watch.
                 if self.burst.as_ref().is_some_and(|burst| !burst.is_empty()) {
                     watch.waiting.push_front(message);
                     return self.end_burst().map(|()| None);
@@ -389,7 +389,7 @@ impl<'a> Watches<'a> {
     }
 
     fn start_command(&mut self, queue: WatchNumber, messages: Vec<Shown>) -> Result<()> {
-        // The output of the command comes after the events.
+        // Flush first, so that the command's output appears after the events.
         self.flush()?;
         let (delivery, reporter) = (self.delivery(), self.cx.reporter());
         let Some(watch) = self.watches.get_mut(queue) else {

@@ -12,9 +12,9 @@ use futures_util::StreamExt;
 use super::{End, Watches};
 use crate::output::go_duration;
 
-/// The least time for the last check of the member, with a shorter `--timeout`.
+/// The minimum timeout for the final check of the member, even if `--timeout` is shorter.
 const MIN_CHECK: Duration = Duration::from_secs(1);
-/// How long the watch waits for further events at a time after that check. etcd sends past events every 100 ms.
+/// How long each round waits for more events after the final check. etcd sends past events every 100 ms.
 const ROUND: Duration = Duration::from_millis(250);
 
 impl Watches<'_> {
@@ -81,7 +81,7 @@ impl Watches<'_> {
                 return Ok(ControlFlow::Break(end));
             }
             let has_received = self.oldest_received.is_some_and(|it| it <= current);
-            // Without a report of progress, a round without such events is the only evidence.
+            // Without a progress notification, assume that the watch is behind as long as rounds keep receiving old events.
             let is_behind = self.watcher.is_behind(current).unwrap_or(has_received);
             // A member can need seconds for its first events. Wait for them, or repeated short runs would never get any.
             let is_stalled = !has_received && self.commands.is_empty() && !self.has_burst();
@@ -92,8 +92,8 @@ impl Watches<'_> {
         }
     }
 
-    /// Moves the cursors past the revisions without events, so that the next run survives a compaction of those. Every message
-    /// that the watcher has returned must have been handled.
+    /// Moves the cursors past revisions without events, so that the next run is not affected if they are compacted. Call this
+    /// only after handling every message from the watcher.
     fn advance_cursors(&mut self) {
         for (number, tracker) in self.trackers.iter_mut().enumerate() {
             if let Some(next) = self.watcher.next_revision(number) {

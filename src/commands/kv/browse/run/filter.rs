@@ -9,27 +9,27 @@ use crate::commands::kv::browse::filter::Filter;
 use crate::commands::kv::browse::prompt::Purpose;
 use crate::commands::kv::browse::tree::Kind;
 
-/// A draft applies after this time without a key, so that not each letter starts a search.
+/// How long typing must pause before the draft filter applies, so that not every letter starts a search.
 const TYPING_PAUSE: Duration = Duration::from_millis(200);
 
-/// The view that a draft has replaced.
+/// The view from before the draft filter, which is restored if the draft is discarded.
 pub(super) struct Replaced {
     filter: Option<Filter>,
     selection: Option<(Vec<u8>, bool)>,
-    /// The open prefixes, each before those below it.
+    /// The open prefixes, parents before their children.
     open: Vec<Vec<u8>>,
 }
 
 impl Browser<'_> {
     pub(super) fn delay_draft(&mut self) {
         let purpose = self.state.prompt.as_ref().map(|it| &it.purpose);
-        // A search in values transfers them.
+        // Searching values downloads them, so wait longer for typing to stop.
         let reads_values = matches!(purpose, Some(Purpose::Filter { has_values: true }));
         let pause = TYPING_PAUSE * if reads_values { 3 } else { 1 };
         self.draft_due = Some(Instant::now() + pause);
     }
 
-    /// Shows the matches of the text in the prompt, among the first keys. The search for the text before it is cancelled.
+    /// Filters the first keys by the text in the prompt, and cancels the search for the previous text.
     pub(super) fn apply_draft(&mut self) {
         self.draft_due = None;
         let Some(prompt) = &self.state.prompt else {
@@ -44,7 +44,7 @@ impl Browser<'_> {
         if self.is_draft(&text, has_values) {
             return;
         }
-        // Enter reports the error.
+        // Ignore an invalid filter for now, because Enter reports the error.
         let Ok(mut draft) = Filter::new(&text, has_values) else {
             return;
         };
@@ -67,7 +67,7 @@ impl Browser<'_> {
         shown.is_some_and(|it| it.is_draft && it.text == text && it.has_values == has_values)
     }
 
-    /// Returns to the view before the prompt.
+    /// Restores the view from before the filter prompt was opened.
     pub(super) fn discard_draft(&mut self) {
         if let Some(Replaced {
             filter,

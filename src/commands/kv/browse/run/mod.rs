@@ -1,4 +1,4 @@
-//! The event loop: keys and responses change the state, which is then drawn.
+//! The event loop: key presses and responses change the state, which is then drawn.
 
 mod filter;
 mod write;
@@ -31,10 +31,10 @@ use crate::commands::shared::screen::{Input, Screen};
 use crate::output::readable_size;
 use crate::settings::context::Context;
 
-/// Shows after this time that the server is gone.
+/// How often to redraw without input, so that a lost connection shows up.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Terminals ignore longer sequences.
+/// The maximum size of copied text in base64, because terminals ignore longer escape sequences.
 const MAX_COPIED: usize = 74_000;
 
 type Write<'c> = Pin<Box<dyn Future<Output = Step> + 'c>>;
@@ -45,21 +45,21 @@ pub(super) struct Browser<'c> {
     state: State,
     loads: Loads,
     proposal: Option<Proposal>,
-    /// The write that runs, or the read before it.
+    /// The running write, or the read that prepares it.
     write: Option<Write<'c>>,
     /// The writes that can be undone, the newest one last.
     written: Vec<Written>,
     /// The commands for the deletions that are too large for `u`.
     pub(super) undo_commands: Vec<Suggestion>,
-    /// An editor to open.
+    /// An edit for which the event loop has to open the editor.
     opened: Option<Box<Edit>>,
     /// The last filter, whose matches `n` and `N` find.
     search: Option<Filter>,
     /// The directory that the argument names. None after the first page.
     first_directory: Option<Vec<u8>>,
-    /// The state of the watch; none before its start.
+    /// The state of the watch; `None` until it has started.
     watch: Option<Status>,
-    /// When the text in the prompt of the filter applies.
+    /// When to apply the text that is being typed in the filter prompt.
     draft_due: Option<Instant>,
     replaced: Option<Replaced>,
 }
@@ -94,7 +94,7 @@ impl<'c> Browser<'c> {
     }
 
     pub(super) async fn run(&mut self) -> Result<Outcome> {
-        // The view asks for the name of a protected context by itself, so the context must be found before the first write.
+        // Look up the context's protection now, because the view shows its own prompt for the context name before a write.
         self.cx.endless_connection().protection().await;
         let mut screen = Screen::open()?;
         loop {
@@ -177,7 +177,7 @@ impl<'c> Browser<'c> {
         Ok(())
     }
 
-    /// Starts a write, unless one runs.
+    /// Starts a write, unless another one is still running.
     fn start(&mut self, write: impl Future<Output = Step> + 'c) {
         if self.write.is_none() {
             self.write = Some(Box::pin(write));
@@ -195,7 +195,7 @@ impl<'c> Browser<'c> {
             .search(filter.clone(), row.name.clone(), is_backward);
     }
 
-    /// The first request has failed. A user with few permissions sees the keys that they allow.
+    /// Handles a failure of the first request. If permission was denied, falls back to the keys that the user may read.
     fn explain(&mut self, error: Error) -> Result<()> {
         let settings = &self.cx.settings().connection;
         match auth::user_name(settings) {
@@ -241,7 +241,7 @@ impl<'c> Browser<'c> {
                 if self.watch.is_none() {
                     self.loads.watch(page.revision);
                 }
-                // A successful read does not bring back a watch that has ended.
+                // Keep the problem on screen if the watch has ended, because a successful read does not restart it.
                 if *self.watch.get_or_insert(Status::Live) == Status::Live {
                     self.state.problem = None;
                     self.state.end_outage();
@@ -262,7 +262,7 @@ impl<'c> Browser<'c> {
                 self.state.notice = "only the keys that you may read".into();
             }
             Message::Page(Err(error)) => self.state.problem = Some(error.reason()),
-            // The pane can show a question by now.
+            // Ignore outdated content, because the pane may be showing a change to confirm by now.
             Message::Content(subject, _) if self.state.subject().as_ref() != Some(&subject) => {}
             Message::Content(subject, content) => match content {
                 Ok(Some(content)) => self.state.pane.show(Some(subject), content),
@@ -322,7 +322,7 @@ impl<'c> Browser<'c> {
     }
 }
 
-/// Waits forever without a write.
+/// Waits for the running write to finish; never returns if there is none.
 async fn finished(write: &mut Option<Write<'_>>) -> Step {
     match write {
         Some(write) => write.await,

@@ -1,4 +1,4 @@
-//! Changes: questions, confirmations, the editor and the writes.
+//! Changing keys: prompts, confirmations, the editor and the writes.
 
 use etcdtool_client::Protection;
 use etcdtool_client::base::error::{Error, Kind, Result};
@@ -12,11 +12,11 @@ use crate::commands::kv::browse::plan::{Description, Intent, Plan, Written, quot
 use crate::commands::kv::browse::prompt::{Confirmed, Prompt, Purpose};
 use crate::commands::kv::del::output::DelOutput;
 use crate::commands::kv::del::{delete_unchanged, delete_unchanged_prefix};
-use crate::commands::kv::edit::{Edit, QUESTION, SAME};
+use crate::commands::kv::edit::{Edit, SAME, WRITE_PROMPT};
 use crate::commands::kv::put::output::PutOutput;
 use crate::commands::shared::screen::Screen;
 
-/// A change that waits for the answer to its question.
+/// A change that is waiting for confirmation.
 pub(super) enum Proposal {
     /// An edit and its new text.
     Edit(Box<Edit>, String),
@@ -28,21 +28,21 @@ pub(super) enum Step {
     /// An editor can be opened.
     Opened(Result<Box<Edit>>),
     Planned(Result<Plan>),
-    /// None if another client has changed the value.
+    /// The result of writing an edit; `Ok(None)` if another client has changed the value.
     Edited(Box<Edit>, Result<Option<Box<PutOutput>>>),
     Deleted(KeyRange, Result<DelOutput>),
     Written(Plan, Result<Written>),
 }
 
 impl Browser<'_> {
-    /// Goes on after a prompt.
+    /// Acts on the user's answer to a prompt.
     pub(super) fn answer(&mut self, purpose: Purpose, mut typed: Vec<u8>) {
         let protected = self.cx.settings().connection.protected.as_ref();
         let protection = protected.and_then(|protected| protected.found());
         let text = String::from_utf8_lossy(&typed).into_owned();
         match purpose {
             Purpose::Filter { has_values } => self.filter(&text, has_values),
-            // The search has applied while its text was typed.
+            // Nothing to do, because the search was already applied during typing.
             Purpose::Search => {}
             Purpose::NewKey | Purpose::Rename { .. } if typed.is_empty() => {}
             Purpose::NewKey => {
@@ -80,7 +80,7 @@ impl Browser<'_> {
         }
     }
 
-    /// Asks for the name of a new key, which begins with the selected directory.
+    /// Prompts for the name of a new key, prefilled with the selected directory.
     pub(super) fn ask_for_key(&mut self) {
         let directory = match self.state.tree.selected_row() {
             Some(row) if row.is_directory() => &row.name,
@@ -147,7 +147,7 @@ impl Browser<'_> {
         }
     }
 
-    /// Shows the reason, and keeps an edited text.
+    /// Cancels the proposed change and shows why. An edited text is saved to a file.
     fn refuse(&mut self, error: Error) {
         let error = match self.proposal.take() {
             Some(Proposal::Edit(edit, _)) => edit.keep_text(error),
@@ -194,7 +194,7 @@ impl Browser<'_> {
                 let summary = edit.mistake(&value);
                 let summary = summary.unwrap_or_else(|| "the change".to_owned());
                 let content = Content::of_lines(summary, lines(&text, diff_line));
-                self.state.propose(edit.key(), content, QUESTION);
+                self.state.propose(edit.key(), content, WRITE_PROMPT);
                 self.proposal = Some(Proposal::Edit(edit, value));
             }
             Ok(None) => self.state.notice = SAME.into(),
@@ -206,9 +206,9 @@ impl Browser<'_> {
     pub(super) fn finish(&mut self, step: Step) -> Result<()> {
         self.state.is_outdated = true;
         match step {
-            // The user has begun something else, and its answer must not confirm this change.
+            // Drop this change, because another prompt is open by now and its answer must not confirm the change.
             Step::Opened(Ok(_)) | Step::Planned(Ok(_)) if self.state.prompt.is_some() => {}
-            // After a conflict, the editor has both versions.
+            // After a conflict, reopen the editor, which then shows both versions.
             Step::Opened(Ok(edit)) | Step::Edited(edit, Ok(None)) => self.opened = Some(edit),
             Step::Planned(Ok(plan)) => {
                 let content = plan.content(self.state.shows_secrets)?;
@@ -224,7 +224,7 @@ impl Browser<'_> {
                     description: Description::new("edited", "edit", &quoted(edit.key())),
                 });
             }
-            // The revision is then that of another client's write, which `u` must not undo.
+            // Record no undo: without a deletion, the revision belongs to another client's write, which `u` must not undo.
             Step::Deleted(_, Ok(deleted)) if deleted.deleted == 0 => {
                 self.state.notice = "deleted 0 keys".into();
                 self.state.go_to_tree();
@@ -259,7 +259,7 @@ impl Browser<'_> {
                 }
                 self.state.go_to_tree();
                 let ranges = &self.loads.reader.ranges;
-                // A row that does not pass the filter would count as a match.
+                // Reveal the key only if it passes the filter, because its row would otherwise count as a match.
                 let filter = self.state.filter.as_ref();
                 if let Some(kv) = plan
                     .first_written()
@@ -270,7 +270,7 @@ impl Browser<'_> {
                 }
             }
             Step::Edited(edit, Err(error)) => {
-                // The hint names the file with the edited text.
+                // Keep the hint after an outage, because it names the file with the edited text.
                 let error = edit.keep_text(error);
                 self.report_failure("the edit", &error, error.hint_message());
             }

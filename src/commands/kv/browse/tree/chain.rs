@@ -4,7 +4,7 @@ use etcdtool_keys::keyspace::Levels;
 
 use super::{Kind, Row, Tree};
 
-/// The length of the longest directory that has both names. They share their first `known` bytes, which are a directory.
+/// The length of the longest directory that contains both names. Their first `known` bytes are a directory that they share.
 pub(in crate::commands::kv::browse) fn common_directory(
     levels: &Levels,
     one: &[u8],
@@ -18,9 +18,9 @@ pub(in crate::commands::kv::browse) fn common_directory(
 }
 
 impl Tree {
-    /// Makes a chain of an open directory and its content, if that is one directory. The chain is open.
-    pub(super) fn join(&mut self, place: usize) {
-        let content = self.content(place);
+    /// If the open directory at `index` contains only another directory, merges both into one open chain.
+    pub(super) fn join(&mut self, index: usize) {
+        let content = self.content(index);
         let is_single = !content.is_empty() && self.content(content.start).end == content.end;
         if !is_single || !self.rows.get(content.start).is_some_and(Row::is_directory) {
             return;
@@ -28,18 +28,18 @@ impl Tree {
         for row in self.rows.get_mut(content).unwrap_or_default() {
             row.depth -= 1;
         }
-        let outer = self.rows.remove(place);
-        if let Some(chain) = self.rows.get_mut(place) {
+        let outer = self.rows.remove(index);
+        if let Some(chain) = self.rows.get_mut(index) {
             chain.known = outer.known;
         }
-        self.selected -= usize::from(self.selected > place);
-        self.open_at(place);
+        self.selected -= usize::from(self.selected > index);
+        self.open_at(index);
     }
 
-    /// Divides a chain where the key leaves it.
-    pub(super) fn branch(&mut self, place: usize, key: &[u8]) {
-        let end = self.content(place).end;
-        let Some(chain) = self.rows.get_mut(place) else {
+    /// Splits the chain at `index` where `key` diverges from it.
+    pub(super) fn branch(&mut self, index: usize, key: &[u8]) {
+        let end = self.content(index).end;
+        let Some(chain) = self.rows.get_mut(index) else {
             return;
         };
         let length = common_directory(&self.levels, &chain.name, key, chain.known);
@@ -50,9 +50,9 @@ impl Tree {
             return;
         }
         chain.known = length;
-        for row in self.rows.get_mut(place..end).unwrap_or_default() {
+        for row in self.rows.get_mut(index..end).unwrap_or_default() {
             row.depth += 1;
         }
-        self.insert(place, [outer]);
+        self.insert(index, [outer]);
     }
 }

@@ -19,19 +19,19 @@ impl Tree {
 
     pub(super) fn change(&mut self, change: &TreeChange) {
         match (self.locate(&change.key), change.is_deletion) {
-            (KeyPosition::Missing(place, row), false) => self.insert(place, [row]),
+            (KeyPosition::Missing(index, row), false) => self.insert(index, [row]),
             (KeyPosition::Beside(chain), false) => {
                 self.branch(chain, &change.key);
                 self.change(change);
             }
-            (KeyPosition::Row(place), true) => match self.rows.get(place) {
-                Some(row) if row.kind == Kind::Key => self.remove(place),
+            (KeyPosition::Row(index), true) => match self.rows.get(index) {
+                Some(row) if row.kind == Kind::Key => self.remove(index),
                 Some(directory) => {
                     self.doubtful.insert(directory.name.clone());
                 }
                 None => {}
             },
-            // A later page has the key.
+            // Nothing to do: a key in a gap comes with a later page, and the other cases change no row.
             (KeyPosition::Gap(_), _)
             | (KeyPosition::Missing(..) | KeyPosition::Beside(_), true)
             | (KeyPosition::Row(_), false) => {}
@@ -40,15 +40,17 @@ impl Tree {
 
     /// Removes a key or a directory that does not exist any more.
     pub(in crate::commands::kv::browse) fn forget(&mut self, name: &[u8]) {
-        let place = self.place(name, true).or_else(|| self.place(name, false));
-        if let Some(place) = place {
-            let content = self.content(place);
+        let index = self
+            .index_of(name, true)
+            .or_else(|| self.index_of(name, false));
+        if let Some(index) = index {
+            let content = self.content(index);
             self.rows.drain(content);
-            self.remove(place);
+            self.remove(index);
         }
     }
 
-    /// A closed directory that can be empty. Each directory is returned once.
+    /// Takes the next closed directory that may have become empty.
     pub(in crate::commands::kv::browse) fn take_doubtful(&mut self) -> Option<Vec<u8>> {
         self.doubtful.pop_first()
     }

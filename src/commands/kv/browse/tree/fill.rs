@@ -13,9 +13,9 @@ use super::{Gap, Kind, Row, Tree, Wanted, gap};
 const MAX_PAGE: i64 = 5_000;
 /// The maximum number of rows in memory, apart from those of many small directories.
 const MAX_ROWS: usize = 20_000;
-/// The number of rows on both sides of the selection that stay.
+/// How many rows on each side of the selection are never replaced by a gap.
 const KEPT: usize = 5_000;
-/// The number of rows that become one gap.
+/// The maximum number of rows that are replaced by one gap.
 const REMOVED: usize = 1_000;
 
 /// The loaded part of a gap.
@@ -34,7 +34,7 @@ pub(in crate::commands::kv::browse) struct Page {
 }
 
 impl Page {
-    /// The page for the first keys of a gap, or its last ones. `has_more` is whether other keys follow them in the gap.
+    /// Builds the page for the first or the last keys of a gap. `has_more` is whether more keys follow them in the gap.
     pub(in crate::commands::kv::browse) fn new<'k>(
         wanted: Wanted,
         levels: &Levels,
@@ -66,7 +66,7 @@ impl Page {
                 }
             }
         }
-        // A directory at the edge of the page can have more keys.
+        // A directory at the edge of the page may have unread keys, so do not show it as a chain.
         if let Some(first) = found.first_mut().filter(|_| wanted.from_end) {
             first.chain.clone_from(&first.name);
         }
@@ -76,7 +76,7 @@ impl Page {
         let Gap { range, page } = &wanted.gap;
         let first = found.first().filter(|_| wanted.from_end);
         let last = found.last().filter(|_| has_more);
-        // Large directories are skipped one by one, small ones with many keys at a time.
+        // Grow the page if it held several rows. If one large directory filled it, a larger page would not help.
         let next = if found.len() > 1 { page * 4 } else { *page };
         Self {
             before: first.and_then(|first| range_before(range, &first.name)),
@@ -94,13 +94,13 @@ impl Page {
 #[derive(Clone, Debug)]
 struct Found {
     name: Vec<u8>,
-    /// The name of its row.
+    /// The name of its row, which is longer than `name` for a chain.
     chain: Vec<u8>,
     is_directory: bool,
 }
 
 impl Tree {
-    /// Changes are kept from now on until [`Tree::fill`], since the page can be older.
+    /// Starts recording changes, which [`Tree::fill`] replays because the page may be older than they are.
     pub(in crate::commands::kv::browse) fn expect_page(&mut self) {
         self.recent = Some(Vec::new());
     }
@@ -108,11 +108,11 @@ impl Tree {
     pub(in crate::commands::kv::browse) fn fill(&mut self, page: Page) {
         let Page { wanted, found, .. } = page;
         let recent = self.recent.take().unwrap_or_default();
-        let Some(place) = self.place_of(&wanted.gap) else {
-            // Its directory was closed.
+        let Some(index) = self.index_of_gap(&wanted.gap) else {
+            // The gap is gone because its directory was closed, so discard the page.
             return;
         };
-        let depth = self.rows.get(place).map_or(0, |row| row.depth);
+        let depth = self.rows.get(index).map_or(0, |row| row.depth);
         let rest = |range: KeyRange| {
             let mut rest = gap(range, wanted.known, depth);
             if let Kind::Gap(gap) = &mut rest.kind {
@@ -134,18 +134,18 @@ impl Tree {
         let rows = before.into_iter().chain(found).chain(page.after.map(rest));
         let rows = Vec::from_iter(rows);
         if rows.is_empty() {
-            self.remove(place);
+            self.remove(index);
         } else {
-            // The user goes on in the direction of the last step.
-            if self.selected > place || self.selected == place && self.is_upward {
+            // Keep the selection on its row. If the gap itself was selected while moving up, select its last row.
+            if self.selected > index || self.selected == index && self.is_upward {
                 self.selected += rows.len() - 1;
             }
-            self.rows.splice(place..=place, rows);
-            if let Some(directory) = self.around(place) {
+            self.rows.splice(index..=index, rows);
+            if let Some(directory) = self.parent(index) {
                 self.join(directory);
             }
         }
-        // There is nothing else to choose.
+        // Open a lone directory at once, because there is nothing else to choose.
         if self.rows.len() == 1 {
             self.open_at(0);
         }
@@ -157,7 +157,7 @@ impl Tree {
         self.shrink();
     }
 
-    fn place_of(&self, gap: &Gap) -> Option<usize> {
+    fn index_of_gap(&self, gap: &Gap) -> Option<usize> {
         let is_it = |row: &Row| matches!(&row.kind, Kind::Gap(it) if it.range == gap.range);
         let start = gap.range.key();
         let first = self.rows.partition_point(|row| row.name.as_slice() < start);
@@ -176,7 +176,7 @@ impl Tree {
             let (Some(first), Some(last)) = (rows.first(), rows.last()) else {
                 return;
             };
-            // A gap has whole directories, not only the ends of their chains.
+            // Use the directories' own names instead of their chains, because a gap must cover whole directories.
             let [first, last] = [first, last].map(|it| self.row_of(&it.name, it.known, it.depth));
             let range = KeyRange::between(&*first.name, last.end());
             let mut removed = gap(range, first.known, first.depth);
@@ -190,25 +190,25 @@ impl Tree {
         }
     }
 
-    /// The first rows of the longest run of keys and closed directories in one directory, far from the selection.
+    /// The rows to replace by a gap: the start of the longest run of sibling keys and closed directories far from the selection.
     fn distant_run(&self) -> Option<Range<usize>> {
         let near = self.selected.saturating_sub(KEPT)..=self.selected.saturating_add(KEPT);
-        let can_go = |place: &usize, row: &Row| {
+        let can_go = |index: &usize, row: &Row| {
             let is_closed = matches!(row.kind, Kind::Key | Kind::Directory { is_open: false });
-            is_closed && !near.contains(place)
+            is_closed && !near.contains(index)
         };
         let (mut longest, mut current) = (0..0, 0..0);
         let mut known = 0;
-        for (place, row) in self.rows.iter().enumerate() {
-            if !can_go(&place, row) {
-                current = place + 1..place + 1;
+        for (index, row) in self.rows.iter().enumerate() {
+            if !can_go(&index, row) {
+                current = index + 1..index + 1;
                 continue;
             }
-            if row.known != known || current.end != place {
-                current = place..place;
+            if row.known != known || current.end != index {
+                current = index..index;
                 known = row.known;
             }
-            current.end = place + 1;
+            current.end = index + 1;
             if current.len() > longest.len() {
                 longest = current.clone();
             }

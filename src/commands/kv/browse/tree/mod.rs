@@ -28,11 +28,11 @@ pub(super) struct Tree {
     levels: Levels,
     rows: Vec<Row>,
     selected: usize,
-    /// Whether the selection was moved towards the first row last.
+    /// Whether the last move of the selection was upward.
     is_upward: bool,
-    /// The changes since the current page was requested; none if no page is.
+    /// The changes since the current page was requested; `None` if no request is running.
     recent: Option<Vec<TreeChange>>,
-    /// Closed directories that have lost keys, and can be empty.
+    /// Closed directories that have lost keys and may now be empty.
     doubtful: BTreeSet<Vec<u8>>,
 }
 
@@ -40,7 +40,7 @@ pub(super) struct Tree {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Wanted {
     pub gap: Gap,
-    /// The length of the name of the directory around the gap.
+    /// The length of the parent directory's name.
     pub known: usize,
     /// Whether the gap's last keys are needed, not its first ones.
     pub from_end: bool,
@@ -51,9 +51,9 @@ enum KeyPosition {
     /// The key's row, or a closed directory that contains the key.
     Row(usize),
     Gap(usize),
-    /// A chain that has only the first directories of the key.
+    /// A chain that shares only its first directories with the key.
     Beside(usize),
-    /// There is no row yet. The position of the new one.
+    /// The key has no row yet. Holds the index and the row to insert.
     Missing(usize, Row),
 }
 
@@ -90,7 +90,7 @@ impl Tree {
         self.selected = row;
     }
 
-    /// Moves the selection by this number of rows, but not beyond a gap. Returns the number of steps that are left there.
+    /// Moves the selection by this number of rows, but stops at a gap. Returns the number of steps not taken.
     pub(super) fn step(&mut self, mut rows: isize) -> isize {
         let is_upward = rows < 0;
         let waits = self.selected_row().is_some_and(Row::is_gap) && self.is_upward == is_upward;
@@ -108,7 +108,7 @@ impl Tree {
         rows
     }
 
-    /// Selects the last row. Its gap is loaded from the end.
+    /// Selects the last row. If that is a gap, it will be loaded from its end.
     pub(super) fn select_last(&mut self) {
         self.select(usize::MAX);
         self.is_upward = true;
@@ -119,8 +119,8 @@ impl Tree {
         self.open_at(self.selected)
     }
 
-    fn open_at(&mut self, place: usize) -> bool {
-        let Some(row) = self.rows.get_mut(place) else {
+    fn open_at(&mut self, index: usize) -> bool {
+        let Some(row) = self.rows.get_mut(index) else {
             return false;
         };
         let Kind::Directory { is_open } = &mut row.kind else {
@@ -130,11 +130,11 @@ impl Tree {
             return false;
         }
         let content = gap(KeyRange::prefix(&*row.name), row.name.len(), row.depth + 1);
-        self.insert(place + 1, [content]);
+        self.insert(index + 1, [content]);
         true
     }
 
-    /// Closes the selected directory, or selects the directory around the row.
+    /// Closes the selected directory, or else selects the row's parent directory.
     pub(super) fn close(&mut self) {
         let Some(row) = self.rows.get_mut(self.selected) else {
             return;
@@ -142,21 +142,21 @@ impl Tree {
         if let Kind::Directory { is_open } = &mut row.kind
             && std::mem::take(is_open)
         {
-            // The directory's rows would have been removed with the last key.
+            // The directory may be empty without the tree having noticed, so have its keys counted again.
             self.doubtful.insert(row.name.clone());
             let content = self.content(self.selected);
             self.rows.drain(content);
             return;
         }
-        if let Some(around) = self.around(self.selected) {
-            self.select(around);
+        if let Some(parent) = self.parent(self.selected) {
+            self.select(parent);
         }
     }
 
-    /// The directory around a row.
-    fn around(&self, place: usize) -> Option<usize> {
-        let depth = self.rows.get(place)?.depth;
-        let before = self.rows.get(..place)?;
+    /// The index of a row's parent directory.
+    fn parent(&self, index: usize) -> Option<usize> {
+        let depth = self.rows.get(index)?.depth;
+        let before = self.rows.get(..index)?;
         before.iter().rposition(|row| row.depth < depth)
     }
 
@@ -169,29 +169,29 @@ impl Tree {
         start..start + length.unwrap_or(rest.len())
     }
 
-    /// The gap that is the nearest one to the selection, among these rows.
+    /// The gap among `rows` that is nearest to the selection.
     pub(super) fn wanted(&self, rows: Range<usize>) -> Option<Wanted> {
-        let places = rows.start..rows.end.min(self.rows.len());
-        let gaps = places.filter_map(|place| {
-            let row = self.rows.get(place)?;
+        let indices = rows.start..rows.end.min(self.rows.len());
+        let gaps = indices.filter_map(|index| {
+            let row = self.rows.get(index)?;
             let Kind::Gap(gap) = &row.kind else {
                 return None;
             };
-            Some((place, row.known, gap))
+            Some((index, row.known, gap))
         });
-        let nearest = gaps.min_by_key(|(place, ..)| place.abs_diff(self.selected));
-        nearest.map(|(place, known, gap)| Wanted {
+        let nearest = gaps.min_by_key(|(index, ..)| index.abs_diff(self.selected));
+        nearest.map(|(index, known, gap)| Wanted {
             gap: gap.clone(),
             known,
-            from_end: place < self.selected || place == self.selected && self.is_upward,
+            from_end: index < self.selected || index == self.selected && self.is_upward,
         })
     }
 
-    /// Selects this key or directory, which exists, and opens the directories around it.
+    /// Selects this key or directory, which must exist, and opens its parent directories.
     pub(super) fn reveal(&mut self, name: &[u8], is_directory: bool) {
         loop {
-            if let Some(place) = self.place(name, is_directory) {
-                return self.select(place);
+            if let Some(index) = self.index_of(name, is_directory) {
+                return self.select(index);
             }
             match self.locate(name) {
                 KeyPosition::Row(directory) => {
@@ -199,9 +199,9 @@ impl Tree {
                         return;
                     }
                 }
-                KeyPosition::Gap(place) => self.split(place, name),
+                KeyPosition::Gap(index) => self.split(index, name),
                 KeyPosition::Beside(chain) => self.branch(chain, name),
-                KeyPosition::Missing(place, row) => self.insert(place, [row]),
+                KeyPosition::Missing(index, row) => self.insert(index, [row]),
             }
         }
     }
@@ -209,15 +209,15 @@ impl Tree {
     /// Opens and selects the directory with this name, or the chain that begins with it.
     pub(super) fn enter(&mut self, name: &[u8]) {
         let is_it = |row: &Row| row.is_directory() && row.name.starts_with(name);
-        if let Some(place) = self.rows.iter().position(is_it) {
-            self.select(place);
+        if let Some(index) = self.rows.iter().position(is_it) {
+            self.select(index);
             self.open();
         }
     }
 
-    /// Replaces the part of a gap that has this key by a row.
-    fn split(&mut self, place: usize, key: &[u8]) {
-        let Some(row) = self.rows.get(place).cloned() else {
+    /// Splits the gap at `index` around a new row for `key`.
+    fn split(&mut self, index: usize, key: &[u8]) {
+        let Some(row) = self.rows.get(index).cloned() else {
             return;
         };
         let Kind::Gap(Gap { range, .. }) = &row.kind else {
@@ -228,10 +228,10 @@ impl Tree {
         let before = range_before(range, &new.name).map(part);
         let after = range_from(range, &new.end()).map(part);
         let rows = before.into_iter().chain([new]).chain(after);
-        self.rows.splice(place..=place, rows);
+        self.rows.splice(index..=index, rows);
     }
 
-    /// The row for a key on the level of the directory whose name has `known` bytes.
+    /// The row that represents `key` inside the directory whose name is the key's first `known` bytes.
     fn row_of(&self, key: &[u8], known: usize, depth: usize) -> Row {
         let directory = self.levels.below(key, known);
         Row {
@@ -255,60 +255,60 @@ impl Tree {
             let is_its_chain = |row: &Row| {
                 new.is_directory() && row.is_directory() && row.name.starts_with(&new.name)
             };
-            let place = match found {
-                Ok(place) => place,
-                Err(place) if self.rows.get(place).is_some_and(is_its_chain) => place,
-                Err(place) => {
-                    // A gap can begin with the name of the new row.
-                    let mut near = [place.checked_sub(1), Some(place)].into_iter().flatten();
-                    let covers = |place: &usize| match self.rows.get(*place).map(|row| &row.kind) {
+            let index = match found {
+                Ok(index) => index,
+                Err(index) if self.rows.get(index).is_some_and(is_its_chain) => index,
+                Err(index) => {
+                    // Check both neighbours, because a gap can begin exactly at the new row's name.
+                    let mut near = [index.checked_sub(1), Some(index)].into_iter().flatten();
+                    let covers = |index: &usize| match self.rows.get(*index).map(|row| &row.kind) {
                         Some(Kind::Gap(gap)) => gap.range.contains(&new.name),
                         _ => false,
                     };
                     return match near.rfind(covers) {
                         Some(gap) => KeyPosition::Gap(gap),
-                        None => KeyPosition::Missing(place, new),
+                        None => KeyPosition::Missing(index, new),
                     };
                 }
             };
-            match self.rows.get(place) {
-                Some(row) if !key.starts_with(&row.name) => return KeyPosition::Beside(place),
+            match self.rows.get(index) {
+                Some(row) if !key.starts_with(&row.name) => return KeyPosition::Beside(index),
                 Some(Row { name, kind, .. }) if *kind == (Kind::Directory { is_open: true }) => {
                     known = name.len();
                     depth += 1;
                 }
-                _ => return KeyPosition::Row(place),
+                _ => return KeyPosition::Row(index),
             }
         }
     }
 
     /// Inserts rows; the selected row stays selected.
-    fn insert(&mut self, place: usize, rows: impl IntoIterator<Item = Row>) {
+    fn insert(&mut self, index: usize, rows: impl IntoIterator<Item = Row>) {
         let before = self.rows.len();
-        self.rows.splice(place..place, rows);
-        if place <= self.selected && before > 0 {
+        self.rows.splice(index..index, rows);
+        if index <= self.selected && before > 0 {
             self.selected += self.rows.len() - before;
         }
     }
 
-    /// Removes a row, and the directories around it that become empty. If the row is selected, the next one is selected.
-    fn remove(&mut self, mut place: usize) {
+    /// Removes a row and any parent directories that become empty. If the row was selected, selects the next one.
+    fn remove(&mut self, mut index: usize) {
         loop {
-            let around = self.around(place);
-            self.rows.remove(place);
-            if place < self.selected || self.selected >= self.rows.len() {
+            let parent = self.parent(index);
+            self.rows.remove(index);
+            if index < self.selected || self.selected >= self.rows.len() {
                 self.selected = self.selected.saturating_sub(1);
             }
-            match around {
-                Some(directory) if self.content(directory).is_empty() => place = directory,
+            match parent {
+                Some(directory) if self.content(directory).is_empty() => index = directory,
                 Some(directory) => return self.join(directory),
                 None => return,
             }
         }
     }
 
-    /// The place of a row.
-    fn place(&self, name: &[u8], is_directory: bool) -> Option<usize> {
+    /// The index of the row with this name.
+    fn index_of(&self, name: &[u8], is_directory: bool) -> Option<usize> {
         let rank = if is_directory { DIRECTORY } else { KEY };
         let found = self
             .rows

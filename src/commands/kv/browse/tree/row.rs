@@ -6,7 +6,7 @@ use etcdtool_client::kv::KeyRange;
 pub(in crate::commands::kv::browse) struct Row {
     /// The key, or the last directory of a chain including the separator; for a gap, the first possible key.
     pub name: Vec<u8>,
-    /// The length of the name of the directory around it.
+    /// The length of the parent directory's name.
     pub known: usize,
     pub depth: usize,
     pub kind: Kind,
@@ -28,8 +28,7 @@ pub(in crate::commands::kv::browse) struct Gap {
 }
 
 impl Row {
-    /// Rows are sorted by name, then by this rank: a directory is followed by its content, which can begin with a key of the
-    /// same name.
+    /// The sort key: the name, then a rank that puts a directory before its content, which can start with a key of the same name.
     pub(super) fn order(&self) -> (&[u8], u8) {
         let rank = match self.kind {
             Kind::Directory { .. } => DIRECTORY,
@@ -67,7 +66,7 @@ pub(in crate::commands::kv::browse) fn end_of(name: &[u8], is_directory: bool) -
 
 /// The part of the range from this key on; none if it is empty.
 pub(super) fn range_from(range: &KeyRange, start: &[u8]) -> Option<KeyRange> {
-    // As an end, NUL stands for no bound.
+    // A `start` of NUL is the end of an unbounded range, so nothing follows it.
     let is_inside = start != b"\0" && range.contains(start);
     is_inside.then(|| KeyRange::between(start, range.end().unwrap_or_default()))
 }

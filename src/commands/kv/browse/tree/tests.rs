@@ -248,7 +248,7 @@ proptest! {
         let mut revision = 1;
         for step in steps {
             revision += 1;
-            let nth = |place: usize| keys.iter().nth(place % keys.len().max(1)).cloned();
+            let nth = |index: usize| keys.iter().nth(index % keys.len().max(1)).cloned();
             match step {
                 Step::Load { limit, nearest_to } => {
                     tree.select(nearest_to);
@@ -257,17 +257,17 @@ proptest! {
                         tree.fill(page(&keys, wanted, limit, revision));
                     }
                 }
-                Step::Open(place) => { tree.select(place); tree.open(); }
-                Step::Close(place) => { tree.select(place); tree.close(); }
+                Step::Open(index) => { tree.select(index); tree.open(); }
+                Step::Close(index) => { tree.select(index); tree.close(); }
                 Step::Put(key) => {
                     keys.insert(key.clone());
                     tree.apply(TreeChange { key, is_deletion: false, revision });
                 }
-                Step::Delete(place) => if let Some(key) = nth(place) {
+                Step::Delete(index) => if let Some(key) = nth(index) {
                     keys.remove(&key);
                     tree.apply(TreeChange { key, is_deletion: true, revision });
                 },
-                Step::Reveal(place) => if let Some(key) = nth(place) {
+                Step::Reveal(index) => if let Some(key) = nth(index) {
                     tree.reveal(&key, false);
                     prop_assert_eq!(&tree.selected_row().unwrap().name, &key);
                 },
@@ -277,16 +277,16 @@ proptest! {
         }
         load(&mut tree, &keys, 3);
         while let Some(name) = tree.take_doubtful() {
-            if !keys.iter().any(|key| key.starts_with(&name)) && tree.place(&name, true).is_some() {
+            if !keys.iter().any(|key| key.starts_with(&name)) && tree.index_of(&name, true).is_some() {
                 tree.forget(&name);
             }
         }
         load(&mut tree, &keys, 3);
         // Each directory of a chain, and whether it is open.
         let mut directories = Vec::new();
-        for (place, row) in tree.rows().iter().enumerate() {
-            let around = tree.around(place).map(|it| &tree.rows()[it]);
-            prop_assert_eq!((row.known, row.depth), around.map_or((0, 0), |it| (it.name.len(), it.depth + 1)));
+        for (index, row) in tree.rows().iter().enumerate() {
+            let parent = tree.parent(index).map(|it| &tree.rows()[it]);
+            prop_assert_eq!((row.known, row.depth), parent.map_or((0, 0), |it| (it.name.len(), it.depth + 1)));
             let mut known = row.known;
             while let Some(name) = levels().below(&row.name, known) {
                 directories.push((name.to_vec(), name != row.name || row.kind == Kind::Directory { is_open: true }));

@@ -3,10 +3,10 @@ use serde_json::Value as Json;
 use crate::protobuf::{self, Value};
 use crate::{Damage, Database, Record, Revision};
 
-/// The keys of the bucket `meta` that have the revision of a compaction.
+/// The keys in the `meta` bucket that store a compaction revision.
 pub(crate) const COMPACTION_KEYS: [&str; 2] = ["scheduledCompactRev", "finishedCompactRev"];
 
-/// The database of an etcd member, with the meaning of its buckets.
+/// An etcd member's database. Decodes its buckets into keys, leases, members, users and roles.
 #[derive(Clone, Copy, Debug)]
 pub struct Backend<'a> {
     database: Database<'a>,
@@ -80,7 +80,7 @@ impl std::fmt::Debug for PasswordHash {
 pub struct Role {
     /// Name.
     pub name: String,
-    /// Permissions. Several of them can have the same keys.
+    /// Permissions. Several can cover the same keys.
     pub permissions: Vec<Permission>,
 }
 
@@ -105,12 +105,12 @@ impl<'a> Backend<'a> {
         }
     }
 
-    /// A database that may be damaged.
+    /// Wraps a database that may be damaged, without checking that it belongs to etcd.
     pub(crate) fn of_damaged(database: Database<'a>) -> Self {
         Self { database }
     }
 
-    /// The database.
+    /// The underlying bbolt database.
     pub fn database(&self) -> &Database<'a> {
         &self.database
     }
@@ -162,7 +162,7 @@ impl<'a> Backend<'a> {
         Ok(version.map(text))
     }
 
-    /// Index of the last entry of the log that the database has applied; 0 if there is none.
+    /// Index of the last log entry that the database has applied; 0 if there is none.
     pub fn applied_index(&self) -> Result<u64, Damage> {
         let index = self.value("meta", "consistent_index")?;
         let index = index.and_then(<[u8]>::first_chunk);
@@ -175,7 +175,7 @@ impl<'a> Backend<'a> {
         Ok(term.copied().map(u64::from_be_bytes).filter(|it| *it > 0))
     }
 
-    /// The current revision, which may be that of a compaction.
+    /// The current revision: the latest change or the last compaction, whichever is later.
     pub fn revision(&self) -> Result<i64, Damage> {
         let latest = self.latest_revision()?.main.max(1);
         Ok(latest.max(self.compact_revision()?))
@@ -213,7 +213,7 @@ impl<'a> Backend<'a> {
         }
     }
 
-    /// The entries of a bucket. Older versions of etcd do not have every bucket.
+    /// Decodes the entries of a bucket. A missing bucket counts as empty, because older etcd versions lack some buckets.
     pub(crate) fn decode<T>(
         &self,
         bucket: &str,
@@ -268,7 +268,7 @@ impl Lease {
 }
 
 impl Alarm {
-    /// An alarm is a key without a value.
+    /// Decodes the entry's key, because etcd stores an alarm as a key without a value.
     fn decode(key: &[u8], _: &[u8]) -> Option<Self> {
         let mut alarm = Self::default();
         protobuf::fields(key, |number, value| match (number, value) {
@@ -292,7 +292,7 @@ impl User {
             (4, Value::Bytes(bytes)) => options = bytes,
             _ => (),
         })?;
-        // etcd 3.4 stores a new password also for a user with the option `no_password`, and never accepts it.
+        // Drop the hash of a `no_password` user: etcd 3.4 stores a new password for that user, but never accepts it.
         protobuf::fields(options, |number, value| {
             if matches!((number, value), (1, Value::Number(1..))) {
                 user.password_hash = None;
@@ -328,7 +328,7 @@ impl Permission {
     }
 }
 
-/// The buckets whose entries have a known format: `key`, and those of [`is_decodable`].
+/// The buckets whose entries have a known format: `key`, and the buckets that [`is_decodable`] checks.
 pub(crate) const KNOWN_BUCKETS: [&[u8]; 7] = [
     b"key",
     b"members",

@@ -2,22 +2,22 @@ use ring::digest::{SHA256, digest};
 
 use crate::Damage;
 
-/// The SHA-256 that etcd appends to a snapshot.
+/// The result of verifying the SHA-256 checksum that etcd appends to a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Checksum {
-    /// There is none, as in the database file of a member.
+    /// The file has no checksum, like a member's `db` file.
     Missing,
-    /// It is the checksum of the rest of the file.
+    /// The checksum matches the rest of the file.
     Correct,
-    /// It is the checksum of something else: the file is damaged.
+    /// The checksum does not match, so the file is damaged.
     Wrong,
 }
 
-/// etcd's own way to recognise a checksum: the length of a database is a multiple of this number.
+/// A database's length is a multiple of this number, so etcd recognises a checksum by the 32 extra bytes.
 const SECTOR: usize = 512;
 
 impl Checksum {
-    /// Computes the checksum of a whole file, and compares it.
+    /// Hashes a whole file and compares the result with the checksum at its end.
     pub fn verify(file: &[u8]) -> Self {
         match Self::split(file) {
             (content, Some(expected)) if digest(&SHA256, content).as_ref() == expected => {
@@ -28,7 +28,7 @@ impl Checksum {
         }
     }
 
-    /// Fails if the length of a file fits neither a database nor a database with a checksum. etcd finds no checksum then.
+    /// Fails if the file's length fits neither a plain database nor one with a checksum. etcd finds no checksum in such a file.
     pub fn check_length(file: &[u8]) -> Result<(), Damage> {
         match file.len() % SECTOR {
             0 | 32 => Ok(()),
@@ -39,7 +39,7 @@ impl Checksum {
         }
     }
 
-    /// The database, and the checksum that follows it.
+    /// Splits a file into the database and its trailing checksum, if there is one.
     pub(crate) fn split(file: &[u8]) -> (&[u8], Option<&[u8; 32]>) {
         match file.split_last_chunk() {
             Some((content, checksum)) if content.len().is_multiple_of(SECTOR) => {

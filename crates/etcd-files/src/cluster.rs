@@ -11,16 +11,16 @@ use crate::{Member, RaftSnapshot};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewCluster {
     id: u64,
-    /// In the order of their IDs.
+    /// Sorted by ID.
     members: Vec<Member>,
 }
 
-/// The term of the log that begins with the members.
+/// The raft term of the initial log entries, which add the members.
 const TERM: u64 = 1;
 
 impl NewCluster {
-    /// The members have a name and their peer URLs. The token makes the IDs differ from those of other clusters with the
-    /// same URLs. Returns none if there is no member, or if members have a name or a URL in common.
+    /// Creates a cluster from each member's name and peer URLs. The token makes the IDs differ from other clusters with the same
+    /// URLs. Returns `None` if there is no member, a member has no URL, or a name or URL is duplicated.
     pub fn new(
         members: impl IntoIterator<Item = (String, Vec<String>)>,
         token: &str,
@@ -58,7 +58,7 @@ impl NewCluster {
         &self.members
     }
 
-    /// The last entry of the log, which has one for each member.
+    /// The index and term of the last entry in the initial log, which has one entry per member.
     pub(crate) fn log_end(&self) -> RaftSnapshot {
         RaftSnapshot {
             index: self.members.len() as u64,
@@ -66,7 +66,7 @@ impl NewCluster {
         }
     }
 
-    /// The write-ahead log of a member.
+    /// Encodes a member's initial write-ahead log.
     pub(crate) fn log(&self, member: &Member) -> Vec<u8> {
         let RaftSnapshot { index, term } = self.log_end();
         let metadata = Message::default().number(1, member.id).number(2, self.id);
@@ -86,7 +86,7 @@ impl NewCluster {
         wal::write(records)
     }
 
-    /// The `.snap` file.
+    /// Encodes the initial `.snap` file.
     pub(crate) fn raft_snapshot(&self) -> Vec<u8> {
         let members = self.version_2_store().to_string();
         self.log_end().write(members.as_bytes(), &self.voters())
@@ -95,11 +95,11 @@ impl NewCluster {
     fn voters(&self) -> Message {
         let members = self.members.iter();
         let voters = members.fold(Message::default(), |voters, it| voters.number(1, it.id));
-        // The members do not leave a joint configuration by themselves.
+        // Field 5 is raft's `auto_leave`, which is off.
         voters.number(5, 0)
     }
 
-    /// The members as keys of the v2 API, where etcd up to 3.6 reads them.
+    /// Builds the v2 store with the member list, because etcd up to 3.6 reads the members from there.
     fn version_2_store(&self) -> Json {
         let folder = |path: &str, children: Json| json!({"Path": path, "Children": children});
         let members = self.members.iter().map(|member| {
@@ -121,7 +121,7 @@ impl NewCluster {
     }
 }
 
-/// Adds a member to the cluster.
+/// Encodes the log entry that adds a member to the cluster.
 fn entry((index, member): (u64, &Member)) -> Message {
     let change = Message::default().number(1, 0).number(2, 0);
     let change = change.number(3, member.id);
@@ -130,7 +130,7 @@ fn entry((index, member): (u64, &Member)) -> Message {
     entry.number(3, index).bytes(4, &change.0)
 }
 
-/// The ID as it is written in keys.
+/// The member ID in hex, as etcd writes it in keys.
 pub(crate) fn hex_id(member: &Member) -> String {
     format!("{:x}", member.id)
 }
@@ -144,7 +144,7 @@ pub(crate) fn member_json(member: &Member) -> String {
     )
 }
 
-/// The first bytes of a SHA-1.
+/// The first 8 bytes of the SHA-1 of all parts, as a number.
 fn hash(parts: impl IntoIterator<Item = impl AsRef<[u8]>>) -> u64 {
     let hasher = parts.into_iter().fold(Sha1::new(), Sha1::chain_update);
     let hash: [u8; 20] = hasher.finalize().into();

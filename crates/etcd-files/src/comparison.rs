@@ -6,8 +6,8 @@ use crate::protobuf::Message;
 use crate::{Backend, Damage, Error, Record};
 
 impl<'a> Backend<'a> {
-    /// The first revision with other changes of keys in the two databases, as far as both have them. Changes that one of
-    /// them has compacted or has not reached yet are no difference.
+    /// Returns the first revision at which the key changes in the two databases differ. Changes that one database has compacted
+    /// or has not reached yet do not count as a difference.
     pub fn first_difference(&self, other: &Backend<'a>) -> Result<Option<i64>, Error> {
         let last = self.revision()?.min(other.revision()?);
         let compacted = [self.compact_revision()?, other.compact_revision()?];
@@ -16,14 +16,14 @@ impl<'a> Backend<'a> {
         if difference.is_some() || compacted.iter().any(|it| *it > last) {
             return Ok(difference);
         }
-        // A compaction does not explain the lack of a key that still exists.
+        // A compaction never removes a key that still exists, so compare the current keys without allowing for compactions.
         Ok(first_difference(
             [self.keys(last)?, other.keys(last)?],
             [0, 0],
         )?)
     }
 
-    /// Calls `handle` with the record of each current key that the other database lacks, also in its history.
+    /// Calls `handle` for each current key whose latest record is missing from the other database, including its history.
     pub fn each_key_missing_from(
         &self,
         other: &Backend<'_>,
@@ -43,8 +43,8 @@ impl<'a> Backend<'a> {
         Ok(())
     }
 
-    /// Bytes that the request for the current revision contains: the key and the value of its last put. None if the
-    /// revision ends with a deletion, or if a restore has made it.
+    /// Encodes the key and value of the current revision's last put, as they appear in the logged request. Returns `None` if the
+    /// revision ends with a deletion or was created by a restore.
     pub fn last_put(&self) -> Result<Option<Vec<u8>>, Damage> {
         let Some(keys) = self.database().bucket("key")? else {
             return Ok(None);
@@ -82,7 +82,7 @@ impl<'a> Backend<'a> {
     }
 }
 
-/// Each side may lack records up to its compacted revision.
+/// Returns the first revision at which two record streams differ. Each stream may lack records up to its compacted revision.
 fn first_difference<'a>(
     [mut ours, mut theirs]: [impl Iterator<Item = Result<Record<'a>, Damage>>; 2],
     [our_compaction, their_compaction]: [i64; 2],

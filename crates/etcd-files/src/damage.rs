@@ -1,6 +1,6 @@
 use std::fmt;
 
-/// A place in a file that is not as etcd writes it.
+/// Where a file is damaged, and how.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Damage {
     /// Number of the page.
@@ -9,7 +9,7 @@ pub struct Damage {
     pub bucket: Option<String>,
     /// Key of the entry in the bucket.
     pub key: Option<Vec<u8>>,
-    /// What is wrong with it.
+    /// Description of the problem.
     pub problem: &'static str,
 }
 

@@ -1,4 +1,4 @@
-//! Compares the files of a member with each other, by the rules that etcd follows at its start.
+//! Checks that a member's files are consistent with each other, using the rules that etcd applies at startup.
 
 use std::path::Path;
 use std::{fmt, fs, io};
@@ -16,8 +16,8 @@ pub struct DataDir {
     pub log: LogContent,
     /// Index of the last entry that the database has applied.
     pub applied_index: u64,
-    /// Number of entries that the database lacks. Of those that the log still has, only writes of keys, leases, users and
-    /// roles count. It is above 0 after most crashes: etcd applies them at its next start.
+    /// Number of log entries that the database has not applied. Among the entries still in the log, only writes to keys, leases,
+    /// users and roles count. It is above 0 after most crashes; etcd applies these entries at its next start.
     pub missing_entries: u64,
     /// The first contradiction between the files.
     pub mismatch: Option<Mismatch>,
@@ -26,18 +26,18 @@ pub struct DataDir {
 /// A contradiction between the files of a member. The numbers are raft indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mismatch {
-    /// The log has this snapshot, but no `.snap` file that it can continue is readable.
+    /// The log records a snapshot at this index, but there is no readable `.snap` file that the log can continue from.
     SnapFileMissing(u64),
     /// The log lacks entries that follow this one.
     EntriesMissing(u64),
     /// The database is older than this snapshot.
     DatabaseBehind(u64),
-    /// The log ends at this entry, and the database has later ones. etcd starts. The cause is a crash before the log reached
-    /// the disk, or the loss of its end.
+    /// The log ends at this entry, but the database has applied later ones. etcd still starts. Either the member crashed before
+    /// the log was synced, or the end of the log was lost.
     LogBehind(u64),
 }
 
-/// A running etcd can append to a file or remove it while it is read. Damage is found at each attempt.
+/// How often to try the check. A running etcd can append to or remove a file during the read, so one failure may be transient.
 const ATTEMPTS: usize = 3;
 /// The first version that starts without `.snap` files.
 const WITHOUT_SNAP_FILES: StorageVersion = StorageVersion { major: 3, minor: 7 };
@@ -46,7 +46,7 @@ impl DataDir {
     /// Checks the files of a member, which may be running. `wal_dir` is the directory of the log, if it is not in the data
     /// directory. Fails if the log is damaged or missing, or if the database can't be read.
     ///
-    /// Of the database it reads only the index: [`Summary`](crate::Summary) checks all pages.
+    /// Reads only the applied index and the version from the database; [`Summary`](crate::Summary) checks all pages.
     pub fn check(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self, FileError> {
         let (snap_dir, default) = (data_dir.join("member/snap"), data_dir.join("member/wal"));
         let check = || Self::compare(&snap_dir, wal_dir.unwrap_or(&default));
@@ -56,7 +56,7 @@ impl DataDir {
     }
 
     fn compare(snap_dir: &Path, wal_dir: &Path) -> Result<Self, FileError> {
-        // The log comes first: etcd commits the database before it records a snapshot.
+        // Read the log first. etcd commits the database before it logs a snapshot, so the database can't wrongly seem behind.
         let log = LogContent::read(wal_dir)?;
         let path = snap_dir.join("db");
         let database = DatabaseState::read(&path).map_err(|it| FileError::new(&path, it))?;
@@ -85,7 +85,7 @@ impl DatabaseState {
         let file = MappedFile::open(path)?;
         let backend = Backend::parse(&file)?;
         let applied_index = backend.applied_index();
-        // A new cluster records its storage version only after some seconds.
+        // Fall back to the cluster version, because a new cluster records its storage version only after a few seconds.
         let version = match backend.storage_version() {
             Ok(None) => backend.cluster_version(),
             version => version,
@@ -115,7 +115,7 @@ fn find_mismatch(
         newest
     };
     let is_continued = |index| log.first_file_index().max(log.start_index) <= index;
-    // etcd replaces its database by one that it has received from the leader.
+    // An outdated database is fine if one from the leader is waiting, because etcd switches to that one.
     let has_received = || snap_dir.join(format!("{start:016x}.snap.db")).exists();
     Ok(if !is_continued(newest) {
         Some(Mismatch::EntriesMissing(newest))
@@ -132,7 +132,7 @@ fn find_mismatch(
     })
 }
 
-/// The index of the newest snapshot of the log that has an intact file; 0 if there is none.
+/// The index of the newest logged snapshot that has an intact `.snap` file; 0 if there is none.
 fn newest_snap_file(log: &LogContent, snap_dir: &Path) -> Result<u64, FileError> {
     for snapshot in log.snapshots.iter().rev() {
         let path = snap_dir.join(snapshot.file_name());
@@ -147,7 +147,7 @@ fn newest_snap_file(log: &LogContent, snap_dir: &Path) -> Result<u64, FileError>
     Ok(0)
 }
 
-/// Whether the request writes keys, leases, users or roles. etcd does not save its index after each of the other requests.
+/// Whether the request writes keys, leases, users or roles. After other requests, etcd does not always save its applied index.
 fn is_write(entry: LogEntry<'_>) -> bool {
     let mut is_write = false;
     protobuf::fields(entry.request, |field, _| {
@@ -156,7 +156,7 @@ fn is_write(entry: LogEntry<'_>) -> bool {
         let is_role = matches!(field, 1200 | 1201 | 1203 | 1204);
         is_write |= is_data || is_user || is_role;
     });
-    // Requests of the v2 API use the same field numbers.
+    // Exclude v2 requests, because they use the same field numbers.
     is_write && v2_request(entry.request).is_none()
 }
 

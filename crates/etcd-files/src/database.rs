@@ -10,7 +10,7 @@ use crate::tree::{Leaves, Root};
 /// A bbolt database at its latest transaction.
 #[derive(Clone, Copy)]
 pub struct Database<'a> {
-    /// All pages up to the end of the database, which a running etcd places before the end of the file.
+    /// All pages of the database. A running etcd's file is longer, because it has reserved space at the end.
     bytes: &'a [u8],
     meta: Meta,
 }
@@ -21,11 +21,11 @@ impl fmt::Debug for Database<'_> {
     }
 }
 
-/// More levels than a tree of any size has. Damaged branches can lead back to themselves.
+/// A depth that no valid tree reaches. It stops the descent when damaged branches form a cycle.
 pub(crate) const MAX_DEPTH: usize = 32;
 
 impl<'a> Database<'a> {
-    /// The number of bytes at the beginning of a file that contain the number of its latest transaction.
+    /// How many bytes to read from the start of a file to cover both meta pages, at any page size.
     pub(crate) const HEAD: u64 = (64 << 10) + 128;
 
     /// Finds the latest transaction in the content of a file.
@@ -40,11 +40,11 @@ impl<'a> Database<'a> {
         Ok(Self { bytes, meta })
     }
 
-    /// The latest transaction. Only the first [`HEAD`](Self::HEAD) bytes are read.
+    /// Parses the meta page of the latest transaction. Only the first [`HEAD`](Self::HEAD) bytes are read.
     pub(crate) fn meta_of(file: &[u8]) -> Result<Meta, Damage> {
         Meta::latest(file).ok_or_else(|| {
             Damage::of_file(match file {
-                // The beginning of gzip and zstd files.
+                // The magic bytes of gzip and zstd.
                 [0x1F, 0x8B, ..] | [0x28, 0xB5, 0x2F, 0xFD, ..] => {
                     "a compressed file: decompress it first"
                 }
@@ -53,7 +53,7 @@ impl<'a> Database<'a> {
         })
     }
 
-    /// What there is of a damaged file. It may have no pages at all.
+    /// Parses as much of a damaged file as possible. The result may have no pages at all.
     pub(crate) fn parse_damaged(file: &'a [u8]) -> Self {
         let meta = Meta::latest(file).unwrap_or_else(|| Meta {
             page_size: likely_page_size(file),
@@ -89,7 +89,7 @@ impl<'a> Database<'a> {
         self.meta.page_size as u64
     }
 
-    /// The page with the buckets.
+    /// The root page of the bucket list.
     pub(crate) fn root(&self) -> u64 {
         self.meta.root
     }
@@ -111,7 +111,7 @@ impl<'a> Database<'a> {
         }
     }
 
-    /// Everything from the beginning of a page on; empty if the page is beyond the end.
+    /// The bytes from the start of a page to the end of the database; empty if the page is beyond the end.
     pub(crate) fn bytes_from(&self, id: u64) -> &'a [u8] {
         let start = usize::try_from(id).ok();
         let start = start.and_then(|id| id.checked_mul(self.meta.page_size));
@@ -119,8 +119,8 @@ impl<'a> Database<'a> {
         bytes.unwrap_or_default()
     }
 
-    /// The position of the page that describes the next transaction, and what it begins with. `new_pages` follow the
-    /// end of the database.
+    /// Returns the file offset and the content of the next transaction's meta page. `new_pages` is the number of pages appended
+    /// to the database.
     pub(crate) fn next_transaction(&self, root: u64, new_pages: u64) -> (u64, Vec<u8>) {
         let meta = Meta {
             root,
@@ -136,7 +136,7 @@ impl<'a> Database<'a> {
         self.buckets_and_pages().map(|(buckets, _)| buckets)
     }
 
-    /// The buckets, and the pages that contain the list of them.
+    /// The buckets, and the pages that hold the bucket list.
     pub(crate) fn buckets_and_pages(&self) -> Result<(Vec<Bucket<'a>>, PageSet), Damage> {
         let pages = PageSet::new(self.meta.page_count);
         let mut leaves = Leaves::new(*self, Root::Page(self.meta.root), EntryKind::Bucket, pages);
@@ -170,13 +170,12 @@ impl<'a> Database<'a> {
             used = leaves.into_used();
         }
         used = self.check_free_pages(used)?;
-        // These describe transactions.
+        // The two meta pages are always in use.
         used.insert(0, 2);
         Ok(used)
     }
 
-    /// Checks that no free page is in use, because bbolt would overwrite it. Returns the pages in use with those that have
-    /// the list of free pages.
+    /// Checks that no free page is in use, because bbolt would overwrite it. Returns `used` plus the free list's own pages.
     pub(crate) fn check_free_pages(&self, used: PageSet) -> Result<PageSet, Damage> {
         if self.meta.freelist == NO_FREELIST {
             return Ok(used);
@@ -209,12 +208,12 @@ pub(crate) fn check_free_list(
     Ok(used)
 }
 
-/// A part of the database with sorted keys and values of its own.
+/// A bbolt bucket: a named collection of sorted keys and their values.
 #[derive(Clone, Copy)]
 pub struct Bucket<'a> {
     database: Database<'a>,
     name: &'a [u8],
-    /// As in the list of buckets.
+    /// The bucket's raw value in the bucket list.
     value: &'a [u8],
     root: Root<'a>,
 }
@@ -238,7 +237,7 @@ impl<'a> Bucket<'a> {
             .map(|(_, value)| value))
     }
 
-    /// The pages, each branch before the pages below it. Nothing follows damage.
+    /// Iterates over the pages, each branch before its children. Stops at the first damage.
     pub fn pages(&self) -> impl Iterator<Item = Result<Page<'a>, Damage>> + use<'a> {
         let mut leaves = self.leaves(PageSet::new(self.database.meta.page_count));
         std::iter::from_fn(move || leaves.next_page().map(|page| page.map(|(page, _)| page)))
@@ -250,12 +249,12 @@ impl<'a> Bucket<'a> {
         Ok(branches.len() + 1)
     }
 
-    /// The page with the last entries, and the branches above it.
+    /// The last leaf, and the branches on the path to it.
     pub(crate) fn last_leaf(&self) -> Result<(Vec<Page<'a>>, Leaf<'a>), Damage> {
         self.descend(Page::last_child)
     }
 
-    /// The leaf to which `choose` leads, and the branches above it.
+    /// Descends from the root, with `choose` picking each child. Returns the branches on the path, and the leaf.
     fn descend(
         &self,
         choose: impl Fn(&Page<'a>) -> Result<u64, Damage>,
@@ -275,12 +274,11 @@ impl<'a> Bucket<'a> {
         Ok((branches, page.leaf(EntryKind::Value)?))
     }
 
-    /// The keys and values, in the order of the keys. Nothing follows damage.
+    /// Iterates over the keys and values in key order. Stops at the first damage.
     pub fn entries(&self) -> impl Iterator<Item = Result<(&'a [u8], &'a [u8]), Damage>> + use<'a> {
         self.decode(|key, value| Some((key, value)))
     }
 
-    /// The decoded entries.
     pub(crate) fn decode<T>(
         &self,
         decode: fn(&'a [u8], &'a [u8]) -> Option<T>,
@@ -302,7 +300,7 @@ impl<'a> Bucket<'a> {
         })
     }
 
-    /// The pages with the entries. The pages that the set contains are in use by other buckets.
+    /// Iterates over the leaves. `pages` holds the pages that other buckets use, so that a shared page is detected as damage.
     pub(crate) fn leaves(&self, pages: PageSet) -> Leaves<'a> {
         Leaves::new(self.database, self.root, EntryKind::Value, pages)
     }

@@ -9,17 +9,17 @@ use crate::staging::sync_folder;
 use crate::tree_writer::{PageWriter, TreeWriter};
 use crate::{Database, Error, MappedFile};
 
-/// bbolt refuses smaller files.
+/// The minimum file size in pages; bbolt refuses smaller files.
 const MIN_PAGES: u64 = 4;
 
-/// How the names of unfinished databases begin, here and in etcd.
+/// File name prefix of an unfinished database. etcd uses the same one.
 const TEMPORARY: &str = "db.tmp.";
 
 /// Replaces the `db` file of a stopped member by a copy without free pages.
 ///
-/// Nothing is changed if it fails, or if it is cancelled in time. While etcd is running, the error is `WouldBlock`.
+/// Nothing is changed if this fails or is cancelled in time. Fails with `WouldBlock` while etcd is running.
 pub fn defragment(path: impl AsRef<Path>, is_cancelled: &AtomicBool) -> Result<(), Error> {
-    // The file behind a link is replaced, not the link.
+    // Resolve symlinks, so that the target file is replaced and not the link.
     let path = fs::canonicalize(path)?;
     let folder = path.parent().unwrap_or(Path::new("/"));
     let old = MappedFile::open_exclusively(&path)?;
@@ -36,17 +36,17 @@ pub fn defragment(path: impl AsRef<Path>, is_cancelled: &AtomicBool) -> Result<(
     let old = old.into_file();
     copy_owner(&old, new.as_file())?;
     new.as_file().sync_all()?;
-    // Windows does not replace open files.
+    // Close the old file on Windows, which can't replace an open file.
     let old = cfg!(unix).then_some(old);
     new.persist(&path).map_err(|error| error.error)?;
-    // Until the folder is on the disk, a power failure can bring the old file back, which is complete, too.
+    // Invalidate the old file only after the folder is synced, because until then a power failure can bring that file back.
     if sync_folder(folder).is_ok() {
         let _ = old.map(invalidate);
     }
     Ok(())
 }
 
-/// Removes the databases that killed processes have left behind. etcd does the same when it starts, but not since 3.7.
+/// Removes the temporary databases that killed processes left behind. etcd before 3.7 also does this at startup.
 fn remove_leftovers(folder: &Path) -> io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
@@ -61,7 +61,7 @@ fn remove_leftovers(folder: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// A file that can't be written to any more once `is_cancelled` is true.
+/// A file whose writes fail once `is_cancelled` is true.
 struct Cancellable<'a> {
     file: &'a mut File,
     is_cancelled: &'a AtomicBool,
@@ -87,7 +87,7 @@ impl Seek for Cancellable<'_> {
     }
 }
 
-/// Lets the user of the old file open the new one.
+/// Copies the owner and permissions, so that the old file's user can open the new one.
 #[cfg(unix)]
 fn copy_owner(from: &File, to: &File) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt, fchown};
@@ -103,9 +103,9 @@ fn copy_owner(_: &File, _: &File) -> io::Result<()> {
     Ok(())
 }
 
-/// Makes etcd refuse a file that has been replaced.
+/// Zeroes the meta pages of a replaced file, so that etcd refuses it.
 ///
-/// If etcd was started meanwhile, it has opened the file and waits for its lock. What it wrote there would be lost.
+/// An etcd that started in the meantime has opened the old file and is waiting for its lock. Its writes there would be lost.
 #[cfg(unix)]
 fn invalidate(mut file: File) -> io::Result<()> {
     use std::io::Read;
@@ -149,13 +149,13 @@ impl Database<'_> {
 /// The name of a bucket, and its value in the list of buckets.
 type BucketRoot<'a> = (&'a [u8], Vec<u8>);
 
-/// Writes a database to an empty file, and returns its size. `write_buckets` returns them in the order of their names.
+/// Writes a database to an empty file and returns its size. `write_buckets` must return the buckets sorted by name.
 pub(crate) fn write_database<'a>(
     out: &mut (impl Write + Seek),
     page_size: u64,
     write_buckets: impl FnOnce(&mut PageWriter<'_>) -> Result<Vec<BucketRoot<'a>>, Error>,
 ) -> Result<u64, Error> {
-    // The first two pages name the root, which is known only at the end.
+    // Skip the two meta pages for now, because they point to the root, which is known only at the end.
     out.seek(SeekFrom::Start(2 * page_size))?;
     let mut pages = PageWriter::new(out, page_size as usize, 2);
     let roots = write_buckets(&mut pages)?;

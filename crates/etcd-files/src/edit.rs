@@ -6,17 +6,16 @@ use crate::leaf::EntryKind;
 use crate::page_content::PageContent;
 use crate::{Damage, Database};
 
-/// Keys with their values.
 type Entries = BTreeMap<Vec<u8>, Vec<u8>>;
 
 /// Changes to a database, written as one transaction.
 ///
-/// New pages follow the end of the database, and the old ones stay as they are. So the file is valid at any time, with
-/// all changes or with none. Each bucket can be changed once: the last change counts.
+/// New pages are appended and old pages stay untouched, so the file is always valid, with either all changes or none. Changes to
+/// the same bucket do not add up: only the last one takes effect.
 #[derive(Debug)]
 pub struct Edit<'a> {
     database: Database<'a>,
-    /// What is added to the database.
+    /// The new pages to append.
     pages: Vec<u8>,
     /// The list of buckets.
     buckets: Entries,
@@ -53,7 +52,7 @@ impl<'a> Edit<'a> {
         Ok(())
     }
 
-    /// Adds an entry behind the last one of a bucket of any size.
+    /// Appends an entry after the last one in a bucket. Works for buckets of any size.
     pub fn append(&mut self, bucket: &str, key: &[u8], value: &[u8]) -> Result<(), Damage> {
         let Some(old) = self.database.bucket(bucket)? else {
             return Err(Damage::of_file("a bucket is missing").in_bucket(bucket.as_bytes()));

@@ -8,7 +8,7 @@ use crate::Damage;
 pub enum Error {
     /// The file is damaged.
     Damage(Damage),
-    /// A file can't be read or written. It can be a temporary one.
+    /// Reading or writing a file failed, possibly a temporary file.
     Io(io::Error),
 }
 

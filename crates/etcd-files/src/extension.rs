@@ -15,15 +15,15 @@ const BUFFER: usize = 1 << 20;
 
 type Entries = BTreeMap<Vec<u8>, Vec<u8>>;
 
-/// Changes of keys that follow those of a database. They wait in a temporary file without a name.
+/// Key changes to append to a database. They are buffered in an anonymous temporary file.
 #[derive(Debug)]
 pub struct Extension {
-    /// The key and the value of each entry, each after its length.
+    /// The key and value of each entry, each prefixed with its length.
     entries: BufWriter<File>,
     last: Revision,
     /// The current lease of each changed key that has one.
     leases: HashMap<Vec<u8>, i64>,
-    /// The leases that are added also without a key.
+    /// Leases to add even if no key is attached to them.
     kept_leases: HashSet<i64>,
     message: Vec<u8>,
 }
@@ -48,7 +48,7 @@ impl Extension {
         self.last.main
     }
 
-    /// Sets whether a lease is added also if no changed key has it. The leases of the database always stay.
+    /// Sets whether to add a lease even if no changed key is attached to it. The base database's leases are always kept.
     pub fn keep_lease(&mut self, id: i64, is_kept: bool) {
         if is_kept {
             self.kept_leases.insert(id);
@@ -72,7 +72,7 @@ impl Extension {
         let mut key = record.revision.encode();
         self.message.clear();
         let mut message = Message(std::mem::take(&mut self.message)).bytes(1, record.key);
-        // The hash of a member covers these bytes, so empty fields are left out as in etcd.
+        // Omit empty fields as etcd does, because the member's hash covers these exact bytes.
         if record.is_deletion {
             key.push(b't');
         } else {
@@ -101,9 +101,9 @@ impl Extension {
         Ok(())
     }
 
-    /// Writes `base` with the changes to a temporary file without a checksum. `ttls` has the times to live of leases, which
-    /// replace those of `base`, since an ID can be granted again. Other leases get `default_ttl`: a key without its lease would
-    /// never expire.
+    /// Writes `base` plus the changes to a temporary file without a checksum. The lease TTLs in `ttls` override the TTLs in
+    /// `base`, because a lease ID can be granted again. Leases in neither get `default_ttl`, because a key whose lease is missing
+    /// would never expire.
     pub fn finish(
         self,
         base: &Backend<'_>,
@@ -132,14 +132,14 @@ impl Extension {
 }
 
 impl Backend<'_> {
-    /// Writes the database to a temporary file, as it is after a compaction at its last revision and a defragmentation.
+    /// Writes a copy to a temporary file, compacted at the last revision and defragmented.
     pub fn compacted(&self) -> Result<MappedFile, Error> {
         let main = self.revision()?;
         let (latest, mut meta) = (self.latest_at(main)?, self.entries_of("meta")?);
         for key in COMPACTION_KEYS {
             meta.insert(key.into(), Revision { main, sub: 0 }.encode());
         }
-        // A restore raises the revision of the last record, so that one stays even if it is a deletion.
+        // Keep the last record even if it is a deletion, because a restore bumps the revision starting from that record.
         let last = (0..).zip(self.records()).last().map(|(number, _)| number);
         let is_kept = |number| latest.contains(number) || Some(number) == last;
         self.rewrite(is_kept, &[], ("meta", &meta))
@@ -150,7 +150,8 @@ impl Backend<'_> {
         Ok(entries.collect::<Result<_, _>>()?)
     }
 
-    /// Copies the database with only some of its records, with further ones, and with other entries in one bucket.
+    /// Copies the database to a temporary file. Keeps the records that `is_kept` selects, adds the `appended` records, and
+    /// replaces the entries of the bucket `replaced`.
     fn rewrite(
         &self,
         is_kept: impl Fn(u64) -> bool,
@@ -190,7 +191,7 @@ impl Backend<'_> {
     }
 }
 
-/// Removes the bytes that follow their length.
+/// Splits one length-prefixed byte string off the front of `bytes`.
 fn take<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
     let length = u32::from_ne_bytes(*bytes.split_off(..4)?.first_chunk()?);
     bytes.split_off(..length as usize)

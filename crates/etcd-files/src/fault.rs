@@ -1,4 +1,4 @@
-//! Keeps the process alive if a mapped page can't be read: the file has become shorter, or the disk has an error.
+//! Keeps the process alive when a mapped page can't be read, because the file was truncated or the disk failed.
 
 #![allow(unsafe_code, reason = "signal handlers need it")]
 
@@ -14,12 +14,12 @@ use libc::{c_int, c_void, siginfo_t};
 static FAULT: AtomicUsize = AtomicUsize::new(0);
 static PAGE_SIZE: AtomicUsize = AtomicUsize::new(0);
 
-/// From now on, a page that can't be read has zeros instead of ending the process with SIGBUS. [`has_fault`] detects it.
+/// Installs a SIGBUS handler, so that an unreadable page reads as zeros instead of killing the process. See [`has_fault`].
 pub(crate) fn tolerate(map: Range<*const u8>) {
     static INSTALLED: Once = Once::new();
     INSTALLED.call_once(|| {
-        // SAFETY: `sysconf` has no conditions. The handler calls only functions that are safe in one, and `sigaction` gets
-        // initialised memory.
+        // SAFETY: `sysconf` has no preconditions. The handler calls only signal-safe functions, and `sigaction` gets initialised
+        // memory.
         unsafe {
             let size = libc::sysconf(libc::_SC_PAGESIZE);
             PAGE_SIZE.store(size.try_into().unwrap_or(0), Ordering::Relaxed);
@@ -29,7 +29,7 @@ pub(crate) fn tolerate(map: Range<*const u8>) {
             libc::sigaction(libc::SIGBUS, &raw const action, null_mut());
         }
     });
-    // An earlier map may have been at the same address.
+    // Clear a stale fault, because an earlier map may have used the same addresses.
     if has_fault(map) {
         FAULT.store(0, Ordering::Relaxed);
     }
@@ -41,7 +41,7 @@ pub(crate) fn has_fault(map: Range<*const u8>) -> bool {
     (map.start.addr()..map.end.addr()).contains(&fault)
 }
 
-/// Replaces the page by one with zeros, as systemd does. Signals with another cause end the process.
+/// The SIGBUS handler. Maps zeros over the unreadable page, as systemd does. A SIGBUS with any other cause kills the process.
 extern "C" fn on_fault(_: c_int, info: *mut siginfo_t, _: *mut c_void) {
     let size = PAGE_SIZE.load(Ordering::Relaxed);
     // SAFETY: The kernel passes a valid `info`. If it names an address, reading there has failed, so nothing else is mapped
@@ -52,8 +52,8 @@ extern "C" fn on_fault(_: c_int, info: *mut siginfo_t, _: *mut c_void) {
             let page = address - address % size;
             FAULT.store(page, Ordering::Relaxed);
             let flags = libc::MAP_PRIVATE | libc::MAP_ANONYMOUS | libc::MAP_FIXED;
-            let place = std::ptr::without_provenance_mut(page);
-            if libc::mmap(place, size, libc::PROT_READ, flags, -1, 0) != libc::MAP_FAILED {
+            let page_start = std::ptr::without_provenance_mut(page);
+            if libc::mmap(page_start, size, libc::PROT_READ, flags, -1, 0) != libc::MAP_FAILED {
                 return;
             }
         }
@@ -61,7 +61,7 @@ extern "C" fn on_fault(_: c_int, info: *mut siginfo_t, _: *mut c_void) {
         default.sa_sigaction = libc::SIG_DFL;
         libc::sigaction(libc::SIGBUS, &raw const default, null_mut());
         if (*info).si_code != libc::BUS_ADRERR {
-            // Another process has sent the signal: it would not come again.
+            // Raise the signal again: another process sent it, so it would not recur when the handler returns.
             libc::raise(libc::SIGBUS);
         }
     }

@@ -11,11 +11,11 @@ use memmap2::Mmap;
 use crate::Database;
 use crate::meta::Meta;
 
-/// The bytes of a file, without reading them all into memory.
+/// A memory-mapped file.
 ///
-/// While it exists, it holds the shared lock with which etcd's own tools read a database, so etcd does not start on the
-/// file. If another program makes the file shorter meanwhile, the missing part has zeros: call
-/// [`check_complete`](Self::check_complete) after reading. On Unix, opening a file therefore installs a handler for SIGBUS.
+/// It holds the same shared lock as etcd's own tools, so etcd can't start on the file. If another program truncates the file, the
+/// missing part reads as zeros, so call [`check_complete`](Self::check_complete) after reading. On Unix, opening a file installs
+/// a SIGBUS handler for this purpose.
 #[derive(Debug)]
 pub struct MappedFile {
     map: Mmap,
@@ -31,7 +31,7 @@ impl MappedFile {
 
     /// Maps an open file. Fails with `InvalidData` if it is a database from a machine with another byte order.
     pub fn of(file: File) -> io::Result<Self> {
-        // File systems without locks have no other way to find out that etcd is running.
+        // Ignore other lock errors: on a file system without locks, there is no way to detect a running etcd.
         let is_in_use = matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock));
         Self::map(file, is_in_use)?.in_native_order()
     }
@@ -95,7 +95,7 @@ impl MappedFile {
         self.file
     }
 
-    /// The time of the file's last change. On Unix this is its ctime, which a copy that keeps the times cannot set back.
+    /// When the file last changed. On Unix this is the ctime, which a copy that preserves timestamps cannot set back.
     pub fn changed_at(&self) -> io::Result<SystemTime> {
         let metadata = self.file.metadata()?;
         #[cfg(unix)]
@@ -116,7 +116,7 @@ impl MappedFile {
         self.is_in_use
     }
 
-    /// Fails if a part of the file was missing or unreadable when it was needed. What was read is then wrong.
+    /// Fails if part of the file was missing or unreadable when it was accessed. In that case, discard everything read from it.
     pub fn check_complete(&self) -> io::Result<()> {
         if self.file.metadata()?.len() < self.map.len() as u64 {
             return Err(io::Error::other("it became shorter while it was read"));
@@ -128,9 +128,9 @@ impl MappedFile {
         Ok(())
     }
 
-    /// Whether the file contains a later transaction than that of the database that was parsed from it.
+    /// Whether the file's latest transaction is no longer `transaction`.
     ///
-    /// etcd may already have overwritten pages of the earlier transaction. What was read from them is then unreliable.
+    /// If so, etcd may have overwritten pages of the earlier transaction, so data read from them is unreliable.
     pub fn has_changed(&self, transaction: u64) -> io::Result<bool> {
         let mut file = &self.file;
         file.rewind()?;

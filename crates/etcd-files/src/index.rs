@@ -13,27 +13,27 @@ use crate::record::REVISION;
 use crate::scratch::{Entry, Scratch, entries};
 use crate::{Backend, Error, MappedFile, Record};
 
-/// The keys of a range as of one revision, in their order.
+/// A sorted index of the keys in a range, as of one revision.
 ///
-/// The database has them in the order of their changes. The index has only their places in the file, and it is in a
-/// temporary file if there are many keys.
+/// The database orders its records by revision, not by key. The index stores only each record's location in the file, and spills
+/// to a temporary file if there are many keys.
 #[derive(Clone, Debug)]
 pub struct Index {
-    places: Places,
+    locations: Locations,
 }
 
-/// Encoded places in the order of their keys.
+/// Encoded locations, sorted by key.
 #[derive(Clone, Debug)]
-enum Places {
+enum Locations {
     InMemory(Vec<Entry>),
     InFile(Arc<MappedFile>),
 }
 
-/// The place of a record, from its revision to the end of its value.
+/// Where a record is in the file, from its revision to the end of its value.
 #[derive(Clone, Copy, Debug)]
-struct Place {
+struct Location {
     start: u64,
-    /// 0 if a later change of the key is known.
+    /// Set to 0 when a later change of the key supersedes this record.
     length: u32,
     is_deletion: bool,
 }
@@ -48,7 +48,7 @@ impl Index {
         Self::read_wanted(backend, revision, &is_wanted)
     }
 
-    /// Not generic, so that it is compiled with the optimisation of this crate.
+    /// Implements `read`. Not generic, so that it is compiled with this crate's optimisation level.
     fn read_wanted(
         backend: &Backend<'_>,
         revision: i64,
@@ -75,37 +75,37 @@ impl Index {
         Ok(builder.finish()?)
     }
 
-    fn places(&self) -> &[Entry] {
-        match &self.places {
-            Places::InMemory(places) => places,
-            Places::InFile(file) => entries(file),
+    fn locations(&self) -> &[Entry] {
+        match &self.locations {
+            Locations::InMemory(locations) => locations,
+            Locations::InFile(file) => entries(file),
         }
     }
 
     /// Number of keys.
     pub fn len(&self) -> usize {
-        self.places().len()
+        self.locations().len()
     }
 
     /// Whether there is no key.
     pub fn is_empty(&self) -> bool {
-        self.places().is_empty()
+        self.locations().is_empty()
     }
 
-    /// Fails if a part of the temporary file was unreadable when it was needed. What was read is then wrong.
+    /// Fails if part of the temporary file was unreadable when it was accessed. In that case, discard everything read from it.
     pub fn check_complete(&self) -> io::Result<()> {
-        match &self.places {
-            Places::InMemory(_) => Ok(()),
-            Places::InFile(file) => file.check_complete(),
+        match &self.locations {
+            Locations::InMemory(_) => Ok(()),
+            Locations::InFile(file) => file.check_complete(),
         }
     }
 
-    /// The record of the key with this number, from 0. `file` has the content from which the index was read.
+    /// The record at position `number` in key order, counting from 0. `file` must be the content that the index was built from.
     pub fn record<'a>(&self, file: &'a [u8], number: usize) -> Option<Record<'a>> {
         Record::decode_entry(self.entry(file, number)?)
     }
 
-    /// The same record as etcd has encoded it: a `KeyValue` of its API.
+    /// Like [`record`](Self::record), but returns the record still encoded, as a `KeyValue` message of etcd's API.
     pub fn encoded<'a>(&self, file: &'a [u8], number: usize) -> &'a [u8] {
         let entry = self.entry(file, number);
         entry
@@ -113,20 +113,20 @@ impl Index {
             .unwrap_or_default()
     }
 
-    /// The number of keys before this one.
+    /// The number of keys that sort before `key`.
     pub fn position(&self, file: &[u8], key: &[u8]) -> usize {
-        let is_before = |place: &Entry| Place::decode(*place).key(file) < key;
-        self.places().partition_point(is_before)
+        let is_before = |location: &Entry| Location::decode(*location).key(file) < key;
+        self.locations().partition_point(is_before)
     }
 
     fn entry<'a>(&self, file: &'a [u8], number: usize) -> Option<&'a [u8]> {
-        let places = self.places().get(number..)?;
-        fetch(places, file, 512);
-        Place::decode(*places.first()?).entry(file)
+        let locations = self.locations().get(number..)?;
+        fetch(locations, file, 512);
+        Location::decode(*locations.first()?).entry(file)
     }
 }
 
-impl Place {
+impl Location {
     fn encode(&self) -> Entry {
         let end = u64::from(self.length) << 1 | u64::from(self.is_deletion);
         (u128::from(self.start) << 64 | u128::from(end)).to_ne_bytes()
@@ -152,41 +152,41 @@ impl Place {
     }
 }
 
-/// Brings the next records into the processor's cache. They are far apart in the file, so that loading one after the other
-/// takes much longer.
-fn fetch(places: &[Entry], file: &[u8], size: usize) {
+/// Prefetches the next records into the CPU cache. They are scattered over the file, so loading them one at a time is much
+/// slower.
+fn fetch(locations: &[Entry], file: &[u8], size: usize) {
     const TOGETHER: usize = 16;
     const CACHE_LINE: usize = 64;
-    if places.len().is_multiple_of(TOGETHER) {
-        let next = places.iter().take(TOGETHER);
-        let next = next.filter_map(|place| Place::decode(*place).entry(file));
+    if locations.len().is_multiple_of(TOGETHER) {
+        let next = locations.iter().take(TOGETHER);
+        let next = next.filter_map(|location| Location::decode(*location).entry(file));
         let lines = next.flat_map(|entry| entry.iter().take(size).step_by(CACHE_LINE));
         black_box(lines.fold(0, |sum, byte| sum ^ byte));
     }
 }
 
-/// Collects the places of records in any order.
+/// Builds an [`Index`] from records that arrive in any order.
 pub(crate) struct Builder<'a> {
     file: &'a [u8],
-    places: Vec<SortedPlace>,
-    /// The number of places at which older changes are removed or, if that is not enough, all are written to a file.
+    locations: Vec<SortedLocation>,
+    /// At this many locations, superseded changes are dropped. If that frees too little, the rest is spilled to a file.
     limit: usize,
     scratch: Scratch,
-    /// Where the file has sorted places.
+    /// The range of each sorted run in the scratch file.
     runs: Vec<Range<usize>>,
-    /// Whether each key follows the one before, as if all were written once and in order.
+    /// Whether the keys have arrived in strictly ascending order, so that sorting can be skipped.
     is_sorted: bool,
     last: &'a [u8],
-    /// The bytes with which all keys begin.
+    /// The common prefix of all keys.
     common: &'a [u8],
-    /// The number of places whose heads are not the bytes after `common`.
+    /// How many leading locations have a stale `head`, which no longer holds the bytes right after `common`.
     outdated: usize,
 }
 
-struct SortedPlace {
-    /// The part of the key by which it is being sorted.
+struct SortedLocation {
+    /// The part of the key that the current sorting pass compares.
     head: u128,
-    place: Place,
+    location: Location,
 }
 
 const LIMIT: usize = 1 << 20;
@@ -201,7 +201,7 @@ impl<'a> Builder<'a> {
     fn with_limit(file: &'a [u8], limit: usize) -> Self {
         Self {
             file,
-            places: Vec::new(),
+            locations: Vec::new(),
             limit,
             scratch: Scratch::default(),
             runs: Vec::new(),
@@ -212,22 +212,22 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds a record with its entry in the file.
+    /// Adds a record. `key` and `value` are its raw entry, and must be slices of the file.
     pub(crate) fn add(&mut self, key: &[u8], value: &[u8], record: &Record<'a>) {
         let length = u32::try_from(key.len() + value.len());
-        // No client can read the empty key, which a restore with a raised revision adds.
+        // Skip the empty key that a restore adds to bump the revision, because no client can read it.
         let (Ok(length), false) = (length, record.key.is_empty()) else {
             return;
         };
-        if self.places.is_empty() {
+        if self.locations.is_empty() {
             self.common = record.key;
         } else if !record.key.starts_with(self.common) {
             self.common = common(self.common, record.key);
-            self.outdated = self.places.len();
+            self.outdated = self.locations.len();
         }
-        self.places.push(SortedPlace {
+        self.locations.push(SortedLocation {
             head: head(record.key, self.common.len()),
-            place: Place {
+            location: Location {
                 start: (key.as_ptr().addr() - self.file.as_ptr().addr()) as u64,
                 length,
                 is_deletion: record.is_deletion,
@@ -235,72 +235,75 @@ impl<'a> Builder<'a> {
         });
         self.is_sorted = self.is_sorted && self.last < record.key;
         self.last = record.key;
-        if self.places.len() == self.limit {
+        if self.locations.len() == self.limit {
             self.shrink();
         }
     }
 
     fn shrink(&mut self) {
         self.sort();
-        if self.places.len() <= self.limit / 2 {
+        if self.locations.len() <= self.limit / 2 {
             return;
         }
         match self.scratch.add([&self.encoded()[..]].into_iter()) {
             Ok(run) => {
                 self.runs.extend(run);
-                self.places.clear();
+                self.locations.clear();
                 (self.is_sorted, self.last, self.outdated) = (true, &[], 0);
             }
-            // Without space for the file, everything stays in memory.
+            // The scratch file can't be written, so keep everything in memory.
             Err(_) => self.limit *= 2,
         }
     }
 
     fn encoded(&self) -> Vec<Entry> {
-        self.places.iter().map(|it| it.place.encode()).collect()
+        self.locations
+            .iter()
+            .map(|it| it.location.encode())
+            .collect()
     }
 
-    /// Fails if the temporary file can't be read.
+    /// Sorts and merges the locations into an index. Fails if the temporary file can't be read.
     pub(crate) fn finish(mut self) -> io::Result<Index> {
         self.sort();
         if self.runs.is_empty() {
-            self.places.retain(|it| !it.place.is_deletion);
-            let places = Places::InMemory(self.encoded());
-            return Ok(Index { places });
+            self.locations.retain(|it| !it.location.is_deletion);
+            let locations = Locations::InMemory(self.encoded());
+            return Ok(Index { locations });
         }
         let last = self.encoded();
-        self.places = Vec::new();
+        self.locations = Vec::new();
         let written = self.scratch.finish()?;
-        let places = entries(written.as_deref().unwrap_or_default());
-        let runs = self.runs.iter().cloned().map(|run| places.get(run));
+        let locations = entries(written.as_deref().unwrap_or_default());
+        let runs = self.runs.iter().cloned().map(|run| locations.get(run));
         let runs: Vec<_> = runs.flatten().chain([&last[..]]).collect();
-        let places = match write(merge(self.file, &runs)) {
-            Ok(file) => Places::InFile(file.into()),
-            Err(_) => Places::InMemory(merge(self.file, &runs).collect()),
+        let locations = match write(merge(self.file, &runs)) {
+            Ok(file) => Locations::InFile(file.into()),
+            Err(_) => Locations::InMemory(merge(self.file, &runs).collect()),
         };
         written.map_or(Ok(()), |file| file.check_complete())?;
-        Ok(Index { places })
+        Ok(Index { locations })
     }
 
     /// Sorts the places by their keys, and keeps the last change of each key.
     ///
-    /// The keys are far apart in the file. So they are sorted by a few bytes at a time, which are copied beside the places.
+    /// Keys are scattered over the file, so each pass compares only a few key bytes, which are copied next to the location.
     fn sort(&mut self) {
         if self.is_sorted {
             return;
         }
         let file = self.file;
-        let set_heads = |places: &mut [SortedPlace], known| {
-            for it in places {
-                it.head = head(it.place.key(file), known);
+        let set_heads = |locations: &mut [SortedLocation], known| {
+            for it in locations {
+                it.head = head(it.location.key(file), known);
             }
         };
-        let outdated = self.places.get_mut(..self.outdated);
+        let outdated = self.locations.get_mut(..self.outdated);
         set_heads(outdated.unwrap_or_default(), self.common.len());
-        // Parts whose keys begin with the same bytes, and the number of these.
-        let mut parts = vec![(0, self.places.len(), self.common.len())];
+        // The ranges still to sort, each with the length of its keys' common prefix.
+        let mut parts = vec![(0, self.locations.len(), self.common.len())];
         while let Some((start, end, known)) = parts.pop() {
-            let part = self.places.get_mut(start..end).unwrap_or_default();
+            let part = self.locations.get_mut(start..end).unwrap_or_default();
             part.sort_unstable_by_key(|it| it.head);
             let mut start = start;
             for same in part.chunk_by_mut(|a, b| a.head == b.head) {
@@ -313,27 +316,26 @@ impl<'a> Builder<'a> {
                         parts.push((start, end, known));
                     }
                     _ => {
-                        same.sort_unstable_by_key(|it| Reverse(it.place.entry(file)));
+                        same.sort_unstable_by_key(|it| Reverse(it.location.entry(file)));
                         let older = same.iter_mut().skip(1);
-                        older.for_each(|it| it.place.length = 0);
+                        older.for_each(|it| it.location.length = 0);
                     }
                 }
                 start = end;
             }
         }
-        self.places.retain(|it| it.place.length > 0);
-        self.outdated = self.places.len();
+        self.locations.retain(|it| it.location.length > 0);
+        self.outdated = self.locations.len();
     }
 }
 
-/// The first place of a run that is not merged yet. The greatest one is the next: it has the lowest key, and of its changes
-/// the latest.
+/// The first unmerged location of a run. Ordered so that a max-heap yields the lowest key first, and its latest change first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Next<'a> {
     key: Reverse<&'a [u8]>,
-    /// Begins with the revision.
+    /// Starts with the revision, so later changes compare as greater.
     entry: &'a [u8],
-    place: Entry,
+    location: Entry,
     run: usize,
 }
 
@@ -342,15 +344,15 @@ fn merge<'a>(file: &'a [u8], runs: &[&'a [Entry]]) -> impl Iterator<Item = Entry
     let count = runs.len();
     let mut runs: Vec<_> = runs.iter().map(|run| run.iter()).collect();
     let mut next = move |run: usize| {
-        let places = runs.get_mut(run)?;
-        // Only the key is needed.
-        fetch(places.as_slice(), file, 128);
-        let place = *places.next()?;
-        let found = Place::decode(place);
+        let locations = runs.get_mut(run)?;
+        // Prefetch fewer bytes, because only the key is needed.
+        fetch(locations.as_slice(), file, 128);
+        let location = *locations.next()?;
+        let found = Location::decode(location);
         Some(Next {
             key: Reverse(found.key(file)),
             entry: found.entry(file)?,
-            place,
+            location,
             run,
         })
     };
@@ -364,33 +366,35 @@ fn merge<'a>(file: &'a [u8], runs: &[&'a [Entry]]) -> impl Iterator<Item = Entry
                 None => PeekMut::pop(top),
             };
             let is_latest = mem::replace(&mut last, merged.key.0) != merged.key.0;
-            if is_latest && !Place::decode(merged.place).is_deletion {
-                return Some(merged.place);
+            if is_latest && !Location::decode(merged.location).is_deletion {
+                return Some(merged.location);
             }
         }
     })
 }
 
-fn write(places: impl Iterator<Item = Entry>) -> io::Result<MappedFile> {
+fn write(locations: impl Iterator<Item = Entry>) -> io::Result<MappedFile> {
     let mut out = BufWriter::new(tempfile::tempfile()?);
-    for place in places {
-        out.write_all(&place)?;
+    for location in locations {
+        out.write_all(&location)?;
     }
     MappedFile::of_temporary(out.into_inner()?)
 }
 
-/// The bytes with which both keys begin.
+/// The common prefix of two keys.
 fn common<'a>(key: &'a [u8], other: &[u8]) -> &'a [u8] {
     let pairs = key.iter().zip(other);
     let length = pairs.take_while(|(a, b)| a == b).count();
     key.get(..length).unwrap_or_default()
 }
 
-/// The number of bytes with which all keys begin. At least `known` of them do.
-fn common_length(places: &[SortedPlace], file: &[u8], known: usize) -> usize {
-    let mut bytes = places.first().map_or(&[][..], |it| it.place.key(file));
-    for it in places {
-        let key = it.place.key(file);
+/// The length of the keys' common prefix, which must be at least `known` bytes.
+fn common_length(locations: &[SortedLocation], file: &[u8], known: usize) -> usize {
+    let mut bytes = locations
+        .first()
+        .map_or(&[][..], |it| it.location.key(file));
+    for it in locations {
+        let key = it.location.key(file);
         if !key.starts_with(bytes) {
             bytes = common(bytes, key);
         }
@@ -401,7 +405,7 @@ fn common_length(places: &[SortedPlace], file: &[u8], known: usize) -> usize {
     bytes.len()
 }
 
-/// The next bytes of a key, and after them their number, which is larger if more follow.
+/// Packs a sort key: up to `HEAD` key bytes after the first `known`, then their count, or `HEAD + 1` if more bytes follow.
 fn head(key: &[u8], known: usize) -> u128 {
     let rest = key.get(known..).unwrap_or_default();
     let head = rest.first_chunk().copied().unwrap_or_else(|| {

@@ -7,7 +7,7 @@ use foldhash::quality::RandomState;
 
 use crate::scratch::{Entry, Scratch, entries};
 
-/// The set of records that are the present value of their key.
+/// The set of records that hold the current value of their key.
 ///
 /// A database contains older revisions and deleted keys, too, until they are compacted.
 #[derive(Clone, Debug)]
@@ -38,24 +38,24 @@ impl Latest {
 
 /// Finds the last record of each key.
 ///
-/// It keeps a random hash of each key and the number of its record. Each part has the keys whose hash begins with the
-/// same byte, so that a set of them fits into the processor's cache.
+/// Stores a randomly seeded hash of each key, with its record number. The hashes are partitioned by their first byte, so that the
+/// hash set for one part fits into the CPU cache.
 pub(crate) struct Finder {
     hasher: RandomState,
     parts: Vec<Part>,
     records: u64,
     /// Number of entries in memory.
     len: usize,
-    /// The number at which they are written to a file.
+    /// At this many entries, they are spilled to the scratch file.
     limit: usize,
     scratch: Scratch,
 }
 
 #[derive(Clone, Default)]
 struct Part {
-    /// Numbers with the hash, the number of the record, and whether it is a deletion.
+    /// Each entry packs the key's hash, the record number and a deletion flag.
     entries: Vec<Entry>,
-    /// Where the file has other entries.
+    /// The ranges in the scratch file that hold this part's spilled entries.
     written: Vec<Range<usize>>,
 }
 
@@ -102,12 +102,12 @@ impl Finder {
                 }
                 self.len = 0;
             }
-            // Without space for the file, everything stays in memory.
+            // The scratch file can't be written, so keep everything in memory.
             Err(_) => self.limit *= 2,
         }
     }
 
-    /// Fails if the temporary file can't be read.
+    /// Returns the set of latest records. Fails if the temporary file can't be read.
     pub(crate) fn finish(self) -> io::Result<Latest> {
         let file = self.scratch.finish()?;
         let written_entries = entries(file.as_deref().unwrap_or_default());
@@ -120,7 +120,7 @@ impl Finder {
             let lists = written.filter_map(|range| written_entries.get(range.clone()));
             let lists = lists.chain([&part.entries[..]]);
             seen.clear();
-            // The first record of a key is now the last one that was added.
+            // Iterate in reverse, so that the first record seen for a key is its latest.
             for entry in lists.rev().flat_map(|list| list.iter().rev()) {
                 let record = u128::from_ne_bytes(*entry) as u64;
                 let (index, is_deleted) = (record >> 1, record & 1 == 1);
@@ -145,7 +145,8 @@ fn hash(entry: &Entry) -> u64 {
 /// A set of the hashes in one part.
 type Hashes = HashSet<u64, BuildHasherDefault<Rotated>>;
 
-/// Moves the byte that all hashes of a part share away from the highest and the lowest bits, which the set uses.
+/// A hasher that rotates a hash by one byte. All hashes in a part share their top byte, but `HashSet` needs variation in the
+/// highest and the lowest bits.
 #[derive(Default)]
 struct Rotated(u64);
 

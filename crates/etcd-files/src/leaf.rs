@@ -3,7 +3,7 @@
 use crate::Damage;
 use crate::page_layout::{ELEMENT, HEADER, elements, positions, u16_at};
 
-/// What the values of a page are.
+/// Whether a leaf's entries are plain values or buckets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum EntryKind {
     Value = 0,
@@ -16,12 +16,12 @@ pub(crate) struct Leaf<'a> {
     page: u64,
     bytes: &'a [u8],
     elements: &'a [[u8; ELEMENT]],
-    /// All keys and values, if they follow each other without gaps.
+    /// All keys and values as one slice, if they are contiguous.
     content: Option<&'a [u8]>,
 }
 
 impl<'a> Leaf<'a> {
-    /// Checks the position of each key and value.
+    /// Parses a leaf, and checks that each key and value lies within the page.
     pub(crate) fn parse(
         page: u64,
         bytes: &'a [u8],
@@ -56,7 +56,7 @@ impl<'a> Leaf<'a> {
         })
     }
 
-    /// Size in bytes, with the pages that continue it.
+    /// Size in bytes, including overflow pages.
     pub(crate) fn size(&self) -> u64 {
         self.bytes.len() as u64
     }
@@ -82,7 +82,7 @@ impl<'a> Leaf<'a> {
     }
 }
 
-/// The entries of a page that may be damaged, and none for those that are outside of `page`.
+/// Iterates over the entries of a possibly damaged leaf. Yields `None` for each entry that lies outside `page`.
 pub(crate) fn damaged_entries(page: &[u8]) -> impl Iterator<Item = Option<(&[u8], &[u8])>> {
     let (elements, _) = page.get(HEADER..).unwrap_or_default().as_chunks();
     let count = u16_at(page, 10).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! All files of a write-ahead log together.
+//! Reads a write-ahead log across all of its files.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -8,18 +8,18 @@ use crate::{Damage, Error, FileError, Log, LogRecord, RaftSnapshot};
 
 /// The state of a write-ahead log whose checksums are correct.
 ///
-/// Only one file is in memory at a time. Nothing is written or locked, so the member may be running. Reading can then fail,
-/// and succeed at the next attempt.
+/// Only one file is in memory at a time. Nothing is written or locked, so the member may be running. In that case a read can fail
+/// transiently and succeed when retried.
 #[derive(Debug)]
 pub struct LogContent {
     /// ID of the member that has written the log.
     pub member: u64,
     /// The damage at which [`read_intact`](Self::read_intact) stopped. The other fields describe the records before it.
     pub damage: Option<FileError>,
-    /// Set if the last file ends before intact records, for example at a block of zeros. etcd takes that for an interrupted
-    /// write, and starts without the records.
+    /// Set if reading the last file stops early, for example at a block of zeros, although intact records follow. etcd treats
+    /// that as an interrupted write, and starts without those records.
     pub early_end: Option<FileError>,
-    /// The raft snapshots that the log can continue, oldest first.
+    /// The raft snapshots that the log can continue from, oldest first.
     pub snapshots: Vec<RaftSnapshot>,
     /// Index after which the log has all entries up to `last_index`.
     pub start_index: u64,
@@ -27,7 +27,7 @@ pub struct LogContent {
     pub last_index: u64,
     /// Index of the last entry that is recorded as committed. Later entries can be committed, too.
     pub commit_index: u64,
-    /// The oldest first.
+    /// The log files, oldest first.
     files: Vec<PathBuf>,
     /// Number of entries in the files, including replaced ones.
     written: u64,
@@ -36,7 +36,7 @@ pub struct LogContent {
     replacements: Vec<(u64, u64)>,
     /// The first known index of each term, and that term. The indexes ascend.
     terms: Vec<(u64, u64)>,
-    /// A snapshot from the leader that is not committed yet. After a crash at that point, etcd continues the old entries.
+    /// An uncommitted snapshot from the leader. If etcd crashes before the commit, it continues with the old entries.
     received: Option<RaftSnapshot>,
 }
 
@@ -62,8 +62,8 @@ impl LogContent {
         log.damage.take().map_or(Ok(log), Err)
     }
 
-    /// Reads the log up to the first damage. If only the entries from index `needed` on matter, older files are skipped, and
-    /// a later gap counts as damage. Otherwise the log begins after its last gap.
+    /// Reads the log up to the first damage. With `needed`, files before that index are skipped, and a later gap counts as
+    /// damage. Without it, the log starts after its last gap.
     pub fn read_intact(directory: &Path, needed: Option<u64>) -> Result<Self, FileError> {
         let mut files = log_files(directory).map_err(|error| FileError::new(directory, error))?;
         let first = files.iter().rposition(|it| index_in_name(it) <= needed);
@@ -97,7 +97,8 @@ impl LogContent {
                 let Some(snapshot) = snapshot(message) else {
                     return Ok(());
                 };
-                // The member's own snapshots end with one of its entries. Raft accepts one from the leader only otherwise.
+                // A member's own snapshot ends at one of its entries, and raft accepts the leader's snapshot only if it does not.
+                // So a snapshot that matches no entry came from the leader.
                 let RaftSnapshot { index, term } = snapshot;
                 if index > self.start_index && self.term_of(index) != Some(term) {
                     self.received = Some(snapshot);
@@ -132,7 +133,7 @@ impl LogContent {
         Ok(())
     }
 
-    /// Replaces all entries by the snapshot from the leader if that is committed, and else forgets the snapshot.
+    /// Replaces all entries with the leader's snapshot if that snapshot is committed; otherwise discards the snapshot.
     fn accept_received(&mut self, committed: u64, needed: Option<u64>) -> Result<(), Damage> {
         if let Some(snapshot) = self.received.take().filter(|it| it.index <= committed) {
             self.begin_after(snapshot.index, needed)?;
@@ -141,7 +142,7 @@ impl LogContent {
         Ok(())
     }
 
-    /// Drops all entries. Fails if needed entries are among them.
+    /// Drops all entries, so that the log starts after `index`. Fails if that leaves a gap after the `needed` entry.
     fn begin_after(&mut self, index: u64, needed: Option<u64>) -> Result<(), Damage> {
         let range = self.start_index..=self.last_index;
         if self.written > 0 && needed.is_some_and(|it| range.contains(&it) && it < index) {
@@ -171,8 +172,8 @@ impl LogContent {
         (index <= self.last_index).then_some(*term)
     }
 
-    /// The last of the entries that a restore has written, if the log begins with them. They have the term 1, which ends
-    /// with the first election, before a member makes any snapshot of its own.
+    /// The index of the last entry that a restore wrote, if the log starts with those entries. It is recognised by a snapshot in
+    /// term 1: that term ends with the first election, before a member takes any snapshot of its own.
     pub fn restore_index(&self) -> Option<u64> {
         let first = self.snapshots.first().filter(|it| it.term == 1);
         first.map(|it| it.index)
@@ -183,7 +184,7 @@ impl LogContent {
         self.snapshots.last().copied().unwrap_or_default()
     }
 
-    /// The lowest index of a snapshot for which etcd finds a file of the log.
+    /// The index in the oldest log file's name. etcd finds no log file for a snapshot with a lower index.
     pub(crate) fn first_file_index(&self) -> u64 {
         let first = self.files.first();
         first.and_then(|path| index_in_name(path)).unwrap_or(0)
@@ -220,31 +221,31 @@ impl LogContent {
                 let damage = Damage::of_file("the file has become shorter while it was read");
                 Err(FileError::new(last, damage.into()))
             }),
-            // What follows the known entries does not matter.
+            // All known entries were read, so ignore any error after them.
             _ => Ok(()),
         }
     }
 }
 
-/// Returns [`LogContent::early_end`].
+/// Passes each record of the files to `visit`. Returns the value for [`LogContent::early_end`].
 fn read_records(
     files: &[PathBuf],
     mut visit: impl FnMut(LogRecord<'_>) -> Result<(), Damage>,
 ) -> Result<Option<FileError>, FileError> {
     let (mut checksum, mut early_end) = (0, None);
-    for (place, path) in (1..).zip(files) {
+    for (file_number, path) in (1..).zip(files) {
         let mut read = || -> Result<u32, Error> {
-            // A running etcd may cut off the file meanwhile, so that it must not be mapped.
+            // Read the file instead of mapping it, because a running etcd may truncate it.
             let file = fs::read(path)?;
-            let mut records = Log::continuing(&file, checksum, place == files.len());
+            let mut records = Log::continuing(&file, checksum, file_number == files.len());
             records.try_for_each(|record| visit(record?))?;
-            if place == files.len() && records.has_later_records() {
+            if file_number == files.len() && records.has_later_records() {
                 let problem =
                     "zeros or a broken record interrupt the log, and intact records follow";
                 early_end = Some(FileError::new(path, Damage::of_file(problem).into()));
             }
             match records.checksum() {
-                // Each file begins with the IDs of the member and the cluster.
+                // A valid file starts with the member and cluster IDs, so an unchanged checksum means damage.
                 unchanged if unchanged == checksum => {
                     Err(Damage::of_file("the file of the log has no records").into())
                 }

@@ -1,6 +1,7 @@
-//! The members of the cluster as etcd up to 3.5 reads them: from the last `.snap` file, and the log after it.
+//! Reads the member list the way etcd up to 3.5 does: from the last `.snap` file and the log entries after it.
 //!
-//! The list in the database is wrong there. Some releases of 3.5 never update an entry, and a restore of 3.4 keeps the old ones.
+//! In those versions the database's list is unreliable: some 3.5 releases never update an entry, and a 3.4 restore keeps the old
+//! members.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -11,19 +12,21 @@ use crate::protobuf::{self, Value, bytes, number};
 use crate::v2_data::{newest_store, v2_request};
 use crate::{LogContent, Member};
 
-/// The field of a request that has the name and the client URLs of a member.
+/// The number of the request field that holds a member's name and client URLs.
 const SET_ATTRIBUTES: u64 = 1301;
 
 /// The JSON of each member, by its ID.
 #[derive(Default)]
 struct Members {
     listed: BTreeMap<u64, Map<String, Json>>,
-    /// The additions that etcd refuses with its default limit of one learner. The log has neither the limit nor the result.
+    /// Added members that etcd presumably refused, for a duplicate URL or its default limit of one learner. They are kept because
+    /// the log records neither the actual limit nor the result.
     refused: BTreeMap<u64, Map<String, Json>>,
 }
 
 impl Member {
-    /// Returns none if the files do not have each change up to the entry `end`.
+    /// Lists the members as of entry `end` or the commit index, whichever is later. Returns `None` if the files lack some
+    /// changes.
     pub fn list_in_log(data_dir: &Path, wal_dir: &Path, end: u64) -> Option<Vec<Self>> {
         let log = LogContent::read_intact(wal_dir, None).ok()?;
         let (mut members, mut start) = (Members::default(), 0);
@@ -95,7 +98,8 @@ impl Members {
         Some(())
     }
 
-    /// Returns a member that has run. That proves that etcd has accepted it, and no other one with its URLs.
+    /// Returns a member that is known to have run. That proves that etcd accepted it, so a member assumed to be refused is listed
+    /// after all, and replaces any member with the same URLs.
     fn started(&mut self, id: u64) -> Option<&mut Map<String, Json>> {
         if !self.listed.contains_key(&id) {
             let member = self.refused.remove(&id)?;

@@ -1,20 +1,20 @@
-//! The first two pages of a bbolt file. Each describes a transaction.
+//! The meta pages: the first two pages of a bbolt file. Each describes a transaction.
 
 use crate::page_layout::{META, u32_at, u64_at};
 
-/// One of the two pages that describe a transaction.
+/// The content of a meta page.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Meta {
     pub(crate) page_size: usize,
-    /// The page with the buckets.
+    /// The root page of the bucket list.
     pub(crate) root: u64,
-    /// The page with the free pages.
+    /// The page with the free list, or [`NO_FREELIST`].
     pub(crate) freelist: u64,
     pub(crate) page_count: u64,
     pub(crate) transaction: u64,
 }
 
-/// bbolt uses the page size of the system that created the file.
+/// The possible page sizes. bbolt uses the page size of the system that created the file.
 const PAGE_SIZES: [usize; 7] = [
     1 << 10,
     2 << 10,
@@ -28,7 +28,7 @@ const PAGE_HEADER: usize = 16;
 const META_SIZE: usize = 64;
 const MAGIC: u32 = 0xED0C_DAED;
 const FORMAT_VERSION: u32 = 2;
-/// The database has no page with the free pages.
+/// The value of `freelist` when the database stores no free list.
 pub(crate) const NO_FREELIST: u64 = u64::MAX;
 
 impl Meta {
@@ -48,7 +48,7 @@ impl Meta {
         })
     }
 
-    /// The beginning of the page. It has no list of free pages: bbolt then finds them itself.
+    /// Encodes the start of the meta page. It points to no free list, so bbolt finds the free pages itself.
     pub(crate) fn encode(&self) -> Vec<u8> {
         let mut page = (self.transaction % 2).to_ne_bytes().to_vec();
         page.extend([META, 0, 0, 0].map(u16::to_ne_bytes).as_flattened());
@@ -85,13 +85,13 @@ impl Meta {
         u32_at(file, PAGE_HEADER) == Some(MAGIC.swap_bytes())
     }
 
-    /// The later of the two. The other one may be damaged: bbolt writes only one at a time.
+    /// The later of the intact meta pages. bbolt writes only one at a time, so the other may be damaged.
     pub(crate) fn latest(file: &[u8]) -> Option<Self> {
         let both = Self::both(file).into_iter().flatten();
         both.max_by_key(|meta| meta.transaction)
     }
 
-    /// The first two pages, each if it is intact.
+    /// Parses both meta pages; `None` for a damaged one.
     pub(crate) fn both(file: &[u8]) -> [Option<Self>; 2] {
         let first = Self::parse(file);
         let second = PAGE_SIZES.iter().find_map(|&size| {
@@ -102,7 +102,7 @@ impl Meta {
     }
 }
 
-/// The page size with which most pages have their own number.
+/// Guesses the page size: the one at which the most pages start with their own page number.
 pub(crate) fn likely_page_size(file: &[u8]) -> usize {
     let pages = |size: &usize| {
         let pages = (0..).zip(file.chunks(*size));

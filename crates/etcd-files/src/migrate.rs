@@ -13,7 +13,7 @@ pub struct StorageVersion {
     pub minor: u64,
 }
 
-/// The first version that is written to the database.
+/// The first etcd version that records its storage version in the database.
 const FIRST_RECORDED: StorageVersion = StorageVersion { major: 3, minor: 6 };
 
 impl StorageVersion {
@@ -34,7 +34,7 @@ impl StorageVersion {
         if let Some(version) = backend.storage_version()? {
             return Ok(Self::parse(&version));
         }
-        // etcd 3.5 writes the term, earlier versions do not.
+        // No version is recorded, so check for a term: etcd 3.5 writes one, earlier versions do not.
         Ok(backend.applied_term()?.is_some().then_some(Self::FIRST))
     }
 }
@@ -66,10 +66,10 @@ impl<E: Into<Error>> From<E> for MigrateError {
     }
 }
 
-/// Marks the data directory of a stopped member as that of another version of etcd. Returns the version before.
+/// Changes the storage version in a stopped member's data directory. Returns the previous version.
 ///
 /// `wal_dir` is the directory of the write-ahead log, if it is not in the data directory.
-/// With `force` it is marked even if that version of etcd can't read everything in it.
+/// With `force`, the version is changed even if the target etcd can't read all the data.
 pub fn migrate(
     data_dir: &Path,
     wal_dir: Option<&Path>,
@@ -106,7 +106,7 @@ pub fn migrate(
     Ok(current)
 }
 
-/// The version of etcd that the entries of the write-ahead log since its last snapshot need, if any of them needs one.
+/// The minimum etcd version that can read the log entries since the last snapshot; `None` if no entry requires one.
 fn needed_version(log: &Path) -> Result<Option<StorageVersion>, FileError> {
     let log = LogContent::read(log)?;
     let mut needed = None;
@@ -116,7 +116,7 @@ fn needed_version(log: &Path) -> Result<Option<StorageVersion>, FileError> {
     Ok(needed)
 }
 
-/// The number of a request since etcd 3.6 that only names the version which can read the log.
+/// The field number of a request, new in etcd 3.6, that does nothing but state the version required to read the log.
 const VERSION_TEST: u64 = 9900;
 
 /// The version that a request needs.

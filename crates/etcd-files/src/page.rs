@@ -24,7 +24,7 @@ pub struct Page<'a> {
 /// The type of a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PageKind {
-    /// Describes a transaction.
+    /// A meta page, which describes a transaction.
     Meta,
     /// Has the first key and the number of each page below it.
     Branch,
@@ -32,7 +32,7 @@ pub enum PageKind {
     Leaf,
     /// Has the numbers of the free pages.
     Freelist,
-    /// None of the types that bbolt writes.
+    /// A type that bbolt does not write.
     Unknown(u16),
 }
 
@@ -54,17 +54,17 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// Whether it is a part of the page with the list of buckets, because its bucket is small.
+    /// Whether the page is embedded in the bucket list, as bbolt does for small buckets.
     pub fn is_inline(&self) -> bool {
         self.span == 0
     }
 
-    /// Number of entries: keys or free pages. 65535 free pages can also be more.
+    /// Number of entries: keys or free pages. For a free list, 65535 means 65535 or more.
     pub fn entry_count(&self) -> u16 {
         self.count
     }
 
-    /// Number of pages on which it continues.
+    /// Number of overflow pages that follow this page.
     pub fn overflow(&self) -> u64 {
         self.span.saturating_sub(1)
     }
@@ -83,7 +83,7 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// `bytes` begins with the page, and continues to the end of the database.
+    /// Parses a page. `bytes` must run from the start of the page to the end of the database.
     pub(crate) fn parse(id: u64, bytes: &'a [u8], page_size: usize) -> Result<Self, Damage> {
         let page = Self::parse_start(id, bytes)?;
         let size = usize::try_from(page.span).ok();
@@ -93,7 +93,7 @@ impl<'a> Page<'a> {
         Ok(Self { bytes, ..page })
     }
 
-    /// A page that has only these bytes, whatever length its header states.
+    /// Parses a page from its first bytes, without checking the length that its header states.
     pub(crate) fn parse_start(id: u64, bytes: &'a [u8]) -> Result<Self, Damage> {
         let header = || {
             Some((
@@ -118,7 +118,7 @@ impl<'a> Page<'a> {
         })
     }
 
-    /// The value of a small bucket in the list of buckets on page `id`.
+    /// Parses the inline page of a small bucket, which is embedded in the bucket list on page `id`.
     pub(crate) fn parse_inline(id: u64, bytes: &'a [u8]) -> Result<Self, Damage> {
         let (Some(LEAF), Some(count)) = (u16_at(bytes, 8), u16_at(bytes, 10)) else {
             return Err(Damage::of_page(id, "a small bucket has an unexpected type"));
@@ -137,7 +137,7 @@ impl<'a> Page<'a> {
         self.flags == BRANCH
     }
 
-    /// The first key and the number of a page below this branch; none after the last one.
+    /// The first key and the page number of the child at `index`; `None` past the last child.
     pub(crate) fn child(&self, index: usize) -> Option<Result<(&'a [u8], u64), Damage>> {
         let element = elements(self.bytes, self.count)?.get(index)?;
         let start = position(index, element, 0);
@@ -149,7 +149,7 @@ impl<'a> Page<'a> {
         Some(key.map(|key| (key, page)))
     }
 
-    /// The page below this branch that can have a key.
+    /// The child page whose key range covers `wanted`.
     pub(crate) fn child_with(&self, wanted: &[u8]) -> Result<u64, Damage> {
         let mut children = (0..).map_while(|index| self.child(index));
         let first = children.next();
@@ -164,7 +164,7 @@ impl<'a> Page<'a> {
         Ok(page)
     }
 
-    /// The page below the last key of this branch.
+    /// The page number of this branch's last child.
     pub(crate) fn last_child(&self) -> Result<u64, Damage> {
         let last = usize::from(self.count).checked_sub(1);
         let last = last.and_then(|last| self.child(last));
@@ -172,7 +172,7 @@ impl<'a> Page<'a> {
         Ok(page)
     }
 
-    /// This branch with another page below its last key.
+    /// A copy of this branch whose last child is replaced by `page`.
     pub(crate) fn with_last_child(&self, page: u64) -> PageContent {
         let mut bytes = self.bytes.get(HEADER..).unwrap_or_default().to_vec();
         let number = (usize::from(self.count) * ELEMENT).saturating_sub(8);
@@ -205,7 +205,7 @@ impl<'a> Page<'a> {
     pub(crate) fn free_pages(&self) -> Option<impl Iterator<Item = u64> + use<'a>> {
         let (ids, _) = self.bytes.get(HEADER..)?.as_chunks::<8>();
         let ids = match self.count {
-            // The number does not fit into the header.
+            // The count does not fit into the header, so it is stored as the first element.
             u16::MAX => {
                 let (count, ids) = ids.split_first()?;
                 ids.get(..usize::try_from(u64::from_ne_bytes(*count)).ok()?)?

@@ -56,7 +56,7 @@ impl PageContent {
         })
     }
 
-    /// Adds the page to `pages`, and as many as it needs because it is larger than one.
+    /// Appends the page to `pages`, padded to whole pages. A large page takes overflow pages.
     pub(crate) fn write(&self, id: u64, page_size: usize, pages: &mut Vec<u8>) {
         let span = (HEADER + self.bytes.len()).div_ceil(page_size);
         let end = pages.len() + span * page_size;

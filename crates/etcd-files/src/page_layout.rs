@@ -1,4 +1,4 @@
-//! The layout of the pages of a bbolt file. Its numbers have the byte order of the machine.
+//! The layout of bbolt pages. Numbers are stored in native byte order.
 
 pub(crate) fn u16_at(bytes: &[u8], at: usize) -> Option<u16> {
     Some(u16::from_ne_bytes(*bytes.get(at..)?.first_chunk()?))
@@ -37,12 +37,12 @@ pub(crate) fn positions(index: usize, element: &[u8; ELEMENT]) -> (usize, [usize
     (number(element, 0), [key, value, end])
 }
 
-/// A position in the page, which the element stores relative to itself.
+/// Converts the offset in field `at` of an element, which is relative to the element, into a position in the page.
 pub(crate) fn position(index: usize, element: &[u8; ELEMENT], at: usize) -> usize {
     (HEADER + ELEMENT * index).saturating_add(number(element, at))
 }
 
-/// One of the four numbers of an element.
+/// Reads field `at` of an element, which has four 32-bit fields.
 pub(crate) fn number(element: &[u8; ELEMENT], at: usize) -> usize {
     u32_at(element, 4 * at).unwrap_or_default() as usize
 }

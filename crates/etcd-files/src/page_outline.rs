@@ -1,14 +1,14 @@
-//! The part of a page that a check of the tree needs after the bytes of the page are gone.
+//! Page outlines: what the tree check needs to remember about a page after its bytes are discarded.
 
 use crate::backend::{COMPACTION_KEYS, KNOWN_BUCKETS, is_decodable};
 use crate::leaf::{EntryKind, Leaf};
 use crate::tree::{OUT_OF_ORDER, Order, Root};
 use crate::{Damage, Page, PageKind, Record, Revision};
 
-/// The number of bytes that are kept of a key: one more than the longest revision has.
+/// How many bytes of a key to keep: one more than the longest encoded revision.
 pub(crate) const PREFIX: usize = 19;
 
-/// Larger values are decoded only as records. The other formats need many times their size in memory.
+/// Larger values are decoded only as key records, because decoding the other formats takes many times the value's size in memory.
 const MAX_DECODED_VALUE: usize = 64 << 10;
 
 /// The beginning of a key.
@@ -30,7 +30,7 @@ impl Prefix {
         self.bytes.get(..self.len.into()).unwrap_or_default()
     }
 
-    /// Adds the key of an entry to `order`. The next key may have the same prefix only if this one is incomplete.
+    /// Adds an entry's key to `order`, and returns whether it is in order. Only a truncated key may equal the next prefix.
     pub(crate) fn follows<'a>(&'a self, order: &mut Order<'a>) -> bool {
         match usize::from(self.len) {
             PREFIX => order.accepts_branch(self.bytes()),
@@ -39,7 +39,7 @@ impl Prefix {
     }
 }
 
-/// A bucket, as an index of [`KNOWN_BUCKETS`]. All other buckets have the index after the last one.
+/// A bucket's entry format, as an index into [`KNOWN_BUCKETS`]. All unknown buckets share the index past the end.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Format(u8);
 
@@ -55,10 +55,10 @@ impl Format {
     }
 }
 
-/// Gets each record of a leaf.
+/// A callback that receives each record of a leaf.
 pub(crate) type Observer<'a> = &'a mut dyn FnMut(&Record<'_>);
 
-/// Limits for the work and the memory. Free pages and values can look like any number of pages that overlap.
+/// Limits CPU time and memory, because free pages and values can look like any number of overlapping pages.
 #[derive(Default)]
 pub(crate) struct Budget {
     /// Bytes of entries that may still be decoded.
@@ -77,7 +77,7 @@ fn spend(budget: &mut u64, cost: u64) -> bool {
 /// The outline of a page that may be in use.
 pub(crate) enum Outline {
     Damaged(&'static str),
-    /// `keys` is empty if the budget was too small.
+    /// A branch page. `keys` is empty if the budget ran out.
     Branch {
         children: Box<[u32]>,
         keys: Box<[Prefix]>,
@@ -90,13 +90,13 @@ pub(crate) enum Outline {
 pub(crate) struct Values {
     /// The first and the last key; none if the leaf is empty.
     pub(crate) range: Option<[Prefix; 2]>,
-    /// One bit for each [`Format`] that an entry does not have.
+    /// A bit for each [`Format`] that at least one entry violates.
     wrong_formats: u8,
     /// The latest compaction, if the bucket is `meta`.
     compaction: i64,
 }
 
-/// A leaf of the list of buckets. Its inline buckets are intact.
+/// A leaf of the bucket list. Its inline buckets have already been checked.
 pub(crate) struct Buckets {
     pub(crate) range: Option<[Prefix; 2]>,
     /// The buckets that have pages of their own.
@@ -107,7 +107,7 @@ pub(crate) struct Buckets {
 }
 
 impl Outline {
-    /// Returns none for a leaf with values that exceeds the budget.
+    /// Outlines a page. Returns `None` for a leaf of values that exceeds the budget.
     pub(crate) fn of(
         page: &Page<'_>,
         budget: &mut Budget,
@@ -126,7 +126,8 @@ impl Outline {
         Ok(Values::of(&page.leaf(EntryKind::Value)?, budget, see)?.map(Self::Values))
     }
 
-    /// The header of a later page is an element with an empty key, and so ends the loop. No element is thus read twice.
+    /// Outlines a branch. A later page's header reads as an element with an empty key and ends the loop, so no element is read
+    /// twice.
     fn of_branch(page: &Page<'_>, budget: &mut Budget) -> Result<Self, Damage> {
         page.last_child()?;
         let (mut children, mut keys) = (Vec::new(), Vec::<Prefix>::new());
@@ -154,7 +155,7 @@ impl Outline {
     }
 }
 
-/// Larger numbers are beyond the end of every database that a stream may have.
+/// Narrows a page number to 32 bits. Saturating is safe, because the stream check refuses databases with that many pages.
 fn page_number(id: u64) -> u32 {
     u32::try_from(id).unwrap_or(u32::MAX)
 }
@@ -180,7 +181,7 @@ fn key_range(leaf: &Leaf<'_>) -> Result<Option<[Prefix; 2]>, Damage> {
 }
 
 impl Values {
-    /// Returns none if the leaf exceeds the budget.
+    /// Outlines a leaf. Returns `None` if it exceeds the budget.
     fn of(leaf: &Leaf<'_>, budget: &mut Budget, see: Observer<'_>) -> Result<Option<Self>, Damage> {
         if !spend_on(leaf, budget) {
             return Ok(None);
@@ -233,7 +234,7 @@ impl Values {
 
 impl Buckets {
     fn of(leaf: &Leaf<'_>, budget: &mut Budget, see: Observer<'_>) -> Result<Self, Damage> {
-        // bbolt's inline buckets are so small that the budget of a single page covers them.
+        // Exceeding the budget counts as damage here, because real inline buckets always fit into a single page's budget.
         let too_large = || Damage::of_page(leaf.page(), "a bucket can't be decoded");
         if !spend_on(leaf, budget) {
             return Err(too_large());

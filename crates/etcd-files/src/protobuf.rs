@@ -1,4 +1,4 @@
-//! The wire format of protobuf. Messages are read in place.
+//! The protobuf wire format. Messages are decoded without copying.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Value<'a> {
@@ -28,7 +28,7 @@ pub(crate) fn number(message: &[u8], wanted: u64) -> u64 {
     found
 }
 
-/// The bytes in a field, or none.
+/// The bytes in a field; empty if the field is missing.
 pub(crate) fn bytes(message: &[u8], wanted: u64) -> &[u8] {
     let mut found = &[][..];
     fields(message, |field, value| {
@@ -58,7 +58,8 @@ pub(crate) fn take_field<'a>(message: &mut &'a [u8]) -> Option<(u64, Value<'a>)>
     (tag >> 3 > 0).then_some((tag >> 3, value))
 }
 
-/// Removes and returns the integer `field` (below 16) if the message begins with it. Returns none if it is damaged.
+/// Consumes the integer `field` (below 16) if the message starts with it, and otherwise returns `default`. Returns `None` if the
+/// field is malformed.
 #[inline(always)]
 pub(crate) fn take_number_or(message: &mut &[u8], field: u8, default: i64) -> Option<i64> {
     if take_tag(message, field << 3) {
@@ -68,7 +69,7 @@ pub(crate) fn take_number_or(message: &mut &[u8], field: u8, default: i64) -> Op
     }
 }
 
-/// The same for bytes, which are empty by default.
+/// Like [`take_number_or`], but for a bytes field, which is empty by default.
 #[inline(always)]
 pub(crate) fn take_bytes<'a>(message: &mut &'a [u8], field: u8) -> Option<&'a [u8]> {
     if !take_tag(message, field << 3 | 2) {
@@ -89,7 +90,7 @@ fn take<'a>(message: &mut &'a [u8], size: usize) -> Option<&'a [u8]> {
 #[inline(always)]
 fn varint(message: &mut &[u8]) -> Option<u64> {
     match *message {
-        // Most numbers are small.
+        // Fast path, because most numbers fit into one byte.
         [byte, rest @ ..] if *byte < 0x80 => {
             *message = rest;
             Some((*byte).into())

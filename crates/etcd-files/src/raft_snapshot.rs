@@ -1,4 +1,4 @@
-//! A `.snap` file: a snapshot of raft, which since etcd 3 contains only the members of the cluster.
+//! `.snap` files: raft snapshots, which since etcd 3 contain only the cluster's members.
 
 use crate::Damage;
 use crate::protobuf::{self, Message, Value};
@@ -18,7 +18,7 @@ impl RaftSnapshot {
         Ok(Self::parse_with_store(file)?.0)
     }
 
-    /// As `parse`, with the store of the v2 API, which is JSON.
+    /// Like `parse`, but also returns the v2 store, which is JSON.
     pub(crate) fn parse_with_store(file: &[u8]) -> Result<(Self, &[u8]), Damage> {
         let damage = |problem| Damage::of_file(problem);
         let undecodable = || damage("the raft snapshot can't be decoded");
@@ -49,7 +49,7 @@ impl RaftSnapshot {
         Ok((snapshot, store))
     }
 
-    /// The file. `members` is JSON, `voters` a message.
+    /// Encodes the `.snap` file. `members` is the v2 store as JSON, and `voters` is raft's `ConfState`.
     pub(crate) fn write(&self, members: &[u8], voters: &Message) -> Vec<u8> {
         let metadata = Message::default().bytes(1, &voters.0);
         let metadata = metadata.number(2, self.index).number(3, self.term);
@@ -58,7 +58,6 @@ impl RaftSnapshot {
         file.bytes(2, &data).0
     }
 
-    /// The name of the file.
     pub(crate) fn file_name(&self) -> String {
         format!("{:016x}-{:016x}.snap", self.term, self.index)
     }

@@ -2,9 +2,9 @@ use std::fmt;
 
 use crate::protobuf::{self, Value, take_bytes, take_number_or};
 
-/// The length of a revision in the database.
+/// The length in bytes of an encoded revision.
 pub(crate) const REVISION: usize = 17;
-/// It follows the revision of a deletion.
+/// The tombstone byte that follows the encoded revision of a deletion.
 const DELETION: u8 = b't';
 
 /// The number of a change. Changes of one transaction have the same `main`.
@@ -19,7 +19,7 @@ pub struct Revision {
 impl Revision {
     /// Reads the two numbers, and whether the change was a deletion.
     pub(crate) fn decode(key: &[u8]) -> Option<(Self, bool)> {
-        let (revision, mark) = key.split_first_chunk::<REVISION>()?;
+        let (revision, suffix) = key.split_first_chunk::<REVISION>()?;
         let (main, rest) = revision.split_first_chunk()?;
         let (b'_', sub) = rest.split_first()? else {
             return None;
@@ -28,8 +28,8 @@ impl Revision {
             main: i64::from_be_bytes(*main),
             sub: i64::from_be_bytes(*sub.first_chunk()?),
         };
-        let is_valid = revision.main >= 0 && revision.sub >= 0 && matches!(mark, [] | [DELETION]);
-        is_valid.then_some((revision, !mark.is_empty()))
+        let is_valid = revision.main >= 0 && revision.sub >= 0 && matches!(suffix, [] | [DELETION]);
+        is_valid.then_some((revision, !suffix.is_empty()))
     }
 
     /// The revision of a change that is not a deletion, as etcd writes it.
@@ -64,13 +64,13 @@ pub struct Record<'a> {
 }
 
 impl<'a> Record<'a> {
-    /// Reads a record whose revision and value follow each other.
+    /// Decodes a record from one slice that holds its revision followed by its value.
     pub(crate) fn decode_entry(entry: &'a [u8]) -> Option<Self> {
         let (key, value) = split(entry)?;
         Self::decode(key, value)
     }
 
-    /// The key of such a record. Nothing after the key is read.
+    /// Like `decode_entry`, but returns only the key, and normally reads nothing after it.
     pub(crate) fn key_of_entry(entry: &'a [u8]) -> Option<&'a [u8]> {
         let (_, mut value) = split(entry)?;
         match protobuf::take_field(&mut value)? {
@@ -109,9 +109,9 @@ impl<'a> Record<'a> {
 
 /// Splits an entry of the database after its revision.
 fn split(entry: &[u8]) -> Option<(&[u8], &[u8])> {
-    // No value begins with the mark of a deletion.
-    let has_mark = entry.get(REVISION) == Some(&DELETION);
-    entry.split_at_checked(REVISION + usize::from(has_mark))
+    // No value starts with the tombstone byte, so this test is unambiguous.
+    let has_tombstone = entry.get(REVISION) == Some(&DELETION);
+    entry.split_at_checked(REVISION + usize::from(has_tombstone))
 }
 
 #[cfg(test)]

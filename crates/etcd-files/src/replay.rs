@@ -1,4 +1,4 @@
-//! A data directory on which etcd applies entries of another member's log to a snapshot.
+//! Builds a data directory in which etcd replays another member's log entries on top of a snapshot.
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
@@ -13,10 +13,10 @@ use crate::{
     Request, Restore, RestoreError,
 };
 
-/// The data directory of one of two members. The other one never runs.
+/// The data directory of one member of a two-member cluster. The other member never runs.
 ///
-/// etcd applies the committed entries of its log when it starts, but never becomes the leader. So it adds no entry of its
-/// own: no lease expires, and no alarm is raised. Authentication stays as it is, and refuses the same requests as before.
+/// etcd applies its committed log entries at startup, but without a quorum it never becomes the leader. So it adds no entries of
+/// its own: no lease expires, and no alarm is raised. Authentication is unchanged, so it refuses the same requests as before.
 #[derive(Debug)]
 pub struct Replay {
     database: PathBuf,
@@ -27,18 +27,18 @@ pub struct Replay {
     end: Option<RaftSnapshot>,
 }
 
-/// How far etcd has come.
+/// How far etcd has got with the replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplayProgress {
     /// Number of entries that are applied.
     pub entries: u64,
-    /// Whether the database has all of them.
+    /// Whether all entries are applied.
     pub is_done: bool,
 }
 
-/// The log ends with an alarm for this member, which does not exist. An alarm is never refused, and changes no revision.
-const END_MARK: u64 = u64::MAX;
-/// No program listens on port 0.
+/// The member ID in a dummy alarm that marks the end of the log. etcd never refuses an alarm, and an alarm creates no revision.
+const END_MARKER: u64 = u64::MAX;
+/// Names and peer URLs of the two members. The URLs use port 0, so that they can't reach any program.
 const MEMBERS: [(&str, &str); 2] = [
     (Replay::MEMBER, "https://127.0.0.1:0"),
     ("absent", "https://[::1]:0"),
@@ -48,8 +48,8 @@ impl Replay {
     /// Name of the member that must be started.
     pub const MEMBER: &'static str = "m1";
 
-    /// Writes the directory, with the entries after the last one of the snapshot up to index `until`. The caller must
-    /// have verified the snapshot, and that the log continues it.
+    /// Writes the data directory, with the log entries from the end of the snapshot up to index `until`. The caller must have
+    /// verified the snapshot, and checked that the log continues it.
     pub fn prepare(
         snapshot: &MappedFile,
         log: &LogContent,
@@ -97,7 +97,8 @@ impl Replay {
         self.entries
     }
 
-    /// Reads the database of the running etcd. Returns none if it changes meanwhile.
+    /// Reads the progress from the running etcd's database. Returns `None` if the database is unreadable or changes during the
+    /// read.
     pub fn progress(&self) -> Option<ReplayProgress> {
         let file = MappedFile::open(&self.database).ok()?;
         let backend = Backend::parse(&file).ok()?;
@@ -110,8 +111,8 @@ impl Replay {
         (!has_changed).then_some(progress)
     }
 
-    /// Returns the database after etcd has ended. It has the members of the snapshot again, and the index of the original
-    /// log, so that another replay can continue it.
+    /// Returns the resulting database; call this after etcd has exited. It writes back the snapshot's members and the original
+    /// log's index, so that another replay can continue from the result.
     pub fn finish(self, snapshot: &MappedFile) -> Result<MappedFile, Error> {
         let file = MappedFile::open_exclusively(&self.database)?;
         let (old, new) = (Backend::parse(snapshot)?, Backend::parse(&file)?);
@@ -124,8 +125,8 @@ impl Replay {
             let entries = entries.collect::<Result<_, _>>()?;
             edit.update(name, |members| *members = entries)?;
         }
-        let mark = Message::default().number(1, END_MARK).0;
-        edit.update("alarm", |all| all.retain(|it, _| !it.starts_with(&mark)))?;
+        let marker = Message::default().number(1, END_MARKER).0;
+        edit.update("alarm", |all| all.retain(|it, _| !it.starts_with(&marker)))?;
         let old_value = |key| Ok::<_, Damage>(old.value("meta", key)?.map(<[u8]>::to_vec));
         let (mut index, mut term) = (old_value("consistent_index")?, old_value("term")?);
         if let Some(end) = self.end {
@@ -145,14 +146,14 @@ impl Replay {
         })?;
         edit.write(file.file())?;
         file.check_complete()?;
-        // The map lacks the new pages, and its lock would look like that of a running etcd.
+        // Reopen the file, because the map lacks the new pages and its exclusive lock would look like a running etcd.
         drop(file);
         Ok(MappedFile::open(&self.database)?)
     }
 }
 
 fn is_done(backend: &Backend<'_>) -> Result<bool, Damage> {
-    Ok(backend.alarms()?.iter().any(|it| it.member == END_MARK))
+    Ok(backend.alarms()?.iter().any(|it| it.member == END_MARKER))
 }
 
 /// The log of a restored member, to which entries are added.
@@ -194,12 +195,12 @@ impl NewLog {
         Ok(())
     }
 
-    /// Adds the mark of the end, and commits all entries.
+    /// Appends the end marker, and commits all entries.
     fn finish(mut self) -> io::Result<()> {
-        // Activates NOSPACE.
+        // The end marker is a request that raises a NOSPACE alarm.
         let alarm = Message::default()
             .number(1, 1)
-            .number(2, END_MARK)
+            .number(2, END_MARKER)
             .number(3, 1);
         let header = Message::default().number(1, 1);
         self.add_entry(

@@ -9,7 +9,7 @@ use crate::v2_data::v2_request;
 pub struct Request<'a> {
     /// Name of the user, or the common name of the client's certificate; empty for none.
     pub user: &'a [u8],
-    /// Version of the users and roles for which the request was made. It is above 1 once there have been any.
+    /// The auth revision that the request was made with. It is above 1 once any user or role has existed.
     pub auth_revision: u64,
     /// What was requested.
     pub action: Action<'a>,
@@ -39,7 +39,7 @@ pub enum Action<'a> {
     ChangeAuth,
     /// Another request for the database, for example for a compaction.
     Other,
-    /// Nothing that a snapshot needs: a new leader, a log-in, the v2 API, or the members and the version of the cluster.
+    /// A request that does not affect a snapshot: a new leader, a login, a v2 request, or a member or cluster version update.
     #[default]
     None,
 }
@@ -51,9 +51,9 @@ pub enum Operation<'a> {
     Put {
         /// The key.
         key: &'a [u8],
-        /// None keeps the value.
+        /// The new value; `None` keeps the current value.
         value: Option<&'a [u8]>,
-        /// None keeps the lease; 0 is no lease.
+        /// The lease ID, or 0 for no lease; `None` keeps the current lease.
         lease: Option<i64>,
     },
     /// Deletes a range of keys.
@@ -85,7 +85,7 @@ pub struct Condition<'a> {
     pub end: &'a [u8],
     /// The compared property, and the operand.
     pub target: Target<'a>,
-    /// Whether the condition holds if the property is less than the operand, equal to it, and greater.
+    /// Whether the condition holds when the property is less than, equal to, or greater than the operand.
     pub accepts: [bool; 3],
 }
 
@@ -108,7 +108,7 @@ impl Condition<'_> {
     pub(crate) const EQUAL: [bool; 3] = [false, true, false];
 }
 
-/// Limits the recursion. By default, etcd accepts half as many levels of transactions.
+/// The deepest transaction nesting that is decoded, to limit recursion. By default, etcd accepts half as many levels.
 const MAX_DEPTH: usize = 256;
 
 impl<'a> Request<'a> {
@@ -252,7 +252,7 @@ impl<'a> Fields<'a> {
             2 => (Target::Modified(number(6)), accepts),
             3 => (Target::Value(self.bytes(7)), accepts),
             4 => (Target::Lease(number(8)), accepts),
-            // For etcd, an unknown property equals each operand.
+            // etcd treats an unknown property as equal to any operand.
             _ => (Target::Version(0), [accepts_equal; 3]),
         };
         Condition {

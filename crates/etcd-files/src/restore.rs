@@ -10,7 +10,7 @@ use crate::cluster::{hex_id, member_json};
 use crate::staging::{Staging, create_file, create_folder, create_nameless, give_name};
 use crate::{Backend, Checksum, Damage, Edit, MappedFile, NewCluster, Revision};
 
-/// How to make the data directory of one member of a new cluster from a snapshot.
+/// Options for restoring a snapshot into the data directory of one member of a new cluster.
 ///
 /// Every member needs its own directory, from the same snapshot and with the same `bump_revision`.
 #[derive(Clone, Copy, Debug)]
@@ -25,10 +25,10 @@ pub struct Restore<'a> {
     pub wal_dir: Option<&'a Path>,
     /// Whether to accept a snapshot with a wrong checksum or without one.
     pub skip_hash_check: bool,
-    /// If it is not 0, it is added to the latest revision, which is then marked as compacted. So no revision means other
-    /// data than before, and clients that watch start again.
+    /// Amount to add to the latest revision, or 0. The new revision is marked as compacted, so that watchers start over and no
+    /// old revision is reused for different data.
     pub bump_revision: u64,
-    /// Whether clients need not log in. Users, roles and passwords stay.
+    /// Whether to turn authentication off. Users, roles and passwords are kept.
     pub disable_auth: bool,
 }
 
@@ -47,26 +47,26 @@ pub enum RestoreError {
     InUse,
     /// The directory is not empty.
     NotEmpty(PathBuf),
-    /// There is no revision that is so much higher.
+    /// The bumped revision would overflow.
     RevisionTooHigh,
-    /// The caller has cancelled it.
+    /// The caller cancelled the restore.
     Cancelled,
     /// Reading or writing failed.
     Io(io::Error),
 }
 
-/// The only file of a new write-ahead log.
+/// The name of a new write-ahead log's only file.
 pub(crate) const LOG_NAME: &str = "0000000000000000-0000000000000000.wal";
-/// etcd reserves this many bytes for a file of the log.
+/// The size that etcd preallocates for a log file.
 const LOG_SIZE: u64 = 64_000_000;
 /// How much is copied between two calls of `proceed`.
 const CHUNK: u64 = 16 << 20;
-/// Between two requests to write the copy to the disk.
+/// The pause between background syncs during the copy.
 const SYNC_PAUSE: Duration = Duration::from_millis(2);
 
-/// The first part of a copy of the database, in a file without a name, which vanishes with the process.
+/// A partial copy of the database in an anonymous file, which disappears when the process exits.
 ///
-/// So copying can begin while the snapshot is still being checked.
+/// It lets copying start while the snapshot is still being checked.
 #[derive(Debug)]
 pub struct EarlyCopy {
     file: File,
@@ -75,15 +75,15 @@ pub struct EarlyCopy {
 }
 
 impl EarlyCopy {
-    /// Copies on the file system of a data directory, which may not exist yet, until `is_enough`. It fails where files without
-    /// a name can't get one later, which only some file systems of Linux support.
+    /// Copies the database to the file system of `data_dir`, which need not exist yet, until `is_enough` is set. Fails without
+    /// `O_TMPFILE`, which only some Linux file systems support.
     pub fn new(snapshot: &MappedFile, data_dir: &Path, is_enough: &AtomicBool) -> io::Result<Self> {
         let path = absolute(data_dir)?;
         let folder = path.ancestors().find(|it| it.is_dir());
         let file = create_nameless(folder.ok_or(io::ErrorKind::NotFound)?)?;
         let size = copy(snapshot, &file, 0, |_| !is_enough.load(Ordering::Relaxed))?;
         if !is_enough.load(Ordering::Relaxed) {
-            // The disk would be idle for the rest of the check.
+            // Sync now, because the disk would otherwise be idle for the rest of the check.
             file.sync_data()?;
         }
         Ok(Self { file, size })
@@ -100,8 +100,8 @@ impl Restore<'_> {
         self.run_with(snapshot, None, |_| !is_cancelled.load(Ordering::Relaxed))
     }
 
-    /// Like [`run`](Self::run), and continues a copy of the same snapshot if there is one. `proceed` gets the size of each part
-    /// that has been copied, first that of the early copy or 0, and cancels the work by returning false.
+    /// Like [`run`](Self::run), but resumes `early_copy`, which must be a copy of the same snapshot. `proceed` receives the size
+    /// of each copied chunk, starting with the early copy's size or 0, and returns false to cancel.
     pub fn run_with(
         &self,
         snapshot: &MappedFile,
@@ -127,7 +127,7 @@ impl Restore<'_> {
 
         let data = Staging::new(&member_dir)?;
         let log_file = wal_dir.join(LOG_NAME);
-        let (log_draft, log) = match data.place(&log_file) {
+        let (log_draft, log) = match data.draft_of(&log_file) {
             Some(draft) => (draft, None),
             None => {
                 let log = Staging::new(&log_file)?;
@@ -150,7 +150,7 @@ impl Restore<'_> {
             }
             Ok::<_, RestoreError>(edit.write(&database)?)
         })?;
-        // Windows does not rename folders with open files.
+        // Close the file, because Windows can't rename a folder that contains open files.
         drop(database);
         verified?;
         snapshot.check_complete()?;
@@ -189,7 +189,7 @@ impl Restore<'_> {
         }
     }
 
-    /// Makes the database that of a new cluster.
+    /// Prepares the edits that turn the snapshot into a new cluster's database.
     fn edit<'a>(&self, backend: &Backend<'a>) -> Result<Edit<'a>, RestoreError> {
         let mut edit = Edit::new(backend.database())?;
         edit.update("members", |members| {
@@ -231,8 +231,8 @@ fn database_size(snapshot: &[u8]) -> u64 {
     database.len() as u64
 }
 
-/// Copies the database from `start` on, and writes it to the disk. Returns where it ended, which is earlier if `proceed`
-/// returned false.
+/// Copies the database from offset `start`, and syncs in the background. Returns the offset reached, which is short of the end if
+/// `proceed` returned false.
 fn copy(
     snapshot: &MappedFile,
     copy: &File,
@@ -241,7 +241,7 @@ fn copy(
 ) -> io::Result<u64> {
     let is_done = AtomicBool::new(false);
     thread::scope(|scope| {
-        // The disk is busy from the beginning, so that little is left to do at the end.
+        // Sync in the background while copying, so that the final sync has little left to do.
         let synced = scope.spawn(|| -> io::Result<()> {
             while !is_done.load(Ordering::Relaxed) {
                 copy.sync_data()?;
@@ -252,7 +252,7 @@ fn copy(
         let copied = copy_chunks(snapshot, copy, start, proceed);
         is_done.store(true, Ordering::Relaxed);
         synced.thread().unpark();
-        // A later call does not repeat the error.
+        // Report a failed sync now, because a later fsync would not return the error again.
         synced.join().unwrap_or(Ok(()))?;
         copied
     })
@@ -270,7 +270,7 @@ fn copy_chunks(
     copy.seek(SeekFrom::Start(start))?;
     let (mut end, mut copied) = (start, start);
     while proceed(copied) && end < size {
-        // Linux copies from file to file without a buffer.
+        // On Linux, `io::copy` between files needs no user-space buffer.
         copied = io::copy(&mut file.take((size - end).min(CHUNK)), &mut copy)?;
         if copied == 0 {
             snapshot.check_complete()?;
@@ -281,7 +281,7 @@ fn copy_chunks(
     Ok(end)
 }
 
-/// `size` is that of the file with zeros at its end.
+/// Creates and syncs a file. With `size`, the file is padded with zeros to that length.
 fn write_file(path: &Path, content: &[u8], size: Option<u64>) -> io::Result<()> {
     let mut file = create_file(path)?;
     file.write_all(content)?;

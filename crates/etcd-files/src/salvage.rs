@@ -24,16 +24,16 @@ pub struct Salvage {
 /// What is missing in a damaged database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Loss {
-    /// Number of pages and entries with keys that can't be read.
+    /// Number of unreadable pages and entries that held keys.
     pub damaged: u64,
-    /// Number of changes since the last compaction that are missing between the others. It is a lower limit: a
-    /// transaction does not record its number of changes. None if the last compaction or the latest change is unknown, or if
-    /// there is damage and no missing change can be counted.
+    /// Number of changes missing since the last compaction, counted from gaps in the revisions. It is a lower bound, because a
+    /// transaction does not record its size. `None` if the last compaction or the latest change is unknown, or if there is damage
+    /// but no visible gap.
     pub changes: Option<u64>,
 }
 
 impl Salvage {
-    /// Reads any file. Only pages of etcd have keys. Fails if a temporary file can't be read.
+    /// Salvages keys from any file; a file without etcd pages yields none. Fails if a temporary file can't be read.
     pub fn read(file: &[u8]) -> io::Result<Self> {
         let database = Database::parse_damaged(file);
         let mut reader = Reader {
@@ -49,7 +49,7 @@ impl Salvage {
         revisions.sort_unstable();
         revisions.dedup();
         let compacted = Backend::of_damaged(database).compact_revision().ok();
-        // Without one of the first two pages, the tree can be that of the previous transaction.
+        // If a meta page is damaged, the tree may belong to the previous transaction, so the latest change is unknown.
         let has_end = Meta::both(file).iter().all(Option::is_some)
             && reader.gaps.last().is_none_or(|(_, end)| end.is_some());
         let changes = compacted.map(|compacted| missing(&revisions, compacted));
@@ -72,10 +72,10 @@ struct Reader<'a> {
     index: Builder<'a>,
     /// The revisions that were found.
     revisions: Vec<Revision>,
-    /// The last revision that the tree has.
+    /// The last revision read from the tree so far.
     last: Revision,
     damaged: u64,
-    /// The last revision before damage, and the first one after it.
+    /// For each damaged stretch, the last revision before it and the first one after it.
     gaps: Vec<(Revision, Option<Revision>)>,
 }
 
@@ -89,7 +89,7 @@ impl<'a> Reader<'a> {
         });
         let bucket = bucket.and_then(|(_, value)| Some((u64_at(value, 0)?, value.get(16..)?)));
         match bucket {
-            // A small bucket is inside of the list of buckets.
+            // Root 0 means a small bucket that is inline in the bucket list.
             Some((0, page)) => damaged_entries(page).for_each(|entry| self.read(entry)),
             Some((root, _)) => walk(database, root, &mut used, |entry| self.read(entry)),
             None => self.read(None),
@@ -117,9 +117,9 @@ impl<'a> Reader<'a> {
         self.add(key, value, &record);
     }
 
-    /// Searches the pages outside of the tree for changes that it lacks.
+    /// Searches the pages outside the tree for the missing changes.
     fn search(&mut self, used: &PageSet) {
-        // bbolt has no leaf with more entries.
+        // Limit the entries per page, because no real bbolt leaf has more.
         let max_entries = self.database.page_size() as usize / ELEMENT;
         for id in (2..self.database.page_count()).filter(|id| !used.contains(*id)) {
             let page = self.database.bytes_from(id);
@@ -161,7 +161,7 @@ fn walk<'a>(
             read(None);
             continue;
         };
-        // Only the root of an empty bucket has no entries.
+        // Only the root leaf of a bucket may be empty, so count any other empty page as damage.
         if page.is_empty() && (page.is_branch() || id != root) {
             read(None);
         }
@@ -177,9 +177,9 @@ fn walk<'a>(
     }
 }
 
-/// The number of missing changes after the compaction. The revisions are sorted; etcd counts both of their parts without gaps.
+/// Counts the changes missing after the compaction. `revisions` must be sorted. etcd numbers `main` and `sub` without gaps.
 fn missing(revisions: &[Revision], compacted: i64) -> u64 {
-    // The first change has revision 2.
+    // A new cluster's first change has revision 2, so revision 1 is never missing.
     let main = compacted.max(1);
     let mut last = Revision { main, sub: 0 };
     let later = revisions.iter().filter(|it| it.main > main);

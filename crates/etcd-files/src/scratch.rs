@@ -1,4 +1,4 @@
-//! Temporary files for lists that are too long for the memory.
+//! Temporary files for lists that do not fit into memory.
 
 use std::fs::File;
 use std::io::{self, Seek, SeekFrom, Write};
@@ -17,7 +17,7 @@ pub(crate) struct Scratch {
 }
 
 impl Scratch {
-    /// Adds all lists or, if there is no space, none. Returns where each of them is.
+    /// Appends all lists, or none if a write fails. Returns each list's range in the file.
     pub(crate) fn add<'a>(
         &mut self,
         lists: impl Iterator<Item = &'a [Entry]>,
@@ -37,7 +37,7 @@ impl Scratch {
         Ok(ranges)
     }
 
-    /// The file, which [`entries`] reads; none if there was no list.
+    /// Maps the file for reading with [`entries`]. Returns `None` if no list was added.
     pub(crate) fn finish(self) -> io::Result<Option<MappedFile>> {
         self.file.map(MappedFile::of_temporary).transpose()
     }

@@ -6,16 +6,16 @@ use std::path::{Component, Path, PathBuf};
 
 use tempfile::TempDir;
 
-/// A temporary place for a path that does not exist yet.
+/// A temporary location in which to build a path that does not exist yet.
 #[derive(Debug)]
 pub(crate) struct Staging {
     /// The first missing directory of the path, or the path itself.
     target: PathBuf,
-    /// What will be the target, in `folder`.
+    /// The temporary counterpart of `target`, inside `_folder`.
     root: PathBuf,
-    /// What will be the path.
+    /// The temporary counterpart of the whole path.
     draft: PathBuf,
-    /// Beside the target, so that the draft can be renamed. Dropping it removes it.
+    /// The temporary folder, removed on drop. It is next to `target`, so that a rename can move `root` into place.
     _folder: TempDir,
 }
 
@@ -43,18 +43,18 @@ impl Staging {
         })
     }
 
-    /// Where to write what will be at the path.
+    /// The temporary path to write to.
     pub(crate) fn draft(&self) -> &Path {
         &self.draft
     }
 
-    /// Where to write what will be at another path, if that begins with the same missing directory.
-    pub(crate) fn place(&self, path: &Path) -> Option<PathBuf> {
+    /// The temporary counterpart of another path, if that path is under the same missing directory.
+    pub(crate) fn draft_of(&self, path: &Path) -> Option<PathBuf> {
         let rest = path.strip_prefix(&self.target).ok()?;
         Some(self.root.join(rest))
     }
 
-    /// Moves everything to its path. It fails if there is something by now.
+    /// Syncs the staged files and renames them into place. Fails if something has appeared at the target in the meantime.
     pub(crate) fn finish(&self) -> io::Result<()> {
         sync_folders(&self.root)?;
         fs::rename(&self.root, &self.target)?;
@@ -62,9 +62,9 @@ impl Staging {
         synced.inspect_err(|_| self.revert())
     }
 
-    /// Moves everything back, so that it is removed.
+    /// Undoes `finish`, so that the files are removed on drop.
     pub(crate) fn revert(&self) {
-        // After a second failure, complete files are left.
+        // Ignore an error: if this rename fails too, the files that remain are at least complete.
         let _ = fs::rename(&self.target, &self.root);
     }
 }
@@ -99,7 +99,7 @@ pub(crate) fn create_nameless(_: &Path) -> io::Result<File> {
     Err(io::ErrorKind::Unsupported.into())
 }
 
-/// Gives such a file its name.
+/// Links a file from [`create_nameless`] to `path`.
 #[cfg(target_os = "linux")]
 pub(crate) fn give_name(file: &File, path: &Path) -> io::Result<()> {
     use rustix::fs::{AtFlags, CWD, linkat};

@@ -1,7 +1,7 @@
-//! The check of a snapshot that arrives as a stream.
+//! Checks a snapshot that arrives as a stream.
 //!
-//! Only the tree shows which pages are in use, and its root can come last. Therefore each position that begins with its
-//! own page number gets an outline, also inside of another page. At the end, the tree is checked on the outlines.
+//! Only the tree shows which pages are in use, and its root can arrive last. So every block that starts with its own page number
+//! is summarised in an outline, even if it lies inside another page. At the end, the tree is checked using the outlines.
 
 use std::collections::BTreeSet;
 
@@ -12,10 +12,10 @@ use crate::page_outline::{Budget, Format, Observer, Outline, PREFIX, Values};
 use crate::tree::{OUT_OF_ORDER, Order};
 use crate::{Damage, Database, Page, PageKind, PageSet, Record};
 
-/// The number of bytes of a page that are buffered at most. With etcd's default limit for requests, pages have up to 6 MiB.
+/// The most bytes of one page to buffer. With etcd's default request size limit, pages are at most 6 MiB.
 const MAX_BUFFERED: u64 = 32 << 20;
 
-/// Checks the pages of a snapshot while its bytes pass, without storing the snapshot.
+/// Checks the pages of a snapshot as it streams past, without storing the snapshot.
 ///
 /// The result is that of [`Backend::parse`](crate::Backend::parse), [`Summary::read`](crate::Summary::read) and
 /// [`Backend::revision`](crate::Backend::revision). Like these, it ignores the checksum and other bytes after the last page.
@@ -40,17 +40,18 @@ pub struct StreamCheck {
     buffer: Vec<u8>,
     /// The number of bytes at the beginning of `buffer` that are no longer needed.
     consumed: usize,
-    /// None until the first pages have arrived.
+    /// The state of the check; `None` until the meta pages have arrived.
     pages: Option<Result<Pages, Damage>>,
 }
 
 impl StreamCheck {
-    /// Adds the next bytes of the snapshot. The pieces may have any size.
+    /// Adds the next chunk of the snapshot. Chunks may have any size.
     ///
-    /// `see` gets the records in no order. Those of free pages come, too, and can be repeated or compacted.
+    /// `see` receives the records in no particular order. That includes records on free pages, which can be duplicates or already
+    /// compacted.
     pub fn add(&mut self, bytes: &[u8], mut see: impl FnMut(&Record<'_>)) {
-        for piece in bytes.chunks(64 << 10) {
-            self.buffer.extend_from_slice(piece);
+        for chunk in bytes.chunks(64 << 10) {
+            self.buffer.extend_from_slice(chunk);
             if self.pages.is_some() || self.buffer.len() as u64 >= Database::HEAD {
                 let pages = self.pages.get_or_insert_with(|| Pages::new(&self.buffer));
                 let unread = self.buffer.get(self.consumed..).unwrap_or_default();
@@ -58,7 +59,7 @@ impl StreamCheck {
                     .as_mut()
                     .map_or(unread.len(), |pages| pages.read(unread, &mut see));
             }
-            // Moving the rest after each piece would take quadratic time.
+            // Drain only when half of the buffer is consumed, because draining after every chunk would take quadratic time.
             if self.consumed >= self.buffer.len() / 2 {
                 self.buffer.drain(..std::mem::take(&mut self.consumed));
             }
@@ -76,14 +77,14 @@ impl StreamCheck {
     }
 }
 
-/// The outlines of the pages that have passed.
+/// The outlines of the pages received so far.
 struct Pages {
     meta: Meta,
     /// Number of the next page.
     next: u64,
-    /// In the order of their numbers.
+    /// Sorted by page number.
     outlines: Vec<OutlinedPage>,
-    /// Last keys that have not passed yet: the position in the file, the length, and the index in `outlines`.
+    /// The last keys of oversized leaves that are still to arrive, as (file offset, length, index in `outlines`).
     awaited_keys: BTreeSet<(u64, usize, usize)>,
     /// The numbers in the list of free pages.
     free: Option<Vec<u64>>,
@@ -132,7 +133,7 @@ impl Pages {
     fn read_page(&mut self, bytes: &[u8], see: Observer<'_>) -> Option<()> {
         let (id, page_size) = (self.next, self.meta.page_size as u64);
         let pages_left = self.meta.page_count - id;
-        // An awaited key may continue on the next page.
+        // Wait for a few extra bytes, because an awaited key may continue on the next page.
         let start =
             bytes.get(..(page_size + PREFIX as u64).min(pages_left * page_size) as usize)?;
         if let Ok(Page { span, .. }) = Page::parse_start(id, start) {
@@ -184,7 +185,7 @@ impl Pages {
             self.awaited_keys
                 .insert((position, PREFIX.min(value - key), self.outlines.len()));
         }
-        // The key replaces this outline.
+        // This is a placeholder; `read_page` replaces it when the last key arrives.
         Ok(Outline::Damaged("an entry is outside of its page"))
     }
 

@@ -3,7 +3,7 @@ use crate::latest::Finder;
 use crate::leaf::Leaf;
 use crate::{Backend, Bucket, Damage, Error, Latest, Record};
 
-/// The figures of a database in which every page and every entry has been checked.
+/// Statistics of a database whose pages and entries have all been checked.
 #[derive(Clone, Debug)]
 pub struct Summary {
     /// CRC-32C of all entries, as `etcdutl snapshot status` prints it.
@@ -14,7 +14,7 @@ pub struct Summary {
     pub records: u64,
     /// The present keys.
     pub latest: Latest,
-    /// Whether there is a record with an empty key, which a restore adds to raise the revision. `latest` is without it.
+    /// Whether there is a record with an empty key, which a restore adds to bump the revision. `latest` excludes that record.
     pub has_empty_key: bool,
     /// Size in bytes of the pages in use. Defragmentation frees the others.
     pub size_in_use: u64,
@@ -29,7 +29,7 @@ impl Summary {
     }
 
     /// Like [`read`](Self::read), and calls `on_page` with the size of each page, and `on_record` with each change of a key.
-    // Not generic, so that it is compiled with the optimisation of this crate.
+    // Not generic, so that it is compiled with this crate's optimisation level.
     pub fn read_with(
         backend: &Backend<'_>,
         on_page: &dyn Fn(u64),
@@ -54,7 +54,7 @@ impl Summary {
             }
             used = leaves.into_used();
         }
-        // The first two pages are those of the transactions.
+        // Add the two meta pages.
         let pages_in_use = used.len() + 2;
         database.check_free_pages(used)?;
         Ok(Self {
@@ -83,7 +83,7 @@ impl Reader {
         leaf: &Leaf<'_>,
         on_record: &mut dyn FnMut(&Record<'_>),
     ) -> Result<(), Damage> {
-        // One call for all entries is faster than two for each.
+        // Hash the whole leaf in one call if possible, because that is faster than two calls per entry.
         match leaf.content() {
             Some(content) => self.add(content),
             None => leaf.entries().for_each(|(key, value)| {
@@ -115,7 +115,7 @@ impl Reader {
     fn count(&mut self, record: &Record<'_>) {
         self.revision = record.revision.main;
         self.records += 1;
-        // Clients can't read an empty key.
+        // Clients can't read an empty key, so treat it like a deleted key.
         self.has_empty_key |= record.key.is_empty();
         let is_hidden = record.is_deletion || record.key.is_empty();
         self.finder.add(record.key, is_hidden);

@@ -12,7 +12,7 @@ const PAGE_SIZE: u64 = 4096;
 /// Writes changes of keys to a database in a temporary file without a name.
 #[derive(Debug)]
 pub struct TemporaryDatabase {
-    /// The entries, which would not fit into memory.
+    /// The entries, buffered in a file because they may not fit into memory.
     entries: BufWriter<File>,
     /// The sizes of the key and the value of each entry.
     sizes: Vec<(usize, usize)>,
@@ -27,7 +27,7 @@ impl TemporaryDatabase {
         })
     }
 
-    /// Adds a value with its lease, or else a deletion. Revisions must not descend.
+    /// Adds a put of a value with its lease, or a deletion if `value` is `None`. Revisions must not decrease.
     pub fn add(&mut self, main: i64, key: &[u8], value: Option<(&[u8], i64)>) -> io::Result<()> {
         let sub = self.sizes.len() as i64;
         let mut revision = Revision { main, sub }.encode();

@@ -7,14 +7,14 @@ use crate::{Damage, Database};
 /// Where the entries of a bucket are.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Root<'a> {
-    /// Below this page.
+    /// In the tree with this root page.
     Page(u64),
     /// In a leaf inside of the page with the list of buckets.
     Inline(Page<'a>),
 }
 
 impl<'a> Root<'a> {
-    /// `value` is what the list of buckets on `page` contains.
+    /// Parses a bucket's `value` from the bucket list on `page`.
     pub(crate) fn parse(page: u64, value: &'a [u8]) -> Result<Self, Damage> {
         match (u64_at(value, 0), value.get(16..)) {
             (Some(0), Some(inline)) => {
@@ -30,7 +30,7 @@ impl<'a> Root<'a> {
 
 /// Reads the leaves of one bucket in order, and checks the order of their keys.
 ///
-/// No page is read twice, so the work is limited by the size of the file. Nothing follows damage.
+/// No page is read twice, so the work is bounded by the file size. Iteration stops at the first damage.
 pub(crate) struct Leaves<'a> {
     database: Database<'a>,
     root: Option<Root<'a>>,
@@ -90,7 +90,8 @@ impl<'a> Leaves<'a> {
             return Err(Damage::of_page(page.id, "the page is empty"));
         }
         if page.is_branch() {
-            // A branch whose elements do not fit into the page would seem to have no children.
+            // Check the last child now, because a branch whose elements overflow the page would otherwise seem to have no
+            // children.
             page.last_child()?;
             self.path.push((page, 0));
             return Ok(Some((page, None)));
@@ -141,10 +142,10 @@ impl<'a> Iterator for Leaves<'a> {
     }
 }
 
-/// The order of keys within a page and from one page to the next.
+/// Checks that keys ascend, both within a page and across pages.
 #[derive(Default)]
 pub(crate) struct Order<'a> {
-    /// The last key, and whether it is that of an entry.
+    /// The last key, and whether it came from a leaf entry rather than a branch.
     last: Option<(&'a [u8], bool)>,
 }
 
@@ -153,7 +154,7 @@ impl<'a> Order<'a> {
         self.follows(key, true)
     }
 
-    /// A branch repeats the first key of the page below it, or has a lower one.
+    /// Checks a branch key. The next key may equal it, because a branch key is at most the first key of its child.
     pub(crate) fn accepts_branch(&mut self, key: &'a [u8]) -> bool {
         self.follows(key, false)
     }
@@ -167,7 +168,8 @@ impl<'a> Order<'a> {
     }
 }
 
-/// Most keys are revisions that differ in their first 8 bytes. The `memcmp` of a static program compares single bytes.
+/// A faster `one < other`. Most keys are revisions that differ in their first 8 bytes, so compare those as a number; the `memcmp`
+/// of a static build compares one byte at a time.
 fn is_lower(one: &[u8], other: &[u8]) -> bool {
     let number = |key: &[u8]| key.first_chunk().copied().map(u64::from_be_bytes);
     match (number(one), number(other)) {

@@ -6,7 +6,7 @@ use crate::leaf::EntryKind;
 use crate::page_content::PageContent;
 use crate::page_layout::{ELEMENT, HEADER};
 
-/// Pages are written together once they have this size.
+/// The buffer is flushed when it reaches this size.
 const BUFFER: usize = 1 << 20;
 
 pub(crate) struct PageWriter<'w> {
@@ -18,7 +18,7 @@ pub(crate) struct PageWriter<'w> {
 }
 
 impl<'w> PageWriter<'w> {
-    /// `out` must be at the place of the page with the number `next`.
+    /// Creates a writer. `out` must be positioned at the start of page `next`.
     pub(crate) fn new(out: &'w mut dyn Write, page_size: usize, next: u64) -> Self {
         Self {
             out,
@@ -42,7 +42,7 @@ impl<'w> PageWriter<'w> {
         Ok(id)
     }
 
-    /// Returns the number of the page after the last one.
+    /// Flushes the buffer, and returns the page number after the last page.
     pub(crate) fn finish(self) -> io::Result<u64> {
         self.out.write_all(&self.buffer)?;
         Ok(self.next)
@@ -53,10 +53,10 @@ fn too_large() -> io::Error {
     io::Error::new(io::ErrorKind::InvalidData, "an entry is too large")
 }
 
-/// Keys that are not written yet: with their values in a leaf, with the numbers of pages in a branch.
+/// The unwritten elements of one tree level: keys with values for a leaf, or keys with page numbers for a branch.
 struct Level<'a, T> {
     elements: Vec<(&'a [u8], T)>,
-    /// Size of a page with them.
+    /// The size of a page that holds these elements.
     size: usize,
 }
 
@@ -79,7 +79,7 @@ impl<'a, T> Level<'a, T> {
         remaining: usize,
     ) -> Option<Vec<(&'a [u8], T)>> {
         let mut full = None;
-        // Two large values in one page of several waste less space than one.
+        // Put at least two elements on a page, because two large values waste less space together than apart.
         if self.size + size > self.size.next_multiple_of(page_size)
             && self.elements.len() >= 2 + remaining
         {
@@ -97,7 +97,7 @@ impl<'a, T> Level<'a, T> {
     }
 }
 
-/// The entries of a bucket, or the list of buckets.
+/// Writes the tree of a bucket, or of the bucket list.
 pub(crate) struct TreeWriter<'a> {
     kind: EntryKind,
     leaf: Level<'a, &'a [u8]>,
@@ -149,7 +149,7 @@ impl<'a> TreeWriter<'a> {
         }
         let size = ELEMENT + key.len();
         let branch = self.branches.get_mut(level);
-        // One child remains for the next page, because bbolt has no branch with a single one.
+        // Carry one child over to the next page, because a bbolt branch never has only one child.
         let full = branch.and_then(|branch| branch.add((key, page), size, pages.page_size, 1));
         let Some(children) = full else {
             return Ok(());
@@ -178,9 +178,9 @@ impl<'a> TreeWriter<'a> {
         }
     }
 
-    /// Writes the rest, and returns what the list of buckets has for this one.
+    /// Writes the remaining pages, and returns this bucket's value for the bucket list.
     pub(crate) fn finish_bucket(self, pages: &mut PageWriter<'_>) -> io::Result<Vec<u8>> {
-        // The page of a small bucket is in the list itself.
+        // A small bucket is stored inline in the bucket list.
         let is_small = self.branches.is_empty() && self.leaf.size <= pages.page_size / 4;
         if is_small {
             let entries = self.leaf.elements.iter().copied();

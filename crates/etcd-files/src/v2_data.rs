@@ -6,14 +6,14 @@ use serde_json::{Map, Value as Json};
 use crate::protobuf::{self, Value, bytes};
 use crate::{Damage, FileError, LogContent, RaftSnapshot};
 
-/// Where the files of a member have data of the v2 API. etcd 3.6 does not start with data that users have written.
+/// Which of a member's files contain v2 API data. etcd 3.6 refuses to start if users have written any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct V2Data {
     /// The last `.snap` file has keys, users or roles.
     pub in_snapshot: bool,
-    /// The write-ahead log has requests of users since then.
+    /// The write-ahead log has v2 requests from users after that snapshot.
     pub in_log: bool,
-    /// The write-ahead log has any request since then. etcd 3.5 makes some itself, with which etcd 3.7.0 to 3.7.3 do not start.
+    /// The log has any v2 request after that snapshot. etcd 3.5 sends some itself, which stop etcd 3.7.0 to 3.7.3 from starting.
     pub has_requests: bool,
 }
 
@@ -40,7 +40,7 @@ impl V2Data {
     }
 }
 
-/// The store of the v2 API in the newest `.snap` file that can be read, which etcd would use.
+/// The newest readable `.snap` file, which is the one that etcd would use, and its v2 store.
 pub(crate) fn newest_store(directory: &Path, log: &LogContent) -> Option<(RaftSnapshot, Vec<u8>)> {
     log.snapshots.iter().rev().find_map(|snapshot| {
         let file = fs::read(directory.join(snapshot.file_name())).ok()?;
@@ -57,7 +57,7 @@ fn has_v2_keys(store: &[u8]) -> Result<bool, Damage> {
     let mut all = children(store.get("Root").ok_or_else(damage)?);
     Ok(all.any(|(name, node)| match name.as_str() {
         "0" => false,
-        // Empty directories of users and roles stay for ever.
+        // The user and role directories remain even when empty, so only their contents count.
         "2" => children(node).any(|(_, node)| has_children(node)),
         _ => has_children(node),
     }))
@@ -70,7 +70,8 @@ fn children(node: &Json) -> impl Iterator<Item = (&String, &Json)> {
     children.filter(|(name, _)| !name.starts_with('_'))
 }
 
-/// The request of the v2 API in an entry: the message itself, or a field of it. Other messages have no such field.
+/// Returns the v2 request in an entry, which is either the message itself or its field 2. Only v2 requests have bytes in that
+/// field.
 pub(crate) fn v2_request(message: &[u8]) -> Option<&[u8]> {
     fn method(message: &[u8]) -> Option<&[u8]> {
         let mut method = None;
@@ -94,7 +95,7 @@ enum Sender {
 }
 
 impl Sender {
-    /// `None` for a request of another API.
+    /// Classifies a v2 request. Returns `None` for any other request.
     fn of_v2_request(message: &[u8]) -> Option<Self> {
         let request = v2_request(message)?;
         let (method, path) = (

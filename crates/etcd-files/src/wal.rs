@@ -23,7 +23,7 @@ const STATE: u64 = 3;
 const CHECKSUM: u64 = 4;
 const SNAPSHOT: u64 = 5;
 
-/// Reads the records in one file of a write-ahead log. Nothing follows damage.
+/// Reads the records in one file of a write-ahead log. Stops at the first damage.
 #[derive(Clone, Debug)]
 pub struct Log<'a> {
     file: &'a [u8],
@@ -35,7 +35,7 @@ pub struct Log<'a> {
     has_ended: bool,
 }
 
-/// A record with its place in the file.
+/// An undecoded record and its position in the file.
 struct Frame<'a> {
     start: usize,
     size: usize,
@@ -55,8 +55,8 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// As `new`, for the last file of the log. A crash can interrupt the writing of its last record. As for etcd, such a
-    /// record is the end of the log and no damage.
+    /// Like `new`, but for the log's last file, whose last record may be torn by a crash. Like etcd, it treats a torn record as
+    /// the end of the log, not as damage.
     pub fn new_last(file: &'a [u8]) -> Self {
         Self {
             is_last: true,
@@ -78,7 +78,7 @@ impl<'a> Log<'a> {
         self.checksum
     }
 
-    /// Whether records follow the place at which reading has ended. etcd overwrites them with zeros when it starts.
+    /// Whether intact records follow the position where reading stopped. etcd overwrites them with zeros when it starts.
     pub(crate) fn has_later_records(&self) -> bool {
         const RESERVED: [u8; 4096] = [0; 4096];
         let rest = self.file.get(self.position..).unwrap_or_default();
@@ -101,7 +101,7 @@ impl<'a> Log<'a> {
         let rest = self.file.get(self.position..).unwrap_or_default();
         let length = u64::from_le_bytes(*rest.first_chunk().unwrap_or(&[0; 8]));
         if length == 0 {
-            // Zeros are reserved space.
+            // Zeros are preallocated space, so the log ends here.
             return Ok(None);
         }
         let padding = match length >> 63 {
@@ -127,7 +127,7 @@ impl<'a> Log<'a> {
             match self.decode(&frame) {
                 Ok(None) => {}
                 Err(_) if self.is_last && frame.has_missing_sector() => {
-                    // A wrong length can cover later records.
+                    // Go back to this record, because a wrong length may have skipped records that `has_later_records` must find.
                     self.position = frame.start;
                     return Ok(None);
                 }
@@ -137,7 +137,7 @@ impl<'a> Log<'a> {
         Ok(None)
     }
 
-    /// Returns `None` for a record that only has a checksum.
+    /// Decodes a record and verifies its checksum. Returns `None` for a record that only carries a checksum.
     fn decode(&mut self, frame: &Frame<'a>) -> Result<Option<LogRecord<'a>>, Damage> {
         let damage = |problem| Damage::of_file(problem);
         let record = frame.bytes.get(..frame.size).unwrap_or_default();
@@ -189,7 +189,7 @@ impl Frame<'_> {
             )
     }
 
-    /// Whether the part of the record in one of the sectors has only zeros, because a crash came before its writing.
+    /// Whether the record is torn: its part in some sector is all zeros, because a crash came before that sector was written.
     fn has_missing_sector(&self) -> bool {
         let first = SECTOR - self.start % SECTOR;
         let (first, rest) = self.bytes.split_at(first.min(self.bytes.len()));
@@ -225,7 +225,7 @@ pub(crate) fn write<'a>(records: impl IntoIterator<Item = LogRecord<'a>>) -> Vec
     file
 }
 
-/// Adds a record behind records with this checksum, and returns the new checksum.
+/// Appends a record, given the checksum of the preceding records. Returns the new checksum.
 pub(crate) fn append(file: &mut Vec<u8>, checksum: u32, record: LogRecord<'_>) -> u32 {
     let (kind, data) = match record {
         LogRecord::Metadata(data) => (METADATA, data),
@@ -242,11 +242,11 @@ pub(crate) fn append(file: &mut Vec<u8>, checksum: u32, record: LogRecord<'_>) -
 fn write_record(file: &mut Vec<u8>, record: &Message) {
     let size = record.0.len() as u64;
     let padding = size.next_multiple_of(8) - size;
-    let mark = match padding {
+    let padding_byte = match padding {
         0 => 0,
         _ => 0x80 | padding,
     };
-    file.extend((size | mark << 56).to_le_bytes());
+    file.extend((size | padding_byte << 56).to_le_bytes());
     file.extend(&record.0);
     file.resize(file.len() + padding as usize, 0);
 }

@@ -15,7 +15,7 @@ pub struct Base {
     pub revision: i64,
     /// The time to live of each lease.
     pub(super) ttls: HashMap<i64, i64>,
-    /// The numbers of the keys of each lease.
+    /// For each lease, the positions of its keys in `keys`.
     attached: HashMap<i64, Vec<usize>>,
     /// The active alarms.
     pub alarms: Vec<Alarm>,
@@ -46,13 +46,13 @@ impl Base {
         })
     }
 
-    /// Fails if a part of the file was unreadable when it was needed. What was read is then wrong.
+    /// Fails if part of the file was unreadable when it was accessed. In that case, discard everything read from it.
     pub fn check_complete(&self) -> io::Result<()> {
         self.keys.check_complete()?;
         self.file.check_complete()
     }
 
-    /// Whether the history has a change for each revision and key, as far as it is not compacted.
+    /// Whether the backup's history contains each given (revision, key) change. Compacted revisions are ignored.
     pub fn has_changes(&self, mut changes: BTreeSet<(i64, Vec<u8>)>) -> Result<bool, Error> {
         let backend = Backend::parse(&self.file)?;
         let compacted = backend.compact_revision()?;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::truth::{Span, Truth};
 use crate::{Condition, Record, Target};
 
-/// The values of further candidates of a key are forgotten.
+/// Beyond this many candidates per key, new ones are merged into existing ones, which loses their values.
 const MAX_CANDIDATES: usize = 8;
 
 /// A state that a key may have.
@@ -14,17 +14,17 @@ const MAX_CANDIDATES: usize = 8;
 pub struct Candidate {
     /// Whether the key exists.
     pub exists: bool,
-    /// None if the key does not exist, or if the value is unknown.
+    /// The value; `None` if the key does not exist or the value is unknown.
     pub value: Option<Arc<[u8]>>,
     /// ID of the lease; 0 for no lease, and none if it is unknown.
     pub lease: Option<i64>,
-    /// Index of the entry that has led to this state; 0 for a state from before the entries.
+    /// Index of the log entry that produced this state; 0 if the state predates the log.
     pub index: u64,
     version: Span,
     created: Span,
     /// The revision of the last put, also of a key that was deleted since.
     modified: Span,
-    /// No put before that one has a later revision than this.
+    /// An upper bound for the revisions of all puts before the last one.
     earlier: i64,
 }
 
@@ -68,7 +68,7 @@ impl Candidate {
         }
     }
 
-    /// The state after a put; none if the put keeps the value or the lease of a missing key.
+    /// The state after a put. Returns `None` if the put fails, because it keeps the value or lease of a missing key.
     pub(super) fn put(
         &self,
         (value, lease): (Option<&[u8]>, Option<i64>),
@@ -95,7 +95,7 @@ impl Candidate {
         }
     }
 
-    /// This state, given that the condition has this result; none if that is impossible.
+    /// Narrows this state by assuming that the condition evaluates to `holds`. Returns `None` if that is impossible.
     pub(super) fn assume(&self, condition: &Condition<'_>, holds: bool) -> Option<Self> {
         let accepts = condition.accepts.map(|it| it == holds);
         let [less, equal, greater] = accepts;
@@ -112,7 +112,7 @@ impl Candidate {
                 new.modified = self.modified.accepted(accepts, operand)?;
             }
             Target::Modified(operand) => return is_accepted(0.cmp(&operand)).then_some(new),
-            // Each comparison of the value of a missing key fails.
+            // In etcd, every value comparison fails on a missing key.
             Target::Value(_) if !self.exists => return (!holds).then_some(new),
             Target::Value(operand) => {
                 let order = self.value.as_deref().map(|value| value.cmp(operand));
@@ -126,7 +126,7 @@ impl Candidate {
         Some(new)
     }
 
-    /// An undecided condition is assumed to hold, since its client expected that.
+    /// Evaluates a condition on this state. An undecidable condition counts as likely, because the client expected it to hold.
     pub(super) fn meets(&self, condition: &Condition<'_>) -> Truth {
         match [true, false].map(|holds| self.assume(condition, holds).is_some()) {
             [true, true] => Truth::Likely,
@@ -134,7 +134,7 @@ impl Candidate {
         }
     }
 
-    /// This state, given that a put of the key has had this revision; none if that is impossible.
+    /// Narrows this state by assuming that the key was once put at `revision`. Returns `None` if that is impossible.
     pub(super) fn having_had(&self, revision: i64) -> Option<Self> {
         let is_last_put = revision > self.earlier;
         let max = if is_last_put { revision } else { i64::MAX };
@@ -144,7 +144,7 @@ impl Candidate {
         })
     }
 
-    /// Whether the key can have this record, or none.
+    /// Whether this state is consistent with a stored record, or with a missing key if `record` is `None`.
     pub(super) fn fits(&self, record: Option<&Record<'_>>) -> bool {
         let Some(record) = record else {
             return !self.exists;
@@ -172,18 +172,18 @@ impl Candidate {
     }
 }
 
-/// Joins the candidates that one write has led to, and limits their number. The first one stays the first.
+/// Merges equivalent candidates and limits their number. The first, most likely candidate stays first.
 pub(super) fn merge(candidates: impl IntoIterator<Item = Candidate>) -> Vec<Candidate> {
     let mut merged: Vec<Candidate> = Vec::with_capacity(1);
     for new in candidates {
         let is_full = merged.len() >= MAX_CANDIDATES;
         let is_same =
             |old: &Candidate| old.has_same_content(&new) && (old.index == new.index || !new.exists);
-        let place = merged.iter().position(is_same).or_else(|| {
+        let position = merged.iter().position(is_same).or_else(|| {
             let is_similar = |old: &Candidate| is_full && old.exists == new.exists;
             merged.iter().rposition(is_similar)
         });
-        match place.and_then(|place| merged.get_mut(place)) {
+        match position.and_then(|position| merged.get_mut(position)) {
             Some(old) => old.include(&new),
             None => merged.push(new),
         }

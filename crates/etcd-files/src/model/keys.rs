@@ -13,16 +13,16 @@ use crate::{Condition, Target};
 /// The candidates of all keys. A range is a key and an end, as in etcd's API.
 #[derive(Clone, Debug)]
 pub struct Keys {
-    /// The keys that requests have named.
+    /// The candidates of each key that a request has named.
     pub(super) seen: BTreeMap<Vec<u8>, Vec<Candidate>>,
-    /// Those of them that may exist. Requests for a range must not visit all keys that it ever had.
+    /// The keys in `seen` that may exist. Kept separately, so that a range request need not visit every deleted key.
     live: BTreeSet<Vec<u8>>,
     pub(super) base: Option<Arc<Base>>,
-    /// Whether all other keys are exactly those of `base`.
+    /// Whether `base` has the exact state of every key that is not in `seen`.
     pub(super) is_complete: bool,
-    /// No other key has a later revision.
+    /// An upper bound for the revision of every key that is not in `seen`.
     latest: i64,
-    /// Ranges that were deleted, and so have no other key.
+    /// Ranges that were deleted, and so contain no keys except those in `seen`.
     cleared: BTreeMap<Vec<u8>, Vec<u8>>,
     /// The keys that may be attached to each lease, or to an unknown one.
     pub(super) attached: HashMap<Option<i64>, BTreeSet<Vec<u8>>>,
@@ -46,7 +46,7 @@ fn from(key: &[u8]) -> (Bound<&[u8]>, Bound<&[u8]>) {
     (Bound::Included(key), Bound::Unbounded)
 }
 
-/// The keys of a range in a backup, and among ascending `keys` from the start of the range on.
+/// The sorted keys of a range, taken from `base` and from `keys`. `keys` must ascend from the start of the range.
 fn within<'a>(
     (start, end): (&[u8], &[u8]),
     keys: impl Iterator<Item = &'a Vec<u8>>,
@@ -97,7 +97,7 @@ impl Keys {
         within((start, end), seen.map(|it| it.0), self.base.as_deref())
     }
 
-    /// The named keys of a range, without most of those that are certainly absent.
+    /// Like [`named`](Self::named), but omits most keys that are certainly absent.
     pub(super) fn live(&self, start: &[u8], end: &[u8]) -> Vec<&[u8]> {
         let base = self
             .base
@@ -106,7 +106,7 @@ impl Keys {
         within((start, end), self.live.range::<[u8], _>(from(start)), base)
     }
 
-    /// Whether the range can have further keys than the [named](Self::named) ones.
+    /// Whether the range may contain keys other than the [named](Self::named) ones.
     pub fn may_lack(&self, start: &[u8], end: &[u8]) -> bool {
         !self.is_complete && !self.is_cleared(start, end)
     }
@@ -117,7 +117,7 @@ impl Keys {
         cleared.is_some_and(|it| includes((it.0, it.1), (start, end)))
     }
 
-    /// Notes the deletion of a range, whose named keys are deleted already.
+    /// Records that a range was deleted. The caller must already have deleted its named keys.
     pub(super) fn clear(&mut self, start: &[u8], end: &[u8]) {
         if end.is_empty() || !contains(start, end, start) || self.is_cleared(start, end) {
             return;
@@ -146,19 +146,19 @@ impl Keys {
     /// Makes the first candidate that fits the most likely one.
     pub(super) fn prefer(&mut self, key: &[u8], fits: impl Fn(&Candidate) -> bool) {
         let mut candidates = self.get(key).into_owned();
-        if let Some(place) = candidates.iter().position(fits) {
-            let preferred = candidates.remove(place);
+        if let Some(position) = candidates.iter().position(fits) {
+            let preferred = candidates.remove(position);
             candidates.insert(0, preferred);
         }
         self.set(key, candidates);
     }
 
-    /// Whether no request has shown anything of a key whose state is not known.
+    /// Whether the key's state is uncertain and no request has named the key. An outdated backup may still have it.
     pub(super) fn is_unseen(&self, key: &[u8]) -> bool {
         self.may_lack(key, &[]) && !self.seen.contains_key(key)
     }
 
-    /// Whether neither a request nor the backup has shown anything of the key.
+    /// Whether the key's state is uncertain and neither a request nor the backup has named the key.
     pub(super) fn is_unknown(&self, key: &[u8]) -> bool {
         self.may_lack(key, &[]) && self.named(key, &[]).is_empty()
     }
@@ -168,7 +168,7 @@ impl Keys {
         judge(&self.get(key), |it| it.exists.into())
     }
 
-    /// A condition on a range must hold for each of its keys. An empty range counts as a missing key.
+    /// Evaluates a condition. On a range, it must hold for every key, and an empty range counts as a missing key.
     pub(super) fn meet(&self, condition: &Condition<'_>) -> Truth {
         let Condition { key, end, .. } = *condition;
         if end.is_empty() {
@@ -188,7 +188,7 @@ impl Keys {
     }
 }
 
-/// The revision that a condition expects of the last write of a single key.
+/// Returns R if the condition is `mod(key) = R` on a single key, with R above 0.
 pub fn expected_revision(condition: &Condition<'_>) -> Option<i64> {
     let is_equality = condition.accepts == Condition::EQUAL && condition.end.is_empty();
     match condition.target {

@@ -33,12 +33,12 @@ const MAX_TTL: i64 = 9_000_000_000;
 pub struct Model {
     keys: Keys,
     revision: Span,
-    /// The number of revisions that the requests have made.
+    /// How many revisions the requests have created.
     made: Span,
     origin: Origin,
     /// Whether each lease exists.
     leases: HashMap<i64, Truth>,
-    /// The leases that have ended once, and so have no key from before the requests.
+    /// Leases that were revoked at least once, so no key from before the first request is still attached to them.
     ended: HashSet<i64>,
     ttls: HashMap<i64, i64>,
     alarms: Vec<(Alarm, Truth)>,
@@ -47,18 +47,18 @@ pub struct Model {
     expected: HashMap<Vec<u8>, (i64, usize)>,
 }
 
-/// What later requests show about the state before the first one. A second pass decides more with it.
+/// What the requests reveal about the state before the first one. A second pass uses it to decide more conditions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Origin {
     revision: Span,
     alarms: Vec<(Alarm, Truth)>,
     has_auth: bool,
-    /// Whether clients expect only revisions that they have read.
+    /// Whether to assume that a client compares a key only with a revision that it has read from that key.
     pub trusts_clients: bool,
 }
 
 impl Origin {
-    /// Any state.
+    /// An origin about which nothing is known.
     pub fn unknown(trusts_clients: bool) -> Self {
         Self {
             revision: Span::POSITIVE,
@@ -72,26 +72,26 @@ impl Origin {
 #[derive(Clone, Copy, Debug, Default)]
 struct Auth {
     may_be_enabled: bool,
-    /// Whether a request has enabled or disabled it.
+    /// Whether a request has enabled or disabled authentication.
     was_set: bool,
-    /// Whether it is assumed that a request has disabled it.
+    /// Whether a request has probably disabled authentication.
     is_likely_disabled: bool,
-    /// The highest version of the users and roles that a request has had.
+    /// The highest auth revision seen in a request.
     revision: u64,
-    /// The highest version that a change of users or roles may have replaced.
+    /// The highest auth revision that a user or role change may have made obsolete.
     replaced: u64,
 }
 
 /// Whether a write was applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// The result.
+    /// How certain it is that the write was applied.
     pub applied: Truth,
-    /// The main obstacle; none if the write was applied.
+    /// The main reason why the write may not have been applied; `None` if it was applied.
     pub reason: Option<Reason>,
 }
 
-/// Why a write was not applied, or may not have been. Later ones have more weight.
+/// Why a write was not applied, or may not have been. Later variants take precedence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
     /// A put of the request needs a lease.
@@ -133,11 +133,11 @@ pub struct Write<'a> {
     pub key: &'a [u8],
     /// The kind of the write.
     pub change: Change<'a>,
-    /// The named keys that it changes if it is applied.
+    /// The known keys that the write changes if it is applied.
     pub keys: &'a [Vec<u8>],
     /// Whether it was applied.
     pub verdict: Verdict,
-    /// The revision that it has made, if that is known.
+    /// The revision that the write created, if known.
     pub revision: Option<i64>,
 }
 
@@ -146,9 +146,9 @@ pub struct Write<'a> {
 pub enum Change<'a> {
     /// A put.
     Put {
-        /// None keeps the value.
+        /// The new value; `None` keeps the current value.
         value: Option<&'a [u8]>,
-        /// 0 for no lease, or for an unknown one that is kept.
+        /// The lease ID; 0 for no lease, or if the put keeps an unknown lease.
         lease: i64,
     },
     /// A deletion.
@@ -156,18 +156,18 @@ pub enum Change<'a> {
         /// The key after the last one; empty for a single key.
         end: &'a [u8],
     },
-    /// The end of a lease deletes the key.
+    /// A deletion because the key's lease was revoked or expired.
     Revoke {
         /// ID of the lease.
         lease: i64,
     },
 }
 
-/// Receives each write, with the keys before its request.
+/// A callback that receives each write, and the state of the keys before its request.
 pub type Report<'r> = dyn FnMut(&Write<'_>, &Keys) + 'r;
 
 impl Model {
-    /// A cluster whose keys are unknown. Those of a backup from an unknown time before are the most likely ones.
+    /// Models a cluster whose keys are unknown. If there is an `outdated` backup of unknown age, its keys count as most likely.
     pub fn new(origin: Origin, outdated: Option<Arc<Base>>) -> Self {
         Self {
             ttls: outdated
@@ -202,7 +202,7 @@ impl Model {
     pub fn restart(&mut self, base: &Arc<Base>) {
         self.keys = Keys::new(Some(Arc::clone(base)), true, base.revision);
         self.revision = Span::exactly(base.revision);
-        // etcd 3.4 records the index of its last write of a key. Requests after that one follow again, although the backup
+        // etcd 3.4 records only the index of its last key write, so later requests are applied again here, although the backup
         // already has their leases and lacks the alarms that they disarm.
         self.alarms
             .retain(|(_, is_active)| *is_active == Truth::Yes);
@@ -213,13 +213,13 @@ impl Model {
         self.auth.may_be_enabled = base.has_auth;
     }
 
-    /// Whether a backup was made after the last request. It is likely if the backup has a value of these requests.
+    /// Whether a backup matches the state after the last request. `Likely` requires a value that one of the requests wrote.
     pub fn matches(&self, base: &Base) -> Truth {
         let fits = |key: &[u8], stored: Option<Record<'_>>| {
             let candidates = self.keys.get(key);
             candidates.iter().any(|it| it.fits(stored.as_ref()))
         };
-        // The empty key is the mark of a raised revision.
+        // Skip the empty key, which a restore adds to bump the revision.
         let stored = || base.records_from(&[0]);
         if !self.may_have_revision(base.revision)
             || !self.keys.seen.keys().all(|key| fits(key, base.get(key)))
@@ -233,7 +233,7 @@ impl Model {
         }
     }
 
-    /// Whether a request with the value of this record can have made it.
+    /// Whether one of the requests could have written this record, with this value.
     pub fn has_written(&self, record: &Record<'_>) -> bool {
         let mut candidates = self.keys.seen.get(record.key).into_iter().flatten();
         candidates.any(|it| it.value.is_some() && it.fits(Some(record)))
@@ -244,7 +244,7 @@ impl Model {
         self.revision.contains(revision)
     }
 
-    /// Adds the revision of a member's database after the last request to the origin.
+    /// Narrows the origin's revision, given the revision of a member's database after the last request.
     pub fn learn_revision(&mut self, revision: i64) {
         let Span { min, max } = self.made;
         let (min, max) = (revision.saturating_sub(max), revision.saturating_sub(min));
@@ -254,8 +254,8 @@ impl Model {
         }
     }
 
-    /// Adds the alarms and the authentication of a database to the origin. If the database `is_later` than the last request,
-    /// a request in between may have raised its alarms.
+    /// Adds a database's alarms and authentication state to the origin. If the database `is_later` than the last request, its
+    /// alarms may have been raised since then, so they count as unlikely.
     pub fn learn_settings(&mut self, alarms: &[Alarm], has_auth: bool, is_later: bool) {
         let is_older = if is_later {
             Truth::Unlikely
@@ -268,7 +268,7 @@ impl Model {
         self.origin.has_auth |= has_auth && !self.auth.was_set;
     }
 
-    /// An active alarm that no request has raised can be older than the requests.
+    /// Adds an active alarm to the origin if no request has raised it, because it may predate the requests.
     fn expect_alarm(&mut self, alarm: Alarm, is_older: Truth) {
         if !self.alarms.iter().any(|(known, _)| *known == alarm) {
             self.origin.alarms.push((alarm, is_older));
@@ -347,7 +347,7 @@ impl Model {
         self.leases.get(&id).copied().unwrap_or(unknown)
     }
 
-    /// Roles are not modelled, so that only `root` certainly has a permission.
+    /// Whether the request passes etcd's permission check. Roles are not modelled, so only `root` is certain to pass.
     fn is_permitted(&mut self, request: &Request<'_>) -> Truth {
         let (auth, revision) = (&mut self.auth, request.auth_revision);
         if revision > 1 && !auth.was_set && !self.keys.is_complete {
@@ -357,7 +357,7 @@ impl Model {
         if !auth.may_be_enabled {
             Truth::Yes
         } else if revision < auth.revision && !auth.is_likely_disabled {
-            // etcd refuses requests without a user, and those for earlier users and roles.
+            // etcd refuses requests without a user or with an outdated auth revision.
             Truth::Unlikely
         } else if request.user == b"root" && revision > auth.replaced {
             Truth::Yes
@@ -421,7 +421,7 @@ impl Model {
         for (key, candidates) in outcomes {
             self.keys.set(&key, candidates);
         }
-        // Each of these keys can then be absent, so that the end of another lease changes nothing.
+        // Each of these keys may now be absent, so revoking another lease need not visit them again.
         let unknown = may_have_older.then(|| self.keys.attached.remove(&None));
         for key in unknown.flatten().unwrap_or_default() {
             if let Some(old) = self.keys.seen.get_mut(&key) {

@@ -1,4 +1,4 @@
-//! Statements and numbers that are known in part.
+//! Truth values and numbers that are only partly known.
 
 use std::ops::Not;
 
@@ -21,7 +21,7 @@ impl Truth {
         self >= Self::Likely
     }
 
-    /// The result of one of two cases, of which `self` is the more likely one.
+    /// Combines the results of two possible cases. If they differ, the result is uncertain and leans towards `self`.
     pub(super) fn or_perhaps(self, other: Self) -> Self {
         if self == other {
             self
@@ -97,7 +97,7 @@ impl Span {
         (self.min..=self.max).contains(&number)
     }
 
-    /// Adds 1 if the statement holds.
+    /// Adds 1 if the statement holds. If that is uncertain, only the upper bound grows.
     pub(super) fn count(self, holds: Truth) -> Self {
         Self::new(
             self.min.saturating_add((holds == Truth::Yes).into()),
@@ -113,7 +113,7 @@ impl Span {
         Some(Self::new(self.min.max(min), self.max.min(max))).filter(|it| it.min <= it.max)
     }
 
-    /// The numbers that a comparison with `operand` accepts.
+    /// Narrows the span to the numbers that pass a comparison with `operand`. `accepts` is for less, equal and greater.
     pub(super) fn accepted(self, accepts: [bool; 3], operand: i64) -> Option<Self> {
         let parts = [
             operand.checked_sub(1).map(|below| (i64::MIN, below)),

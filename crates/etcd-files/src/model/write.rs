@@ -9,15 +9,15 @@ use super::truth::Truth;
 use super::{Change, Model, NOSPACE, Reason, Report, Verdict, Write};
 use crate::{Condition, Operation};
 
-/// Once requests have expected this many rising revisions of one key, the last one is not older than the requests. Otherwise
-/// as many clients would have kept different outdated revisions, and have sent them in their order.
+/// After requests have expected this many rising revisions of one key, the last revision is assumed not to predate the requests.
+/// Otherwise that many clients would each have held a different stale revision, and sent them in ascending order.
 const RISING_REVISIONS: usize = 16;
 
 /// One of the two branches of a request, with its nested transactions resolved.
 struct Branch<'a> {
     /// Whether the conditions select this branch.
     taken: Verdict,
-    /// Whether etcd then accepts it. etcd checks all operations before it applies any.
+    /// Whether etcd accepts the branch if it is taken. etcd checks all operations before it applies any.
     accepted: Verdict,
     steps: Vec<Step<'a>>,
 }
@@ -28,7 +28,7 @@ struct Step<'a> {
     /// Whether the nested conditions select it.
     runs: Verdict,
     keys: Vec<Vec<u8>>,
-    /// Whether it then changes a key.
+    /// Whether the operation changes a key if it runs.
     changes: Truth,
 }
 
@@ -109,13 +109,14 @@ impl Model {
         self.count_revision(holds.select(then.changes(), otherwise.changes()));
     }
 
-    /// Uses what a request shows about the keys before it: its client has expected them to fit.
+    /// Infers the state of keys before a request, by assuming that its client expected the request to succeed.
     fn observe(&mut self, conditions: &[Condition<'_>], success: &[Operation<'_>]) {
         for condition in conditions.iter().filter(|it| it.end.is_empty()) {
             let key = condition.key;
             let is_written = |operation: &Operation<'_>| matches!(operation, Operation::Put { key: it, .. } | Operation::Delete { key: it, .. } if *it == key);
             let read = expected_revision(condition).filter(|_| success.iter().any(is_written));
-            // A backup from before the requests is better evidence than a creation, but not than an update.
+            // A request that creates a key does not override an older backup as evidence, but a request that updates the key
+            // does.
             let is_update = Candidate::absent(0).meets(condition) == Truth::No;
             let is_first_update = is_update && self.keys.is_unseen(key);
             if self.keys.is_unknown(key) || is_first_update || read.is_some() {
@@ -140,7 +141,8 @@ impl Model {
         }
     }
 
-    /// Keeps the candidates of a key for which one of its puts can have had this revision.
+    /// Keeps only the candidates that are consistent with a put of the key at `revision`. If there are none, stops trusting
+    /// clients.
     fn date(&mut self, key: &[u8], revision: i64) {
         if !self.origin.trusts_clients {
             return;
@@ -184,7 +186,7 @@ impl Model {
         branch
     }
 
-    /// etcd evaluates nested conditions before any write of the request.
+    /// Flattens nested transactions into steps. This is valid because etcd evaluates all nested conditions before any write.
     fn add_steps<'a>(&self, operations: &'a [Operation<'a>], runs: Verdict, to: &mut Branch<'a>) {
         for operation in operations {
             let mut require = |holds: Truth, reason| {
@@ -202,7 +204,7 @@ impl Model {
                 }
                 Operation::Delete { key, end } => {
                     let (mut keys, changes) = self.deleted_keys(key, end);
-                    // etcd accepts a put and a deletion of the same key if the range has no limit.
+                    // Also delete keys that this request has put, because etcd allows that overlap if the range is open-ended.
                     let puts = to.steps.iter().filter_map(|step| match *step.operation {
                         Operation::Put { key, .. } if step.runs.applied != Truth::No => Some(key),
                         _ => None,
@@ -290,7 +292,7 @@ fn all(results: impl Iterator<Item = Truth>) -> Truth {
     results.min().unwrap_or(Truth::Yes)
 }
 
-/// A candidate of a key, given that all conditions hold, or that one of them fails; none if that is impossible.
+/// Narrows a key's candidate by assuming that all conditions hold, or that one fails. Returns `None` if that is impossible.
 fn assume(
     key: &[u8],
     old: &Candidate,
@@ -310,7 +312,7 @@ fn assume(
     }
 }
 
-/// Whether a full database refuses the request. A put in either branch counts; a nested one does only in recent versions.
+/// Whether a NOSPACE alarm blocks the request. A put in either branch counts; a nested put only in recent etcd versions.
 fn needs_space(operation: &Operation<'_>) -> Truth {
     let Operation::Txn {
         success, failure, ..

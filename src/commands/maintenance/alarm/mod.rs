@@ -33,7 +33,7 @@ Examples:
 NOSPACE: a member has used up its quota, and the cluster accepts no more writes. CORRUPT: a
 member's data differs from the others'. While an alarm is raised, 'endpoint health' fails.";
 
-/// In percent of the quota.
+/// The quota usage, in percent, at which `disarm` warns that the alarm will return.
 const NEARLY_FULL: i64 = 90;
 
 /// List the raised alarms
@@ -79,13 +79,13 @@ impl AlarmCommand {
         let members = match response.alarms.is_empty() {
             _ if selects_member => cluster::list_members(&connection, false).await?.members,
             true => Vec::new(),
-            // -w has no names.
+            // etcdctl's formats (-w) show no member names, so skip the lookup.
             false if matches!(printer.format(), Format::Etcdctl(_)) => Vec::new(),
             false => members::known(&connection).await,
         };
         if let Self::Disarm(args) = self {
             let selected = args.select(response.alarms, &members)?;
-            // Without a header, as etcdctl prints it.
+            // Start from an empty response, because etcdctl prints this one without a header.
             response = PbAlarmResponse::default();
             for alarm in selected {
                 let disarmed = maintenance::disarm_alarm(&connection, &alarm).await?;
@@ -112,7 +112,8 @@ impl AlarmCommand {
     }
 }
 
-/// Names the members that soon raise the alarm again. Those before etcd 3.6 don't report their quota.
+/// Warns about members that are still nearly full and will soon raise the alarm again. Members before etcd 3.6 are skipped,
+/// because they don't report their quota.
 async fn warn_of_full_members(cx: &Context) {
     let Ok(endpoints) = endpoint::endpoints(true, cx).await else {
         return;
@@ -138,7 +139,7 @@ impl DisarmArgs {
         members: &[PbMember],
     ) -> Result<Vec<PbAlarmMember>> {
         if let Some(name) = &self.member {
-            // A removed member is not listed, but its alarm may be left.
+            // A removed member is no longer listed but can still have an alarm, so make its ID selectable too.
             let removed = alarms.iter().map(|alarm| alarm.member_id);
             let removed = removed.filter(|id| members.iter().all(|member| member.id != *id));
             let mut known = members.to_vec();

@@ -31,7 +31,7 @@ struct Alarm {
 }
 
 impl AlarmOutput {
-    /// The active or the disarmed alarms, and the members with their names.
+    /// Combines the active or disarmed alarms with the member names.
     pub fn new(response: PbAlarmResponse, members: &[PbMember]) -> Self {
         let name = |id| {
             let member = members.iter().find(|member| member.id == id)?;
@@ -48,7 +48,7 @@ impl AlarmOutput {
         }
     }
 
-    /// Writes a sentence for each alarm: the table would look like that of `alarm list`.
+    /// Writes a sentence for each disarmed alarm, because a table would look like the active alarms of `alarm list`.
     pub(super) fn write_disarmed(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.alarms.iter().try_for_each(|alarm| {
             let name = alarm.name.as_deref().unwrap_or_default();
@@ -94,7 +94,7 @@ impl Output for AlarmOutput {
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
         let mut alarms = self.response.alarms.iter();
         match format {
-            // Go's text of the message: fields with the value 0 are left out.
+            // Imitate Go's protobuf text format, which omits fields that are 0.
             WriteOut::Simple => alarms.try_for_each(|alarm| {
                 let member =
                     (alarm.member_id != 0).then(|| format!("memberID:{}", alarm.member_id));

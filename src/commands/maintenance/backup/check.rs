@@ -34,7 +34,7 @@ not 0.
 After 'backup follow', the snapshot before it and the changes between them must give each checked
 snapshot. Later changes are read completely.";
 
-/// How often the check begins with a new list of backups.
+/// The maximum number of attempts, if another job keeps removing the backups that are being checked.
 const MAX_REPEATS: usize = 5;
 
 /// Check the newest backup of each cluster for damage
@@ -63,7 +63,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
     )
 }
 
-/// None if another job has replaced all backups of a cluster meanwhile.
+/// Checks the selected backups once. Returns `None` if another job replaced all backups of a cluster during the check.
 async fn check_location(
     args: &CheckArgs,
     cx: &Context,
@@ -89,7 +89,7 @@ async fn check_location(
     };
     backups.retain(|it| !it.is_piped);
     if !args.all {
-        // Up to the newest good one, since others can have a wrong time.
+        // Keep each cluster's newest good backup and all newer ones, because a backup with a problem may have a wrong time.
         let mut clusters = HashSet::new();
         backups.reverse();
         backups.retain(|it| {
@@ -101,7 +101,7 @@ async fn check_location(
         });
         backups.reverse();
     }
-    // A backup that cannot be checked, such as one for an older key, does not keep the others from being checked.
+    // Collect the errors, so that one uncheckable backup (encrypted for an older key, say) does not stop the other checks.
     let mut unchecked = Vec::new();
     for backup in &mut backups {
         match check(backup, &location, args, cx).await {
@@ -157,7 +157,8 @@ async fn check_location(
                 .filter(|it| it.name.cluster == cluster)
                 .cloned(),
         );
-        // The reason, such as a missing key, is that of the snapshot.
+        // Skip the changes if the newest snapshot could not be checked: they would fail for the same reason, such as a missing
+        // key.
         let newest = own.last().map(|it| it.name);
         let Some(name) = newest.filter(|it| unchecked.iter().all(|(name, _)| name != it)) else {
             continue;
@@ -182,7 +183,7 @@ async fn check_location(
     Outcome::of_verdict(printer.print(&BackupListOutput::from(backups)), failure).map(Some)
 }
 
-/// The directory and the name, if the address is that of one snapshot.
+/// Splits the address into directory and file name, if it refers to a single snapshot rather than a backup location.
 fn split_snapshot<'a>(address: &'a Address, cx: &Context) -> Option<(Address, &'a str)> {
     let (directory, name) = address.split()?;
     let has_form = |form: &Form| name.ends_with(&format!(".db{}", form.suffix()));
@@ -190,7 +191,8 @@ fn split_snapshot<'a>(address: &'a Address, cx: &Context) -> Option<(Address, &'
     let is_one = match cx.storage().bucket(address).ok()? {
         None => address.as_written().is_file() || is_named && !address.as_written().exists(),
         Some(_) if Form::ALL.iter().any(has_form) => true,
-        // Some programs mark a folder with an empty object. An object can also have the name of a prefix with backups.
+        // An object at this address need not be a snapshot: some programs create an empty object for a folder, and an object can
+        // share its name with a prefix that holds backups.
         Some(object) => {
             (is_named || matches!(object.size(), Ok(Some(1..))))
                 && !Location::Bucket(Box::new(object)).has_backups()
@@ -199,7 +201,8 @@ fn split_snapshot<'a>(address: &'a Address, cx: &Context) -> Option<(Address, &'
     is_one.then_some((directory, name))
 }
 
-/// Adds the result to the backup, and records it. An error means that there is no result.
+/// Checks one backup, updates `backup` with the verdict, and records the verdict in the store. An error means that there is no
+/// verdict.
 async fn check(
     backup: &mut Backup,
     location: &Location,
@@ -224,7 +227,7 @@ async fn check(
         Err(error) if error.kind() == Kind::Unhealthy => Verdict::Damaged(error.to_string()),
         Err(error) => return Err(error),
     };
-    // With --boot, the cause of a failure can be the installed etcd.
+    // Don't record a failure with --boot, because the installed etcd may be at fault rather than the backup.
     if matches!(verdict, Verdict::Good) || !args.boot.is_given() {
         backup.record(&verdict, location, cx.reporter());
     }

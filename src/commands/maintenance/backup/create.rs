@@ -72,7 +72,7 @@ pub struct CreateArgs {
     must_be_current: bool,
 }
 
-/// How often a backup is made again because another machine has uploaded one with its name.
+/// How often to retry a backup when another machine has uploaded one with the same name.
 const MAX_CONFLICTS: usize = 10;
 
 pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -95,7 +95,7 @@ pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) 
     Ok(Outcome::DONE)
 }
 
-/// Creates a missing directory if a person agrees. In a script it is often a disk that is not mounted.
+/// Offers to create a missing directory, but only interactively, because in a script the cause is often an unmounted disk.
 fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
     let Some(path) = address.file().filter(|_| cx.is_interactive()) else {
         return Ok(());
@@ -104,15 +104,15 @@ fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
         .symlink_metadata()
         .is_err_and(|it| it.kind() == ErrorKind::NotFound);
     let is_url = address.intended_url().is_some() || path.to_string_lossy().contains("://");
-    let question = format!(
+    let prompt = format!(
         "The directory {} does not exist. Create it?",
         path.display()
     );
-    if !is_missing || is_url || !cx.offer(&question) {
+    if !is_missing || is_url || !cx.offer(&prompt) {
         return Ok(());
     }
     let mut builder = DirBuilder::new();
-    // A backup has all keys and secrets.
+    // Restrict access to the owner, because a backup contains all keys and secrets.
     #[cfg(unix)]
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     builder.recursive(true).create(path).map_err(|error| {
@@ -122,7 +122,8 @@ fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
 }
 
 impl CreateArgs {
-    /// For a follower, whose files say which users a snapshot has.
+    /// The arguments for the snapshots of `backup follow`. These must be current, because the change files record which users a
+    /// snapshot has.
     pub(super) fn new(location: &Address, encoding: &EncodingOptions, keep: &KeepOptions) -> Self {
         Self {
             location: Some(location.clone()),
@@ -153,7 +154,8 @@ async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
     ))
 }
 
-/// MinIO lists nothing below the name of an object. With a policy, retention fails instead.
+/// Warns if the store's listing lacks the new backup, as happens on MinIO when the location is also an object's name. With a
+/// retention policy, pruning fails instead.
 async fn warn_if_unlisted(location: &Location, name: BackupName, cx: &Context) {
     let last = in_thread(location, move |it| it.last_name(name.cluster)).await;
     if last.is_ok_and(|last| last < Some(name)) {
@@ -178,7 +180,8 @@ pub(super) async fn save_backup(
         match Box::pin(back_up(args, location.as_ref(), &encoding, cx)).await {
             Err(error) if error.kind() == Kind::ConditionNotMet && conflicts < MAX_CONFLICTS => {
                 conflicts += 1;
-                // A store can fail to list the other backup, and only the next second gives another name.
+                // Wait before retrying: the store may not list the other backup yet, and then the name changes only with the next
+                // second.
                 tokio::time::sleep(Duration::from_millis(250)).await;
             }
             made => break made?,
@@ -187,7 +190,7 @@ pub(super) async fn save_backup(
     Ok((location, name, record))
 }
 
-/// Applies the --keep options after a new backup, and returns the names of the removed ones.
+/// Applies the --keep options after a new backup, and returns the names of the removed backups.
 pub(super) async fn retain(
     args: &CreateArgs,
     location: &Location,
@@ -256,12 +259,13 @@ async fn back_up(
             name.timestamp()
         ));
     }
-    // Before the snapshot: a backup that another machine makes meanwhile can have a higher revision.
+    // Read the catalog before taking the snapshot, because a backup that another machine makes meanwhile can have a higher
+    // revision.
     let recent = match location {
         Some(location) => Some(in_thread(location, move |it| Catalog::recent(it, cluster)).await?),
         None => None,
     };
-    // With a policy, all backups are read afterwards.
+    // Warn only if there is no retention policy, because pruning later reads all backups and reports their problems.
     if let Some(problems) = recent
         .as_ref()
         .filter(|_| args.keep.policy().is_empty())
@@ -270,7 +274,7 @@ async fn back_up(
         cx.reporter().warn_always(&problems);
     }
     let previous = recent.as_ref().and_then(Catalog::newest);
-    let (changes, position) = place_in_history(args, recent.as_ref(), &mut source, cx).await?;
+    let (changes, position) = locate_in_history(args, recent.as_ref(), &mut source, cx).await?;
     let now = position.unwrap_or(Position {
         revision: source.status.header.unwrap_or_default().revision,
         ..Position::default()
@@ -313,7 +317,7 @@ async fn back_up(
     source.warn_if_old(cx);
     if let Some(position) = &position {
         record.set_position(position);
-        // A proxy passes each request to another member.
+        // The snapshot can still be stale, because a proxy may send each request to a different member.
         if record.revision < position.revision {
             cx.reporter().warn_always(&format!(
                 "the snapshot lacks confirmed writes: it has revision {}, and the cluster had {}; connect to the members",
@@ -332,15 +336,17 @@ async fn back_up(
         let record = record.clone();
         in_thread(location, move |it| it.write_record(name, &record)).await?;
     }
-    // Once for a location. Without one, a schedule would repeat it in every run.
+    // Print the reminder only for a location's first backup. Without a location, print it only for a person, because a scheduled
+    // job would repeat it in every run.
     if previous.is_none() && (location.is_some() || cx.reporter().is_for_people()) {
         mention_kubernetes(&source.endpoint, cx).await;
     }
     Ok((name, record))
 }
 
-/// Lets the member catch up. Returns the saved changes and the position, if the cluster has confirmed one.
-async fn place_in_history(
+/// Waits for the member to catch up. Returns the saved changes and the cluster's position, or neither if no position was
+/// confirmed.
+async fn locate_in_history(
     args: &CreateArgs,
     recent: Option<&Catalog>,
     source: &mut Source,
@@ -348,7 +354,7 @@ async fn place_in_history(
 ) -> Result<(Option<Changes>, Option<Position>)> {
     let header = source.status.header.unwrap_or_default();
     let changes = match recent.filter(|it| !it.backups().is_empty()).cloned() {
-        // A listing that fails must not prevent the next backup.
+        // Ignore a listing error, because it must not prevent the next backup.
         Some(catalog) => in_thread(&catalog.location().clone(), move |_| {
             Changes::read(&catalog, header.cluster_id)
         })
@@ -400,7 +406,7 @@ async fn store(
     Ok(record)
 }
 
-/// Applies the policy to the cluster of the `new` backup.
+/// Applies the retention policy to the `new` backup's cluster. Returns the names of the removed backups.
 fn remove_old(
     location: &Location,
     new: BackupName,
@@ -437,7 +443,7 @@ async fn save(
     let fetched = within_timeout(&source.endpoint, cx, save).await?;
     let (unfinished, reporter) = (draft.handle()?, cx.reporter().clone());
     let mut filled = samples.clone();
-    // The checksum has been verified.
+    // `save` has verified the checksum, so only the content is left to check.
     let inspected = tokio::task::spawn_blocking(move || {
         let file = MappedFile::of(unfinished)?;
         let backend = Backend::parse(&file);

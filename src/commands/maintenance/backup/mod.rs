@@ -57,7 +57,7 @@ pub struct SelectionArgs {
 }
 
 impl SelectionArgs {
-    /// The selected backups. Without any, a note names the snapshots of other programs.
+    /// Reads the selected backups. If the location has none, a note lists any snapshots made by other programs.
     fn catalog(&self, cx: &Context) -> Result<Catalog> {
         Ok(self.all_until(None, cx)?.of_cluster(self.cluster))
     }
@@ -81,7 +81,7 @@ impl SelectionArgs {
         Some(backup.snapshot(&location, &cx.storage()))
     }
 
-    /// The backups of all clusters. Only the selected ones up to a time are needed.
+    /// Reads the catalog of all clusters, giving priority to the selected cluster's backups up to `time`.
     fn all_until(&self, time: Option<i64>, cx: &Context) -> Result<Catalog> {
         let is_needed = |name: BackupName| {
             name.is_until(time) && self.cluster.is_none_or(|id| id == name.cluster)
@@ -95,7 +95,7 @@ impl SelectionArgs {
     }
 }
 
-/// The number of foreign snapshots that a note names.
+/// The maximum number of foreign snapshots to list in a note.
 const MAX_NAMED: usize = 5;
 
 fn mention_foreign(catalog: &Catalog, cx: &Context) {
@@ -120,7 +120,7 @@ fn mention_foreign(catalog: &Catalog, cx: &Context) {
     ));
 }
 
-/// Works on a location in another thread, so that a signal can end the wait for an object store.
+/// Runs blocking work on a location in another thread, so that a signal can interrupt the wait for an object store.
 async fn in_thread<T: Send + 'static>(
     location: &Location,
     work: impl FnOnce(&Location) -> Result<T> + Send + 'static,

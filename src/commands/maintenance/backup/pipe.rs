@@ -13,8 +13,8 @@ use tokio::process::{Child, ChildStdin};
 use crate::commands::maintenance::snapshot::save::Source;
 use crate::settings::context::Context;
 
-/// Runs `$1`, so that a pipeline fails if any part of it fails. Where `sh` does not support that, `bash` runs it. The output
-/// goes to stderr, since stdout has the output of etcdtool.
+/// A shell script that runs `$1` with `pipefail`, falling back to `bash` if `sh` lacks that option. The command's output goes to
+/// stderr, because stdout is for etcdtool's own output.
 const SCRIPT: &str = r#"exec >&2
 if (set -o pipefail) 2>/dev/null; then set -o pipefail
 elif command -v bash >/dev/null; then exec bash -o pipefail -c "$1"
@@ -31,7 +31,7 @@ pub(super) async fn pipe(
 ) -> Result<BackupRecord> {
     let revision = source.status.header.unwrap_or_default().revision;
     let mut receiver = Receiver::start(command, name, revision, cx)?;
-    let write = async |piece: &[u8]| receiver.write(piece).await;
+    let write = async |chunk: &[u8]| receiver.write(chunk).await;
     let mut record = source
         .send(name, (&Encoding::default(), samples), cx, write)
         .await?;
@@ -40,12 +40,12 @@ pub(super) async fn pipe(
     Ok(record)
 }
 
-/// A running command. Dropping it kills the command and its children before their input ends: they would otherwise complete
-/// the upload of an incomplete snapshot.
+/// The running `--pipe` command. Dropping it kills the command and its children before their stdin is closed, because they would
+/// otherwise finish uploading an incomplete snapshot.
 struct Receiver {
     child: Child,
     stdin: Option<ChildStdin>,
-    /// The last piece, which the command gets once the snapshot has been checked.
+    /// The last chunk, held back until the snapshot has been checked.
     last: Vec<u8>,
 }
 
@@ -59,7 +59,8 @@ impl Receiver {
             .env("ETCD_BACKUP_REVISION", revision.to_string())
             .stdin(Stdio::piped());
         if !cx.is_interactive() {
-            // Only the group of a terminal's foreground can prompt for a passphrase.
+            // Interactively, stay in the same process group, because only the terminal's foreground group can prompt for a
+            // passphrase.
             process::separate_group(&mut shell);
         }
         let mut child = shell.spawn().map_err(|error| {
@@ -73,8 +74,8 @@ impl Receiver {
         })
     }
 
-    async fn write(&mut self, piece: &[u8]) -> Result<()> {
-        let previous = std::mem::replace(&mut self.last, piece.to_vec());
+    async fn write(&mut self, chunk: &[u8]) -> Result<()> {
+        let previous = std::mem::replace(&mut self.last, chunk.to_vec());
         self.pass_on(&previous).await
     }
 

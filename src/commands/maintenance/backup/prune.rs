@@ -1,4 +1,4 @@
-//! `backup prune`, and the options for retention that `backup create` has as well.
+//! `backup prune`, and the retention options that it shares with `backup create`.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -29,7 +29,7 @@ kept, and so are damaged ones, which 'backup list' shows. A backup is removed on
 one has been verified, which reads all of that one. The options also apply to archived backups, and
 to the leftovers of interrupted jobs. The command fails if the store does not return a backup.";
 
-/// The number of failed removals after which no more are tried, since each failure takes all its retries.
+/// Give up after this many failed removals, because each failure uses up all its retries.
 const MAX_FAILED_REMOVALS: usize = 5;
 
 /// Remove old backups
@@ -85,7 +85,7 @@ impl KeepOptions {
             within: self.keep_within,
             changes: self.keep_changes,
         };
-        // Alone, the limit for changes removes no snapshot.
+        // --keep-changes on its own must not remove any snapshot, so keep them all.
         if policy.is_empty() && self.keep_changes.is_some() {
             policy.last = u32::MAX;
         }
@@ -142,7 +142,7 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
     Ok(Outcome::DONE)
 }
 
-/// Verifies each backup that the policy asks for.
+/// Builds the prune plan, verifying each backup that the policy needs verified first.
 fn verified_plan(
     args: &PruneArgs,
     policy: &RetentionPolicy,
@@ -171,7 +171,7 @@ fn verified_plan(
     }
 }
 
-/// Runs a plan. If one backup cannot be removed, such as a locked one, the others still are.
+/// Carries out a prune plan. If one backup cannot be removed, for example because it is locked, the others still are.
 pub(super) fn remove(plan: &PrunePlan, location: &Location) -> Result<()> {
     for backup in plan.unrecorded() {
         location.record_history(backup).map_err(|error| {

@@ -1,4 +1,4 @@
-//! Gives a new backup a name after those of the earlier ones.
+//! Reserves a name for a new backup that sorts after all earlier names.
 
 use std::fs::{self, File};
 use std::io::ErrorKind;
@@ -10,12 +10,12 @@ use etcdtool_client::base::error::{Error, Result, system_reason};
 
 use super::in_thread;
 
-/// Names differ by at least a second.
+/// How often to retry a taken name. Names have a resolution of one second.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// A name after all others of its cluster: retention and the search for restores rely on that order, also if clocks differ.
-/// In a directory, no other process uses it until this is dropped. A bucket has no such lock, which would need the permission
-/// to delete: there the second upload with a name is refused.
+/// A backup name that sorts after all others of its cluster, even if clocks differ. Retention and restore detection rely on that
+/// order. In a directory, a lock file reserves the name until this is dropped. A bucket has no lock, because that would need
+/// permission to delete; instead it refuses a second upload with the same name.
 pub(super) struct ReservedName {
     pub(super) name: BackupName,
     lock: Option<PathBuf>,
@@ -35,7 +35,7 @@ impl ReservedName {
                     _ => return Ok(reserved),
                 }
             }
-            // Only a name that is ahead of this clock is a reason to take a time that has not come.
+            // Use a future time only if an existing name is already ahead of this clock; otherwise wait for the next second.
             if name > BackupName::now(cluster) {
                 name = name.next();
             } else {
@@ -45,12 +45,12 @@ impl ReservedName {
         }
     }
 
-    /// None if another process has the name.
+    /// Tries to lock a name. Returns `None` if another process holds it.
     fn lock(location: &Location, name: BackupName) -> Result<Option<Self>> {
         let Location::Directory(directory) = location else {
             return Ok(Some(Self { name, lock: None }));
         };
-        // `remove_abandoned` removes it after a crash.
+        // After a crash, `remove_abandoned` cleans up this file.
         let lock = directory.join(format!("{}.lock.part", name.record()));
         match File::create_new(&lock) {
             Ok(_) => {
@@ -69,7 +69,7 @@ impl ReservedName {
 impl Drop for ReservedName {
     fn drop(&mut self) {
         if let Some(lock) = &self.lock {
-            // `backup create` removes it a day later.
+            // Ignore an error, because `backup create` removes a leftover lock file a day later.
             let _ = fs::remove_file(lock);
         }
     }

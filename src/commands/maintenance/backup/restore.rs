@@ -61,7 +61,7 @@ impl RestoreArgs {
         self.at.as_ref().map(|it| it.seconds)
     }
 
-    /// Asks on a terminal if another time is probably meant.
+    /// Warns if the user probably meant a different time, and asks for confirmation on a terminal.
     fn confirm_time(&self, cx: &Context) -> Result<()> {
         let Some((at, warning)) = self
             .at
@@ -84,7 +84,7 @@ impl RestoreArgs {
     }
 }
 
-/// Half of etcd's default quota. A larger database with appended changes is compacted.
+/// A database with appended changes is compacted if it exceeds this size, which is half of etcd's default quota.
 const MAX_SIZE: u64 = 1 << 30;
 
 pub(super) async fn run(
@@ -144,7 +144,7 @@ pub(super) async fn run(
     }
     let verdict = Verdict::Damaged(error.reason());
     backup.record(&verdict, catalog.location(), reporter);
-    // An older backup has less data, so the user decides.
+    // Don't fall back to an older backup automatically: it has less data, so the user must decide.
     Err(match chosen.previous {
         Some(previous) => {
             let time = previous.timestamp();
@@ -162,7 +162,7 @@ async fn restore_changes(
 ) -> Result<Outcome> {
     args.options.check_early(cx.reporter(), printer)?;
     let snapshot = route.open(MAX_SIZE, Damage::Record, &cx.storage())?;
-    // All machines must get the same state, although the follower continues.
+    // Pin the last file in the printed command, so that all machines restore the same state while `backup follow` keeps running.
     let mut command = ["backup", "restore"].map(str::to_owned).to_vec();
     command.push(args.selection.location.to_string());
     let flags = [

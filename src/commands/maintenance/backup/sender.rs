@@ -1,4 +1,4 @@
-//! What a backup needs of the member that sends its snapshot.
+//! Streams a backup's snapshot from its source member, and builds the backup's record.
 
 use etcdtool_backups::catalog::{BackupName, BackupRecord, Samples};
 use etcdtool_backups::save::{Check, Fetched};
@@ -24,7 +24,7 @@ impl Source {
         )
     }
 
-    /// Checks the pages of a snapshot while they pass to `write`, and fills the samples.
+    /// Streams a snapshot to `write`, checking its pages and filling the samples on the way.
     pub(super) async fn send(
         &self,
         name: BackupName,

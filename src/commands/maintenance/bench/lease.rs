@@ -85,7 +85,7 @@ async fn measure(
     })
 }
 
-/// Renews a lease on the stream of the client; a stream that has failed is replaced the next time.
+/// Renews a lease on the client's stream. A failed stream is dropped, and the next call opens a new one.
 async fn renew(connection: &Connection, stream: &RefCell<Option<Renewals>>, id: i64) -> Result<()> {
     let renewals = match stream.take() {
         Some(mut renewals) => {

@@ -48,7 +48,7 @@ pub(super) async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) ->
     let keys = Keys::new(&args.prefix, DIGITS, 0);
     let mut session = Session::start("lock", &args.load, Some(&keys), cx, printer).await?;
     let clients = session.plan.clients;
-    // Leases are renewed three times per TTL: those of many clients less often, so that this is no load of its own.
+    // Leases are renewed three times per TTL, so use a longer TTL for many clients; otherwise the renewals would add load.
     let ttl = args.ttl.unwrap_or_else(|| (clients as i64 / 50).max(10));
     let locks = args.locks.map_or(clients, |locks| locks as usize);
     let mut sessions = Vec::new();
@@ -63,7 +63,7 @@ pub(super) async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) ->
     }
 }
 
-/// `sessions` receives a session per client, which has to be closed.
+/// Runs the benchmark. Adds one session per client to `sessions`, which the caller must close.
 async fn measure(
     session: &mut Session<'_>,
     keys: &Keys,
@@ -84,12 +84,12 @@ async fn measure(
         let session = session.ok_or_else(|| Error::failed("no such client"))?;
         let name = keys.key((client.number % locks.max(1)) as u64);
         let taken = lock.time(async {
-            let mut place = concurrency::join(session, &name, b"").await?;
+            let mut waiter = concurrency::join(session, &name, b"").await?;
             tokio::select! {
-                waited = place.wait(session) => waited?,
+                waited = waiter.wait(session) => waited?,
                 lost = session.lost() => return Err(lost),
             }
-            Ok(place)
+            Ok(waiter)
         });
         unlock.time(taken.await?.leave(session)).await
     });
@@ -101,7 +101,7 @@ async fn measure(
     })
 }
 
-/// Revokes the leases of all sessions, and with them deletes their keys.
+/// Revokes the leases of all sessions, which also deletes their keys.
 async fn close(sessions: Vec<concurrency::Session>) -> Result<i64> {
     stream::iter(sessions.into_iter().map(Ok))
         .try_for_each_concurrent(MAX_CONCURRENT, async |session| {

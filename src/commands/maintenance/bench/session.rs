@@ -127,7 +127,7 @@ impl<'a> Session<'a> {
         if let Some(keys) = keys {
             keys.check_unused(cx.connector()).await?;
         }
-        let question = match load::count_all_keys(cx.connector()).await? {
+        let key_status = match load::count_all_keys(cx.connector()).await? {
             Some(0) => None,
             Some(others) => Some(format!("holds {}", counted(others, "key", "keys"))),
             None => Some("may hold keys".to_owned()),
@@ -136,10 +136,12 @@ impl<'a> Session<'a> {
             yes: options.yes,
             dry_run: false,
         };
-        if let Some(question) = question
+        if let Some(key_status) = key_status
             && cx.must_ask(guard)
         {
-            cx.agree(&format!("Run the benchmark on a cluster that {question}?"))?;
+            cx.agree(&format!(
+                "Run the benchmark on a cluster that {key_status}?"
+            ))?;
         }
         Ok(Self {
             cx,
@@ -150,7 +152,7 @@ impl<'a> Session<'a> {
         })
     }
 
-    /// Deletes the keys, and finishes.
+    /// Deletes the benchmark's keys, and prints the result.
     pub(super) async fn finish_keys(
         mut self,
         ended: LoadResult<Report>,
@@ -161,7 +163,7 @@ impl<'a> Session<'a> {
         self.finish(ended, cleaned)
     }
 
-    /// Prints the answer.
+    /// Prints the result and returns the outcome, or reports why the load stopped early.
     pub(super) fn finish(self, ended: LoadResult<Report>, cleaned: Cleaned) -> Result<Outcome> {
         let report = match ended {
             Ok(report) => report,

@@ -110,7 +110,7 @@ impl WatchArgs {
         self.streams.min(self.watchers) as usize
     }
 
-    /// The number of watchers of one of `keys` keys.
+    /// How many watchers receive the events of `key`, out of `keys` keys in total.
     fn watchers_of(&self, key: u64, keys: u64) -> u64 {
         let watchers = u64::from(self.watchers);
         if self.per_key {
@@ -129,7 +129,7 @@ struct Puts<'a> {
 }
 
 impl Puts<'_> {
-    /// Starts to watch from the present revision on. Returns the streams, which share the watchers.
+    /// Creates the watchers, starting after the current revision, and returns the streams that they are spread over.
     async fn watchers(&self, session: &Session<'_>, mut kv: KvClient) -> Result<Vec<Watcher>> {
         let count = GetOptions::new().with_count_only();
         let present = kv.get(self.keys.key(0), Some(count)).await?;
@@ -161,7 +161,7 @@ impl Puts<'_> {
         Ok(streams)
     }
 
-    /// Writes so that each watcher receives an event, and waits for them: from then on all watches are active.
+    /// Sends every watcher one event and waits for it to arrive, so that all watches are active before the measurement.
     async fn reach_each_watcher(&self, kv: &KvClient) -> Result<()> {
         let keys = if self.args.per_key {
             self.keys.count.min(u64::from(self.args.watchers))

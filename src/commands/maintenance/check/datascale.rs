@@ -31,7 +31,7 @@ Ctrl-C.";
 pub(crate) const KEY_SIZE: usize = 512;
 pub(crate) const VALUE_SIZE: usize = 512;
 
-/// The name of the metric.
+/// The metric for a member's resident memory.
 pub(crate) const MEMORY: &str = "process_resident_memory_bytes";
 
 /// Measure how much memory a member needs to hold data
@@ -65,7 +65,7 @@ impl DatascaleArgs {
         Keys::new(&self.prefix, KEY_SIZE, VALUE_SIZE)
     }
 
-    /// The result, from the member's memory before and after.
+    /// Builds the output from the member's memory usage before and after the load.
     pub(crate) fn scale<'a>(
         &self,
         endpoint: &'a str,
@@ -91,7 +91,7 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    // Checks the format before anything is written.
+    // Check the output format now, so that a usage error comes before any write.
     printer.check::<CheckDatascaleOutput<'_>>()?;
     let (plan, keys) = (args.plan(), args.keys());
     keys.check_unused(cx.connector()).await?;

@@ -19,7 +19,7 @@ use crate::settings::context::Context;
 #[derive(Clone, Debug, Subcommand)]
 pub enum CheckCommand {
     Perf(perf::PerfArgs),
-    // This abbreviation is ambiguous without an alias.
+    // The alias keeps `d` working, which would otherwise be ambiguous with `disk`.
     #[command(alias = "d")]
     Datascale(datascale::DatascaleArgs),
     Disk(disk::DiskArgs),
@@ -75,7 +75,7 @@ impl LoadOptions {
         self.pick(["s", "m", "l", "xl"])
     }
 
-    /// The value for this size.
+    /// Picks the value for the selected load size.
     fn pick<T>(&self, [s, m, l, xl]: [T; 4]) -> T {
         match self.size {
             Size::Small => s,
@@ -85,8 +85,8 @@ impl LoadOptions {
         }
     }
 
-    /// Writes a new key with each request, waits for `then`, and deletes the keys. Returns the signal that ended this early,
-    /// if one did.
+    /// Writes a new key with each request, awaits `then`, and deletes the keys. The result includes the signal that interrupted
+    /// the run, if any.
     pub(crate) async fn run<T>(
         &self,
         load: &mut Load<'_>,

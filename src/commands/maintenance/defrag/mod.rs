@@ -74,7 +74,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     let is_on_terminal = printer.is_terminal() && matches!(printer.format(), Format::Ours(_));
     let mut show = printer.series::<DefragOutput>()?;
-    // Free space comes in pages of at least 4 KiB, so a smaller size lacks its unit.
+    // Free space comes in pages of at least 4 KiB, so the user probably forgot the unit of a smaller size.
     if let Some(MinFree::Bytes(bytes @ 1.0..4096.0)) = args.if_free {
         cx.reporter().warn(&format!(
             "--if-free {bytes} means {bytes} bytes, which nearly every member can free: add a unit, as in 20% or 500MB"
@@ -125,7 +125,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     if !args.keep_going
         && let Some(error) = failure
     {
-        // If no member responds, --keep-going does not help.
+        // If no member responds, --keep-going would not help, so prefer the connection error's own hint.
         let own = targets.failed.iter().find_map(|(_, it)| it.hint_message());
         return Err(match own.filter(|_| !has_response) {
             Some(hint) => error.hint(hint),
@@ -138,7 +138,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     defragment(args, targets, cx, show, is_on_terminal).await
 }
 
-/// Warns if the version of a member is known to lose data through a defragmentation.
+/// Warns if a member runs an etcd version that is known to lose data when it defragments.
 pub(in crate::commands) fn warn_of_faults(members: &[Target], cx: &Context) {
     let versions = members.iter().map(|it| it.status.version.as_str());
     for risk in risks_of_defragmenting(versions) {
@@ -160,7 +160,7 @@ pub(in crate::commands) fn no_answer(targets: &Targets, message: &str) -> Option
     (!targets.failed.is_empty()).then_some(error)
 }
 
-/// Adds the error of a member.
+/// Adds a member's error to `error` as a cause.
 fn add(error: Error, (name, other): &(String, Error)) -> Error {
     match other.causes() {
         [] => error.cause(Stage::Connect, Some(name.clone()), other.message()),
@@ -182,8 +182,8 @@ async fn defragment(
     for (target, number) in members.by_ref() {
         let name = target.label().to_owned();
         let start = Instant::now();
-        let place = (number, count);
-        let done = match defragment_one(&target, place, is_on_terminal, &mut signals, cx).await {
+        let position = (number, count);
+        let done = match defragment_one(&target, position, is_on_terminal, &mut signals, cx).await {
             Err(error) if error.is_signal() => return Err(error),
             done => done,
         };
@@ -207,7 +207,7 @@ async fn defragment(
         return Ok(Outcome::DONE);
     };
     let kind = match first.kind() {
-        // Code 3 would mean that nothing was changed.
+        // Exit code 3 would mean that nothing was changed, so use 6 once a member has been defragmented.
         Kind::Unreachable if has_changed => Kind::Unhealthy,
         kind => kind,
     };
@@ -224,8 +224,8 @@ async fn defragment(
     })
 }
 
-/// Defragments the member with this number among all, and returns its status afterwards. A signal ends only the command.
-/// If `is_replaced`, a terminal shows the member only until the caller prints its result.
+/// Defragments member `number` of `count`, and returns its new status. A signal ends the command, but the member carries on. If
+/// `is_replaced`, the progress line on a terminal is temporary, and the caller prints the result in its place.
 pub(in crate::commands) async fn defragment_one(
     target: &Target,
     (number, count): (usize, usize),

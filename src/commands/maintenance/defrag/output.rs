@@ -86,7 +86,7 @@ impl DefragOutput {
         }
     }
 
-    /// A completed defragmentation without the status before and after it.
+    /// A completed defragmentation for which the member's status was not requested.
     pub fn unseen(endpoint: &Endpoint, took: Duration) -> Self {
         Self {
             endpoint: endpoint.to_string(),

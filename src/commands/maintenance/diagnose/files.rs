@@ -38,7 +38,8 @@ pub(super) struct Files {
 }
 
 impl FileOptions {
-    /// Whether files are the only source. Files can be of any cluster, so the default endpoint is not used with them.
+    /// Whether to use only the files and no cluster. The files may come from any cluster, so the default endpoint is not used
+    /// with them.
     pub(super) fn are_alone(&self, cx: &Context) -> bool {
         let mut settings = cx.settings().explained.iter();
         let has_cluster = settings.any(|it| {
@@ -79,7 +80,7 @@ impl FileOptions {
 }
 
 impl Files {
-    /// With a cluster, the question is its present state. Without one, it is the state at the end of each log.
+    /// Sets the time that the diagnosis is about: now if a cluster responds, and otherwise the end of each log.
     pub(super) fn set_time(&mut self, seen: Option<&Observation>) {
         for log in &mut self.logs {
             match seen {
@@ -114,7 +115,7 @@ fn is_stdin(path: &Path) -> bool {
 
 fn read_log(path: &Path, cx: &Context) -> Result<LogOutput> {
     let name = if is_stdin(path) {
-        // Scripts see this name in the results.
+        // This name appears in the results, so scripts depend on it.
         "the log".to_owned()
     } else {
         path.display().to_string()

@@ -35,7 +35,7 @@ Examples:
 Prints the causes, the most likely first, each with its evidence and a remedy. It changes nothing.
 Exit code 0 if nothing was found, 6 for a cause or if too little could be checked.";
 
-/// How many repeated messages without a rule are printed on stderr.
+/// The maximum number of repeated log messages that match no rule to print on stderr.
 const MAX_MESSAGES: usize = 10;
 
 /// Find out why the cluster is slow, or why a member does not start
@@ -55,7 +55,7 @@ pub struct DiagnoseArgs {
 }
 
 impl DiagnoseArgs {
-    /// Whether it needs no cluster.
+    /// Whether the command reads saved measurements, and so needs no cluster.
     pub fn reads_file(&self) -> bool {
         self.from.is_some()
     }
@@ -81,7 +81,7 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
     let output = DiagnoseOutput::new(diagnosis, cx.connection_flags());
     let shown = printer.print(&output);
     for finding in &output.findings {
-        // Scripts compare stdout with `nothing found`.
+        // Print these on stderr, because scripts compare stdout with `nothing found`.
         cx.reporter().status(&format!("health: {}", finding.line()));
     }
     report_notes(&output, cx);
@@ -91,7 +91,7 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
     Outcome::of_verdict(shown, output.failure())
 }
 
-/// Prints the notes about the logs on stderr; of the repeated messages, only the most frequent ones.
+/// Prints the notes about the logs on stderr. Repeated messages are limited to the most frequent ones.
 fn report_notes(output: &DiagnoseOutput, cx: &Context) {
     let notes = || output.log_notes.iter().enumerate();
     let mut messages =

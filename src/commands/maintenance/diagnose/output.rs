@@ -129,7 +129,7 @@ struct NotChecked {
 }
 
 impl DiagnoseOutput {
-    /// `flags` select the cluster, for the commands in the output.
+    /// Builds the output. `flags` are the connection flags to add to suggested commands.
     pub fn new(diagnosis: Diagnosis, flags: &ConnectionFlags) -> Self {
         let findings = diagnosis.further_findings().into_iter();
         let Diagnosis {
@@ -204,7 +204,7 @@ impl FoundCause {
     }
 }
 
-/// The text can have parts of logs, keys and names, so it is escaped.
+/// Writes a labelled line. The text is escaped, because it can contain parts of logs, keys and names.
 fn line(out: &mut Text<'_>, label: &str, text: &str) -> io::Result<()> {
     out.item(label, Tone::Plain, &printable(text.as_bytes()))
 }

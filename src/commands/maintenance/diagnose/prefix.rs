@@ -1,4 +1,4 @@
-//! Names the keys behind a load of writes, which the metrics lack.
+//! Finds the key prefix that receives most of a write load, because the metrics do not show keys.
 
 use std::time::Duration;
 
@@ -11,10 +11,10 @@ use crate::settings::context::Context;
 /// The causes that come from writes to certain keys.
 const OF_WRITES: [&str; 3] = ["write-flood", "many-watchers", "lease-flood"];
 const SAMPLE: Duration = Duration::from_millis(1500);
-/// As in `/registry/pods/`.
+/// The number of path levels in a prefix, as in `/registry/pods/`.
 const LEVELS: usize = 2;
 
-/// Watches all keys for a moment, and only if a cause needs it: the watch is a load itself.
+/// Adds the busiest prefix as evidence. Watches all keys only briefly, and only if a cause needs it, because the watch adds load.
 pub(super) async fn add(diagnosis: &mut Diagnosis, cx: &Context) {
     let mut causes = diagnosis.causes.iter_mut();
     let Some(cause) = causes.find(|it| OF_WRITES.contains(&it.id)) else {

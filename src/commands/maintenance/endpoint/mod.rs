@@ -49,7 +49,7 @@ impl EndpointArgs {
     }
 }
 
-/// The client URLs of all members, each for its member only, or --endpoints.
+/// The endpoints to query: with `all`, every member's client URLs, each tied to that member; otherwise --endpoints.
 pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     if !all {
         return Ok(cx.settings().connection.endpoints.clone());
@@ -57,7 +57,7 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
     // A serializable read works without a majority.
     let listed = cluster::list_members(&cx.connection(), false).await?;
     if kv::is_of_kine(&listed) {
-        // It makes up its address.
+        // kine reports a made-up address, so keep the given endpoints.
         return Ok(cx.settings().connection.endpoints.clone());
     }
     let silent = listed
@@ -79,8 +79,8 @@ fn left_out(member: &PbMember) -> String {
     format!("the member at {peer_urls} has not started, and is left out")
 }
 
-/// An error without a message, because the rows show the reasons. It has the hint that the rows lack if no endpoint
-/// answered.
+/// Builds an error without a message, because the rows already show the reasons. If every endpoint failed, it carries the first
+/// error's hint, which the rows do not show.
 pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Error>>) -> Error {
     let verdict = Error::already_reported(kind);
     let errors: Option<Vec<_>> = errors.collect();
@@ -97,7 +97,7 @@ pub(super) fn warn(warnings: impl Iterator<Item = String>, cx: &Context) {
     }
 }
 
-/// Names the endpoints that failed on stderr if the format is one of etcdctl, which has no rows for them.
+/// Reports failed endpoints on stderr if the output format is etcdctl's, which has no rows for them.
 pub(super) fn warn_of_missing_rows<T>(
     answers: &[(String, Result<T>)],
     subject: &str,
@@ -116,7 +116,7 @@ pub(super) fn warn_of_missing_rows<T>(
     }
 }
 
-/// Code 6 if some endpoints failed, and the code of the failure if all did.
+/// Succeeds if all endpoints responded. Fails with exit code 6 if only some did, and with the failure's own code if none did.
 pub(super) fn outcome<T>(answers: &[(String, Result<T>)]) -> Result<Outcome> {
     if answers.iter().all(|(_, answer)| answer.is_ok()) {
         return Ok(Outcome::DONE);
@@ -126,7 +126,7 @@ pub(super) fn outcome<T>(answers: &[(String, Result<T>)]) -> Result<Outcome> {
     Err(verdict(kind, errors))
 }
 
-/// The kind of error if all endpoints failed: a refusal if there was one.
+/// The error kind to report if all endpoints failed, preferring `Refused`. `None` if any endpoint succeeded.
 pub(super) fn common_failure<T>(answers: &[(String, Result<T>)]) -> Option<Kind> {
     let kind = |(_, answer): &(String, Result<T>)| answer.as_ref().err().map(Error::kind);
     let kinds: Vec<_> = answers.iter().map(kind).collect::<Option<_>>()?;

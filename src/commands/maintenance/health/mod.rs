@@ -122,13 +122,13 @@ fn excludable_check() -> PossibleValuesParser {
 }
 
 impl HealthArgs {
-    /// The time of --wait.
+    /// How long --wait waits: zero without the flag, and forever without a value.
     pub fn patience(&self) -> Duration {
         self.wait
             .map_or(Duration::ZERO, |limit| limit.unwrap_or(Duration::MAX))
     }
 
-    /// Whether it needs no cluster.
+    /// Whether the command reads saved measurements, and so needs no cluster.
     pub fn reads_file(&self) -> bool {
         self.from.is_some()
     }
@@ -147,8 +147,8 @@ impl HealthArgs {
         }
     }
 
-    /// Names `--exclude` once if the check fails only because of the version of etcd, which no waiting changes. Different
-    /// versions do not count, because they can be an upgrade that is still running.
+    /// Suggests `--exclude versions`, once, if the etcd version is the only problem, because waiting won't fix that. Mixed
+    /// versions get no suggestion, because an upgrade may still be running.
     fn suggest_excluding_versions(&self, seen: &Observation, findings: &[Finding], cx: &Context) {
         const ADVICE: &str =
             "the etcd version is the only problem: add --exclude versions to ignore it";
@@ -163,7 +163,7 @@ impl HealthArgs {
         }
     }
 
-    /// Says what `--wait` is waiting for.
+    /// Reports what `--wait` is waiting for.
     fn report_waiting(&self, findings: &[Finding], cx: &Context) {
         let limit = self.wait.flatten();
         let limit = limit.map_or_else(String::new, |it| format!(" up to {}", go_duration(it)));
@@ -188,7 +188,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
     let mut findings = health::judge_excluding(&seen, &args.exclude);
     let is_for_person =
         checked::is_read_by_person(printer) || printer.is_terminal_table::<HealthOutput>();
-    // `diagnose` cannot look behind the gRPC proxy.
+    // Don't point to `diagnose` behind a gRPC proxy, because it cannot reach the members there.
     if is_for_person && seen.proxy.is_none() {
         output::reduce_commands(&mut findings);
     }
@@ -229,7 +229,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         backups: backups.transpose()?,
         causes: args.save.is_some(),
     };
-    // Before anything is sent, so that a wrong path is noticed at once.
+    // Check the --save path before sending any request, so that a mistake is noticed at once.
     if args.save.as_deref() == Some(Path::new("-")) {
         return Err(Error::usage("--save needs the name of a file"));
     }
@@ -253,7 +253,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         if args.nagios_code(&findings) == nagios::OK || start.elapsed() >= limit {
             break seen;
         }
-        // Messages have measured values, so they would differ each time.
+        // Compare checks and levels rather than messages, because messages contain measured values that differ every time.
         let problems = health::not_excluded(&findings).filter(|it| it.level >= Level::Unknown);
         let problems = Some(Vec::from_iter(problems.map(|it| (it.check, it.level))));
         if problems != reported {

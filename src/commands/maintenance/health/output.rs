@@ -115,10 +115,10 @@ impl HealthOutput {
     }
 }
 
-/// Leaves one command if there is no quorum: the other findings follow from that, and `diagnose` has the remedy.
+/// If the quorum is lost, suggests only `diagnose`, which has the remedy, because the other findings are consequences.
 pub(super) fn reduce_commands(findings: &mut [Finding]) {
     let is_lost = |finding: &Finding| finding.check == QUORUM && finding.level == Level::Critical;
-    // A single finding has the command for its own reason.
+    // Leave a single finding alone, because its command already fits its cause.
     if findings.len() < 2 || !findings.iter().any(is_lost) {
         return;
     }
@@ -136,7 +136,7 @@ impl Output for HealthOutput {
         out.in_tone(tone_of_verdict(self.verdict), |out| {
             write!(out, "{}", self.verdict.name())
         })?;
-        // Scripts compare the output for a healthy cluster with the verdict.
+        // Hide release notes from scripts, because they compare a healthy cluster's output with the bare verdict.
         let shows_notes = out.is_for_people() && !self.is_for_plugin;
         let is_shown =
             |it: &CheckResult| it.level != Level::Ok && (shows_notes || !it.is_release_note);
@@ -168,7 +168,7 @@ impl Output for HealthOutput {
         text.family("health_findings", "Number of results of a check.");
         for ((check, member, level, is_excluded), count) in levels {
             let mut labels = vec![("check", check), ("member", member), ("level", level)];
-            // A label on all samples would begin new time series for users without --exclude.
+            // Add the label only to excluded findings; otherwise users without --exclude would get new time series.
             labels.extend(is_excluded.then_some(("excluded", "true")));
             text.sample(&labels, count);
         }

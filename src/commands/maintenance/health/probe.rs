@@ -53,7 +53,7 @@ pub(super) async fn run(
     }
 }
 
-/// A refusal is a response, too: the probe does not log in.
+/// Turns a refusal into `Ok(None)`. The probe does not log in, so a refusal counts as a response.
 fn unless_refused<T>(answer: Result<T>) -> std::result::Result<Option<T>, String> {
     match answer {
         Ok(answer) => Ok(Some(answer)),
@@ -62,7 +62,7 @@ fn unless_refused<T>(answer: Result<T>) -> std::result::Result<Option<T>, String
     }
 }
 
-/// The member's port for the other members, if it is given or etcd's default.
+/// A connection to the member's peer port: `url` if given, or port 2380 if the endpoint uses etcd's default port 2379.
 fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
     let default = match cx
         .settings()
@@ -84,10 +84,11 @@ fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
     }))
 }
 
-/// Two kinds of members are live, though they do not respond for a long time, because a restart would begin anew: one that
-/// defragments, and one that has started and waits for a majority. The second accepts connections of clients, and sends nothing.
+/// The liveness probe. It also passes for two kinds of unresponsive member, because a restart would only make them start over:
+/// one that is defragmenting, and one that has just started and is waiting for a quorum. The latter accepts client connections
+/// but sends nothing.
 async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
-    let excuse = async {
+    let busy_reason = async {
         sleep((connection.command_timeout() / 3).min(connection.dial_timeout() / 2)).await;
         match peer {
             Some(peer) if connection.endpoint().is_none() && peer.is_running().await => {
@@ -102,7 +103,7 @@ async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
     tokio::select! {
         biased;
         status = maintenance::status(connection) => unless_refused(status).map(|_| "the server responds"),
-        excuse = excuse => Ok(excuse),
+        busy_reason = busy_reason => Ok(busy_reason),
     }
 }
 
@@ -115,7 +116,7 @@ async fn ready(connection: &Connection) -> Probed {
         if status.leader == 0 {
             return Err("the member has no leader".to_owned());
         }
-        // As etcd's own /readyz: the cluster refuses writes, whichever member raised the alarm.
+        // Like etcd's own /readyz, fail on any member's CORRUPT alarm, because the whole cluster then refuses writes.
         let mut alarms = alarms(&status.errors).into_iter();
         if alarms.any(|alarm| alarm.name == "CORRUPT") {
             return Err("the alarm CORRUPT is raised".to_owned());

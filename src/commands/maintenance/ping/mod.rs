@@ -90,7 +90,7 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
             times.add(probed);
         }
         failures.push(failure(&pinged));
-        // Only different failures matter.
+        // Drop repeats, because the exit code depends only on whether all rounds had the same result.
         failures.dedup();
     }
     show.end()?;
@@ -125,7 +125,7 @@ async fn ping(endpoints: &[Endpoint], args: &PingArgs, cx: &Context) -> Result<P
     })
 }
 
-/// The members as the first good endpoint lists them; none if there is no such endpoint.
+/// The member list from the first healthy endpoint; empty if there is none.
 async fn listed_members(
     endpoints: &[Endpoint],
     pinged: &PingOutput,
@@ -141,7 +141,7 @@ async fn listed_members(
 
 /// The times of all rounds at one endpoint.
 struct Times {
-    /// The steps that the member does alone.
+    /// The total time of the steps that involve only this member.
     member: Measured,
     /// The linearizable read, for which a follower queries the leader.
     read: Measured,

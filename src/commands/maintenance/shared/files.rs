@@ -1,4 +1,4 @@
-//! Commands for the files of stopped members.
+//! Errors of the commands that change a stopped member's files.
 
 use std::io::ErrorKind;
 use std::path::Path;

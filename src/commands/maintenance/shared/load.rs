@@ -59,7 +59,7 @@ pub(crate) struct Failures {
 }
 
 impl Failures {
-    /// The failures by our reasons, which are fewer than etcdctl's.
+    /// Groups the failures by our own error reason, which gives fewer groups than etcdctl's texts.
     pub(crate) fn of(measured: &Measured) -> Vec<Self> {
         let mut counts = BTreeMap::new();
         for failed in measured.failed() {

@@ -7,7 +7,7 @@ use etcdtool_cluster::naming::Names;
 
 use crate::settings::context::Context;
 
-/// The members, or an empty list if only their names would be missing: after an error.
+/// Lists the members in order to show their names. Returns an empty list on error, because the names are optional.
 pub(crate) async fn known(connection: &Connection) -> Vec<PbMember> {
     list(connection).await.members
 }
@@ -27,7 +27,7 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
         let answer = ask(connection.clone());
         async move {
             let answer = answer.await;
-            // Only if `ask` has connected: another attempt would take as long.
+            // List the members only if `ask` connected, because a second connection attempt would take just as long to fail.
             let listed = match connection.endpoint() {
                 Some(_) => list(&connection).await,
                 None => PbMemberListResponse::default(),
@@ -36,7 +36,7 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
         }
     };
     let answers = cx.connector().ask_each(endpoints, ask).await;
-    // The list of one member also has the names of members that are down.
+    // Search all lists, because a responding member's list also names the members that are down.
     let members = answers.iter().flat_map(|(_, (_, listed))| &listed.members);
     let names = endpoints
         .iter()

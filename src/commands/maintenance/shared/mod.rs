@@ -1,4 +1,4 @@
-//! What several commands for maintenance use.
+//! Code that several maintenance commands share.
 
 pub mod files;
 pub mod load;

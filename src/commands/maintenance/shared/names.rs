@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-/// The columns that a narrow terminal hides. ENDPOINT is not among them if names don't identify the rows.
+/// The columns that a narrow terminal may hide. ENDPOINT is kept unless every row has a unique member name.
 pub(crate) fn expendable<'a>(
     columns: &[&'static str],
     names: impl IntoIterator<Item = Option<&'a str>>,

@@ -63,7 +63,7 @@ pub(super) async fn run(
     printer.check::<SnapshotSalvageOutput>()?;
     let (file, mut loss) = KeyFile::salvage(&args.damaged, &cx.storage())?;
     let log = LogCheck::warn_of_loss(file.snapshot().path(), cx.reporter());
-    // An entry can have any number of changes.
+    // If the database may lack log entries, the loss is unknown, because an entry can contain any number of changes.
     if log.as_ref().is_some_and(|log| !log.is_complete()) {
         loss.changes = None;
     }

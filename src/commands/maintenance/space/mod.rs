@@ -89,7 +89,7 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
         keys,
     };
     printer.print(&output)?;
-    // On a terminal, the table has no column for errors.
+    // Report errors on stderr, because the table on a terminal has no column for them.
     for database in output.databases.iter().filter(|_| printer.is_for_people()) {
         if let Err(error) = &database.sizes {
             cx.reporter()

@@ -20,7 +20,7 @@ pub use super::reclaim::output::{ReclaimedMember, SpaceReclaimDocument, SpaceRec
 #[derive(Debug)]
 pub struct SpaceOutput {
     pub databases: Vec<Database>,
-    /// Alarms of members that the cluster does not have. They refuse writes, too.
+    /// Alarms of members that are no longer in the cluster. These alarms still block writes.
     pub stray_alarms: Vec<Alarm>,
     /// `None` if the keys were not read.
     pub keys: Option<KeySpace>,
@@ -182,7 +182,7 @@ impl Sizes {
     }
 }
 
-/// The used part of the quota, rounded to a tenth, if there is a known one.
+/// The percentage of the quota that is used, rounded to one decimal; `None` without a known quota.
 pub(crate) fn percent(quota: Quota, size: u64) -> Option<f64> {
     let used = quota.used(size)?;
     Some((used * 1000.0).round() / 10.0)
@@ -227,7 +227,7 @@ impl SpaceOutput {
         Ok(())
     }
 
-    /// The size of old revisions in words. For members it is estimated from the part in use without the present keys.
+    /// Describes the size of old revisions. For a cluster, it is estimated as the size in use minus the current keys.
     fn old_revisions(&self) -> Option<String> {
         let keys = self.keys.as_ref()?;
         if let Some(exact) = keys.old_bytes {
@@ -310,7 +310,7 @@ impl Output for SpaceOutput {
             "QUOTA" => quota(database).unwrap_or_default(),
             "ALARMS" => match &database.sizes {
                 Ok(sizes) => Cell::new(sizes.alarms.join("\n"), Tone::Bad),
-                // Scripts read the error in this column. A person gets it on stderr.
+                // Scripts read the error from this column. On a terminal it goes to stderr instead.
                 Err(error) => Cell::new(error.reason(), Tone::Bad).on_terminal(""),
             },
         });

@@ -13,19 +13,19 @@ use super::output::MemberLoad;
 use crate::commands::shared::wrap::without_middle;
 use crate::output::human_duration;
 
-/// The columns before each chart.
+/// The gap before each chart, in columns.
 const SPACE: u16 = 2;
-/// The longest heading: a part of its scale would be a wrong number.
+/// The minimum chart width. It fits the longest heading, because a truncated scale would show a wrong number.
 const MIN_WIDTH: u16 = 15;
 const MAX_NAME: u16 = 20;
-/// The columns of the current value beside a chart of one line.
+/// The width reserved for the current value next to a one-line chart.
 const VALUE: u16 = 6;
-/// The headings above a band of charts, and the times below.
+/// The lines that each band needs for its headings and its time axis.
 const FRAME: u16 = 2;
 /// The number of heights that a character can show.
 const EIGHTHS: f64 = 8.0;
 
-/// The metrics stand side by side, in one band or in two. A band has a row for each member.
+/// The layout of the charts: the metrics side by side, in one or two bands. Each band has a row per member.
 pub(super) struct Charts<'a> {
     members: &'a [&'a MemberLoad],
     bands: u16,
@@ -37,13 +37,13 @@ pub(super) struct Charts<'a> {
 }
 
 impl<'a> Charts<'a> {
-    /// The largest charts within this size; none if not every member fits.
+    /// The largest layout that fits into this size; `None` if not all members fit.
     pub(super) fn fitting(members: &'a [&'a MemberLoad], width: u16, height: u16) -> Option<Self> {
         let count = u16::try_from(members.len()).ok()?;
         let names = members.iter().map(|it| Span::raw(it.label()).width());
         let name_width = u16::try_from(names.max()?).unwrap_or(u16::MAX);
         let name_width = name_width.min(MAX_NAME).min(width / 7);
-        // A single member would get narrow towers in one band.
+        // Prefer two bands for a single member, because one band would make its charts tall and narrow.
         let mut bands = if count == 1 { [2, 1] } else { [1, 2] }.into_iter();
         bands.find_map(|bands| {
             let per_band = METRICS.len() as u16 / bands;
@@ -135,7 +135,7 @@ impl<'a> Charts<'a> {
         for ((member, bars), row) in self.members.iter().zip(bars).zip(self.rows(column)) {
             let current = (metric.value)(member).map_or_else(|| "-".to_owned(), metric.format);
             frame.render_widget(Line::from(current).right_aligned(), row);
-            // The value is above a chart with more lines, and separates the members.
+            // A multi-line chart starts one line lower, so that the line with the value separates the members.
             let chart = Rect {
                 y: row.y + u16::from(self.height > 1),
                 width: self.bars(),
@@ -143,7 +143,7 @@ impl<'a> Charts<'a> {
             };
             let chart = chart.intersection(row);
             let steps = f64::from(chart.height) * EIGHTHS;
-            // Zero has the lowest bar, so that only a missing value is a gap.
+            // Draw zero as the lowest bar, so that only a missing value leaves a gap.
             let height = |value: f64| ((value / scale * steps).round() as u64).max(1);
             let bars = Sparkline::default()
                 .data(bars.iter().map(|bar| bar.map(height)))
@@ -170,7 +170,7 @@ impl<'a> Charts<'a> {
     }
 }
 
-/// The next one of 1, 2, 5, 10, 20 and so on, so that the scale seldom changes.
+/// Rounds up to 1, 2, 5, 10, 20 and so on, so that the scale rarely changes.
 fn round_up(value: f64) -> f64 {
     let power = 10_f64.powf(value.log10().floor());
     let mut steps = [1.0, 2.0, 5.0].into_iter().map(|step| step * power);

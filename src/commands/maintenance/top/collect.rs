@@ -12,9 +12,9 @@ use super::output::TopOutput;
 use super::writes::WriteCounter;
 use crate::settings::context::Context;
 
-/// A shorter interval must not make distant members look dead.
+/// The minimum request timeout, so that a short interval does not make distant members look down.
 const MIN_TIMEOUT: Duration = Duration::from_secs(1);
-/// More elections than this are not counted.
+/// The maximum number of elections to count per interval.
 const MAX_ELECTIONS: u64 = 100;
 
 /// The period in which elections are counted.
@@ -52,8 +52,8 @@ impl<'c> Collector<'c> {
         })
     }
 
-    /// Waits until the interval is over. The first document comes at once, and has no rates. Cancelling the call loses
-    /// nothing.
+    /// Waits for the end of the interval and returns its document. The first document is returned at once and has no rates.
+    /// Cancel-safe.
     pub(super) async fn next(&mut self, options: Options) -> TopOutput {
         if self.last.is_some() && options.counts_writes {
             self.writes.start(self.members.survey());
@@ -86,7 +86,7 @@ impl<'c> Collector<'c> {
         load
     }
 
-    /// Each election increases the raft term.
+    /// Counts elections by the growth of the raft term, and drops elections that are no longer recent.
     fn count_elections(&mut self, now: Instant) {
         let members = self.members.survey().members.iter();
         let terms = members.filter_map(MemberStatus::status);

@@ -7,7 +7,7 @@ use super::output::{MemberLoad, latency, rate, size};
 
 pub(super) struct Column {
     pub(super) heading: &'static str,
-    /// For the help.
+    /// The description on the help screen.
     pub(super) about: &'static str,
     pub(super) cell: fn(&MemberLoad) -> Cell,
 }
@@ -15,7 +15,7 @@ pub(super) struct Column {
 pub(super) struct Cell {
     pub(super) text: String,
     pub(super) level: Level,
-    /// Sorts the members, the highest first; `None` for text.
+    /// The sort key, highest first; `None` for text.
     value: Option<f64>,
 }
 
@@ -155,7 +155,7 @@ pub(super) const COLUMNS: [Column; 16] = [
     },
 ];
 
-/// The members in the order of a column: numbers from the highest on, text from A to Z.
+/// Sorts the members by a column: numbers descending, text ascending.
 pub(super) fn sorted<'m>(members: &'m [MemberLoad], column: &Column) -> Vec<&'m MemberLoad> {
     let mut members: Vec<_> = members.iter().collect();
     members.sort_by(|one, other| {

@@ -21,11 +21,11 @@ use crate::output::go_duration;
 const EXPENDABLE: [&str; 9] = [
     "IN-USE", "MEM", "CPU", "VERSION", "WATCH", "DB", "READ", "PEERS", "ROLE",
 ];
-/// The lines that the charts leave to the writes by prefix: a third of the free ones, within these limits.
+/// The charts leave a third of the free lines for the table of writes by prefix, within these limits.
 const MIN_WRITES: u16 = 2;
 const MAX_WRITES: u16 = 9;
 const MIN_NAME: usize = 8;
-/// Begins the further lines of a finding.
+/// The indent of a wrapped finding's continuation lines.
 const INDENT: &str = "  ";
 
 const KEYS: &str =
@@ -68,9 +68,9 @@ pub(super) fn draw(
     }
     let notes = notes(load, flags).into_iter().flat_map(|(level, text)| {
         let lines = wrap_words(&text, usize::from(area.width).saturating_sub(INDENT.len()));
-        lines.into_iter().enumerate().map(move |(place, line)| {
-            let indent = if place == 0 { "" } else { INDENT };
-            // A span, since a line would be marked up to its end.
+        lines.into_iter().enumerate().map(move |(index, line)| {
+            let indent = if index == 0 { "" } else { INDENT };
+            // Style a span rather than the line, because a line's highlight would extend to the right edge.
             Line::from(vec![indent.into(), Span::styled(line, styles.of(level))])
         })
     });
@@ -114,7 +114,7 @@ fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
     let (healthy, voters) = (load.healthy_voters, load.voters);
     let findings = load.findings.iter().filter(|it| it.check == QUORUM);
     let level = findings.map(|it| it.level).max().unwrap_or(Level::Ok);
-    // Without a quorum, a finding has the number of voters.
+    // Without a quorum, leave out the number of voters, because a finding shows it.
     let quorum = if load.has_quorum {
         let left = load.fault_tolerance;
         let text = format!("{healthy} of {voters} voters healthy, {left} more may fail");
@@ -182,7 +182,7 @@ fn alignment(column: &Column) -> Alignment {
     }
 }
 
-/// The columns that fit, and their widths. If even the last ones do not, names are cut. The column that sorts stays.
+/// The columns that fit, and their widths. Names are truncated if hiding columns is not enough. The sort column is never hidden.
 fn fitting(members: &[&MemberLoad], sort: &Column, width: usize) -> Vec<(&'static Column, u16)> {
     let widest = |column: &Column| {
         let cells = members.iter().map(|member| (column.cell)(member).text);

@@ -7,11 +7,12 @@ use ratatui::style::Color;
 
 use super::output::{MemberLoad, latency, rate, size};
 
-/// The charts grow until they show this time, or more with long intervals.
+/// The time span that the charts grow to. With long intervals they show more.
 const PERIOD: Duration = Duration::from_secs(5 * 60);
-/// Enough for the period at the shortest interval.
+/// The maximum number of points per member: enough to cover `PERIOD` at the shortest interval.
 const MAX_POINTS: usize = 3_000;
-/// Members that do not respond prolong an interval. After a longer delay, as after Ctrl-Z, the time between is a gap.
+/// How late an interval may end, for example because a member does not respond. A longer delay, as after Ctrl-Z, is drawn as a
+/// gap.
 const MAX_DELAY: Duration = Duration::from_secs(5);
 
 pub(super) struct Metric {
@@ -54,10 +55,10 @@ pub(super) const METRICS: [Metric; 4] = [
     },
 ];
 
-/// All times count from the start of the command.
+/// The recent values of all members. Times are measured from the start of the command.
 #[derive(Clone, Default)]
 pub(super) struct History {
-    /// By member ID, the oldest point first.
+    /// The points of each member by ID, oldest first.
     members: HashMap<String, VecDeque<Point>>,
     now: Duration,
     interval: Duration,
@@ -96,7 +97,7 @@ impl History {
         self.members.is_empty()
     }
 
-    /// The time of one bar in a chart of this width: a whole number of intervals.
+    /// The time span of one bar in a chart with this many bars: a whole number of intervals.
     pub(super) fn bar_time(&self, bars: u16) -> Duration {
         let shortest = self.interval.as_millis() * u128::from(bars);
         let intervals = self.now.min(PERIOD).as_millis().div_ceil(shortest.max(1));
@@ -104,7 +105,7 @@ impl History {
         self.interval.saturating_mul(intervals.max(1))
     }
 
-    /// The highest value in the time of each bar, the newest one first; none without a value.
+    /// The highest value within each bar's time span, newest first; `None` for a bar without a value.
     pub(super) fn bars(&self, member: &str, metric: usize, bars: u16) -> Vec<Option<f64>> {
         let bar_time = self.bar_time(bars).as_millis().max(1);
         // Bars begin at fixed times, so that they keep their heights while they move.

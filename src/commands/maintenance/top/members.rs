@@ -19,17 +19,17 @@ use crate::settings::context::Context;
 
 pub(super) struct Members<'c> {
     cx: &'c Context,
-    /// By endpoint and member. They stay open between two intervals.
+    /// The connections by endpoint and member ID, kept open between intervals.
     connections: HashMap<(String, Option<u64>), Connection>,
     survey: Survey,
-    /// By member ID, without members that did not respond in the last interval.
+    /// The latest metrics by member ID. Members that did not respond in the last interval are missing.
     samples: HashMap<u64, Latest>,
 }
 
 /// The latest metrics of a member.
 struct Latest {
     sample: Sample,
-    /// The latest known value, since most intervals have none.
+    /// The last known peer round-trip time, carried over because most intervals have no new measurement.
     peer_round_trip: Option<f64>,
     cpu_cores: Option<f64>,
     writes_per_second: Option<f64>,
@@ -84,7 +84,7 @@ impl<'c> Members<'c> {
         let (answers, connector): (Vec<_>, _) = (answers.collect(), self.cx.connector());
         let mut survey = Survey::new(listed, &answers, None, connector);
         Box::pin(survey.complete(connector, Deadline::soft(timeout))).await;
-        // At the start, and as long as there are copies.
+        // Look for copies of members only at the start, and then for as long as some exist.
         if interval.is_zero() || self.survey.copies().next().is_some() {
             Box::pin(survey.find_twins(&answers, connector, connector.fresh_deadline())).await;
         }
@@ -127,7 +127,8 @@ impl<'c> Members<'c> {
         self.connections.entry(name).or_insert_with(connect).clone()
     }
 
-    /// The endpoint of each member that responds; also all other endpoints as long as one does not, or has a copy.
+    /// The endpoints to query: one per responding member, plus all other endpoints while any member is unresponsive or has a
+    /// copy.
     fn endpoints(&self) -> Vec<Endpoint> {
         let members = self.survey.members.iter();
         let working = members.clone().filter_map(|it| it.endpoint().ok());
@@ -141,7 +142,7 @@ impl<'c> Members<'c> {
         endpoints
     }
 
-    /// The list of the member with the latest state. Members may have joined or left since the last one.
+    /// The member list from the most up-to-date member, because members may have joined or left since the last interval.
     fn newest_list(&self, responses: &[Response]) -> PbMemberListResponse {
         let lists = responses.iter().filter_map(|it| {
             let status = it.status.as_ref().ok();
@@ -166,7 +167,7 @@ impl<'c> Members<'c> {
         known
     }
 
-    /// The activity of a member since its last sample, which this one replaces.
+    /// Computes a member's metrics since its `earlier` sample, and stores the new sample.
     fn metrics(&mut self, id: u64, sample: Sample, earlier: Option<Latest>) -> Metrics {
         let mut metrics = Metrics::new(earlier.as_ref().map(|it| &it.sample), &sample);
         let rate = |name: &str| sample.rate_since(&earlier.as_ref()?.sample, name);
@@ -190,14 +191,14 @@ impl<'c> Members<'c> {
 
 async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> Response {
     let bounded = connection.with_fixed_timeout(timeout);
-    // The call itself would dial again and again until the timeout.
+    // Connect explicitly, because the status call would keep redialling until the timeout.
     let status = match bounded.connect().await {
         Ok(()) => maintenance::status(&bounded).await,
         Err(error) => Err(error),
     };
     let is_lost = matches!(&status, Err(error) if error.kind() == Kind::Unreachable);
     let listed = if is_lost {
-        // The next interval dials again.
+        // Drop the connection, so that the next interval dials again.
         connection.leave_endpoint();
         None
     } else {
@@ -219,7 +220,7 @@ async fn measure(
     let bounded = connection.with_fixed_timeout(timeout);
     let (read, sample) = join(target.time_of_read(&bounded), Sample::take(&bounded)).await;
     let sample = match sample {
-        // The gRPC proxy returns those of any member.
+        // Reject another member's metrics, because the gRPC proxy can return any member's.
         Ok(sample) if sample.member().is_some_and(|id| id != target.0.member.id) => {
             Err(Problem::failed("they are those of another member"))
         }

@@ -76,7 +76,7 @@ pub async fn run(args: &TopArgs, cx: &Context, printer: &mut Printer) -> Result<
     };
     let show = printer.stream::<TopOutput>()?;
     let collector = Collector::start(cx).await?;
-    // From now on, the output has the problems of connections.
+    // Silence the reporter, because the output itself shows connection problems from now on.
     cx.reporter().set_silent(true);
     let ended = if is_live {
         let (cluster, flags) = (cluster_name(cx), cx.connection_flags());
@@ -98,7 +98,7 @@ async fn print(
 ) -> Result<Outcome> {
     let mut signals = Signals::for_command()?;
     let print = async {
-        // The first document has no rates.
+        // Discard the first document, because it has no rates.
         collector.next(options).await;
         let mut earlier = Vec::new();
         while count != Some(0) {

@@ -6,16 +6,16 @@ use etcdtool_cluster::thresholds::ELECTIONS;
 
 use super::output::TopOutput;
 
-/// Number of findings: the others would leave no room for the writes.
+/// The maximum number of findings to show, so that there is room left for the writes.
 const MAX_FINDINGS: usize = 6;
 
-/// The worst first.
+/// The findings to show below the members, worst first.
 pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, String)> {
     let findings = load
         .findings
         .iter()
         .filter(|it| it.level > Level::Ok && !it.is_release_note());
-    // With a quorum, the summary has the number of voters.
+    // Hide the quorum finding while there is a quorum, because the summary line already shows the number of voters.
     let findings = findings.filter(|it| it.check != QUORUM || !load.has_quorum);
     let mut notes: Vec<_> = findings
         .map(|finding| (finding.level, finding.sentence().render(flags)))
@@ -35,12 +35,12 @@ pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, St
     notes
 }
 
-/// The reasons why the numbers of a document do not cover all servers: members that are not reached, and copies.
+/// Warnings that a document's numbers do not cover all servers, because of unreachable members or copies of members.
 pub(super) fn warnings(load: &TopOutput) -> Vec<String> {
     let is_uncovered = |it: &&Finding| {
         it.level == Level::Critical || it.level == Level::Unknown && it.member.is_some()
     };
-    // Behind a tunnel that is not open, no member is known.
+    // Include the quorum finding if no member is known, as happens when a tunnel is not open.
     let findings = load.findings.iter();
     findings
         .filter(|it| {

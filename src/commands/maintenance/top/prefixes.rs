@@ -4,13 +4,13 @@ use std::collections::HashMap;
 
 use super::output::PrefixWrites;
 
-/// Number of prefixes from which on rare ones are dropped. A prefix that had one of 2000 writes is always found.
+/// At this many prefixes, the rare ones are dropped. A prefix with at least 1 in 2000 writes is always kept.
 const MAX_PREFIXES: usize = 4000;
-/// A prefix may be as long as a request.
+/// Prefixes are truncated to this length, because a key can be as long as a whole request.
 const MAX_LENGTH: usize = 256;
 
-/// The most frequent prefixes by the algorithm of Misra and Gries: if there are too many, the median is subtracted from each
-/// count, and half of the prefixes are gone.
+/// Tracks the most frequent prefixes with the Misra-Gries algorithm: when there are too many, the median is subtracted from every
+/// count, which drops at least half of them.
 #[derive(Debug, Default)]
 pub(super) struct PrefixCounts(HashMap<Vec<u8>, Count>);
 
@@ -21,7 +21,7 @@ struct Count {
 }
 
 impl PrefixCounts {
-    /// Counts a write of a key below its directory on this level: `a/b/` for `a/b/c` and level 2.
+    /// Counts a write under the key's prefix of `levels` levels: `a/b/` for `a/b/c` and 2 levels.
     pub(super) fn add(&mut self, key: &[u8], levels: usize, bytes: u64) {
         let prefix = directory(key, levels);
         let prefix = prefix.get(..MAX_LENGTH).unwrap_or(prefix);
@@ -60,14 +60,14 @@ impl PrefixCounts {
     }
 }
 
-/// The key up to its last `/` on these levels. A `/` at the beginning does not count.
+/// The key's prefix of at most `levels` levels, up to and including a `/`. A leading `/` does not count as a level.
 fn directory(key: &[u8], levels: usize) -> &[u8] {
     let ends = key
         .iter()
         .enumerate()
         .skip(1)
         .filter(|(_, byte)| **byte == b'/');
-    let end = ends.take(levels).last().map(|(place, _)| place + 1);
+    let end = ends.take(levels).last().map(|(index, _)| index + 1);
     let end = end.unwrap_or_else(|| usize::from(key.starts_with(b"/")));
     key.get(..end).unwrap_or(key)
 }

@@ -25,7 +25,7 @@ pub(super) async fn run(
     let mut state = State::new(options);
     let mut load = None;
     let (start, mut history) = (Instant::now(), History::default());
-    // A pause stops the charts, but not the history.
+    // While paused, the charts show this frozen copy, and the history keeps recording.
     let mut paused: Option<History> = None;
     loop {
         let options = state.options;

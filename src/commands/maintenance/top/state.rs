@@ -1,4 +1,4 @@
-//! What the user has chosen with keys. It changes without a terminal, so that tests can press keys.
+//! The view settings that key presses change. Independent of the terminal, so that tests can simulate key presses.
 
 use std::time::Duration;
 

@@ -16,7 +16,7 @@ use super::output::Writes;
 use super::prefixes::PrefixCounts;
 use crate::settings::context::Context;
 
-/// After this many bytes in an interval the watch ends until the next one, so that it is no load on the cluster.
+/// After this many bytes in one interval, the watch stops until the next interval, to limit the load on the cluster.
 const MAX_BYTES: u64 = 16 << 20;
 /// Number of prefixes in the output.
 const MAX_LISTED: usize = 20;
@@ -52,7 +52,7 @@ impl<'c> WriteCounter<'c> {
         }
     }
 
-    /// Starts the watch, unless it runs at a healthy member.
+    /// Starts the watch, unless it is already running on a healthy member.
     pub(super) fn start(&mut self, survey: &Survey) {
         self.start_at(healthy(survey));
     }
@@ -60,7 +60,7 @@ impl<'c> WriteCounter<'c> {
     fn start_at(&mut self, endpoints: Vec<Endpoint>) {
         let is_healthy = |at: String| endpoints.iter().any(|endpoint| endpoint.as_str() == at);
         let watcher = self.watcher.as_ref();
-        // Without an endpoint the watcher is connecting.
+        // A watcher without an endpoint is still connecting, so leave it alone.
         if watcher.is_some_and(|it| it.endpoint().is_none_or(is_healthy)) || self.is_refused {
             return;
         }
@@ -90,7 +90,7 @@ impl<'c> WriteCounter<'c> {
         *self = Self::new(self.cx);
     }
 
-    /// Counts until the call is cancelled, which loses no write.
+    /// Counts writes until the future is dropped. Cancel-safe: no write is lost.
     pub(super) async fn count(&mut self, levels: usize) -> Infallible {
         if std::mem::replace(&mut self.levels, levels) != levels {
             self.prefixes = PrefixCounts::default();
@@ -168,7 +168,7 @@ pub(in crate::commands::maintenance) async fn sample(
     counter.take()
 }
 
-/// The endpoints of the healthy voters. The leader is the last one, since it has the most work.
+/// The endpoints of the healthy voters. The leader comes last, because it is the busiest.
 fn healthy(survey: &Survey) -> Vec<Endpoint> {
     let leader = survey.leader();
     let mut endpoints = survey.others(leader.map_or(0, |it| it.member.id));

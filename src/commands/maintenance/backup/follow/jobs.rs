@@ -1,4 +1,4 @@
-//! The work of a follower that takes long: snapshots, the retention, and checks of the store.
+//! The slow jobs of `backup follow`: snapshots, retention, and checks of the store.
 
 use std::time::Duration;
 
@@ -13,19 +13,19 @@ use super::{Failures, Follower};
 use crate::commands::maintenance::backup::create::{self, CreateArgs};
 use crate::commands::maintenance::backup::in_thread;
 
-/// The longest pause after a failed snapshot, which is work for a member.
+/// The longest backoff after a failed snapshot. It is long because each attempt puts load on a member.
 const SNAPSHOT_PAUSE: Duration = Duration::from_secs(300);
 
-/// The numbers are the recorder's periods.
+/// A background job. Each `u64` is the recorder's period in which the job was requested.
 pub(super) enum Job {
     Snapshot(u64),
-    /// After a stored file has named this snapshot.
+    /// Applies the retention policy, once a stored change file refers to this snapshot.
     Retention(BackupName),
-    /// Whether this stored file can be restored.
+    /// Checks whether this stored change file can be restored.
     Check(u64, ChangeFile),
 }
 
-/// Ends only with an error that a retry cannot help.
+/// Runs the jobs one at a time. Returns only on an error that retrying cannot fix.
 pub(super) async fn run_jobs(
     follower: &Follower<'_>,
     mut jobs: UnboundedReceiver<Job>,
@@ -34,7 +34,7 @@ pub(super) async fn run_jobs(
     let (Follower { args, cx, .. }, reporter) = (follower, follower.cx.reporter());
     let args = CreateArgs::new(&args.location, &args.encoding, &args.keep);
     let mut checks = Failures::new(Work::Check, Duration::ZERO, follower);
-    // The recorder outlives this loop.
+    // Sending cannot fail, because the recorder outlives this loop.
     let report = |event| drop(results.send(event));
     while let Some(job) = jobs.recv().await {
         match job {

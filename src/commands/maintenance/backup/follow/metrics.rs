@@ -18,7 +18,7 @@ pub(super) enum Work {
     Check,
 }
 
-/// In the order of [`Work`].
+/// The metric label for each [`Work`] variant, in the same order.
 const WORK_LABELS: [&str; 5] = ["watch", "changes", "snapshot", "retention", "check"];
 
 impl fmt::Display for Work {
@@ -40,9 +40,9 @@ pub(super) struct Progress {
     pub(super) snapshots: u64,
     failures: [u64; WORK_LABELS.len()],
     gaps: u64,
-    /// The last file that a snapshot and the files before it lead to.
+    /// The last stored change file that can be restored from a snapshot and an unbroken chain of files.
     restorable: Option<ChangeFile>,
-    /// Whether the files after that one cannot be restored.
+    /// Whether the files after `restorable` cannot be restored.
     is_in_gap: bool,
 }
 
@@ -86,7 +86,7 @@ impl Metrics {
         self.progress.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// In Prometheus's text format.
+    /// Renders the metrics in Prometheus's text format.
     #[rustfmt::skip]
     pub(super) fn text(&self) -> String {
         let progress = self.progress();

@@ -49,12 +49,12 @@ It runs until a signal, and waits for an unreachable cluster or store without a 
 'backup restore' and all commands with --at have any second of the periods that 'backup status'
 shows. The command saves a snapshot at its start, after a gap, and after a change of users.";
 
-/// The time for the cluster to confirm the last changes after a signal.
+/// After a signal, how long to wait for the cluster to confirm the last changes.
 const LAST_POSITION: Duration = Duration::from_secs(2);
-/// The time to store the last changes after a signal.
+/// After a signal, how long to wait for the last changes to be stored.
 const LAST_WRITES: Duration = Duration::from_secs(10);
 const FIRST_PAUSE: Duration = Duration::from_millis(250);
-/// The longest pause after a failure of the watch or the store.
+/// The longest backoff after the watch or the store fails.
 const PAUSE: Duration = Duration::from_secs(4);
 
 /// Save snapshots and all changes continuously, to restore any second
@@ -85,14 +85,14 @@ fn interval(text: &str) -> std::result::Result<Duration, String> {
     interval.ok_or_else(|| "expected a duration from 100ms to 1m".to_owned())
 }
 
-/// What the loops share.
+/// The state that the three loops share.
 struct Follower<'a> {
     args: &'a FollowArgs,
     cx: &'a Context,
     jobs: UnboundedSender<Job>,
-    /// Whether a snapshot and a file that names it were stored.
+    /// Whether a snapshot and a change file that refers to it have been stored.
     has_worked: Cell<bool>,
-    /// Tells the recorder of a signal.
+    /// Notifies the recorder that a signal has arrived.
     stop: Notify,
     metrics: Arc<Metrics>,
 }
@@ -128,7 +128,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
         error = &mut storing => return Err(error),
         signal = signals.next() => signal,
     };
-    // Without a last position, the states of the last interval would count as a gap.
+    // Let the recorder confirm a final position, because otherwise the last interval would count as a gap.
     follower.stop.notify_one();
     if let Ok(Err(error)) = timeout(LAST_POSITION, recording).await {
         cx.reporter().warn_always(&error.to_string());
@@ -158,7 +158,7 @@ impl Follower<'_> {
         server.serve(move || metrics.text()).await
     }
 
-    /// A new client, which reads the credentials again.
+    /// Opens the location with a new client, so that the credentials are read again.
     fn location(&self) -> Result<Location> {
         Location::new(&self.args.location, &self.cx.storage())
     }
@@ -171,7 +171,7 @@ impl Follower<'_> {
     }
 
     fn request(&self, job: Job) {
-        // After a signal, no job is started.
+        // Sending fails only after a signal, when no more jobs should start.
         let _ = self.jobs.send(job);
     }
 }
@@ -196,8 +196,8 @@ impl<'a> Failures<'a> {
         }
     }
 
-    /// Warns and waits. Before the first success, wrong settings and refusals end the command; later, credentials may be
-    /// about to be renewed.
+    /// Logs a failure and backs off. Usage errors and refusals are fatal until the first backup is stored; after that they are
+    /// retried, because the credentials may be about to be renewed.
     async fn pause_after(&mut self, error: Error) -> Result<()> {
         let is_lasting =
             matches!(error.kind(), Kind::Usage | Kind::Refused) || error.is(ServerError::Kine);

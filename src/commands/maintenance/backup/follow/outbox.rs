@@ -1,4 +1,4 @@
-//! Files that wait for the store. They are already encrypted, so those beyond a limit can wait in a temporary file.
+//! The queue of change files that are waiting to be stored. They are already encrypted, so they can spill to a temporary file.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -19,7 +19,7 @@ use super::{Failures, Follower, PAUSE};
 
 const IN_MEMORY: usize = 8 << 20;
 const IN_FILE: u64 = 1 << 30;
-/// Also limits the names in memory: more than two days with the default interval.
+/// The maximum queue length, which bounds the memory for file names. At the default interval, it lasts more than two days.
 const MAX_FILES: usize = 20_000;
 const POLL: Duration = Duration::from_millis(20);
 
@@ -31,17 +31,17 @@ pub(super) struct Outbox {
 
 #[derive(Default)]
 struct Queue {
-    files: VecDeque<(ChangeFile, Place)>,
+    files: VecDeque<(ChangeFile, Content)>,
     in_memory: usize,
-    /// A file without a name, until the queue is empty.
+    /// An anonymous temporary file for spilled entries. It is dropped when the queue becomes empty.
     overflow: Option<File>,
-    /// Whether a file is in memory beyond the limit.
+    /// Whether the queue has reached `MAX_FILES`, or a file could not be spilled and exceeds the memory limit.
     is_full: bool,
 }
 
-enum Place {
+enum Content {
     Memory(Vec<u8>),
-    /// The position and the length.
+    /// The offset and length in the overflow file.
     Overflow(u64, usize),
 }
 
@@ -49,25 +49,25 @@ impl Outbox {
     pub(super) fn add(&self, file: ChangeFile, bytes: Vec<u8>) {
         let queue = &mut *self.queue.borrow_mut();
         let fits = queue.files.is_empty() || queue.in_memory + bytes.len() <= IN_MEMORY;
-        let place = match (!fits).then(|| queue.put_in_file(&bytes)) {
-            Some(Ok(position)) => Place::Overflow(position, bytes.len()),
+        let content = match (!fits).then(|| queue.put_in_file(&bytes)) {
+            Some(Ok(position)) => Content::Overflow(position, bytes.len()),
             failed => {
                 queue.is_full |= failed.is_some();
                 queue.in_memory += bytes.len();
-                Place::Memory(bytes)
+                Content::Memory(bytes)
             }
         };
-        queue.files.push_back((file, place));
+        queue.files.push_back((file, content));
         queue.is_full |= queue.files.len() >= MAX_FILES;
         self.added.notify_one();
     }
 
-    /// It stays full until it is empty.
+    /// Whether the queue has hit a limit. Once full, it stays full until it has drained completely.
     pub(super) fn is_full(&self) -> bool {
         self.queue.borrow().is_full
     }
 
-    /// The number of files.
+    /// The number of queued files.
     pub(super) fn waiting(&self) -> usize {
         self.queue.borrow().files.len()
     }
@@ -83,7 +83,7 @@ impl Outbox {
         }
     }
 
-    /// Stores the files in their order, so that each one has its parent. Ends only with an error that a retry cannot help.
+    /// Stores the files in order, so that each file's parent is stored first. Returns only on an error that retrying cannot fix.
     pub(super) async fn store_all(&self, follower: &Follower<'_>, mut location: Location) -> Error {
         let mut failures = Failures::new(Work::Changes, PAUSE, follower);
         let mut is_prepared = false;
@@ -144,8 +144,8 @@ impl Queue {
 
     fn first(&mut self) -> io::Result<Option<(ChangeFile, Vec<u8>)>> {
         Ok(match (self.files.front(), &mut self.overflow) {
-            (Some((file, Place::Memory(bytes))), _) => Some((*file, bytes.clone())),
-            (Some((file, Place::Overflow(position, length))), Some(overflow)) => {
+            (Some((file, Content::Memory(bytes))), _) => Some((*file, bytes.clone())),
+            (Some((file, Content::Overflow(position, length))), Some(overflow)) => {
                 let mut bytes = vec![0; *length];
                 overflow.seek(SeekFrom::Start(*position))?;
                 overflow.read_exact(&mut bytes)?;
@@ -156,7 +156,7 @@ impl Queue {
     }
 
     fn remove_first(&mut self) {
-        if let Some((_, Place::Memory(bytes))) = self.files.pop_front() {
+        if let Some((_, Content::Memory(bytes))) = self.files.pop_front() {
             self.in_memory -= bytes.len();
         }
         if self.files.is_empty() {

@@ -25,11 +25,11 @@ use super::outbox::Outbox;
 use super::session::{Received, Session, may_lack_deletions};
 use super::{FIRST_PAUSE, Failures, Follower, PAUSE};
 
-/// A lease is looked up soon, since it may be revoked.
+/// How often to look up the TTLs of new leases. The interval is short, because a lease may soon be revoked.
 const LEASE_LOOKUPS: Duration = Duration::from_millis(100);
 const CONCURRENT_LOOKUPS: usize = 64;
-/// A longer list is too much work for a member in each interval. Only the leases of keys are saved then, until the next
-/// snapshot.
+/// Above this many leases, listing them in every interval puts too much load on a member. Until the next snapshot, only leases
+/// that are attached to keys are then saved.
 const MAX_LISTED_LEASES: usize = 10_000;
 /// The store is checked after this number of intervals.
 const CHECK_INTERVALS: u32 = 30;
@@ -41,7 +41,7 @@ pub(super) struct Recorder<'a> {
     results: UnboundedReceiver<Event>,
     state: FollowState,
     has_many_leases: bool,
-    /// Whether a position was asked for after a signal.
+    /// Whether the final position has been requested after a signal.
     has_last_position: bool,
     started: Instant,
 }
@@ -69,7 +69,8 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    /// Ends with an error that a retry cannot help, or once all changes before a signal are confirmed.
+    /// Follows the cluster, reconnecting as needed. Returns on an error that retrying cannot fix, or after a signal, once all
+    /// earlier changes are confirmed.
     pub(super) async fn run(&mut self) -> Result<()> {
         let mut failures = Failures::new(Work::Watch, PAUSE, self.follower);
         loop {
@@ -80,7 +81,7 @@ impl<'a> Recorder<'a> {
                 Ok(()) => sleep(FIRST_PAUSE).await,
                 Err(error) => failures.pause_after(error).await?,
             }
-            // A watch that is not read is work for its member.
+            // Wait for room before starting the next watch, because an unread watch puts load on its member.
             if self.outbox.is_full() {
                 self.follower.cx.reporter().warn_always(
                     "there is no room for more changes: the watch pauses until they are stored",
@@ -90,7 +91,8 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    /// Performs the actions after an event. Returns whether a file waits for its leases.
+    /// Passes an event to the state machine and performs the resulting actions. Returns whether a file is waiting for lease
+    /// lookups.
     pub(super) fn handle(&mut self, event: Event) -> Result<bool> {
         let now = Now {
             time: Timestamp::now().as_millisecond(),
@@ -137,7 +139,7 @@ impl<'a> Recorder<'a> {
         self.handle(Event::LookedUp(ttls)).map(drop)
     }
 
-    /// A failure loses nothing: the next list shows the same changes.
+    /// Passes the current lease list to the state machine. Errors are ignored, because the next list shows the same changes.
     async fn list_leases(&mut self, cluster: &Connection) -> Result<()> {
         if !self.has_many_leases
             && let Ok(list) = list_leases(&cluster.with_command_timeout()).await
@@ -155,17 +157,17 @@ impl<'a> Recorder<'a> {
     /// Runs one session.
     async fn follow(&mut self, failures: &mut Failures<'_>) -> Result<()> {
         let cx = self.follower.cx;
-        // A restore gives the cluster another ID.
+        // Forget the cluster ID, because a restore changes it.
         cx.connector().forget_cluster();
         let cluster = cx.endless_connection();
         let Some(session) = Box::pin(self.begin(&cluster)).await? else {
             return Ok(());
         };
         failures.end();
-        // Shorter intervals confirm the time often enough by themselves.
+        // Probe only if the interval is long, because short intervals already confirm the time often enough.
         let (started, needs_probes) = (self.started, self.follower.args.interval > PROBE_INTERVAL);
         let (sender, probes) = channel(1);
-        // A probe that is connecting makes all other requests wait, so it must go on while they do.
+        // Poll the probe concurrently: while it is connecting, all other requests wait for it, so it must keep running.
         tokio::select! {
             never = Box::pin(probe(&cluster, started, sender)), if needs_probes => match never {},
             ended = Box::pin(self.record(session, &cluster, probes)) => ended,
@@ -208,13 +210,13 @@ impl<'a> Recorder<'a> {
                     is_stopping = true;
                     ticks.reset_immediately();
                 }
-                // The first file needs the mark from the first message.
+                // Handle a buffered first message before any tick, because the first file needs its fingerprint.
                 _ = ticks.tick(), if !session.has_message() => if self.state.is_waiting() {
                     self.handle(Event::Stalled)?;
                 } else {
                     let asked = ask(cluster).await?;
                     self.list_leases(cluster).await?;
-                    let users = users_of(cluster).await;
+                    let users = auth_marker(cluster).await;
                     if session.has_reconnected() || !self.state.is_followed_by(&asked.position) {
                         break;
                     }
@@ -226,7 +228,7 @@ impl<'a> Recorder<'a> {
         Ok(())
     }
 
-    /// Starts a session and the next file. None if the connection was lost meanwhile.
+    /// Starts a session and the next file. Returns `None` if the connection was lost in the meantime.
     async fn begin(&mut self, cluster: &Connection) -> Result<Option<Session>> {
         let reporter = self.follower.cx.reporter();
         let mut asked = ask(cluster).await?;
@@ -241,7 +243,7 @@ impl<'a> Recorder<'a> {
             let changes = Changes::new(&listing.await?, &[], asked.position.cluster);
             let abandoned = changes.abandoned_positions();
             self.handle(Event::Listed(changes.last_file(), abandoned))?;
-            // Another follower may have been further than the first position.
+            // Ask again, because another follower may have saved changes beyond the first position.
             asked = ask(cluster).await?;
         }
         let Some((session, start)) =
@@ -257,7 +259,7 @@ impl<'a> Recorder<'a> {
         Ok(Some(session))
     }
 
-    /// Returns false if a compaction has overtaken the watch.
+    /// Passes watched revisions to the state machine. Returns false if a compaction has overtaken the watch.
     async fn receive(
         &mut self,
         revisions: Vec<WatchedRevision>,
@@ -280,19 +282,19 @@ async fn ask(cluster: &Connection) -> Result<TimedPosition> {
     Ok(TimedPosition { time, position })
 }
 
-/// Sends an [`Event::Probed`] in each interval. A failure only makes times less exact.
+/// Sends an [`Event::Probed`] every `PROBE_INTERVAL`. Errors are ignored, because they only make the recorded times less exact.
 async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) -> Infallible {
     loop {
         sleep(PROBE_INTERVAL).await;
         let (sent, key) = (started.elapsed(), KeyRange::single(HEALTH_KEY));
         if let Ok(now) = watch::now(&cluster.with_command_timeout(), &key).await {
-            // The receiver outlives this loop.
+            // Sending cannot fail, because the receiver outlives this loop.
             let _ = probes.send(Event::Probed(now.revision, sent)).await;
         }
     }
 }
 
-/// A proxy removes its namespace from the keys of events, but not from those of a snapshot.
+/// Refuses a gRPC proxy with `--namespace`, because it strips the namespace from the keys in events but not in snapshots.
 async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()> {
     let cluster = cluster.with_command_timeout();
     if !cluster.is_proxy(timeout).await || !cluster.has_namespace().await? {
@@ -302,9 +304,10 @@ async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()>
     Err(Error::usage(message).hint("connect to the members"))
 }
 
-/// The number for `ChangeFile::users`. etcd 3.4 does not have this call.
-async fn users_of(cluster: &Connection) -> Option<u64> {
+/// The auth marker for `ChangeFile::users`: a number that changes with the users and roles. `None` if the call fails, as on etcd
+/// 3.4.
+async fn auth_marker(cluster: &Connection) -> Option<u64> {
     let status = auth_status(&cluster.with_command_timeout()).await.ok()?;
-    // Enabling does not raise the revision.
+    // Include the enabled flag, because enabling authentication does not raise the auth revision.
     Some(status.auth_revision << 1 | u64::from(status.enabled))
 }

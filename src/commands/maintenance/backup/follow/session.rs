@@ -1,4 +1,4 @@
-//! One watch of all keys, from the check that it continues a history to the loss of its connection.
+//! One watch of all keys. It starts by checking that it continues the saved history, and ends when its connection is lost.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -14,15 +14,15 @@ use etcdtool_client::{Connection, refusal};
 use etcdtool_keys::{ScanOptions, count_keys};
 use tokio::time::timeout;
 
-/// The wait for the events of a saved revision. After a compaction at a deletion there are none.
+/// How long to wait for the events of the last saved revision. They never arrive if a compaction has removed its deletions.
 const VERIFICATION: Duration = Duration::from_secs(15);
-/// Timeout for a new watch's first events. Without them, its first file only lacks a mark.
+/// How long to wait for a new watch's first events. If none arrive, the first file merely lacks a fingerprint.
 const FIRST_EVENTS: Duration = Duration::from_secs(1);
 
 pub(super) struct Session {
     watcher: Watcher,
     reconnects: Arc<AtomicU64>,
-    /// A message that was read for the check.
+    /// The first message, read ahead by `start` and not yet returned by `next`.
     first: Option<Received>,
     /// The last revision of a fragment, which can continue in the next one.
     partial: Option<WatchedRevision>,
@@ -31,16 +31,16 @@ pub(super) struct Session {
 }
 
 pub(super) enum Received {
-    /// At least one.
+    /// One or more complete revisions.
     Revisions(Vec<WatchedRevision>),
     Compacted,
-    /// The cluster can have been restored meanwhile.
+    /// The watch has reconnected, so the cluster may have been restored in the meantime.
     Reconnected,
 }
 
 impl Session {
-    /// Watches from the last saved revision if the cluster has the same events there, and else from `position`. None if the
-    /// connection was lost meanwhile.
+    /// Resumes from the last saved revision if the cluster has the same events there, and otherwise watches from `position`.
+    /// Returns `None` if the connection was lost in the meantime.
     pub(super) async fn start(
         cluster: &Connection,
         state: &FollowState,
@@ -49,7 +49,7 @@ impl Session {
     ) -> Result<Option<(Self, Start)>> {
         let resumed = state.resume_revision(position);
         let mut start = resumed.err().unwrap_or(Start::Unrelated);
-        // A cluster without any change sends nothing.
+        // A cluster that has never been written to sends no events, so don't wait for any.
         let is_empty = position.revision == 1;
         if let Ok(revision) = resumed {
             let wait = (!is_empty).then_some(VERIFICATION);
@@ -62,7 +62,7 @@ impl Session {
                     Some(first) if state.is_continued_by(first) => {
                         return Ok(Some((session, Start::Continued)));
                     }
-                    // Each revision has events, unless a compaction has removed its deletions.
+                    // Every revision has events, so a skipped revision means that a compaction has removed its deletions.
                     Some(first) if first.number > revision => start = Start::Compacted,
                     Some(_) if is_compacted(revision - 1, cluster).await? => {
                         start = Start::Compacted
@@ -74,7 +74,7 @@ impl Session {
             }
         }
         let wait = (!is_empty).then_some(FIRST_EVENTS);
-        // The remaining events of a compacted revision would give it another mark.
+        // Skip a partly compacted revision, because its remaining events would give it a different fingerprint.
         let is_partial = start == Start::Compacted && resumed == Ok(position.revision);
         let first = position.revision + i64::from(is_partial);
         let session = Self::watch(cluster, first, wait, reporter).await?;
@@ -122,7 +122,7 @@ impl Session {
         self.reconnects.load(Ordering::Relaxed) > 0
     }
 
-    /// Cancelling the call loses no message.
+    /// Waits for the next complete revisions. Cancel-safe: no message is lost.
     pub(super) async fn next(&mut self) -> Result<Received> {
         if let Some(first) = self.first.take() {
             return Ok(first);
@@ -170,8 +170,8 @@ impl Session {
     }
 }
 
-/// Before 3.6, etcd continues a watch at the very revision that was compacted, and leaves out its deletions without an error.
-/// That has not happened if the revision before is still readable.
+/// Whether a compaction may have removed deletions from this revision. Before 3.6, etcd resumes a watch at the compacted revision
+/// itself, and silently omits its deletions. That can't have happened if the previous revision is still readable.
 pub(super) async fn may_lack_deletions(
     revision: &WatchedRevision,
     cluster: &Connection,

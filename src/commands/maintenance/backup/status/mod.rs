@@ -1,4 +1,4 @@
-//! `backup status`: whether the newest backup is young enough, for monitoring.
+//! `backup status`: checks that the newest backup is recent, for monitoring.
 
 pub mod output;
 mod periods;
@@ -50,7 +50,7 @@ pub struct StatusArgs {
 pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupStatusOutput>()?;
     report(args, cx, printer).inspect_err(|error| {
-        // An alert on the metric does not fire for an empty file.
+        // Print the metrics even after an error, because an empty file would not trigger an alert.
         if !error.is_silent() && printer.format() == Format::Ours(OutputChoice::Metrics) {
             let _ = printer.print(&BackupStatusOutput::new(args.max_age, Vec::new()));
         }
@@ -60,7 +60,7 @@ pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Res
 fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let catalog = args.selection.catalog(cx)?;
     let mut backups = catalog.backups().to_vec();
-    // The newest first.
+    // `NewestBackup::new` expects the newest backup first.
     backups.reverse();
     let clusters = backups.iter().map(|backup| backup.name.cluster);
     let clusters = BTreeSet::from_iter(clusters.chain(args.selection.cluster));
@@ -83,7 +83,7 @@ fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     let status = BackupStatusOutput::new(args.max_age, clusters);
     let failure = (!status.ok).then_some(Kind::Unhealthy);
     let shown = printer.print(&status);
-    // Not on stdout, whose lines scripts compare.
+    // Print the notes on stderr, because scripts compare the lines on stdout.
     let notes = status.notes().chain(status.checks(catalog.location()));
     notes.for_each(|line| cx.reporter().status(&line));
     if let Some(problems) = catalog.problems() {

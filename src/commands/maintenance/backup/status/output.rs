@@ -74,7 +74,7 @@ pub struct NewestBackup {
 }
 
 impl NewestBackup {
-    /// `backups` are those of the cluster, the newest first.
+    /// Summarises one cluster's `backups`, which must be sorted newest first.
     pub fn new(
         cluster: u64,
         backups: &[&Backup],
@@ -114,7 +114,7 @@ impl NewestBackup {
         }
     }
 
-    /// Each line of the output, and whether it is good news.
+    /// The output lines, each with its cluster and whether it reports success.
     fn lines(&self) -> impl Iterator<Item = (Id, String, bool)> {
         let changes = self.changes.iter().flat_map(SavedChanges::lines);
         let lines = [(self.verdict.clone(), self.ok)].into_iter().chain(changes);

@@ -110,7 +110,7 @@ impl SavedChanges {
             }))
     }
 
-    /// A line for each period, and whether it is good news.
+    /// A line for each period, and whether it reports success.
     pub(super) fn lines(&self) -> Vec<(String, bool)> {
         let describe = |it: &RestorablePeriod| {
             if it.from > it.to {

@@ -104,8 +104,8 @@ async fn compare(
     let hash_all = |rev| hash_each(&endpoints, rev, cx);
     let (mut hashes, verdict) =
         comparison::compare(pinned, hash_all, &endpoints, cx.connector()).await;
-    for (place, explained) in unreached {
-        if let Some((_, Err(error))) = hashes.endpoints.get_mut(place) {
+    for (index, explained) in unreached {
+        if let Some((_, Err(error))) = hashes.endpoints.get_mut(index) {
             *error = explained;
         }
     }
@@ -116,7 +116,7 @@ async fn compare(
     let kind = endpoint::common_failure(&hashes.endpoints).unwrap_or(Kind::Unhealthy);
     let found = match hashes.different() {
         Some((members, revision)) => {
-            let members = members.iter().filter_map(|place| endpoints.get(*place));
+            let members = members.iter().filter_map(|index| endpoints.get(*index));
             let members = members.cloned().collect();
             find_different_keys(members, revision, cx).await
         }
@@ -137,10 +137,10 @@ async fn compare(
     }
 }
 
-/// The members at --endpoints or, if those lead to a single one, all members: no member is compared with itself alone. Two
-/// endpoints with the same IDs are both kept, since a copy of a cluster has them, too.
+/// Returns the members at --endpoints, or all members if the endpoints lead to only one, so that a member is never compared only
+/// with itself. Two endpoints with the same IDs are both kept, because a copy of a cluster has the same IDs.
 ///
-/// Also returns the places of members that are not down but are not reached from here, each with the remedy.
+/// Also returns the index of each member that is not down but is unreachable from here, with an error that has the remedy.
 async fn members_to_compare(
     all: bool,
     cx: &Context,
@@ -178,7 +178,7 @@ async fn members_to_compare(
         match (it.endpoint(), url) {
             (Ok(endpoint), _) => members.push(endpoint.clone()),
             (Err(error), _) if survey.behind_proxy.is_some() => return Err(error),
-            // Its row has the reason.
+            // Keep the unreachable member, so that its row shows the reason.
             (Err(error), Some(url)) => {
                 if it.presence != Presence::Down {
                     unreached.push((members.len(), error));
@@ -194,7 +194,7 @@ async fn members_to_compare(
     Ok((members, unreached))
 }
 
-/// Compares the keys of two members up to the first differences. `None` if they can't be read.
+/// Finds the first keys that differ between two members. Returns `None` if the keys can't be read.
 async fn find_different_keys(
     members: Vec<Endpoint>,
     revision: i64,

@@ -55,7 +55,7 @@ impl DifferentKeys {
         format!("the members differ, first in the keys {}", keys.join(", "))
     }
 
-    /// The next command.
+    /// A hint with the command that shows all differing keys.
     pub fn hint(&self) -> Message {
         let ([old, new], revision) = (&self.members, self.revision);
         if old == new {
@@ -129,9 +129,9 @@ fn views(hashes: &Hashes) -> Vec<HashView<'_>> {
         .endpoints
         .iter()
         .enumerate()
-        .map(|(place, (endpoint, answer))| HashView {
+        .map(|(index, (endpoint, answer))| HashView {
             endpoint,
-            name: hashes.names.get(place),
+            name: hashes.names.get(index),
             ok: answer.is_ok(),
             error: answer.as_ref().err().map(Error::reason),
             hash: answer.as_ref().ok().map(|hash| {
@@ -149,7 +149,7 @@ fn views(hashes: &Hashes) -> Vec<HashView<'_>> {
     endpoints.collect()
 }
 
-/// The last column has the reasons for missing hashes, and `verdict` for the others.
+/// Builds the table. Its last column, titled `last`, shows the error if a hash is missing, and `verdict` otherwise.
 fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
     let views = views(hashes);
     let names = views.iter().map(|view| view.name);
@@ -266,13 +266,13 @@ impl Output for BackendHashOutput<'_> {
 }
 
 impl HashkvCompareOutput {
-    /// The verdict, the members by their hashes, and the endpoints without a hash.
+    /// Describes the verdict, the members grouped by hash, and the endpoints without a hash.
     pub fn sentence(&self) -> String {
         let mut groups: BTreeMap<_, Vec<&str>> = BTreeMap::new();
-        for (place, hash) in self.hashes.by_place() {
+        for (index, hash) in self.hashes.by_place() {
             let revision = hashed_revision(hash, self.hashes.rev);
             let group = groups.entry((revision, compacted_at(hash), hash.hash));
-            group.or_default().push(self.hashes.label(place));
+            group.or_default().push(self.hashes.label(index));
         }
         let groups = groups.iter().map(|((revision, compacted, hash), names)| {
             let hash = format!("{}: hash {hash} at revision {revision}", names.join(", "));

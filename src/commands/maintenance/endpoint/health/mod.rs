@@ -43,7 +43,7 @@ pub(super) async fn run(
     printer.check::<EndpointHealthOutput>()?;
     let endpoints = args.endpoints(cx).await?;
     let (answers, names) = if printer.is_plain::<EndpointHealthOutput>() {
-        // These formats have no names.
+        // These formats show no member names, so skip the lookup.
         (
             cx.connector().ask_each(&endpoints, check).await,
             Names::default(),
@@ -54,8 +54,8 @@ pub(super) async fn run(
     let answers = answers
         .into_iter()
         .enumerate()
-        .map(|(place, (endpoint, health))| EndpointHealth {
-            name: names.get(place).map(str::to_owned),
+        .map(|(index, (endpoint, health))| EndpointHealth {
+            name: names.get(index).map(str::to_owned),
             endpoint,
             ..health
         });
@@ -66,7 +66,7 @@ pub(super) async fn run(
     if health.ok {
         return Ok(Outcome::DONE);
     }
-    // This format has only the healthy endpoints.
+    // This format prints only the healthy endpoints, so report the others on stderr.
     if printer.format() == Format::Etcdctl(WriteOut::Simple) {
         for line in health
             .endpoints
@@ -88,12 +88,12 @@ pub(crate) async fn check(connection: Connection) -> EndpointHealth {
         let read = read(&connection).await;
         took = start.elapsed();
         match read {
-            // A refusal needs a majority, too.
+            // "Permission denied" counts as healthy, because that answer needs a quorum too.
             Err(error) if !error.is(ServerError::PermissionDenied) => Err(Problem::Call(error)),
             _ => Ok(()),
         }
     };
-    // At the same time, since each takes a round trip between the members.
+    // List the alarms concurrently with the read, because each takes a round trip between the members.
     let alarms = async { Ok(maintenance::list_alarms(&connection).await) };
     let problem = match try_join(read, alarms).await {
         Ok(((), alarms)) => problem_with(alarms),

@@ -73,7 +73,7 @@ impl Problem {
         }
     }
 
-    /// The failed request.
+    /// The failed request's error, if any.
     pub fn error(&self) -> Option<&Error> {
         match self {
             Self::Call(error) | Self::AlarmsUnknown(error) => Some(error),
@@ -81,7 +81,7 @@ impl Problem {
         }
     }
 
-    /// The message of etcdctl.
+    /// The problem in etcdctl's wording.
     pub fn etcdctl_text(&self) -> String {
         match self {
             Self::Call(error) => error.etcdctl_text(),

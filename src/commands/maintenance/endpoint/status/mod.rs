@@ -56,7 +56,7 @@ pub(super) async fn run(
     endpoint::outcome(&statuses.endpoints)
 }
 
-/// Names the endpoints that are down and written differently from their client URL, as without a scheme.
+/// Fills in the names of endpoints that are down and are spelled differently from their client URL, for example without a scheme.
 async fn add_names(statuses: &mut EndpointStatusOutput, endpoints: &[Endpoint], cx: &Context) {
     let mut rows = endpoints.iter().zip(&statuses.endpoints);
     let responding = rows.find(|(_, (_, status))| status.is_ok());
@@ -76,7 +76,7 @@ async fn add_names(statuses: &mut EndpointStatusOutput, endpoints: &[Endpoint], 
     }
 }
 
-/// Before etcd 3.6 only the metrics have the quota.
+/// Fills in the quotas from the metrics, because the status does not include them before etcd 3.6.
 async fn add_quotas(statuses: &mut EndpointStatusOutput, endpoints: &[Endpoint], cx: &Context) {
     let rows = endpoints.iter().zip(&statuses.endpoints);
     let answered =

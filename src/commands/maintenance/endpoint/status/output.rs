@@ -30,7 +30,7 @@ impl EndpointStatusOutput {
         endpoints.filter_map(|(endpoint, status)| Some((endpoint.as_str(), status.as_ref().ok()?)))
     }
 
-    /// The status of the cluster's leader. If two members claim to lead, the one with the later term does.
+    /// The status of the cluster's leader. If two members claim to lead, the one with the later term wins.
     fn leader_of(&self, cluster: u64) -> Option<&PbStatusResponse> {
         let statuses = self.answered().map(|(_, status)| status);
         let leaders = statuses.filter(|status| {
@@ -146,7 +146,7 @@ impl<'a> MemberStatus<'a> {
     }
 }
 
-/// Rounds to a tenth.
+/// The percentage, rounded to one decimal; `None` unless `whole` is positive.
 fn percent(part: i64, whole: i64) -> Option<f64> {
     (whole > 0).then(|| (part as f64 / whole as f64 * 1000.0).round() / 10.0)
 }
@@ -234,11 +234,11 @@ impl View for EndpointStatusOutput {
             .endpoints
             .iter()
             .enumerate()
-            .map(|(place, (endpoint, status))| {
+            .map(|(index, (endpoint, status))| {
                 let answered = status.as_ref().ok();
                 StatusView {
                     endpoint,
-                    name: self.names.get(place),
+                    name: self.names.get(index),
                     ok: status.is_ok(),
                     error: status.as_ref().err().map(Error::reason),
                     status: answered.map(|status| MemberStatus::new(status, self)),
@@ -339,7 +339,7 @@ fn text<'v, T: ToString>(
 }
 
 impl StatusView<'_> {
-    /// Why the endpoint did not respond, or the errors of the member. The alarms of `members` stand in their own rows.
+    /// The connection error, or the member's own errors. Alarms of `members` are omitted, because their own rows show them.
     fn errors(&self, members: &[u64]) -> String {
         let Some(status) = &self.status else {
             return self.error.clone().unwrap_or_default();

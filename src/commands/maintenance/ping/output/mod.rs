@@ -22,11 +22,11 @@ use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, View, tabl
 pub struct PingOutput {
     /// The endpoints, as on the command line, and their steps.
     pub endpoints: Vec<(String, PingReport)>,
-    /// For the table on a terminal: the members whose names are known.
+    /// The members, to show their names in the table on a terminal.
     pub members: Option<Vec<PbMember>>,
     /// Whether the table leaves out the steps of good endpoints.
     pub is_brief: bool,
-    /// For the commands in hints.
+    /// The connection flags to add to the commands in hints.
     pub flags: ConnectionFlags,
 }
 
@@ -38,7 +38,7 @@ impl PingOutput {
             && self.group_by(|header| header.cluster_id).len() < 2
     }
 
-    /// The endpoints by the ID of their cluster or member.
+    /// Groups the endpoints by cluster ID or member ID.
     fn group_by(&self, id: fn(PbResponseHeader) -> u64) -> BTreeMap<u64, Vec<&str>> {
         let mut groups: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
         for (endpoint, probed) in &self.endpoints {
@@ -50,7 +50,7 @@ impl PingOutput {
         groups
     }
 
-    /// A row for each endpoint, if all are good.
+    /// The table for when all endpoints are healthy: one row per endpoint.
     fn summary(&self, endpoints: &[EndpointPing<'_>]) -> Table {
         let table = table!(endpoints, |it| {
             "ENDPOINT" => it.endpoint,
@@ -233,7 +233,8 @@ impl<'a> EndpointPing<'a> {
         Some(&member.name)
     }
 
-    /// `members` are given on a terminal. In a pipe, the table has the word of the JSON field for a good endpoint.
+    /// Adds this endpoint's rows. `members` is set only on a terminal; in a pipe, a healthy endpoint is shown as `well`, like the
+    /// JSON field.
     fn rows(&self, table: &mut Table, members: Option<&[PbMember]>, is_brief: bool) {
         let result = match (self.well, members) {
             (true, Some(_)) => "ok",

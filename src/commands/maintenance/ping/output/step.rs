@@ -106,7 +106,7 @@ impl StepResult {
     }
 }
 
-/// Milliseconds for every duration, so that steps are easy to compare.
+/// Formats a duration, always in milliseconds, so that steps are easy to compare.
 pub(super) fn milliseconds(seconds: f64) -> String {
     format!("{:.1}ms", seconds * 1e3)
 }

@@ -20,7 +20,7 @@ use crate::commands::local::playground;
 use crate::commands::maintenance::snapshot::restore::{cancellable, explain};
 use crate::settings::context::Context;
 
-/// etcd reads the whole database before it is ready.
+/// How long to wait for etcd to start. It is long because etcd reads the whole database first.
 pub(crate) const START_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// Starts etcd, and reads all keys.
@@ -60,7 +60,8 @@ pub(crate) async fn boot(
     }
 }
 
-/// Returns the version of the program. Fails if it is not etcd, or too old for the backup, which would then look damaged.
+/// Returns the etcd program's version. Fails if the program is not etcd, or is too old for the backup, which would then look
+/// damaged.
 pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<Minor> {
     let name = etcd.display();
     let output = process::command(etcd.as_os_str(), &["--version".into()]).output();
@@ -78,7 +79,7 @@ pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<
     }
 }
 
-/// Makes a cluster of one member. It needs no password, and no other member knows its URL.
+/// Restores a single-member cluster with authentication off and a peer URL that no other member has.
 fn restore(file: &MappedFile, data_dir: &Path, is_cancelled: &AtomicBool) -> Result<()> {
     let member = ("m1".to_owned(), vec!["http://localhost:2380".to_owned()]);
     let cluster = NewCluster::new([member], "snapshot-check");
@@ -87,7 +88,7 @@ fn restore(file: &MappedFile, data_dir: &Path, is_cancelled: &AtomicBool) -> Res
         name: "m1",
         data_dir,
         wal_dir: None,
-        // The checksum has been verified.
+        // The caller has already verified the checksum.
         skip_hash_check: true,
         bump_revision: 0,
         disable_auth: true,
@@ -106,7 +107,7 @@ async fn start_and_read(spec: &Spec, copy: &Path, revision: i64, cx: &Context) -
     let connection =
         playground::connection_without_user(&cluster, Deadline::never(), cx.reporter())?;
     let version = maintenance::status(&connection).await?.version;
-    // Keys whose lease expires meanwhile still exist at this revision.
+    // Read at the backup's revision, so that keys whose lease expires in the meantime are still counted.
     let request = GetRequest {
         revision,
         ..GetRequest::of(KeyRange::prefix(""))

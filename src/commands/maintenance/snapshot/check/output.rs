@@ -18,7 +18,7 @@ use crate::output::{Cell, Output, Table, Text, View, table};
 pub struct SnapshotCheckOutput {
     pub file: PathBuf,
     pub inspected: Inspected<Summary>,
-    /// Only for a data directory whose database is sound.
+    /// The check of the write-ahead log; set only for a data directory whose database is undamaged.
     pub log: Option<LogCheck>,
     pub boot: Option<Booted>,
 }
@@ -95,7 +95,7 @@ impl SnapshotCheckOutput {
         }
     }
 
-    /// The kind of the exit code; none if everything is sound.
+    /// The error kind that sets the exit code; `None` if everything was checked and is undamaged.
     pub fn failure(&self) -> Option<Kind> {
         if !self.inspected.is_sound() || self.damage().is_some() {
             Some(Kind::Unhealthy)

@@ -29,11 +29,11 @@ pub(super) struct Replayer<'a> {
 /// A database in a temporary directory.
 pub struct Replayed {
     pub file: MappedFile,
-    /// Without the space that etcd has reserved at the end of the file.
+    /// The database size, without the space that etcd preallocates at the end of the file.
     pub(super) size: usize,
     pub(super) revision: i64,
     pub(super) index: u64,
-    // The last field, because fields are dropped in order: Windows does not remove open files.
+    // This must be the last field, so that `file` is closed first: Windows can't remove open files.
     _folder: TempDir,
 }
 
@@ -44,7 +44,7 @@ impl Replayer<'_> {
 }
 
 impl Etcd<'_> {
-    /// Applies the entries up to index `until` that the database lacks to a copy of it.
+    /// Copies the database, and applies the log entries that it lacks, up to index `until`.
     pub async fn apply(
         &self,
         log: &LogContent,
@@ -55,7 +55,7 @@ impl Etcd<'_> {
         let data_dir = folder.path().join("data");
         let replay = Replay::prepare(database, log, until, &data_dir).map_err(failed)?;
         let mut spec = self.spec.clone();
-        // The alarms in the log decide which writes are refused, not the size of the copy.
+        // Turn the quota off, so that the alarms in the log decide which writes are refused, not the size of the copy.
         spec.etcd_arg = vec![
             "--quota-backend-bytes=-1".into(),
             "--data-dir".into(),

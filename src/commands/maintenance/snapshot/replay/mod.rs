@@ -1,4 +1,4 @@
-//! `snapshot replay`: brings a backup forward with the write-ahead log of a member.
+//! `snapshot replay`: rolls a backup forward with a member's write-ahead log.
 
 pub(in crate::commands) mod etcd;
 pub mod output;
@@ -148,7 +148,7 @@ fn open_backup(snapshot: &Snapshot) -> Result<(Arc<MappedFile>, Position)> {
     inspected.sound()
 }
 
-/// Refuses an end that is before the backup.
+/// Fails if --until-rev or --until-index is earlier than the backup.
 fn check_end(args: &ReplayArgs, backup: &Position) -> Result<()> {
     let (revision, index) = (backup.revision, backup.index);
     if args.until_rev.is_some_and(|it| it < revision)

@@ -1,4 +1,4 @@
-//! Proves the result of a replay with the database of the member.
+//! Verifies the result of a replay against the member's database.
 
 use std::sync::Arc;
 
@@ -13,17 +13,17 @@ use super::etcd::{Replayed, Replayer};
 pub(super) enum Proof {
     /// The member has the same keys at the revision of the result.
     AtRevision,
-    /// A copy of the result has led to the member's keys at a later revision.
+    /// Replaying a copy of the result further gave the member's keys at a later revision.
     Later,
-    /// The reason why there is none.
+    /// There is no proof, for this reason.
     Missing(String),
 }
 
 /// Fails if the replay differs from the member, or if the backup has another history than the log.
 ///
-/// A compaction may have removed the result's revision from the member. So a scratch copy of the result goes on to the
-/// member's last entry, and must arrive at the member's revision and keys. That does not cover keys which were
-/// replaced meanwhile, so that the log must confirm those that are from the backup.
+/// A compaction may have removed the result's revision from the member. So a scratch copy of the result is replayed up to the
+/// member's last entry, and must match the member's revision and keys. That misses keys that were overwritten in between, so the
+/// log must confirm any of those that came from the backup.
 pub(super) async fn verify(
     replayer: &Replayer<'_>,
     result: &Replayed,
@@ -34,7 +34,7 @@ pub(super) async fn verify(
     let unproven = match log.compare(&result.file) {
         Comparison::Differs(revision) => return Err(log.difference(revision, backup, true)),
         Comparison::Equal if is_chosen_by_revision => return Ok(Proof::AtRevision),
-        // The result can still lack the changes of its last entries.
+        // Keep checking, because the result may still lack the changes of its last entries.
         Comparison::Equal => None,
         Comparison::Incomplete(reason) => Some(reason),
     };

@@ -1,4 +1,4 @@
-//! Finds the entry that has made a revision. The log has no revisions, so that only replays can show it.
+//! Finds the log entry that created a revision. The log contains no revisions, so this takes trial replays.
 
 use etcd_files::MappedFile;
 use etcdtool_client::base::error::{Error, Kind, Result};
@@ -6,10 +6,10 @@ use etcdtool_keys::past::wal::continuation::Position;
 
 use super::etcd::{Replayed, Replayer};
 
-/// Replays up to the entry that has made `wanted`, which is after the backup.
+/// Replays up to the entry that created revision `wanted`, which must be later than the backup.
 ///
-/// An entry makes one revision or none. So the number of missing revisions is a step that never goes too far, and the first
-/// replay is the only one unless requests have failed. Then the steps grow, to get past long series of failures.
+/// Each entry creates at most one revision, so advancing by the number of missing revisions never overshoots. One replay is
+/// enough unless some requests failed. In that case the steps grow, to get past long runs of failed requests.
 pub(super) async fn until_revision(
     replayer: &Replayer<'_>,
     backup: &MappedFile,
@@ -18,22 +18,22 @@ pub(super) async fn until_revision(
 ) -> Result<Replayed> {
     let entries = replayer.log.writing_entries(position.index)?;
     let distance = |revision: i64| usize::try_from(wanted.abs_diff(revision)).unwrap_or(usize::MAX);
-    // The wanted entry has a place from `low` to `high` in the list, if it is there.
+    // If the wanted entry exists, its index in `entries` is between `low` and `high`.
     let mut low = distance(position.revision).saturating_sub(1);
     let mut high = entries.len().saturating_sub(1);
     // The latest result before the revision, from which the next replay continues.
     let (mut before, mut extra) = (None::<Replayed>, 0);
     loop {
-        let place = low.saturating_add(extra).min(low.midpoint(high)).min(high);
-        let until = entries.get(place).copied().unwrap_or(position.index);
+        let index = low.saturating_add(extra).min(low.midpoint(high)).min(high);
+        let until = entries.get(index).copied().unwrap_or(position.index);
         let database = before.as_ref().map_or(backup, |it| &it.file);
         let result = replayer.run(database, until).await?;
-        if result.revision == wanted && place <= low {
+        if result.revision == wanted && index <= low {
             return Ok(result);
-        } else if result.revision >= wanted && place > low {
-            high = place.saturating_sub(distance(result.revision)).max(low);
-        } else if result.revision < wanted && place < high {
-            low = place.saturating_add(distance(result.revision));
+        } else if result.revision >= wanted && index > low {
+            high = index.saturating_sub(distance(result.revision)).max(low);
+        } else if result.revision < wanted && index < high {
+            low = index.saturating_add(distance(result.revision));
             before = Some(result);
         } else {
             let reached = result.revision;

@@ -22,12 +22,12 @@ const KUBERNETES: &[u8; 10] = b"/registry/";
 
 pub(super) struct Backup {
     pub(super) summary: Summary,
-    /// The last revisions, if they have left no record: old versions compact a deletion at the very last revision.
+    /// How many of the last revisions have no record, because old etcd versions compact away a deletion at the latest revision.
     pub(super) compacted_revisions: u64,
-    /// If it is true, the revision is raised by default.
+    /// Whether the backup contains Kubernetes data. If so, the revision is raised by default.
     pub(super) is_kubernetes: bool,
     pub(super) members: Vec<Member>,
-    /// Begun during the check.
+    /// The copy of the database that was started during the check.
     pub(super) early_copy: Option<EarlyCopy>,
     checksum: Checksum,
     has_alarms: bool,
@@ -47,7 +47,7 @@ impl Backup {
         }
         let check =
             |backend: &Backend<'_>| Self::check(&file, backend, directory, snapshot.reporter());
-        // `check` verifies the checksum itself, beside its copy.
+        // Don't verify the checksum here, because `check` does that in parallel with its copy.
         let backup = snapshot.read(Verify::PagesRead, check)?;
         match backup.checksum {
             Checksum::Wrong if !skip_hash_check => Err(damaged(path, "the checksum is wrong")
@@ -61,7 +61,8 @@ impl Backup {
         }
     }
 
-    /// The copy continues until the pages and the checksum are checked: with large values, the checksum takes much longer.
+    /// Checks the pages and the checksum while copying. The copy runs until both are done, because with large values the checksum
+    /// takes much longer.
     fn check(
         file: &MappedFile,
         backend: &Backend<'_>,
@@ -97,7 +98,7 @@ impl Backup {
     }
 }
 
-/// What the user has to know before the members are started.
+/// The notes that the user should read before starting the members.
 pub(super) fn notes(
     is_file: bool,
     backup: &Backup,

@@ -10,24 +10,24 @@ pub struct Bump {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum BumpKind {
-    /// The user gives the number.
+    /// The amount comes from the user.
     Given,
-    /// Each restore has the same number.
+    /// The amount is the same for every restore.
     Fixed,
-    /// The number depends on the time: a later restore has a higher revision.
+    /// The amount grows with time, so a later restore gets a higher revision.
     Rising,
 }
 
-/// etcd's documentation recommends it for Kubernetes: more than the changes of any cluster since its last backup.
+/// The bump that etcd's documentation recommends for Kubernetes: more revisions than any cluster creates between backups.
 const MINIMUM: u64 = 1_000_000_000;
-/// No cluster writes faster for long.
+/// How fast the target revision grows. No cluster sustains a higher write rate.
 const PER_MILLISECOND: u64 = 10;
 const YEAR_2020: Duration = Duration::from_secs(1_577_836_800);
 
 impl Bump {
     pub(super) const NONE: Self = Self::of(0);
 
-    /// The number that the user gives.
+    /// A bump by an explicit amount.
     pub(super) const fn of(revisions: u64) -> Self {
         Self {
             revisions,
@@ -35,8 +35,8 @@ impl Bump {
         }
     }
 
-    /// Raises `revision` to a target that grows faster than the revision of any cluster. So after each restore, the revision
-    /// is above all that clients have seen since the restores before, whichever backups they used.
+    /// Raises `revision` to a time-based target that grows faster than any cluster's revision. So each restore ends up above
+    /// every revision that clients saw after earlier restores, whichever backups those used.
     pub fn rising(revision: i64) -> Self {
         let now = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH);
         Self {
@@ -45,7 +45,7 @@ impl Bump {
         }
     }
 
-    /// The same on each machine. With different revisions, the members of a cluster would have different data.
+    /// A bump that is the same on every machine, because members with different revisions would hold different data.
     pub(super) const fn fixed() -> Self {
         Self {
             revisions: MINIMUM,
@@ -60,7 +60,7 @@ fn raise_at(now: Duration, revision: u64) -> u64 {
         .saturating_mul(PER_MILLISECOND)
         .saturating_sub(revision)
     {
-        // The clock is wrong, or the cluster was raised beyond the target.
+        // The revision is already beyond the target, because the clock is wrong or an earlier bump was larger.
         0 => MINIMUM,
         raise => raise,
     }

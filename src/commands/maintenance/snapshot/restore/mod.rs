@@ -92,7 +92,8 @@ pub(super) async fn run(
     })
 }
 
-/// `built_by` has the arguments of the command that has built `source` from checked files, and builds it again on other machines.
+/// Restores `source`. If a command has built `source` from checked files, `built_by` holds that command's arguments, so that
+/// other machines can rebuild it.
 pub(in crate::commands) async fn restore(
     source: &Snapshot,
     built_by: Option<&[String]>,
@@ -120,7 +121,7 @@ pub(in crate::commands) async fn restore(
     let storage = cx.storage();
     let source_arguments = (built_by.unwrap_or(&own), storage.identity_file());
     let members = target.members(args, &backup.members, source_arguments)?;
-    // Only plain text on a terminal says this itself.
+    // Report that nothing is restored yet, because only the plain output on a terminal includes that.
     if args.is_plan() && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
     } else if args.is_plan() && !printer.is_for_people() {
@@ -154,7 +155,7 @@ pub(in crate::commands) async fn restore(
             into: args.into.clone(),
             in_place,
             cluster: target.cluster,
-            // The files count the bump from their last record, so it must include the revisions that have left no record.
+            // `etcd_files` adds the bump to the last record's revision, so include the later revisions that have no record.
             bump: match target.bump.revisions {
                 0 => 0,
                 revisions => revisions.saturating_add(backup.compacted_revisions),

@@ -53,7 +53,7 @@ impl OldDataView {
         }
     }
 
-    /// Writes comments, so that a script does not undo its restore.
+    /// Writes the undo instructions as shell comments, so that running the output as a script does not undo the restore.
     pub fn write(&self, out: &mut Text<'_>) -> io::Result<()> {
         let directories = self.directories.join(" and ");
         writeln!(

@@ -1,4 +1,4 @@
-//! Writes data directories, and nothing if it fails or if a signal arrives.
+//! Writes the data directories. Nothing is left behind after a failure or a signal.
 
 use std::io;
 use std::path::{Path, PathBuf, absolute};
@@ -17,7 +17,7 @@ use super::output::RestoredMember;
 /// What to write.
 pub(super) struct Job {
     pub(super) snapshot: Arc<MappedFile>,
-    /// Is continued for the first member.
+    /// A partial copy of the database, which is resumed for the first member.
     pub(super) early_copy: Option<EarlyCopy>,
     pub(super) reporter: Reporter,
     pub(super) cluster: NewCluster,
@@ -30,7 +30,7 @@ pub(super) struct Job {
 }
 
 impl Job {
-    /// Returns the data that was replaced.
+    /// Writes the data directories. Returns the old data if --in-place replaced any.
     pub(super) fn run(mut self, is_cancelled: &AtomicBool) -> Result<Option<OldData>> {
         let mut in_place = self.in_place.take();
         self.write_all(in_place.as_mut(), is_cancelled)?;
@@ -62,7 +62,7 @@ impl Job {
         };
         let fail = |error| unwritten(into, &error);
         let into = &absolute(into).map_err(fail)?;
-        // An existing directory can be a mount point, which can't be replaced.
+        // An existing directory may be a mount point, which can't be replaced, so stage the files inside it.
         let exists = into.is_dir();
         let folder = into.parent().filter(|_| !exists).unwrap_or(into);
         let draft = tempfile::Builder::new()
@@ -97,7 +97,7 @@ impl Job {
             name: &member.member.name,
             data_dir,
             wal_dir,
-            // The checksum has been verified.
+            // `Backup::read` has already verified the checksum.
             skip_hash_check: true,
             bump_revision: self.bump,
             disable_auth: false,
@@ -140,8 +140,8 @@ pub fn check_empty(directory: &Path) -> Result<()> {
     }
 }
 
-/// Runs blocking work. After a signal, the work receives `true` and has to end soon; its error is then that of the
-/// signal.
+/// Runs blocking work in another thread. A signal sets the work's flag, and the work must then stop soon. If it then fails, the
+/// signal's error is returned instead.
 pub async fn cancellable<T: Send + 'static>(
     work: impl FnOnce(&AtomicBool) -> Result<T> + Send + 'static,
 ) -> Result<T> {

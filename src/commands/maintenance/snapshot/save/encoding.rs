@@ -6,7 +6,7 @@ use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::{Encoding, Recipients};
 use etcdtool_client::base::nearest;
 
-/// Names that a variable for `--encrypt-to` could have.
+/// Plausible environment variable names for `--encrypt-to`.
 const VARIABLES: [&str; 4] = ["ENCRYPT_TO", "ENCRYPT", "RECIPIENT", "AGE_RECIPIENTS"];
 
 #[derive(Args, Clone, Debug)]
@@ -20,8 +20,8 @@ pub struct EncodingOptions {
 }
 
 impl EncodingOptions {
-    /// There is no variable for encryption, because a misspelt one would silently turn it off. One that looks like it is
-    /// refused.
+    /// Returns the requested encoding. Encryption has no environment variable, because a misspelt name would silently turn it
+    /// off. A variable that looks like one is therefore an error.
     pub fn encoding(&self, environment: &Environment) -> Result<Encoding> {
         let is_similar = |name: &&str| {
             let bare = name.split_once('_').map_or(*name, |(_, bare)| bare);

@@ -175,7 +175,7 @@ async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printe
     Ok(())
 }
 
-/// Passes each piece of a snapshot to `write`, with the checksum at the end.
+/// Passes each chunk of a snapshot to `write`, with the checksum at the end.
 async fn copy(
     endpoint: &Endpoint,
     cx: &Context,
@@ -185,7 +185,8 @@ async fn copy(
     within_timeout(endpoint, cx, copy).await
 }
 
-/// Passes a snapshot to `write` in large pieces, compressed and encrypted if that is wanted. The member does not wait for `write`.
+/// Passes a snapshot to `write` in large chunks, compressed and encrypted as requested. It is spooled, so a slow `write` does not
+/// hold up the member.
 pub(in crate::commands) async fn encode(
     endpoint: &Endpoint,
     how: (&Encoding, Check<'_>),
@@ -202,7 +203,7 @@ pub(in crate::commands) async fn encode(
     within_timeout(endpoint, cx, encode).await
 }
 
-/// Limits the time only if --command-timeout was given.
+/// Runs `work` on a connection to the endpoint, with a timeout only if --command-timeout was given.
 pub(in crate::commands) async fn within_timeout<T>(
     endpoint: &Endpoint,
     cx: &Context,
@@ -224,7 +225,7 @@ pub(in crate::commands) async fn within_timeout<T>(
     })
 }
 
-/// Names the files without which a snapshot of Kubernetes restores no cluster.
+/// For a Kubernetes cluster, reminds the user of the other files that a restore needs.
 pub(in crate::commands) async fn mention_kubernetes(endpoint: &Endpoint, cx: &Context) {
     let connection = cx.connector().endless_connection_to(endpoint.clone());
     let prefix = cx.settings().etcd_prefix.as_deref();

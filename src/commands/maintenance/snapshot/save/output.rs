@@ -42,7 +42,7 @@ pub struct SnapshotSaveOutput {
 }
 
 impl SnapshotSaveOutput {
-    /// `source` is the member with its status before, if that was requested.
+    /// Builds the output. `source` is the member and its status before the snapshot, if the status was requested.
     pub fn new(
         file: &Path,
         source: Option<(Endpoint, PbStatusResponse)>,

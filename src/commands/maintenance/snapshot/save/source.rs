@@ -11,14 +11,15 @@ use crate::settings::context::Context;
 pub(in crate::commands) struct Source {
     pub endpoint: Endpoint,
     pub status: PbStatusResponse,
-    /// The leader, if that is another one of the endpoints.
+    /// The leader, if it is a different member and is among the endpoints.
     leader: Option<(Endpoint, PbStatusResponse)>,
     /// Why the snapshot can lack confirmed writes.
     doubt: Option<String>,
 }
 
 impl Source {
-    /// Fails if no endpoint responds, or if they are of several clusters.
+    /// Chooses the member to take the snapshot from. Fails if no endpoint responds, or if the endpoints belong to different
+    /// clusters.
     pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
         let (connector, endpoints) = (cx.connector(), &cx.settings().connection.endpoints);
         let ask = async |connection: Connection| maintenance::status(&connection).await;
@@ -51,17 +52,17 @@ impl Source {
         })
     }
 
-    /// A member with all writes that were confirmed so far, as far as the cluster has one.
+    /// Chooses a member and, if possible, waits until it has all confirmed writes.
     pub(super) async fn current(cx: &Context) -> Result<Self> {
         let mut source = Self::choose(cx).await?;
         if source.status.leader != 0 {
-            // The snapshot is better than none.
+            // Ignore a failure, because a stale snapshot is better than none.
             let _ = source.catch_up(cx).await;
         }
         Ok(source)
     }
 
-    /// Waits until the member has applied all writes that were confirmed so far. The leader replaces a member that does not.
+    /// Waits until the member has applied all confirmed writes. If that fails, switches to the leader.
     pub(in crate::commands) async fn catch_up(&mut self, cx: &Context) -> Result<Position> {
         let ask = async |endpoint: &Endpoint| {
             Position::ask(&cx.connector().endless_connection_to(endpoint.clone())).await
@@ -75,7 +76,7 @@ impl Source {
         position.inspect_err(|error| self.doubt = Some(error.reason()))
     }
 
-    /// Call it after the snapshot, whose own failure is the better message.
+    /// Warns if the member may be behind. Call it after the snapshot, because a snapshot failure is the more useful message.
     pub(in crate::commands) fn warn_if_old(&self, cx: &Context) {
         if let Some(reason) = &self.doubt {
             cx.reporter().warn_always(&format!(

@@ -44,7 +44,7 @@ pub fn status(snapshot: &Snapshot, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<SnapshotStatusOutput>()?;
     let read_contents = match printer.format() {
         Format::Ours(_) => Contents::read,
-        // The formats of etcdutl have no prefixes.
+        // etcdutl's formats show no prefixes, so don't compute them.
         Format::Etcdctl(_) => Contents::without_prefixes,
     };
     let read = |backend: &Backend<'_>| read_contents(backend, snapshot.reporter());

@@ -141,7 +141,7 @@ impl ChecksumView {
     }
 }
 
-/// An addition for a file that changes.
+/// A suffix for the verdict if a running etcd is using the file.
 pub(crate) fn writer(is_in_use: bool) -> &'static str {
     if is_in_use {
         "; etcd is running on the file"

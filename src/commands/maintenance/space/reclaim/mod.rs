@@ -36,10 +36,10 @@ the alarm is raised, and can be interrupted and run again.
 A member serves no requests while it defragments. So all members have to respond, before the first
 defragmentation and between them. Exit code 6 if they don't, or if the databases are still full.";
 
-/// The highest part of the quota at which the alarm is disarmed.
+/// The alarm is disarmed only if every member uses less than this fraction of its quota.
 const MAX_USED: f64 = 0.9;
 const PAUSE: Duration = Duration::from_millis(300);
-/// The number of pauses without a freed page after which a compaction is complete.
+/// A compaction counts as complete after this many polls in which no page was freed.
 const QUIET_PAUSES: u32 = 3;
 const NOSPACE: i32 = 1;
 
@@ -81,7 +81,7 @@ pub(super) async fn run(
     connection.confirm("reclaiming space").await?;
     let done = free_space(&mut reclaim, cx).await;
     done.map_err(|error| match error.kind() {
-        // Exit code 3 would mean that nothing was changed.
+        // Exit code 3 would mean that nothing was changed, so use 6.
         Kind::Unreachable => Error::new(Kind::Unhealthy, error.message())
             .because(&error)
             .hint("run the command again to complete the work"),
@@ -109,13 +109,13 @@ pub(super) async fn run(
     }
 }
 
-/// Compacts, and defragments one member after the other. A signal ends only the command.
+/// Compacts, then defragments the members one at a time. A signal ends the command, but not a running defragmentation.
 async fn free_space(reclaim: &mut SpaceReclaimOutput, cx: &Context) -> Result<()> {
     if let Some(revision) = reclaim.revision {
         let physical = true;
         let request = CompactRequest { revision, physical };
         match compact(request, cx, &cx.endless_connection()).await {
-            // Another client has compacted meanwhile.
+            // Another client has compacted in the meantime, which is just as good.
             Err(error) if error.is(ServerError::Compacted) => {}
             compacted => compacted?,
         }
@@ -191,7 +191,8 @@ async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
     }
 }
 
-/// Each member deletes old revisions in the background. Pages that are freed after a defragmentation stay in the file.
+/// Waits until the member's background compaction stops freeing pages, because pages freed after a defragmentation stay in the
+/// file.
 async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
     let (mut in_use, mut quiet) = (i64::MAX, 0);
     while quiet < QUIET_PAUSES {
@@ -213,7 +214,7 @@ async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
 /// The members for which the alarm may have to stay.
 #[derive(Default)]
 struct Databases {
-    /// The members that still use most of their quota, with the used part.
+    /// A description of each member that still uses most of its quota.
     full: Vec<String>,
     has_full_voter: bool,
     /// The names of the members whose quota is unknown.
@@ -225,7 +226,7 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
     let quotas = Quotas::read(survey.answers(), metrics, cx.connector()).await;
     let mut databases = Databases::default();
     for it in survey.members {
-        // A learner gets the data of the others when it starts.
+        // Skip a learner that does not respond, because it gets its data from the others when it starts.
         if it.member.is_learner && it.answer.is_err() {
             continue;
         }

@@ -29,7 +29,7 @@ pub struct SpaceReclaimOutput {
 
 #[derive(Debug)]
 pub struct ReclaimedMember {
-    /// The member before.
+    /// The member, with its status before the defragmentation.
     pub target: Target,
     pub quota: Quota,
     /// Its status after the defragmentation.
@@ -74,17 +74,17 @@ impl ReclaimedMember {
 }
 
 impl SpaceReclaimOutput {
-    /// What will be done, a line each.
+    /// Describes the planned steps, one per line.
     pub fn plan(&self) -> Vec<String> {
         let mut lines = Vec::new();
         if let Some(most) = self.keys.as_ref().and_then(written_most) {
             let written = readable_size(most.sizes.written);
-            let place = match most.name.as_slice() {
+            let scope = match most.name.as_slice() {
                 b"" => "in keys without /".to_owned(),
                 name => format!("with the prefix '{}'", printable(name)),
             };
             lines.push(format!(
-                "written most since the last compaction: {written} {place}"
+                "written most since the last compaction: {written} {scope}"
             ));
         }
         lines.push(match self.revision {
@@ -109,7 +109,7 @@ impl SpaceReclaimOutput {
     }
 }
 
-/// The prefix with the most written bytes, or a longer one with more than half of these.
+/// The prefix with the most written bytes, or the longest prefix below it that has more than half of those bytes.
 fn written_most(keys: &KeySpace) -> Option<&Prefix> {
     let written = |prefix: &&Prefix| prefix.sizes.written;
     let most = keys.prefixes.iter().max_by_key(written)?;

@@ -32,7 +32,7 @@ Examples:
 
 Keys that share a prefix up to the next separator are shown as one line with that prefix.
 A key named jobs/ is listed under the prefix jobs/. Large prefixes are not
-read completely. Exit code 0 also if no key has the PREFIX.";
+read completely. Exit code 0 even if no key has the PREFIX.";
 
 /// List the keys of one level
 #[derive(Args, Clone, Debug)]

@@ -30,7 +30,7 @@ Examples:
   etcdtool rename cfg/db cfg/store --exact    # one key
 
 All keys are renamed in one transaction, or none: exit code 5 if one of them has changed
-meanwhile. Values and leases stay; revisions and versions start anew. Keys that are created under
+meanwhile. Values and leases stay; revisions and versions restart. Keys that are created under
 SRC_PREFIX while the command runs keep their names. With --batched, readers see some keys under
 the old prefix and some under the new one; after an interruption, running it again completes the
 rename. On a terminal, the command offers --batched if the keys do not fit into one transaction.";
@@ -42,7 +42,7 @@ const HINT: &str = "--batched uses several transactions; until the end, readers 
 // The alias keeps `re` working, which would otherwise be an ambiguous abbreviation.
 #[command(after_help = EXAMPLES, alias = "re")]
 pub struct RenameArgs {
-    /// Prefix of the keys
+    /// Prefix of the keys to rename
     #[arg(value_name = "SRC_PREFIX", add = Candidates::Keys)]
     source: OsString,
     /// New prefix
@@ -171,7 +171,7 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
         return Ok(());
     };
     let first = printable(first);
-    let message = format!("{taken} of the new keys exist, the first one is '{first}'");
+    let message = format!("{taken} of the new keys already exist; the first one is '{first}'");
     Err(Error::new(Kind::ConditionNotMet, message).hint("--overwrite replaces them"))
 }
 

@@ -81,7 +81,7 @@ pub struct TreeDocument<'a> {
 enum Kind {
     /// A key.
     Key,
-    /// The common prefix of several keys, up to and including the separator. The root is the prefix of the command line.
+    /// The common prefix of several keys, up to and including the separator. The root is the PREFIX argument.
     Directory,
 }
 

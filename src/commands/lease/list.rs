@@ -83,7 +83,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     }
     show.end(&leases)?;
     if !is_current {
-        let warning = "the list can be outdated: the member lags behind, or has no quorum";
+        let warning = "the list may be outdated: the member lags behind, or has no quorum";
         cx.reporter().warn(warning);
     }
     if denied > 0 {

@@ -20,7 +20,7 @@ Examples:
   etcdtool lease list --empty | etcdtool lease revoke -
 
 With several IDs or -, a lease that has keys is kept, and the exit code is 5; --with-keys revokes
-it, too. A lease that no longer exists is no error then. A running client can also own an empty
+it, too. A lease that no longer exists is not an error then. A running client can also own an empty
 lease, and then needs a new one.";
 
 /// Revoke leases and delete their keys
@@ -32,7 +32,7 @@ pub struct RevokeArgs {
     /// Lease ID in hex; - reads IDs, or the lines of `lease list`, from standard input
     #[arg(required = true, value_name = "LEASE_ID", value_parser = LeaseArgument::parse, add = Candidates::Leases)]
     leases: Vec<LeaseArgument>,
-    /// Of several leases, also revoke those that have keys
+    /// With several IDs, also revoke leases that have keys
     #[arg(long)]
     with_keys: bool,
     #[command(flatten)]

@@ -38,7 +38,7 @@ Examples:
 pub struct PlaygroundArgs {
     #[command(flatten)]
     spec: Spec,
-    /// Run this, then stop the cluster
+    /// Run COMMAND, then stop the cluster
     #[arg(last = true, value_name = "COMMAND", value_hint = ValueHint::AnyPath)]
     command: Vec<OsString>,
 }

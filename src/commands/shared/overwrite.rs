@@ -64,7 +64,7 @@ impl OverwriteOptions {
                 Suggestion::on_cluster("backup create").arg(object.url())
             ));
             if cx.must_ask(self.guard()) {
-                cx.agree("Write the object all the same?")?;
+                cx.agree("Write the object anyway?")?;
             }
         }
         match size {

@@ -100,7 +100,7 @@ pub(crate) struct OneWatchArgs {
     /// End of the range, not included; or another prefix
     #[arg(add = Candidates::Keys)]
     range_end: Option<OsString>,
-    /// With --prefix, more prefixes
+    /// More prefixes to watch, with --prefix
     #[arg(value_name = "PREFIX", add = Candidates::Keys)]
     more: Vec<OsString>,
     /// Run COMMAND for each event
@@ -110,7 +110,7 @@ pub(crate) struct OneWatchArgs {
     pub(crate) command: Vec<OsString>,
     /// Watch all keys with the prefix KEY
     ///
-    /// The further arguments are prefixes then, too.
+    /// Any further arguments are prefixes too.
     #[arg(long)]
     pub(crate) prefix: bool,
     /// Start at REVISION, which may be in the past

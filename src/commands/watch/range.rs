@@ -23,7 +23,7 @@ impl OneWatchArgs {
             return Ok(prefixes.collect());
         }
         if words.len() > 2 {
-            return Err(Error::usage("a range has a first key and an end")
+            return Err(Error::usage("a range takes only a first key and an end")
                 .hint("--prefix watches several prefixes"));
         }
         Ok(vec![range_of(&words, false)?])

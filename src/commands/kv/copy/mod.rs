@@ -42,7 +42,7 @@ confirmation prompt are kept: exit code 5.";
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct CopyArgs {
-    /// Prefix of the keys
+    /// Prefix of the keys to copy
     #[arg(value_name = "SRC_PREFIX", add = Candidates::Keys)]
     source: OsString,
     /// Prefix of the copies

@@ -16,7 +16,7 @@ pub struct CopyOutput {
     pub what: Relocation,
     /// Whether this was a dry run, which writes nothing.
     pub dry_run: bool,
-    /// Whether no signal has ended it early.
+    /// Whether the command ran to its end, without being interrupted by a signal.
     pub complete: bool,
     /// Revision of the source: the keys are as of this revision.
     pub revision: i64,

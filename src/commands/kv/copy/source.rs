@@ -76,7 +76,7 @@ pub(crate) async fn select(
             cx.reporter().warn(&warning);
         }
     } else if keys == 0 {
-        cx.reporter().status("the source has none of these keys");
+        cx.reporter().status("the source has no matching keys");
     }
     Ok(Selection {
         keys,

@@ -89,7 +89,7 @@ impl DelArgs {
     fn check(&self, request: &DeleteRequest, cx: &Context) -> Result<()> {
         let is_conditional = !self.conditions.compares(request.range.key()).is_empty();
         if is_conditional && !request.range.is_single() {
-            let message = "--if-value and --if-mod-rev are for a single key";
+            let message = "--if-value and --if-mod-rev work only on a single key";
             return Err(Error::usage(message));
         }
         let is_filtered = !self.filter.is_empty();
@@ -99,7 +99,8 @@ impl DelArgs {
             return Err(Error::usage("--fence does not support --match and --grep"));
         }
         if is_filtered && (is_conditional || self.prev_kv) {
-            let message = "--match and --grep have no --prev-kv, --if-value and --if-mod-rev";
+            let message =
+                "--match and --grep cannot be combined with --prev-kv, --if-value or --if-mod-rev";
             return Err(Error::usage(message));
         }
         if self.keys.range_end.is_some() && !self.range {
@@ -107,7 +108,7 @@ impl DelArgs {
                 .hint("to remove two keys, call del twice; to remove all keys in between, add --range"));
         }
         if request.range.is_whole_keyspace() && !self.all && self.filter.accepts_all() {
-            let message = "this is every key in the store, which needs --all";
+            let message = "deleting every key in the store needs --all";
             if !self.guard.dry_run {
                 return Err(Error::usage(message));
             }

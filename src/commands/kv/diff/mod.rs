@@ -85,7 +85,7 @@ pub struct DiffArgs {
     /// JSON is indented and sorted by name first.
     #[arg(long, conflicts_with = "summary")]
     values: bool,
-    /// Show only the number of keys by difference
+    /// Show only the key count per kind of difference
     #[arg(long)]
     summary: bool,
     /// Stop after N differences

@@ -163,7 +163,7 @@ pub(crate) fn of_context(name: &str, cx: &Context) -> Result<Settings> {
     let environment = cx.environment().clone().without_cluster();
     let flags = DestinationOptions::default();
     let settings = cx.settings().of_context(name, &flags, &environment)?;
-    settings.ok_or_else(|| Error::usage(format!("{name} is no context")))
+    settings.ok_or_else(|| Error::usage(format!("{name} is not a context")))
 }
 
 /// Settings for these endpoints, with the certificates and the user that `--endpoints` would get.

@@ -19,11 +19,11 @@ pub struct GrowthDocument<'a> {
     kind: Kind,
     #[serde(flatten)]
     key: Key<'a>,
-    /// Change of the number of keys.
+    /// Change in the number of keys.
     keys: i64,
-    /// Change of the size of keys and values, in bytes.
+    /// Change in the size of keys and values, in bytes.
     bytes: i64,
-    /// Change of the number of writes since the keys were created. Deleted keys do not count.
+    /// Change in the number of writes since the keys were created. Deleted keys do not count.
     revisions: i64,
 }
 

@@ -52,7 +52,9 @@ pub(super) fn choose(
     };
     let agreed = requested.filter(|requested| flag.is_none_or(|flag| flag == *requested));
     agreed.ok_or_else(|| {
-        Error::usage("an export to standard output has the formats of --format: remove -o and -w")
+        Error::usage(
+            "an export to standard output supports only the formats of --format: remove -o and -w",
+        )
     })
 }
 

@@ -24,7 +24,7 @@ pub(super) async fn run(
 ) -> Result<()> {
     let file = args
         .file()
-        .ok_or_else(|| Error::usage("--jobs needs FILE: the names of the parts derive from it"))?;
+        .ok_or_else(|| Error::usage("--jobs needs FILE: the parts are named after it"))?;
     printer.check::<ExportJobsOutput>()?;
     // Create and drop a draft, to fail before reading anything if the files cannot be written.
     drop(Draft::beside(file)?);

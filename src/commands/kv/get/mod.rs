@@ -144,7 +144,7 @@ impl GetArgs {
     fn read_mode(&self, request: &GetRequest) -> Result<ReadMode> {
         if self.stream && !request.is_streamable() {
             return Err(Error::usage(
-                "--stream is for keys in their own order, without bounds on revisions",
+                "--stream supports only the default key order, without revision bounds",
             ));
         }
         let is_short =

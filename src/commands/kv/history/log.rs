@@ -54,7 +54,8 @@ pub(super) fn show(
     log.check_intact()
         .map_err(|error| error.hint("use the write-ahead log of another member"))?;
     if is_empty {
-        cx.reporter().status("it has no write of these keys");
+        cx.reporter()
+            .status("the write-ahead log has no matching writes");
     }
     Ok(Outcome::DONE)
 }
@@ -78,19 +79,19 @@ pub struct LogHistoryOutput {
 struct RequestedChange<'a> {
     /// Index of the entry in the log. The changes of a transaction have the same one.
     index: u64,
-    /// The revision that the change has made; null if it has made none, or if the log does not decide that.
+    /// The revision that the change created; null if it created none, or if the log does not determine it.
     revision: Option<i64>,
     r#type: ChangeType,
     #[serde(flatten)]
     key: Key<'a>,
-    /// The key after the last one, for the deletion of a range; a zero byte for no limit.
+    /// The exclusive end of a deleted range; a zero byte for no limit.
     range_end: Option<Key<'a>>,
     /// Missing for a deletion, and for a put that keeps the value.
     #[serde(skip_serializing_if = "Option::is_none")]
     value: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     value_base64: Option<String>,
-    /// ID of the attached lease, or of the lease whose end deletes the key, in hex.
+    /// ID of the attached lease, or of the lease whose revocation or expiry deletes the key, in hex.
     lease: Option<String>,
     /// The user, or the common name of the client's certificate.
     user: Option<String>,

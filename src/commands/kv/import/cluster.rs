@@ -23,7 +23,7 @@ pub(super) async fn check_cluster(
         None => Ok(()),
         Some(other) => {
             let message = format!(
-                "--if-unchanged cannot compare revisions: the keys are of cluster {other:x}, and this is {cluster_id:x}"
+                "--if-unchanged cannot compare revisions: the keys are from cluster {other:x}, but this is cluster {cluster_id:x}"
             );
             Err(Error::usage(message).hint("run it without --if-unchanged"))
         }

@@ -60,7 +60,7 @@ An interrupted import can be run again and ends in the same state.";
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ImportArgs {
-    /// Files to read, also compressed by gzip, zstd, xz or zip; - for standard input
+    /// Files to read, plain or in gzip, zstd, xz or zip; - for standard input
     #[arg(value_name = "FILE", required = true, value_parser = OsStringValueParser::new().map(PathBuf::from))]
     files: Vec<PathBuf>,
     #[command(flatten)]
@@ -70,10 +70,10 @@ pub struct ImportArgs {
     if_absent: bool,
     /// Write only keys that have not changed since they were exported
     ///
-    /// Other keys are conflicts. Only for files of the same cluster.
+    /// Other keys are conflicts. Only for files exported from the same cluster.
     #[arg(long, conflicts_with_all = ["strip_prefix", "add_prefix", "skip_equal"])]
     if_unchanged: bool,
-    /// Skip keys that have the same value and lease already
+    /// Skip keys that already have the same value and lease
     #[arg(long)]
     skip_equal: bool,
     /// Delete the keys below --prefix that the files do not have

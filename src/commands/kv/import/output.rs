@@ -34,7 +34,7 @@ pub struct ImportDocument<'a> {
     written: u64,
     /// How many of the written keys were deleted: by `--prune`, or to restore a state without them.
     deleted: u64,
-    /// Number of keys that had the value of the file already.
+    /// Number of keys that already had the file's value.
     unchanged: u64,
     /// How many of the unchanged keys this command may have written: a write was repeated after its response was lost.
     perhaps_written: u64,
@@ -54,7 +54,7 @@ pub struct ImportDocument<'a> {
     formats: Vec<String>,
     /// The warnings on standard error.
     warnings: &'a [String],
-    /// Only for `undelete --wal`: the selected keys whose state the log does not decide.
+    /// Only for `undelete --wal`: the selected keys whose state cannot be determined from the log.
     #[serde(skip_serializing_if = "Option::is_none")]
     undecided: Option<&'a [UndecidedKey]>,
 }
@@ -162,9 +162,9 @@ impl Output for ImportOutput {
 pub struct ImportDryRunDocument<'a> {
     /// Number of keys that do not exist.
     new: u64,
-    /// Number of keys with another value.
+    /// Number of keys with a different value.
     changed: u64,
-    /// Number of keys with the value of the file.
+    /// Number of keys that already have the file's value.
     equal: u64,
     /// Number of keys that `--prune` deletes.
     pruned: u64,

@@ -87,7 +87,7 @@ impl ImportSource {
         if self.stamp.is_none() || stamp(&self.path) == self.stamp {
             return Ok(());
         }
-        let message = format!("{} has changed while it was imported", self.name());
+        let message = format!("{} changed while it was being imported", self.name());
         Err(Error::failed(message).hint("import it again: old and new content may be mixed"))
     }
 

@@ -145,7 +145,7 @@ impl Registration<'_> {
             let problem = match found.await {
                 Ok(Found::Ours) => None,
                 Ok(Found::Restored) => {
-                    reporter.status(&format!("'{key}' was absent, and is written again"));
+                    reporter.status(&format!("'{key}' was missing; recreated it"));
                     None
                 }
                 Ok(Found::Taken) => Some(format!(

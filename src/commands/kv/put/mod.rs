@@ -149,9 +149,8 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
     process::check_command(&args.command)?;
     let request = args.request(cx.request_limit(), || {
         if cx.is_interactive() && bytes_of(&args.key).contains(&b'=') {
-            cx.reporter().status(
-                "note: '=' is a part of this key; write KEY VALUE with a space between them",
-            );
+            cx.reporter()
+                .status("note: '=' is part of this key; write KEY VALUE with a space between them");
         }
         cx.announce_stdin("the value");
         cx.read_stdin(cx.request_limit())

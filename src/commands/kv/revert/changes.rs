@@ -36,7 +36,7 @@ pub(super) async fn run(
         }
     };
     if !undo.has_writes {
-        let message = "these revisions have written none of the selected keys";
+        let message = "none of the selected keys was written in these revisions";
         return Err(Error::new(Kind::NotFound, message)
             .hint(message!("check the key and --prefix; {}", history_hint())));
     }

@@ -47,7 +47,7 @@ async fn find_deletion(key: &KeyRange, cx: &Context) -> Result<i64> {
     }
     let now = GetRequest::of(key.clone());
     missing::mention_prefix(cx.endless_connection().into(), &now, cx).await;
-    let message = format!("the history has no change of '{}'", printable(key.key()));
+    let message = format!("the history has no changes to '{}'", printable(key.key()));
     Err(Error::new(Kind::NotFound, message)
         .hint("after a compaction, --from FILE takes the earlier state from a snapshot"))
 }

@@ -20,7 +20,7 @@ use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\
 Examples:
-  etcdtool revert config                         # take the last change back
+  etcdtool revert config                         # undo the last change
   etcdtool revert config --rev 4711              # 'history config' lists them
   etcdtool revert app/ --prefix --rev 4711 --dry-run
   etcdtool revert app/ --prefix --changes 4712-4715   # keep all other writes
@@ -39,14 +39,14 @@ with exit code 5 on another cluster.";
 
 /// Restore the earlier values of keys
 ///
-/// By default it takes the last change of KEY back. Asks for confirmation on a terminal before it changes more than one key.
+/// By default it undoes the last change to KEY. Asks for confirmation on a terminal before it changes more than one key.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("rev", |rev| rev.help("Restore the state as of REVISION [default: before the last change]")))]
 pub struct RevertArgs {
     #[command(flatten)]
     options: RestoreOptions,
-    /// Take back only the writes of REVISIONS, such as 12-14,17
+    /// Undo only the writes of REVISIONS, such as 12-14,17
     #[arg(long, value_name = "REVISIONS", conflicts_with_all = ["rev", "at", "from", "ended_leases"])]
     changes: Option<Revisions>,
     /// Write nothing unless the writes of --changes have the checksum HEX

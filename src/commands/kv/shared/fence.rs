@@ -34,7 +34,7 @@ impl FenceOptions {
     /// Rejects an empty `--fence`, as from an unset variable, before anything is sent.
     pub(crate) fn check(&self) -> Result<()> {
         if self.fence.as_ref().is_some_and(|key| key.is_empty()) {
-            let error = Error::usage("--fence has no key of a lock");
+            let error = Error::usage("--fence is empty: it needs a lock key");
             return Err(error.hint(message!(
                 "`{}` sets ETCD_LOCK_KEY for COMMAND",
                 Suggestion::on_cluster("lock")

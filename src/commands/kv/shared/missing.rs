@@ -65,7 +65,7 @@ pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
         "--match takes a pattern"
     };
     cx.reporter()
-        .status(&format!("note: * is no wildcard in a key: {advice}"));
+        .status(&format!("note: * is not a wildcard in a key: {advice}"));
 }
 
 /// The message for a key or a range that was not found.

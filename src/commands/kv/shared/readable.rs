@@ -19,7 +19,7 @@ pub(crate) async fn readable(request: &GetRequest, cx: &Context) -> Result<Vec<G
     }
     let Some(user) = auth::user_name(&cx.settings().connection) else {
         let error =
-            Error::usage("--readable needs the name of the user, which a token does not show");
+            Error::usage("--readable needs the user name, which cannot be read from a token");
         return Err(error.hint("log in with --user"));
     };
     let Some(parts) = permitted_ranges(&user, &connection).await? else {

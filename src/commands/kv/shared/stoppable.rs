@@ -27,7 +27,7 @@ pub(crate) async fn run_until_signal(
                 if first.replace(signal.exit_code()).is_some() {
                     return Ok(Outcome::exit_code(signal.exit_code()));
                 }
-                cx.reporter().status("waiting for the writes that are under way");
+                cx.reporter().status("waiting for the writes in progress to finish");
                 // Ignore the error, which only means that the writes have already ended.
                 let _ = stopper.send(true);
             }

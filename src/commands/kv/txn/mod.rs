@@ -175,7 +175,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
         if is_wrong && line.trim_ascii().is_empty() {
             // Do not end the part after a rejected line, because that line may have been the transaction's only condition.
             cx.reporter()
-                .line("the last line was wrong: type it again, or end with Ctrl-C");
+                .line("the last line was invalid: type it again, or press Ctrl-C to cancel");
             continue;
         }
         match push(&mut reader, line) {

@@ -98,7 +98,7 @@ pub(super) async fn proclaim(
     printer.check::<PutOutput>()?;
     let leader = leader_key(name, cx).ok_or_else(|| {
         Error::usage("--proclaim works only in the command of 'elect --exec'")
-            .hint("ETCD_LOCK_KEY and ETCD_LOCK_REV are not set, or are of another election")
+            .hint("ETCD_LOCK_KEY and ETCD_LOCK_REV are not set, or belong to another election")
     })?;
     let connection = cx.connection();
     connection.require_one_cluster().await?;

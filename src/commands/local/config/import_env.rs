@@ -63,7 +63,7 @@ pub(super) fn refuse_existing(file: &ConfigFile, name: &str) -> Result<()> {
     if file.context(name).is_err() {
         return Ok(());
     }
-    let error = Error::usage(format!("the context {name} exists already"));
+    let error = Error::usage(format!("the context {name} already exists"));
     Err(error.hint(message!(
         "choose another name, or delete it first: `{}`",
         Suggestion::on_config("config delete").arg(name)

@@ -205,7 +205,7 @@ async fn settings_on_host(
     for ((name, file), path) in files.iter().zip(&paths) {
         if !path.starts_with('/') {
             return Err(
-                Error::usage(format!("the API server names {path} by a relative path"))
+                Error::usage(format!("the API server uses a relative path for {path}"))
                     .hint("set the files with `config set`, as via:/ABSOLUTE/PATH"),
             );
         }

@@ -14,7 +14,7 @@ use crate::settings::{self, Explained, Origin};
 pub struct ConfigChangeOutput {
     /// The config file.
     pub file: FilePath,
-    /// The changed context; null if it is none.
+    /// The changed context; null if there is none.
     pub context: Option<String>,
     /// Description of the change.
     pub message: String,

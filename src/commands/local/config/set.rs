@@ -60,7 +60,7 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
     })?;
     if let Some((context, _)) = record.filter(|(context, _)| !context.is_empty()) {
         cx.reporter().status(&format!(
-            "it keeps using kubectl's context {context}; kube-context=NAME selects another one, and follow-kubectl=true the current one"
+            "this context will keep using kubectl's context {context}; kube-context=NAME selects another one, and follow-kubectl=true the current one"
         ));
     }
     let done = if is_new { "created" } else { "changed" };

@@ -84,7 +84,7 @@ fn range_end(word: OsString) -> Result<OsString, String> {
     let first = unmarked_text(&text).split_whitespace().next();
     if text.starts_with(MARK) && first.is_some_and(begins_as_flag) {
         return Err(
-            "write each flag as a word of its own, and -- before a key that begins with a dash"
+            "pass each flag as a separate argument, and put -- before a key that begins with a dash"
                 .to_owned(),
         );
     }

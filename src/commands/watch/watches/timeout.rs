@@ -43,7 +43,7 @@ impl Watches<'_> {
             self.end_burst()?;
         }
         if !self.commands.is_empty() {
-            let message = "the time is up: waiting for the command to end";
+            let message = "timeout reached: waiting for the command to finish";
             self.cx.reporter().status(message);
         }
         while let Some(finished) = self.commands.next().await {
@@ -64,7 +64,7 @@ impl Watches<'_> {
                 "use a longer --timeout, or --cursor to continue in the next run"
             };
             let warning =
-                format!("the time was up while earlier events were still waiting: {advice}");
+                format!("the timeout expired while earlier events were still waiting: {advice}");
             self.cx.reporter().warn(&warning);
         }
         Ok(Ok(Outcome::DONE))

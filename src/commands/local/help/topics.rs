@@ -23,7 +23,8 @@ pub const PAGES: &[Page] = pages! {
     "tutorial"        "Ten minutes on a local cluster"
     "concepts"        "Revisions, leases, the quorum; where the past is kept"
     "from-etcdctl"    "What differs from etcdctl and etcdutl; replacing them"
-    "connecting"      "Endpoints, TLS, log-in, contexts, tunnels, proxies"
+    "connecting"      "Endpoints, TLS, log-in, contexts, proxies"
+    "tunnels"         "Connect through SSH or Kubernetes"
     "keys"            "Read, write, edit, copy and delete keys; transactions"
     "watching"        "Watch keys, resume after a restart, wait for a key"
     "leases"          "Keys that expire; locks and elections"
@@ -43,7 +44,7 @@ pub const PAGES: &[Page] = pages! {
     "causes"          "Reference: the IDs of `diagnose` and `kube check`"
     "formats"         "Reference: exports, imports, backups, metrics"
     "limits"          "Reference: versions, sizes, memory"
-    "measurements"    "Reference: speed and size"
+    "measurements"    "Reference: speed, size and accuracy"
 };
 
 /// Further topics: the name, the page, and the headings of its sections, or none for the whole page. Hints and the

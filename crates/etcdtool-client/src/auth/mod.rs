@@ -36,7 +36,7 @@ pub async fn auth_status(connection: &Connection) -> Result<AuthStatusResponse> 
     connection.call(rpc::AUTH_STATUS, ()).await
 }
 
-/// Whether authentication is on. Unlike the call for its status, a log-in without a name shows that on etcd 3.4, too.
+/// Whether authentication is on. Tries a login without a name, because etcd 3.4 has no call for the auth status.
 pub async fn has_authentication(connection: &Connection) -> Result<bool> {
     // Bypasses etcd-client, because only the connection's own error tells a refusal from a failure.
     match connection.try_call::<_, ()>(rpc::AUTHENTICATE, ()).await {
@@ -46,7 +46,7 @@ pub async fn has_authentication(connection: &Connection) -> Result<bool> {
     }
 }
 
-/// prost's `Debug` would show the hash.
+/// `Debug` is skipped, because it would show the hash.
 #[derive(Clone, PartialEq, Message)]
 #[prost(skip_debug)]
 struct PasswordHashRequest {

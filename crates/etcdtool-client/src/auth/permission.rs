@@ -15,7 +15,7 @@ use crate::kv::KeyRange;
 use crate::rpc::{self, FRAME_HEAD, Rpc};
 
 /// Maximum number of permissions that an error lists.
-const MOST: usize = 4;
+const MAX_LISTED: usize = 4;
 
 impl Connection {
     /// Adds permission and user to an error, if it is a missing permission. `body` is the framed request.
@@ -23,7 +23,7 @@ impl Connection {
         let Failure::Status(status) = &error.failure else {
             return error;
         };
-        // An unknown caller is refused like this by calls that need the role root.
+        // Calls that need the root role report an unknown caller as "user not found", so treat that as a denial too.
         let is_unknown = !error.rpc.names_user() && error.is(ServerError::UserNotFound);
         if !is_unknown && !error.is(ServerError::PermissionDenied) {
             return error;
@@ -44,7 +44,7 @@ impl Connection {
         }
     }
 
-    /// The user of this connection, with the roles if the member answers soon.
+    /// The connection's user, with its roles if the member returns them quickly.
     async fn denied_user(&self) -> Option<DeniedUser> {
         let mut user = DeniedUser::of(&self.shared.settings)?;
         if let Some(live) = self.current() {
@@ -93,7 +93,7 @@ fn needs(rpc: Rpc, message: &[u8]) -> String {
         _ => return format!("do this: {} needs the role root", rpc.doing),
     };
     let mut needs = Vec::new();
-    // etcd-client has a public type only for the operations of a transaction, so the request becomes one.
+    // Wrap the request as a transaction operation to decode it, because etcd-client has a public type only for those.
     let mut bytes = Vec::new();
     encode_key(field, WireType::LengthDelimited, &mut bytes);
     encode_varint(message.len() as u64, &mut bytes);
@@ -102,8 +102,8 @@ fn needs(rpc: Rpc, message: &[u8]) -> String {
         add_operation(&operation, &mut needs);
     }
     needs.dedup();
-    let more = needs.len().saturating_sub(MOST);
-    needs.truncate(MOST);
+    let more = needs.len().saturating_sub(MAX_LISTED);
+    needs.truncate(MAX_LISTED);
     match (needs.as_slice(), more) {
         ([need], _) => need.clone(),
         (needs, 0) => format!("do all of this: {}", needs.join(", ")),
@@ -131,7 +131,7 @@ fn add_operation(operation: &PbTxnRequestOp, needs: &mut Vec<String>) {
             } = txn;
             let compare = compare.iter();
             needs.extend(compare.map(|one| format!("read {}", keys(&one.key, &one.range_end))));
-            // etcd checks both branches.
+            // etcd checks the permissions of both branches, so list both.
             for operation in success.iter().chain(failure) {
                 add_operation(operation, needs);
             }

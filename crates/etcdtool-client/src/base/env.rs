@@ -72,7 +72,7 @@ pub const OF_COMMANDS: [Variable; 5] = [
     COMPLETION_TIMEOUT,
 ];
 
-/// Variables that don't describe a cluster.
+/// Variables that do not select a cluster or credentials.
 const WITHOUT_CLUSTER: [&str; 7] = [
     "DEBUG",
     "WRITE_OUT",
@@ -88,7 +88,7 @@ pub const LOCK_KEY: &str = "ETCD_LOCK_KEY";
 /// The revision at which that key was created.
 pub const LOCK_REV: &str = "ETCD_LOCK_REV";
 
-/// The first one that is set counts.
+/// The proxy variables, in order of precedence.
 const HTTPS_PROXY: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
 const NO_PROXY: [&str; 2] = ["NO_PROXY", "no_proxy"];
 
@@ -105,13 +105,13 @@ const TERM: &str = "TERM";
 /// Set by CI systems.
 const CI: &str = "CI";
 
-/// The zone of a local time. jiff reads it, and `TZDIR`.
+/// The time zone for local times. jiff reads this variable and `TZDIR`.
 pub(crate) const TIME_ZONE: &str = "TZ";
 
 /// The program that shows long texts.
 const PAGER: &str = "PAGER";
 
-/// Files in this folder end with the session.
+/// A folder whose files are removed when the user's session ends.
 const RUNTIME_FOLDER: &str = "XDG_RUNTIME_DIR";
 const HOME: &str = if cfg!(unix) { "HOME" } else { "USERPROFILE" };
 
@@ -127,12 +127,12 @@ const FOLDERS: [(&str, &str); 2] = [
 ];
 
 // The types below do not implement `Debug`, because a variable may hold a password.
-/// A snapshot of the environment, and which program's variables count.
+/// A snapshot of the environment, with the mode that decides which variables apply.
 #[derive(Clone, Default)]
 pub struct Environment {
-    /// The variables with the prefix of this program or of etcdctl. There are few, and each command looks up all settings.
+    /// The `ETCDTOOL_` and `ETCDCTL_` variables. Kept apart from the rest, because each command looks up every setting in them.
     settings: Vec<(String, String)>,
-    /// Settings that only other commands use.
+    /// Settings that this command ignores, but other commands use.
     unused: Vec<(String, String)>,
     others: Vec<(String, String)>,
     mode: Mode,
@@ -163,7 +163,7 @@ impl Environment {
         let variables = std::env::vars_os().filter_map(|(name, value)| {
             let mut name = name.into_string().ok()?;
             if cfg!(windows) {
-                // Its names are the same in upper and lower case.
+                // Windows variable names are case-insensitive, so normalize them.
                 name = name.to_uppercase();
             }
             Some((name, value.into_string().ok()?))
@@ -171,7 +171,7 @@ impl Environment {
         Self::new(mode, variables)
     }
 
-    /// Leaves the variables with endpoints and credentials unused.
+    /// Ignores the variables that set endpoints and credentials.
     pub fn without_cluster(mut self) -> Self {
         let is_unused = |(name, _): &mut (String, String)| {
             let ours = [OURS, ETCDCTLS]
@@ -183,7 +183,7 @@ impl Environment {
         self
     }
 
-    /// The variable from which other commands take the setting.
+    /// The name of the variable that would provide this setting, including variables that this command ignores.
     pub fn for_other_commands(&self, variable: Variable) -> Option<String> {
         let all = Self {
             settings: [self.unused.as_slice(), &self.settings].concat(),
@@ -203,13 +203,14 @@ impl Environment {
         })
     }
 
-    /// How long TAB waits for the cluster. The drop-in reads this variable, too: its completion is not that of etcdctl.
+    /// How long shell completion waits for the cluster. Drop-in mode reads this too, because it does not use
+    /// etcdctl's completion.
     pub fn completion_timeout(&self) -> Option<&str> {
         let (_, value) = find(&self.settings, |name| COMPLETION_TIMEOUT.has_name(name))?;
         Some(value)
     }
 
-    /// The variable that names a tunnel, also if this name of the program does not read it.
+    /// The name of the variable that sets a tunnel, even if the current mode ignores that variable.
     pub fn name_of_tunnel(&self) -> Option<&str> {
         let mut names = self.with_prefix().map(|(name, _)| name);
         names.find(|name| VIA.is_named(name, OURS) || VIA.is_named(name, ETCDCTLS))
@@ -238,7 +239,7 @@ impl Environment {
             .is_some_and(|value| !matches!(value, "" | "0" | "false"))
     }
 
-    /// Folders for cached tokens, the best first: one that ends with the session, then the cache.
+    /// Folders for cached tokens, best first: the runtime folder, which is cleared with the session, then the cache folder.
     pub fn token_folders(&self) -> Vec<PathBuf> {
         let [_, cache] = FOLDERS;
         let folders = [self.absolute(RUNTIME_FOLDER), self.folder(cache)];
@@ -258,7 +259,7 @@ impl Environment {
         folder.or_else(|| Some(self.home()?.join(default)))
     }
 
-    /// A relative path is ignored, as the XDG specification requires.
+    /// Reads a path from a variable. A relative path is ignored, as the XDG specification requires.
     fn absolute(&self, name: &str) -> Option<PathBuf> {
         let path = PathBuf::from(self.plain(name)?);
         path.is_absolute().then_some(path)
@@ -306,7 +307,7 @@ impl Environment {
         })
     }
 
-    /// Whether the environment asks for colour; `None` if it does not say.
+    /// Whether the environment turns colour on or off; `None` if it has no preference.
     pub fn color(&self) -> Option<bool> {
         if self.plain(NO_COLOR).is_some() {
             return Some(false);

@@ -110,7 +110,7 @@ pub struct Cause {
 }
 
 impl Cause {
-    /// The stage and the message. Without a connection, the message alone is clear.
+    /// The message with its stage. Local and settings errors are clear without the stage.
     fn reason(&self) -> String {
         match self.stage {
             Stage::Local | Stage::Settings => self.message.clone(),
@@ -143,7 +143,7 @@ struct Inner {
     /// What etcdctl prints and exits with, if that differs from `message` and 1.
     etcdctl_message: Option<String>,
     etcdctl_code: u8,
-    /// The answer has been printed; only the exit code is left.
+    /// The result has already been printed, so only the exit code remains.
     silent: bool,
     signal_code: Option<u8>,
 }
@@ -173,7 +173,7 @@ impl Error {
         Self::new(Kind::Failed, message)
     }
 
-    /// The user has declined a question that came before any change.
+    /// An error for a prompt that the user declined before anything was changed.
     pub fn declined(message: impl Into<String>) -> Self {
         let mut error = Self::new(Kind::ConditionNotMet, message);
         error.0.is_declined = true;
@@ -191,14 +191,14 @@ impl Error {
         error
     }
 
-    /// The end of a command by a signal: no message, and the exit code of that signal.
+    /// An error for a command that a signal ended. It has no message, only the signal's exit code.
     pub(super) fn of_signal(exit_code: u8) -> Self {
         let mut error = Self::already_reported(Kind::Interrupted);
         error.0.signal_code = Some(exit_code);
         error
     }
 
-    /// Adds a reason. A message of the system gets the form of the others: [`system_reason`].
+    /// Adds a cause. Operating system messages are normalized as by [`system_reason`].
     #[must_use]
     pub fn cause(
         mut self,
@@ -214,7 +214,7 @@ impl Error {
         self
     }
 
-    /// Adds a reason that has arisen on this machine.
+    /// Adds a cause that occurred on this machine.
     #[must_use]
     pub fn local_cause(self, message: impl Into<String>) -> Self {
         self.cause(Stage::Local, None, message)
@@ -233,7 +233,7 @@ impl Error {
         self
     }
 
-    /// Puts the object in front of the message.
+    /// Prefixes the message with `what`, the object that it is about.
     #[must_use]
     pub fn about(mut self, what: &str) -> Self {
         self.0.message = format!("{what}: {}", self.0.message);
@@ -258,15 +258,15 @@ impl Error {
         self.kind() == Kind::OutcomeUnknown || self.is(ServerError::NoSpace)
     }
 
-    /// Adds how many keys had been written. If any were, the error must not say that nothing changed.
+    /// Adds the number of keys already written. If any were, the error must not claim that nothing changed.
     #[must_use]
     pub fn after_writing(self, keys: u64) -> Self {
         if (self.kind() == Kind::Usage || self.is(ServerError::Kine)) && keys == 0 {
-            // Another run cannot succeed.
+            // Do not suggest running the command again, because it would fail the same way.
             return self;
         }
         if self.kind() == Kind::OutcomeUnknown {
-            // Running the command again is harmless and completes the work.
+            // Replace the usual hint to check first, because running the command again is harmless and completes the work.
             return self.hint(format!(
                 "keys written: {keys}, perhaps more; run the command again to write the others, which --dry-run counts"
             ));
@@ -293,7 +293,7 @@ impl Error {
         self
     }
 
-    /// Adds etcdctl's words. They are set where the error arises, because only that code has the details.
+    /// Sets the message that etcdctl would print. Call it where the error arises, because only that code has the details.
     #[must_use]
     pub fn etcdctl_message(mut self, message: impl Into<String>) -> Self {
         self.0.etcdctl_message = Some(message.into());
@@ -352,7 +352,7 @@ impl Error {
         self
     }
 
-    /// Whether the connection could not be made, so that the error shows nothing about the member.
+    /// Whether connecting failed, in which case the error proves nothing about the member's state.
     pub fn is_unconnected(&self) -> bool {
         self.0.is_unconnected
     }
@@ -437,7 +437,7 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// The system's message as a part of a sentence: without the capital, without the number that Rust appends, and without the
+/// Formats an operating system error for use inside a sentence: in lower case, without Rust's `(os error N)`, and without the
 /// temporary path that `tempfile` adds.
 pub fn system_reason(error: &std::io::Error) -> String {
     as_ours(error.to_string())
@@ -450,7 +450,7 @@ fn as_ours(mut message: String) -> String {
         && number.parse::<i32>().is_ok()
         && (path.is_empty() || path.starts_with(" at path "))
     {
-        // Messages of Windows end with a full stop.
+        // Also strip the full stop that ends Windows messages.
         message.truncate(words.trim_end_matches('.').len());
         if let Some(first) = message.get_mut(..1) {
             first.make_ascii_lowercase();

@@ -20,7 +20,7 @@ macro_rules! message {
 
 /// The text of a hint, a warning or a finding, with the commands that it suggests.
 ///
-/// The commands are kept beside the text and are never searched in it, because the text can contain any key.
+/// The commands are stored separately instead of being found by searching the text, because the text can contain arbitrary keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Message {
     /// The whole text, with each command as it reads without connection flags.

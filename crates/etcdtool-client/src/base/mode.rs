@@ -3,7 +3,7 @@
 use std::ffi::OsStr;
 use std::path::Path;
 
-/// The file name in `argv[0]` decides.
+/// The program's mode, chosen by the file name in `argv[0]`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Mode {
     #[default]
@@ -14,7 +14,7 @@ pub enum Mode {
 
 impl Mode {
     pub fn from_program(argv0: &OsStr) -> Self {
-        // Some systems ignore the case of file names.
+        // Ignore case, because some file systems do.
         let name = Path::new(argv0).file_stem().map(OsStr::to_ascii_lowercase);
         match name.as_deref().and_then(OsStr::to_str) {
             Some("etcdctl") => Self::Etcdctl,

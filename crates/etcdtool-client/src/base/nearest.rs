@@ -1,6 +1,6 @@
 //! Guesses for mistyped names.
 
-/// The least similarity of a guess, from 0 to 1: one wrong letter in a word of three letters.
+/// A suggestion must be more similar than this, from 0 to 1. It allows one wrong letter in a three-letter word.
 const SIMILAR: f64 = 0.6;
 
 /// The name that was most likely meant, if one is similar enough.

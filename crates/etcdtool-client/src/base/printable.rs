@@ -11,7 +11,7 @@ pub fn no_response_within(limit: Duration) -> String {
     format!("no response within {:?}", rounded(limit))
 }
 
-/// The duration with three digits.
+/// Rounds the duration to three significant digits.
 pub fn rounded(duration: Duration) -> Duration {
     let nanoseconds = u64::try_from(duration.as_nanos()).unwrap_or(u64::MAX);
     let unit = 10_u64.pow(nanoseconds.max(1).ilog10().saturating_sub(2));
@@ -23,7 +23,7 @@ pub fn go_duration(duration: Duration) -> String {
     duration::format(i64::try_from(duration.as_nanos()).unwrap_or(i64::MAX))
 }
 
-/// A duration with three digits, for example `53.4ms`.
+/// Formats a duration with three significant digits, for example `53.4ms`.
 pub fn readable_duration(duration: Duration) -> String {
     go_duration(rounded(duration))
 }
@@ -56,13 +56,13 @@ pub fn printable(bytes: &[u8]) -> Cow<'_, str> {
     }
 }
 
-/// Much faster than a check of each character.
+/// A fast path for the common case: checking bytes is much faster than classifying each character.
 fn is_printable_ascii(bytes: &[u8]) -> bool {
     bytes.iter().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
-/// What a terminal may get: everything except invalid UTF-8 and characters that control the terminal or the order of the
-/// text. The escapes are valid in JSON, too.
+/// Makes text safe for a terminal by escaping invalid UTF-8, control characters and text direction marks. The
+/// escapes are also valid in JSON.
 pub fn without_controls(bytes: &[u8]) -> Cow<'_, str> {
     let is_shown = |c: char| match c {
         '\n' | '\t' => true,
@@ -81,7 +81,7 @@ pub fn without_controls(bytes: &[u8]) -> Cow<'_, str> {
         for c in chunk.valid().chars() {
             match is_shown(c) {
                 true => shown.push(c),
-                // JSON escapes the characters before this one itself, and does not have `\x7f`.
+                // JSON does not escape DEL itself and has no `\x7f` notation, so use the `\u` form.
                 false if c == '\x7f' => shown += r"\u007f",
                 false => shown += &printable(c.encode_utf8(&mut [0; 4]).as_bytes()),
             }
@@ -100,10 +100,10 @@ pub fn shell_word(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// Like [`shell_word`]. Bytes that are not printable text get the notation of bash and zsh: a message would escape them within
-/// plain quotes, which makes another word.
+/// Like [`shell_word`], but unprintable bytes use the `$'...'` notation of bash and zsh. Inside plain quotes, a message would
+/// escape them, which would change the word.
 pub fn shell_bytes(bytes: &[u8]) -> String {
-    // The shells of Windows lack that notation.
+    // Windows shells have no `$'...'` notation, so avoid it there except for control characters.
     let is_plain = |c: char| is_printable(c) || cfg!(windows) && !c.is_control();
     match str::from_utf8(bytes) {
         Ok(text) if text.chars().all(is_plain) => shell_word(text).into_owned(),
@@ -126,7 +126,7 @@ fn windows_word(text: &str) -> Cow<'_, str> {
     if !text.is_empty() && text.bytes().all(is_plain) {
         return text.into();
     }
-    // PowerShell takes typographic quotes for quotes, too.
+    // PowerShell treats typographic quotes as quotes, so they need escaping too.
     if text.contains(['$', '`', '\u{201c}', '\u{201d}', '\u{201e}']) {
         let mut word = text.to_owned();
         for quote in ["'", "\u{2018}", "\u{2019}", "\u{201a}", "\u{201b}"] {
@@ -134,7 +134,7 @@ fn windows_word(text: &str) -> Cow<'_, str> {
         }
         return format!("'{word}'").into();
     }
-    // A single backslash at the end would escape the quote.
+    // Double a trailing backslash, because a single one would escape the closing quote.
     let end = if text.ends_with('\\') { "\\" } else { "" };
     format!("\"{}{end}\"", text.replace('"', "\"\"")).into()
 }

@@ -16,7 +16,7 @@ pub enum Unit {
     Items,
 }
 
-/// Shorter work shows no bar.
+/// How long work must run before its progress bar appears.
 pub const BAR_DELAY: Duration = Duration::from_millis(500);
 
 /// A progress bar, which appears after [`BAR_DELAY`] if stderr is a terminal. Dropping it removes it from the screen.
@@ -35,7 +35,7 @@ impl Progress {
             bar.set_style(style.with_key("rate", write_rate));
         }
         if is_visible {
-            // A thread, so that the bar also appears for work that is stuck. Without one, the bar stays hidden.
+            // Use a thread, so that the bar also appears for stuck work. If the thread cannot start, the bar stays hidden.
             let bar = bar.downgrade();
             let _ = thread::Builder::new().spawn(move || {
                 thread::sleep(BAR_DELAY);
@@ -76,7 +76,7 @@ impl Progress {
         self.bar.wrap_read(input)
     }
 
-    /// Shows the bar at once, advanced by earlier work, which does not count for the rate.
+    /// Counts work from an earlier run as done, without affecting the rate, and shows the bar at once.
     pub fn skip(&self, done: u64) {
         self.bar.inc(done);
         self.bar.reset_eta();
@@ -99,7 +99,7 @@ fn show(bar: &ProgressBar) {
         return;
     }
     bar.set_draw_target(ProgressDrawTarget::stderr());
-    // Before the first advance, there can still be a prompt for a password.
+    // Do not draw before the first advance, because a password prompt may still appear.
     if bar.position() > 0 {
         bar.tick();
     }
@@ -119,7 +119,7 @@ fn template(total: Option<u64>, unit: Unit) -> &'static str {
     }
 }
 
-/// indicatif's `{per_sec}` has four decimals.
+/// Writes the rate as a whole number, because indicatif's `{per_sec}` has four decimals.
 fn write_rate(state: &ProgressState, out: &mut dyn fmt::Write) {
     // An error would only leave the rate out.
     let _ = write!(out, "{:.0}/s", HumanFloatCount(state.per_sec()));

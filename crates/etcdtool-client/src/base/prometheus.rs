@@ -5,7 +5,7 @@ use std::fmt::{Display, Write};
 /// Metrics whose names have a common prefix.
 pub struct MetricsText {
     prefix: &'static str,
-    /// The whole name of the last family.
+    /// The full name of the current metric family.
     family: String,
     text: String,
 }

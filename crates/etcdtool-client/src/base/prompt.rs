@@ -12,7 +12,7 @@ use crate::base::{files, shell_word};
 
 /// What Ctrl-C sends while the terminal is in the mode of [`Hidden`].
 const INTERRUPT: u8 = 3;
-/// The limit for the line with a password or a token, in bytes. A longer one belongs to another file.
+/// Maximum length of a password or token line, in bytes. A longer line means that the wrong file was given.
 const MAX_SECRET: u64 = 64 << 10;
 
 /// Reads a secret from the terminal, even if standard input is redirected. Calls `ask` to print the
@@ -64,7 +64,7 @@ pub fn from_stdin(stdin: &mut dyn Read, is_terminal: bool) -> Result<SecretStrin
 /// Reads the first line of a file or a pipe, in UTF-8 or UTF-16. The rest stays for the next reader.
 pub fn first_line(input: &mut dyn Read) -> Result<SecretString> {
     let mut limited = input.take(MAX_SECRET + 1);
-    // A larger buffer would take the bytes of the next reader.
+    // Read one byte at a time, because a larger buffer would consume input meant for the next reader.
     let line = files::read_line(&mut BufReader::with_capacity(1, &mut limited));
     let mut line = line.map_err(unreadable)?;
     if limited.limit() == 0 {
@@ -87,7 +87,7 @@ pub fn first_line_of(path: &Path) -> Result<SecretString> {
         let reason = format!("it is larger than {} MiB", files::SMALL >> 20);
         return Err(unreadable().cause(Stage::Settings, None, reason));
     }
-    // A folder can be opened, but not read.
+    // Name the file in read errors too, because a folder can be opened but not read.
     first_line(&mut BufReader::new(file)).map_err(|error| {
         let explained = unreadable().because(&error);
         match error.hint_message() {

@@ -16,7 +16,7 @@ use crate::base::mode::Mode;
 
 /// Maximum number of keys that a message lists.
 pub const MAX_LISTED_KEYS: usize = 10;
-/// Maximum number of warnings that are kept for a document. Some commands run for months.
+/// Maximum number of warnings to keep for an output document. The limit is needed because some commands run for months.
 const MAX_WARNINGS: usize = 100;
 
 /// Writes to stderr as `--quiet` and `-v` allow. Cheap to clone.
@@ -71,7 +71,7 @@ impl Reporter {
         self.terminal
     }
 
-    /// With structured output stderr has only the JSON objects of warnings and of the error, and requested details.
+    /// Sets whether output is structured. If so, stderr gets only warnings and the error as JSON, and details from `-v`.
     #[must_use]
     pub fn structured(mut self, structured: bool) -> Self {
         self.structured = structured;
@@ -133,7 +133,8 @@ impl Reporter {
         }
     }
 
-    /// Only a status: scripts that log in this way read stderr as one JSON error.
+    /// Warns that a secret is visible in the process list. Printed as a status, because scripts that log in this way parse stderr
+    /// as a single JSON error.
     pub fn warn_of_visible(&self, secret: &str, flag: &str) {
         self.status(&format!(
             "warning: a {secret} given as {flag} is visible in the process list"
@@ -209,7 +210,7 @@ impl Reporter {
         self.text(&self.wrapped(&self.escaped(text)));
     }
 
-    /// Whether stderr is a terminal, and the messages need not be those of etcdctl.
+    /// Whether to format messages for a person: stderr is a terminal, and this is not drop-in mode.
     pub fn is_for_people(&self) -> bool {
         self.terminal && self.program == Mode::Native.program()
     }
@@ -231,7 +232,7 @@ impl Reporter {
         }
     }
 
-    /// Lists the first of `total` keys before a question about all of them.
+    /// Lists the first few of `total` keys, before a prompt about all of them.
     pub fn some_keys<'a>(&self, keys: impl IntoIterator<Item = &'a [u8]>, total: usize) {
         for key in keys.into_iter().take(MAX_LISTED_KEYS) {
             self.verbatim(&format!("  {}", printable(key)));
@@ -241,19 +242,19 @@ impl Reporter {
         }
     }
 
-    /// Drops all messages, or prints them again: they would overwrite a view that fills the terminal.
+    /// Turns all messages off or on again. They would otherwise overwrite a full-screen view.
     pub fn set_silent(&self, is_silent: bool) {
         self.is_silent.store(is_silent, Ordering::Relaxed);
     }
 
-    /// Prints text whose control characters are wanted, for its colours.
+    /// Prints text without escaping control characters, so that colours work.
     pub fn text(&self, text: &str) {
         if self.is_silent.load(Ordering::Relaxed) {
             return;
         }
         let write = || {
             let mut err = self.err.lock().unwrap_or_else(PoisonError::into_inner);
-            // There is no other place to report that stderr is closed.
+            // Ignore errors, because there is nowhere else to report that stderr is closed.
             let _ = err.write_all(text.as_bytes()).and_then(|()| err.flush());
         };
         self.without_bar(write);
@@ -267,10 +268,10 @@ impl Reporter {
         }
     }
 
-    /// Standard output on the terminal of the progress bar, which is hidden while lines are written.
+    /// Wraps stdout for a terminal that also shows the progress bar, so that the bar is hidden while lines are written.
     pub fn beside_bar(&self, out: Box<dyn Write + Send>) -> Box<dyn Write + Send> {
         let reporter = self.clone();
-        // The bar would erase a line that is written in parts.
+        // Buffer whole lines, because the bar would erase a partly written one.
         Box::new(LineWriter::with_capacity(
             8 << 20,
             BesideBar { out, reporter },

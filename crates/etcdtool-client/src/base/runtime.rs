@@ -15,7 +15,7 @@ pub fn block_on<T, E: From<Error>>(
         survive_full_files();
         work.await
     });
-    // A name look-up may still be running, and would block the end.
+    // Do not wait for background tasks, because a pending DNS lookup would block the exit.
     runtime.shutdown_background();
     outcome
 }

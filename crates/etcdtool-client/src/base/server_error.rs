@@ -1,4 +1,4 @@
-//! The refusals of a server that commands react to. `connection/refusals.rs` has their words.
+//! The server errors that commands handle. `connection/refusals.rs` maps the server's messages to them.
 
 /// Why the server refused a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -6,7 +6,7 @@ pub enum ServerError {
     PermissionDenied,
     /// Authentication is on, and the call has no user.
     NoUser,
-    /// The user of a log-in was added without a password.
+    /// The user was created without a password, and so cannot log in with one.
     NoPassword,
     /// The token has expired, or its user has changed.
     InvalidToken,
@@ -23,12 +23,12 @@ pub enum ServerError {
     DuplicateKey,
     Compacted,
     FutureRevision,
-    /// The database has reached its quota. etcd refuses the write that exceeds it only after applying it.
+    /// The database has reached its quota. etcd applies the write that exceeds the quota, but still returns this error for it.
     NoSpace,
     TooLarge,
     TooManyOperations,
     TooManyRequests,
-    /// A change of members needs more connected members.
+    /// A membership change was refused because too few members are connected.
     UnhealthyCluster,
     /// The learner cannot be promoted yet.
     LearnerBehind,
@@ -43,16 +43,16 @@ pub enum ServerError {
     LeaderChanged,
     /// The member has stopped waiting for the cluster, which may still apply the request.
     TimedOut,
-    /// The member shuts down.
+    /// The member is shutting down.
     WatchCanceled,
     /// The server lacks the feature: it is older, or not etcd.
     Unsupported,
-    /// The same, and the server is kine.
+    /// Like `Unsupported`, and the server is known to be kine.
     Kine,
 }
 
 impl ServerError {
-    /// Whether a new log-in replaces the refused token.
+    /// Whether the token was missing or invalid, so that logging in again can help.
     pub(crate) fn is_about_token(self) -> bool {
         matches!(self, Self::NoUser | Self::InvalidToken)
     }

@@ -63,7 +63,7 @@ pub(super) fn parse_at(text: &str, now: i64) -> Result<i64, String> {
     } else if let Some(time) = time_of_day(text, now) {
         Some(time)
     } else {
-        // With an offset, the day is that of its zone.
+        // If the text has an offset, resolve `today` and `yesterday` in that zone.
         let offset = text.rfind(['+', '-']).and_then(|start| text.get(start..));
         let offset = offset.and_then(|it| absolute(&format!("1970-01-01T00:00{it}")));
         absolute(&with_dates(text, now - offset.unwrap_or(0)))
@@ -98,7 +98,7 @@ fn civil(text: &str) -> Option<DateTime> {
     times.find_map(Result::ok)
 }
 
-/// The last occurrence of a time such as `14:02` or `14:02:30+01:00`.
+/// The most recent past occurrence of a time such as `14:02` or `14:02:30+01:00`.
 fn time_of_day(text: &str, now: i64) -> Option<i64> {
     let today = absolute(&format!("{} {text}", date(now))).filter(|_| text.contains(':'))?;
     Some(now - (now - today).rem_euclid(86_400))
@@ -122,7 +122,7 @@ fn age(text: &str) -> Option<i64> {
     number.parse::<i64>().ok()?.checked_mul(length)
 }
 
-/// `rfc2822` reads each name that it does not know as UTC, such as CEST and `local`.
+/// Parses an RFC 2822 date. Unknown zone names, such as CEST and `local`, are rejected, because `rfc2822` reads them as UTC.
 fn of_mail(text: &str) -> Option<Timestamp> {
     const NAMES: &str = "UT UTC GMT Z EST EDT CST CDT MST MDT PST PDT";
     let zone = text.split('(').next()?.split_whitespace().next_back()?;
@@ -133,7 +133,7 @@ fn of_mail(text: &str) -> Option<Timestamp> {
 
 fn absolute(text: &str) -> Option<i64> {
     let text = text.trim_end_matches(" UTC");
-    // Logs and git have a space before the offset.
+    // Remove the space before the offset, which logs and git write.
     let joined = text.replace(" +", "+").replace(" -", "-");
     let with_offset = joined.parse::<Timestamp>().ok();
     let with_offset = with_offset.or_else(|| of_mail(text));

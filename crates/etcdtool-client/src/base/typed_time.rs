@@ -7,7 +7,7 @@ use super::env;
 use super::time::{self, date_and_time};
 
 const DAY: i64 = 86_400;
-/// The time may come from the clock of another machine, which can be ahead by this number of seconds.
+/// Allowed clock skew in seconds, because the time may come from another machine whose clock is ahead.
 const CLOCK_SKEW: i64 = 60;
 const LOCAL: &str = "local";
 /// The names of UTC, which need no database.
@@ -17,18 +17,18 @@ const UTC: [&str; 4] = ["UTC", "Etc/UTC", "GMT", "Etc/GMT"];
 pub struct TypedTime {
     /// The Unix time.
     pub seconds: i64,
-    /// Set for a time in the future, and for a text without a zone that can mean another time in that of the machine.
+    /// A warning if the time is in the future, or has no zone and would be a different time in the machine's zone.
     pub warning: Option<String>,
-    /// The text from `etcd-` on, if that has the time, as the name of a backup has.
+    /// The backup name from `etcd-` on, if the time was given as one.
     pub name: Option<String>,
 }
 
 /// The time zone of the machine.
 enum Zone {
     Known(TimeZone),
-    /// The machine has none, as in many containers, and shows UTC.
+    /// No zone is configured, as in many containers, so the machine shows UTC.
     Unset,
-    /// It has one, but no rules for it.
+    /// A zone is configured, but its rules are missing.
     Unknown,
 }
 
@@ -124,7 +124,7 @@ type Reading = (i64, i64);
 /// Reads a text without a zone. Fails for a time that the zone has skipped or repeated.
 fn in_zone(text: &str, now: i64, zone: &TimeZone) -> Result<Reading, String> {
     let timestamp = |seconds| Timestamp::from_second(seconds).map_err(|it| it.to_string());
-    // A wall time is the Unix time at which a clock in UTC shows the same.
+    // A wall time is a local clock reading, encoded as a Unix time as if it were UTC.
     let wall_now = now + i64::from(zone.to_offset(timestamp(now)?).seconds());
     let readings = |wall: i64| -> Result<Vec<Reading>, String> {
         let shown = TimeZone::UTC.to_datetime(timestamp(wall)?);
@@ -139,7 +139,7 @@ fn in_zone(text: &str, now: i64, zone: &TimeZone) -> Result<Reading, String> {
     let wall = time::parse_at(text, wall_now)?;
     let mut found = readings(wall)?;
     if time::is_time_of_day(text) {
-        // After the clocks were set back, a later wall time can be in the past.
+        // Also try the next day, because after the clocks are set back, a later wall time can be in the past.
         let mut next = readings(wall + DAY)?;
         next.retain(|(seconds, _)| *seconds <= now);
         found.retain(|(seconds, _)| *seconds <= now);

@@ -3,7 +3,7 @@
 use unicode_width::UnicodeWidthStr;
 
 const QUOTES: [char; 2] = ['`', '\''];
-/// Maximum width of a label, such as `critical:`, behind which the further lines of a message begin.
+/// Maximum width of a label, such as `critical:`, for continuation lines to be aligned after it.
 const MAX_LABEL: usize = 9;
 
 /// Breaks a paragraph into lines of at most `width` columns. A longer word or command has a line of its own.
@@ -17,8 +17,8 @@ pub fn wrap(text: &str, width: usize) -> Vec<String> {
 
 /// Breaks each line of a message, with a hanging indent. Indented lines below the first are quotations or shell steps, and stay.
 pub fn wrap_message(message: &str, width: usize) -> String {
-    let lines = message.split('\n').enumerate().map(|(place, line)| {
-        if place > 0 && line.starts_with(' ') {
+    let lines = message.split('\n').enumerate().map(|(index, line)| {
+        if index > 0 && line.starts_with(' ') {
             line.to_owned()
         } else {
             fill(words(line), width, hanging_indent(line)).join("\n")
@@ -27,7 +27,7 @@ pub fn wrap_message(message: &str, width: usize) -> String {
     Vec::from_iter(lines).join("\n")
 }
 
-/// The column behind the label of the line, or else two more than the line's own indent.
+/// The indent for continuation lines: the column after the line's label, or else the line's own indent plus two.
 fn hanging_indent(line: &str) -> usize {
     let text = line.trim_start();
     let label = text.split_once(' ').map(|(word, _)| word);
@@ -35,21 +35,21 @@ fn hanging_indent(line: &str) -> usize {
     line.len() - text.len() + label.map_or(2, |it| it.width() + 1)
 }
 
-/// The parts of a line that must not be broken, each with the space behind it.
+/// Splits a line into unbreakable parts, each with its trailing space.
 pub fn words(line: &str) -> Vec<&str> {
     let last_quotes = QUOTES.map(|quote| (quote, line.rfind(quote)));
     let (mut open, mut previous, mut start) = (None, ' ', 0);
     let mut words = Vec::new();
     let mut characters = line.char_indices().peekable();
-    while let Some((place, c)) = characters.next() {
+    while let Some((index, c)) = characters.next() {
         // An apostrophe within a word neither opens nor closes a quotation.
         let ends_word = characters.peek().is_none_or(|it| !it.1.is_alphanumeric());
-        let is_closed_later = |it: &(char, Option<usize>)| it.0 == c && it.1 > Some(place);
+        let is_closed_later = |it: &(char, Option<usize>)| it.0 == c && it.1 > Some(index);
         match open {
             Some(quote) if c == quote && ends_word => open = None,
             None if c == ' ' => {
-                words.extend(line.get(start..=place));
-                start = place + 1;
+                words.extend(line.get(start..=index));
+                start = index + 1;
             }
             None if !previous.is_alphanumeric() && last_quotes.iter().any(is_closed_later) => {
                 open = Some(c);
@@ -62,7 +62,7 @@ pub fn words(line: &str) -> Vec<&str> {
     words
 }
 
-/// Distributes words, each with the space behind it, over at least one line. Further lines have the indent.
+/// Fills lines with words, each of which includes its trailing space. Returns at least one line; later lines get `indent`.
 pub fn fill<'a>(
     words: impl IntoIterator<Item = &'a str>,
     width: usize,
@@ -73,7 +73,7 @@ pub fn fill<'a>(
         let needed = word.trim_end().width();
         if needed > 0 && used + needed > width && !line.trim_start().is_empty() {
             lines.push(line.trim_end().to_owned());
-            // A command that fits only with a smaller indent gets that.
+            // Reduce the indent if a long word or command fits only that way.
             used = width.checked_sub(needed).unwrap_or(indent).min(indent);
             line = " ".repeat(used);
         }

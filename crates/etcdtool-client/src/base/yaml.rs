@@ -1,6 +1,6 @@
-//! Configuration files in YAML or JSON, as programs in Go read them.
+//! Reads YAML or JSON configuration files the way Go programs do.
 //!
-//! An error has only the place: the parser's messages quote the text, which can have secrets.
+//! Errors give only the line and column, because the parser's messages quote the text, which can contain secrets.
 
 use serde_json::Value;
 use serde_saphyr::{DuplicateKeyPolicy, Options};

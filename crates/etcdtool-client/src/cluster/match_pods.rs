@@ -1,4 +1,4 @@
-//! Finds the member in each pod of `--via kube://`, so that the advertised addresses lead to the right pods.
+//! Finds out which member runs in each pod of `--via kube://`, so that advertised addresses are routed to the right pods.
 
 use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
 use futures_util::future::join_all;
@@ -9,7 +9,7 @@ use crate::dial::tunnel::Tunnel;
 use crate::rpc;
 
 impl Connection {
-    /// Every advertised address comes from a list of members, so this follows each one.
+    /// Asks each unmatched pod for its member ID. Runs after every member list, because advertised addresses come from that list.
     pub(crate) async fn match_pods(&self, tunnel: &Tunnel, list: &PbMemberListResponse) {
         let pods = tunnel.unmatched_pods(list).await;
         let ask = pods.iter().map(async |pod| {

@@ -26,7 +26,7 @@ impl Minor {
 impl FromStr for Minor {
     type Err = String;
 
-    /// Also accepts a patch version, as in `3.7.1`, and a `v` before it.
+    /// Parses `3.7`. Also accepts a patch version, as in `3.7.1`, and a leading `v`.
     fn from_str(text: &str) -> Result<Self, String> {
         let numbers = text.strip_prefix('v').unwrap_or(text);
         match version_numbers(numbers)[..] {

@@ -28,7 +28,7 @@ pub(crate) struct MemberListRequest {
     linearizable: bool,
 }
 
-/// The members as the leader knows them or, if not `linearizable`, as the connected member does.
+/// Lists the members: the cluster's current list if `linearizable`, otherwise the connected member's local view.
 pub async fn list_members(
     connection: &Connection,
     linearizable: bool,
@@ -42,7 +42,7 @@ pub async fn list_members(
     Ok(list)
 }
 
-/// Whether this is the list of etcd's gRPC proxy, which has the proxy instead of the members, and no header.
+/// Whether the list comes from etcd's gRPC proxy, which lists itself instead of the members and sends no header.
 pub fn is_of_proxy(list: &PbMemberListResponse) -> bool {
     list.header.is_none() && !list.members.is_empty()
 }

@@ -1,4 +1,4 @@
-//! Calls about an election that need no candidacy.
+//! Election calls that do not need a campaign.
 
 use std::convert::Infallible;
 
@@ -8,7 +8,7 @@ use etcd_client::{LeaderKey, ProclaimOptions};
 use crate::Connection;
 use crate::base::error::{Error, Kind, Result};
 
-/// [`Kind::NotFound`] if there is no leader.
+/// Returns the election's leader, or [`Kind::NotFound`] if there is none.
 pub async fn leader(connection: &Connection, name: &[u8]) -> Result<PbLeaderResponse> {
     let mut elections = connection.client().await?.election_client();
     Ok(elections.leader(name).await?.0)
@@ -25,7 +25,7 @@ pub async fn observe(
     while let Some(leader) = leaders.message().await? {
         show(leader.0)?;
     }
-    // The server ends the stream without a reason; this call gets one.
+    // The server ends the stream without a reason, so make another call to find out whether access was refused.
     match leader(connection, name).await {
         Err(error) if error.kind() == Kind::Refused => Err(error),
         _ => Err(Error::new(

@@ -22,15 +22,14 @@ pub struct QueuePlace {
     /// `NAME/LEASE`.
     pub key: Vec<u8>,
     pub create_revision: i64,
-    /// The revision when the place became the first one, or when it was taken.
+    /// The revision at which this entry joined the queue, or reached its front.
     pub revision: i64,
-    /// The first key when the place was taken; `None` if this place is the first one.
+    /// The key at the front of the queue when this entry joined; `None` once this entry is at the front.
     pub holder: Option<PbKeyValue>,
     prefix: Vec<u8>,
 }
 
-/// Takes a place in the queue for `name`. The request is repeated until it is answered: a place that was taken by an
-/// earlier attempt is found again.
+/// Joins the queue for `name`. The request is retried until it is answered, and finds a key that an earlier attempt created.
 pub async fn join(session: &Session, name: &[u8], value: &[u8]) -> Result<QueuePlace> {
     let prefix = [name, b"/"].concat();
     let key = [&prefix, format!("{:x}", session.id()).as_bytes()].concat();
@@ -57,7 +56,7 @@ pub async fn join(session: &Session, name: &[u8], value: &[u8]) -> Result<QueueP
     };
     let connection = session.connection().with_command_timeout();
     let answer = connection.repeat_txn(Txn::from(&request)).await?;
-    place(prefix, key, answer)
+    queue_entry(prefix, key, answer)
 }
 
 fn by_creation(order: SortOrder) -> Sort {
@@ -74,7 +73,7 @@ pub fn lease_of_key(key: &[u8]) -> Option<i64> {
     i64::from_str_radix(lease, 16).ok().filter(|id| *id != 0)
 }
 
-fn place(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<QueuePlace> {
+fn queue_entry(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<QueuePlace> {
     let revision = answer.header.map_or(0, |header| header.revision);
     let mut ranges = answer
         .responses
@@ -101,7 +100,7 @@ fn place(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<QueuePl
 }
 
 impl QueuePlace {
-    /// Waits until this place is the first one, through any member that responds. Does not notice a lost session, but
+    /// Waits until this entry is at the front of the queue, failing over between members. Does not notice a lost session, but
     /// returns [`Kind::NotFound`] if the key is gone.
     pub async fn wait(&mut self, session: &Session) -> Result<()> {
         let mut connection = session.connection().clone();
@@ -133,7 +132,7 @@ impl QueuePlace {
         Ok(())
     }
 
-    /// Leaves the queue. The session stays open for another place.
+    /// Leaves the queue. The session stays open and can join again.
     pub async fn leave(self, session: &Session) -> Result<()> {
         let delete = TxnOp::delete(self.key, None);
         let connection = session.connection().with_command_timeout();
@@ -155,7 +154,7 @@ impl QueuePlace {
                 Ok((Some(_), seen)) => revision = seen,
                 Err(error) => match after(error, session, &connection).await {
                     Ok(other) => connection = other,
-                    // The key cannot be watched.
+                    // The key cannot be watched, so wait forever rather than report it as gone.
                     Err(_) => std::future::pending().await,
                 },
             }
@@ -191,8 +190,8 @@ async fn get(connection: &Connection, request: &GetRequest) -> Result<(Option<Pb
     Ok((answer.0.kvs.into_iter().next(), revision))
 }
 
-/// Waits until the key is deleted, or until its history is compacted. `revision` is one at which the key existed: older
-/// servers do not send a deletion at the compacted revision.
+/// Waits until the key is deleted, or its history is compacted. The key must have existed at `revision`, because older servers do
+/// not send a deletion at the compacted revision.
 async fn wait_for_deletion(connection: &Connection, key: &[u8], revision: i64) -> Result<()> {
     let request = WatchRequest {
         range: KeyRange::single(key),

@@ -15,10 +15,10 @@ pub const DEFAULT_TTL: i64 = 60;
 /// Timeout of the first attempt to revoke the lease.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Time for a grant without a response to reach the server.
+/// How long to wait for an unanswered grant to reach the server before revoking the lease.
 const GRANT_DELAY: Duration = Duration::from_millis(250);
 
-/// A contender's lease. An operation under it may be cancelled at any time: [`Session::close`] removes its result.
+/// A contender's lease. Any operation that uses it can be cancelled safely, because [`Session::close`] removes its result.
 pub struct Session {
     connection: Connection,
     id: i64,
@@ -42,7 +42,7 @@ impl Session {
         })
     }
 
-    /// Grants the lease. After a loss it grants the same ID again, or renews the lease if that still exists.
+    /// Grants the lease. After the lease was lost, grants the same ID again, or renews the lease if it still exists.
     pub async fn open(&mut self, ttl: i64) -> Result<()> {
         let is_new = matches!(self.state, State::New);
         self.connection.confirm("granting the lease").await?;
@@ -51,7 +51,7 @@ impl Session {
         let connection = self.connection.with_command_timeout();
         let keeper = match lease::grant_lease_repeatedly(&connection, ttl, self.id).await {
             Ok(granted) => Keeper::granted(self.connection.clone(), granted, requested_at),
-            // By an attempt whose response was lost.
+            // An earlier attempt granted the lease, but its response was lost.
             Err(error) if error.is(ServerError::LeaseExists) => {
                 Keeper::keep(self.connection.clone(), self.id).await?
             }
@@ -89,11 +89,11 @@ impl Session {
             return Ok(true);
         }
         let is_granted = matches!(self.state, State::Open(_));
-        // Ends the renewals.
+        // Dropping the keeper stops the renewals.
         drop(self.state);
         let (connection, id) = (self.connection.with_command_timeout(), self.id);
         if !is_granted {
-            // The last grant may still be in flight, and would create the lease again.
+            // Wait first, because the last grant may still be in flight and would create the lease again.
             time::sleep(GRANT_DELAY).await;
         }
         match time::timeout(TIMEOUT, crate::lease::revoke_lease(&connection, id)).await {
@@ -103,7 +103,7 @@ impl Session {
         }
         match lease::revoke_lease_repeatedly(&connection, id).await {
             Ok(_) => Ok(true),
-            // By an attempt whose response was lost.
+            // An earlier attempt revoked the lease, but its response was lost.
             Err(error) if error.kind() == Kind::NotFound => Ok(true),
             Err(error) => {
                 let id = hex_id(id);

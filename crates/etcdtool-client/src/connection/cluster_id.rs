@@ -59,7 +59,7 @@ impl ExpectedCluster {
         self.lock().first = None;
     }
 
-    /// Whether no warning about another cluster has been printed yet.
+    /// Records that a warning about another cluster is being printed. Returns true only the first time.
     pub(crate) fn warns_first_time(&self) -> bool {
         !std::mem::replace(&mut self.lock().has_warned, true)
     }

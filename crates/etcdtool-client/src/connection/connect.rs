@@ -26,7 +26,7 @@ use crate::dial::error::{DialError, MAX_CLOSED};
 use crate::dial::trace::Trace;
 use crate::rpc::{self, Access, Rpc};
 
-/// After this fraction of the command timeout without a response, the request is also sent to another member.
+/// The command timeout is divided by this to get the time after which a request is also sent to another member.
 const HEDGES: u32 = 4;
 const REDIAL_INTERVAL: Duration = Duration::from_millis(50);
 const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout to see the reason";
@@ -53,7 +53,7 @@ impl Connection {
         let chosen = all.filter(|one| endpoints.contains(one.as_str()));
         let avoided = self.shared.avoided.as_deref();
         let (last, first): (Vec<_>, Vec<_>) = chosen.partition(|one| Some(one.as_str()) == avoided);
-        // Boxed, since most calls find an open session.
+        // Boxed to keep the future small, because most calls find an open session.
         match Box::pin(self.open_any(rpc, &first)).await {
             Err(error) if error.is_unreachable() && !last.is_empty() => {
                 Box::pin(self.open_any(rpc, &last)).await
@@ -72,14 +72,14 @@ impl Connection {
         let dialer = dialer.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
         let opening = endpoints.iter().enumerate();
         let mut opening: FuturesUnordered<_> = opening
-            .map(async |(place, endpoint)| (place, self.open(rpc, &dialer, endpoint).await))
+            .map(async |(index, endpoint)| (index, self.open(rpc, &dialer, endpoint).await))
             .collect();
         let (mut unreachable, mut failed) = (BTreeMap::new(), None);
-        while let Some((place, opened)) = opening.next().await {
+        while let Some((index, opened)) = opening.next().await {
             match opened {
                 Ok(live) => return Ok(live),
                 Err(Failure::Dial(errors)) => {
-                    unreachable.insert(place, errors);
+                    unreachable.insert(index, errors);
                 }
                 Err(failure) => {
                     let error = CallError::local(rpc, failure);
@@ -101,14 +101,14 @@ impl Connection {
         }))
     }
 
-    /// A session that is ready for the call. Other calls that need one at this endpoint wait, and then share it.
+    /// Opens a session that is ready for the call. Concurrent calls to the same endpoint wait, and then share the session.
     async fn open(
         &self,
         rpc: Rpc,
         dialer: &Dialer,
         endpoint: &Endpoint,
     ) -> std::result::Result<OpenSession, Failure> {
-        let turn = self.shared.turns.get(endpoint.as_str());
+        let turn = self.shared.connect_locks.get(endpoint.as_str());
         let _turn = match turn {
             Some(turn) => self.deadline.limit(turn.lock()).await,
             None => None,
@@ -203,9 +203,9 @@ impl Connection {
         Ok(token)
     }
 
-    /// Logs in as any user at the member of the last call, and drops the token. Returns false if authentication is off.
+    /// Tests a user's password at the member of the last call, and discards the token. Returns false if authentication is off.
     pub async fn try_log_in(&self, name: &str, password: &SecretString) -> Result<bool> {
-        // A new session would need the command's own log-in, whose refusal looks the same.
+        // Reuse the current session. A new one would first log in as the command's user, and that refusal would look the same.
         let live = self
             .current()
             .ok_or_else(|| Error::failed("there is no connection"))?;
@@ -214,7 +214,7 @@ impl Connection {
         Ok(token.is_some())
     }
 
-    /// The sessions that calls share, the latest last.
+    /// The sessions that calls share, newest last.
     fn sessions(&self) -> MutexGuard<'_, Vec<OpenSession>> {
         let sessions = self.shared.sessions.lock();
         sessions.unwrap_or_else(PoisonError::into_inner)
@@ -228,7 +228,7 @@ impl Connection {
         live.cloned()
     }
 
-    /// The session that calls begin at.
+    /// The newest session, which calls try first.
     pub(crate) fn current(&self) -> Option<OpenSession> {
         self.sessions().last().cloned()
     }
@@ -239,7 +239,7 @@ impl Connection {
         sessions.push(live);
     }
 
-    /// Makes the next call connect again, also if the sessions since this moment are open.
+    /// Drops the sessions that were opened before `before`, so that the next call reconnects instead of using them.
     pub(crate) fn drop_sessions(&self, before: Instant) {
         self.sessions().retain(|live| live.since >= before);
     }
@@ -294,7 +294,7 @@ impl Connection {
         let status = session.ask::<_, PbStatusResponse>(rpc::STATUS, (), token, deadline);
         match Box::pin(status).await {
             Err(error) if !matches!(error.failure, Failure::Status(_)) => Err(*error),
-            // A refusal has no IDs: the member is trusted.
+            // A refusal carries no IDs to check, so trust the member.
             _ => {
                 session.set_checked();
                 Ok(())
@@ -322,7 +322,7 @@ impl Connection {
 
     pub(crate) fn dialer(&self) -> Result<Dialer> {
         let (shared, tls) = (&self.shared, &self.shared.settings.tls);
-        // An unusable file is an error even if no endpoint needs it.
+        // Load TLS files even if no endpoint needs them, so that an unusable file is always an error.
         let is_needed =
             shared.endpoints.iter().any(Endpoint::is_tls) || tls.settings().names_files();
         Ok(Dialer {

@@ -17,7 +17,7 @@ pub struct Connector {
 }
 
 impl Connector {
-    /// Nothing connects yet. The settings must have the password.
+    /// Creates a connector without connecting. The password must already be in the settings.
     pub fn new(settings: ConnectionSettings, reporter: Reporter) -> Self {
         Self {
             settings: Arc::new(settings),
@@ -36,22 +36,22 @@ impl Connector {
         &self.reporter
     }
 
-    /// The deadline of the command, counted from the first call on: time for typing is not included.
+    /// The command's deadline. It starts on first use, so that time spent at earlier prompts does not count.
     pub fn deadline(&self) -> Deadline {
         *self.deadline.get_or_init(|| self.settings.deadline())
     }
 
-    /// For the calls of a short command, which share its deadline.
+    /// A connection for a short command, whose calls all share the command's deadline.
     pub fn connection(&self) -> Connection {
         self.connection_within(self.deadline())
     }
 
-    /// A new deadline, for another round of work that is repeated.
+    /// A new deadline, for the next round of repeated work.
     pub fn fresh_deadline(&self) -> Deadline {
         self.settings.deadline()
     }
 
-    /// For a step with a deadline of its own.
+    /// A connection with its own deadline, for one step of a command.
     pub fn connection_within(&self, deadline: Deadline) -> Connection {
         self.connection_to(self.settings.endpoints.clone(), deadline)
     }
@@ -72,7 +72,7 @@ impl Connector {
         self.settings.command_timeout
     }
 
-    /// For streams and long work. [`Connection::with_command_timeout`] limits a single call.
+    /// A connection without a deadline, for streams and long work. [`Connection::with_command_timeout`] limits a single call.
     pub fn endless_connection(&self) -> Connection {
         self.connection_within(Deadline::never())
     }
@@ -82,7 +82,7 @@ impl Connector {
         self.connection_to([endpoint], Deadline::never())
     }
 
-    /// For calls to chosen members: any one of `endpoints`, instead of those of the settings.
+    /// A connection to any of `endpoints`, instead of the endpoints in the settings.
     pub fn connection_to(
         &self,
         endpoints: impl Into<Vec<Endpoint>>,
@@ -95,7 +95,7 @@ impl Connector {
             .get_or_init(|| Login::with_cache(&settings, self.reporter.clone()).into());
         let (log_in, reporter) = (Arc::clone(log_in), self.reporter.clone());
         let home = match endpoints.len() {
-            // The member was chosen on purpose.
+            // A single endpoint was chosen on purpose, so do not require it to be in the command's cluster.
             1 => Arc::default(),
             _ => Arc::clone(&self.home),
         };

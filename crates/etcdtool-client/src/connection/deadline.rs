@@ -8,9 +8,9 @@ use tokio::time::Instant;
 pub struct Deadline {
     /// `None` for streams and other work without a limit.
     end: Option<Instant>,
-    /// The whole time, for messages.
+    /// The total time allowed, for messages.
     allowed: Duration,
-    /// Whether a call may go on after the end while its member makes progress.
+    /// Whether a call may continue past the deadline while its member makes progress.
     is_soft: bool,
 }
 
@@ -31,7 +31,7 @@ impl Deadline {
         }
     }
 
-    /// A deadline for calls that make no progress.
+    /// A deadline that only ends calls that make no progress.
     pub fn soft(allowed: Duration) -> Self {
         Self {
             is_soft: true,
@@ -39,7 +39,7 @@ impl Deadline {
         }
     }
 
-    /// A soft deadline that is over begins again for the next call.
+    /// Restarts an expired soft deadline for the next call. Any other deadline is returned unchanged.
     pub fn renewed(self) -> Self {
         if self.is_soft && self.left().is_some_and(|left| left.is_zero()) {
             Self::soft(self.allowed)

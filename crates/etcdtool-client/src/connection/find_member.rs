@@ -15,17 +15,17 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::DialError;
 use crate::rpc;
 
-/// The number of equal answers which show that a balancer does not choose a member for each request.
+/// After this many responses in a row from the right member, assume that no load balancer picks a member per request.
 const SAME_ANSWERS: usize = 16;
 
 impl Connection {
-    /// A new session with the member that the endpoint is for, or with any.
+    /// Opens a session with the endpoint's required member, or with any member if it requires none.
     pub(crate) async fn find_member(
         &self,
         dialer: &Dialer,
         endpoint: &Endpoint,
     ) -> std::result::Result<OpenSession, Failure> {
-        // With one endpoint, only another connection can get past a frozen member behind a balancer.
+        // With a single endpoint, redial a slow connection: that is the only way past a frozen member behind a load balancer.
         let is_hedged = self.is_native() && self.shared.endpoints.len() == 1;
         let attempt = async || {
             let dial = || self.dial(dialer, endpoint);
@@ -63,8 +63,9 @@ impl Connection {
             })
     }
 
-    /// Gets a response with a header, which the session checks. A list of members needs neither the store nor the disk. Learners
-    /// refuse it, and that of the gRPC proxy has no header.
+    /// Makes a call whose response has a header, so that the session checks the member's ID. Prefers the member
+    /// list, which needs neither the store nor the disk. Falls back to the status, because learners refuse the
+    /// list and the gRPC proxy's list has no header.
     async fn identify(&self, live: &OpenSession) -> std::result::Result<(), CallError> {
         let (session, token) = (&live.session, live.token.value.clone());
         let request = MemberListRequest::default();
@@ -78,8 +79,8 @@ impl Connection {
         }
     }
 
-    /// Fails if a balancer chooses a member for each request, as nginx and etcd's gRPC proxy do. For a call whose response
-    /// does not name its member.
+    /// Fails if a load balancer picks a member per request, as nginx and etcd's gRPC proxy do. Use it before a call whose
+    /// response does not identify the member.
     pub(crate) async fn require_one_member(&self) -> Result<()> {
         let live = self.live(rpc::STATUS, &self.endpoints()).await?;
         for _ in 0..SAME_ANSWERS {

@@ -1,7 +1,7 @@
 //! Sends gRPC calls without etcd-client. Responses keep the received bytes where possible.
 //!
-//! The modules give the reason at each use. The connection's own probes (log-in, `ping`, finding a member) use it because they need
-//! one particular session, or the [`CallError`] itself.
+//! Each caller has a comment on why it bypasses etcd-client. The connection's own probes (login, `ping`, finding a member) do so
+//! because they need one particular session, or the [`CallError`] itself.
 //!
 //! prost encodes a plain value like a message with that value in field 1, and `()` like an empty message, so most requests need
 //! no type of their own.
@@ -110,7 +110,7 @@ where
     Ok(answer.into_inner())
 }
 
-/// tonic's message for a response that ends without a result. A member with TLS ends its streams like that when it stops.
+/// tonic's message for a response that ends without a gRPC status. A member with TLS ends its streams this way when it stops.
 const WITHOUT_END: &str = "missing grpc-status trailer";
 
 /// Like tonic's codec, but decodes a message from one buffer, so that its `Bytes` fields are not copied.
@@ -159,7 +159,7 @@ impl CallError {
         }
     }
 
-    /// The session's error inside the status, or tonic's own about the response.
+    /// Extracts the session's error from the status, or converts an error that tonic itself raised about the response.
     pub(crate) fn from_status(rpc: Rpc, status: Status) -> Self {
         let inner = std::error::Error::source(&status).and_then(|source| source.downcast_ref());
         if let Some(error) = inner {

@@ -23,7 +23,7 @@ impl HttpStatus {
         })
     }
 
-    /// Whether the proxy has failed, possibly after it passed the request on. With any other status it has refused it.
+    /// Whether this is a 5xx status, so the proxy may have forwarded the request. With any other status it refused the request.
     pub(crate) fn is_failure(&self) -> bool {
         self.code.is_server_error()
     }

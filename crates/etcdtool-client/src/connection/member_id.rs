@@ -1,8 +1,8 @@
 //! Makes sure that a request for one member is answered by that member.
 //!
-//! An address is no member: behind a load balancer each connection can reach another one, and a member that has lost its data
-//! can found a new cluster with its old member ID. So an [`Endpoint`](crate::Endpoint) can name the member that must answer.
-//! A connection to it is dialled again until that member answers, and `session.rs` checks the header of each response.
+//! An address does not identify a member: behind a load balancer each connection can reach a different one, and a member that has
+//! lost its data can start a new cluster with its old member ID. So an [`Endpoint`](crate::Endpoint) can name the member that
+//! must answer. The endpoint is redialled until that member answers, and `session.rs` checks the header of each response.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -15,10 +15,10 @@ use tokio::time::timeout;
 
 use crate::rpc::FRAME_HEAD;
 
-/// The numbers of attempts that begin together. Growing groups keep several searches from taking turns at a balancer that
-/// counts. All of them miss one of seven members that are chosen at random once in 19,000 searches.
+/// How many attempts start together in each round. The groups grow so that concurrent searches do not keep alternating at a
+/// round-robin balancer. With seven members picked at random, one search in 19,000 misses its member.
 const GROUPS: [usize; 4] = [1, 3, 12, 48];
-/// The next group does not wait longer for an attempt, which may have reached a frozen member.
+/// How long to wait for an attempt before starting the next group, because it may have reached a frozen member.
 const SLOW: Duration = Duration::from_millis(500);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub struct MemberId {
 }
 
 impl MemberId {
-    /// `None` for the ID 0, which the gRPC proxy and kine make up.
+    /// `None` if either ID is 0, the placeholder that the gRPC proxy and kine send.
     pub fn new(cluster: u64, member: u64) -> Option<Self> {
         (cluster != 0 && member != 0).then_some(Self { cluster, member })
     }
@@ -48,8 +48,8 @@ impl MemberId {
         Self::new(list.header?.cluster_id, member)
     }
 
-    /// The IDs in the first bytes of a response, which begins with its header, which begins with them. The header is `depth`
-    /// messages deep. The member can be 0.
+    /// Reads the IDs from the first bytes of a response, where they are the first fields of the header. The header is nested
+    /// `depth` messages deep. The member ID can be 0.
     pub(crate) fn in_response(frame: &[u8], depth: usize) -> Option<Self> {
         let mut rest = frame.get(FRAME_HEAD..)?;
         let mut field = |number: u32, kind: WireType| {
@@ -75,7 +75,7 @@ pub struct WrongMember {
 impl WrongMember {
     pub(crate) const HINT: &str = "add the member's own address to --endpoints, or map its advertised one with --endpoint-map";
 
-    /// Whether a balancer may have chosen the member.
+    /// Whether the wrong member is in the right cluster, so that a load balancer may have picked it.
     pub(crate) fn is_of_same_cluster(self) -> bool {
         self.wanted.cluster == self.found.cluster
     }
@@ -91,8 +91,8 @@ impl WrongMember {
     }
 }
 
-/// Repeats an attempt while other members of the cluster answer it, or once if it is silent. `other` returns that member for an error. Gives up early
-/// if it is always the same one: then there is no balancer.
+/// Repeats `attempt` while the wrong members answer, or once if it hangs. `other` returns the wrong member's ID for an error.
+/// Gives up early if the same member always answers, because then there is no load balancer.
 pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
     attempt: impl Fn() -> F,
     other: impl Fn(&E) -> Option<u64>,
@@ -100,9 +100,9 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
     let (mut running, mut others) = (FuturesUnordered::new(), BTreeSet::new());
     let (mut groups, mut failure) = (GROUPS.into_iter().enumerate(), None);
     loop {
-        let is_useful = |(place, _): &(usize, usize)| {
+        let is_useful = |(round, _): &(usize, usize)| {
             let silent = usize::from(!running.is_empty());
-            match place {
+            match round {
                 0 => true,
                 1 => others.len() + silent > 0,
                 2 => !others.is_empty(),
@@ -112,22 +112,23 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
         match (groups.next().filter(is_useful), failure.take()) {
             (None, Some(error)) if running.is_empty() => return Err(error),
             (group, error) => {
-                let (place, size) = group.unwrap_or_default();
-                running.extend((0..size).map(|_| attempt().map(move |result| (place, result))));
+                let (round, size) = group.unwrap_or_default();
+                running.extend((0..size).map(|_| attempt().map(move |result| (round, result))));
                 failure = error;
             }
         }
-        while let Ok(Some((place, result))) = timeout(SLOW, running.next()).await {
+        while let Ok(Some((round, result))) = timeout(SLOW, running.next()).await {
             let error = match result {
                 Ok(found) => return Ok(found),
                 Err(error) => error,
             };
             let member = other(&error);
-            // The later attempts have had their time, too.
-            if place == 0 && member.is_none() && others.is_empty() {
+            // The first attempt failed without reaching a wrong member. Give up, because any later attempts
+            // have had their time too.
+            if round == 0 && member.is_none() && others.is_empty() {
                 return Err(error);
             }
-            // The answer of another member explains more than a failure.
+            // Prefer a wrong member's answer as the error, because it explains more than a plain failure.
             if member.is_some() || others.is_empty() {
                 failure = Some(error);
             }

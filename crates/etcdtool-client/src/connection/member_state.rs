@@ -7,28 +7,28 @@ use crate::base::{Message, Suggestion, message};
 use crate::connection::refusals;
 use crate::rpc::Access;
 
-/// Number of log entries; a smaller lag is normal.
+/// A lag of at least this many log entries is reported. A smaller one is normal.
 const FAR_BEHIND: u32 = 1000;
 
 /// The state of a member that does not respond to a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberState {
     NoLeader,
-    /// It is the leader, but a majority does not agree.
+    /// The member is the leader, but no majority confirms its requests.
     LeadsAlone,
-    /// It has a leader, but the cluster does not agree. `behind` counts log entries still to be applied.
+    /// The member has a leader, but the cluster has not confirmed the request. `behind` counts unapplied log entries.
     Undecided {
         behind: u32,
         /// The low bits of the index of the last applied entry.
         applied: u32,
     },
-    /// The cluster works: the call takes long, or the member has not started it.
+    /// The cluster works, but the call is slow or still queued at the member.
     Busy,
-    /// It defragments its database.
+    /// The member is defragmenting its database.
     Defragmenting,
-    /// It does not respond to a status request either.
+    /// The member does not respond to a status request either.
     Silent,
-    /// It is the gRPC proxy, which has no response from the members behind it.
+    /// The server is etcd's gRPC proxy, and the members behind it do not respond.
     ProxyAlone,
 }
 
@@ -43,22 +43,22 @@ impl MemberState {
                 behind,
                 applied: status.raft_applied_index as u32,
             },
-            // A majority has confirmed these entries, so that the leader is applying them.
+            // A majority has confirmed these entries, so the leader has a quorum and is only busy applying them.
             _ if behind > 0 => Self::Busy,
             _ => Self::LeadsAlone,
         }
     }
 
-    /// Whether a call will be answered, although it takes long. `before` is the state at the previous request for it.
+    /// Whether the slow call can still be expected to finish. `before` is the state at the previous probe.
     pub(crate) fn is_progress(self, before: Option<Self>, access: Access) -> bool {
         match self {
             Self::Busy => true,
-            // A read waits for the next leader, for a time that the member limits.
+            // A read is waiting for the next leader, and the member itself limits that wait.
             Self::Undecided { behind: 0, .. } => access == Access::Read,
             Self::Undecided { applied, .. } => {
                 !matches!(before, Some(Self::Undecided { applied: earlier, .. }) if earlier == applied)
             }
-            // It can take minutes, and another member can answer.
+            // These states can last for minutes, and another member may be able to answer, so do not wait.
             Self::NoLeader
             | Self::LeadsAlone
             | Self::Defragmenting

@@ -52,7 +52,7 @@ use crate::{Certificate, ConnectionSettings, Identity, MemberId, Protection, Via
 
 const REPEAT_AFTER: Duration = Duration::from_secs(30);
 
-/// Cheap to clone.
+/// A connection to a cluster, with a deadline for its calls. Cheap to clone.
 #[derive(Clone)]
 pub struct Connection {
     pub(crate) shared: Arc<Shared>,
@@ -68,8 +68,8 @@ pub(crate) struct Shared {
     pub(crate) cluster: Arc<ExpectedCluster>,
     pub(crate) reporter: Reporter,
     pub(crate) sessions: Lock<Vec<OpenSession>>,
-    /// Held for an endpoint while a call connects to it.
-    pub(crate) turns: HashMap<String, Mutex<()>>,
+    /// One lock per endpoint, held while a call connects to it.
+    pub(crate) connect_locks: HashMap<String, Mutex<()>>,
     /// Whether all members check permissions in nested transactions, once that is known.
     pub(crate) checks_nested: OnceCell<bool>,
     pub(crate) is_kine: Arc<OnceCell<bool>>,
@@ -99,7 +99,7 @@ impl Connection {
     ) -> Self {
         let shared = Shared {
             settings,
-            turns: turns(&endpoints),
+            connect_locks: connect_locks(&endpoints),
             endpoints,
             avoided: None,
             login,
@@ -121,7 +121,7 @@ impl Connection {
         let shared = &self.shared;
         let shared = Shared {
             settings: Arc::clone(&shared.settings),
-            turns: turns(&endpoints),
+            connect_locks: connect_locks(&endpoints),
             endpoints,
             avoided,
             login: Arc::clone(&shared.login),
@@ -143,7 +143,7 @@ impl Connection {
         self.with_endpoints(self.shared.endpoints.clone(), failed.map(str::to_owned))
     }
 
-    /// A new connection to one of several endpoints, to find out its cluster; `None` if that is known.
+    /// A new connection to just this endpoint, to learn its cluster ID. `None` if the ID is known or there is only one endpoint.
     pub fn only(&self, endpoint: &str) -> Option<Self> {
         let all = &self.shared.endpoints;
         let chosen = all.iter().find(|one| one.as_str() == endpoint)?;
@@ -162,7 +162,7 @@ impl Connection {
             }
         });
         let channel = etcd_client::Channel::Custom(BoxCloneSyncService::new(service));
-        // Boxed, since the future has room for the crate's own log-in, which is never used.
+        // Boxed to keep the future small: it includes etcd-client's own login, which is never used.
         let client = Box::pin(etcd_client::Client::from_channel(channel, None));
         Ok(client.await?)
     }
@@ -177,7 +177,7 @@ impl Connection {
             .await
     }
 
-    /// Asks for the confirmation of a protected context now, before writes with little time or measured ones.
+    /// Prompts now for a protected context, so that the prompt does not delay writes that are timed or have a short deadline.
     pub async fn confirm(&self, doing: &str) -> Result<()> {
         match self.protection().await {
             Some(protection) => protection.confirm(doing, &self.shared.reporter).await,
@@ -185,13 +185,13 @@ impl Connection {
         }
     }
 
-    /// This connection with a new deadline, like that of a command: for each call of long work.
+    /// This connection with a fresh command timeout. Long-running work uses it for each call.
     #[must_use]
     pub fn with_command_timeout(&self) -> Self {
         self.with_stall_timeout(self.command_timeout())
     }
 
-    /// Like [`Connection::with_command_timeout`] with another time: for reads that may need longer.
+    /// Like [`Connection::with_command_timeout`], with a custom timeout for reads that may take longer.
     #[must_use]
     pub fn with_stall_timeout(&self, time: Duration) -> Self {
         Self {
@@ -200,7 +200,7 @@ impl Connection {
         }
     }
 
-    /// This connection with a new deadline that no progress extends: for measurements.
+    /// This connection with a new deadline that is never extended, for measurements.
     #[must_use]
     pub fn with_fixed_timeout(&self, time: Duration) -> Self {
         Self {
@@ -224,7 +224,7 @@ impl Connection {
         endpoints.collect::<Vec<_>>().join(",")
     }
 
-    /// The flags that reach this cluster if it is the destination of a command; otherwise none.
+    /// The connection flags for this cluster if it is a command's destination; otherwise empty.
     pub fn destination_flags(&self) -> ConnectionFlags {
         let flags = self.shared.settings.own_flags.as_deref();
         flags.cloned().unwrap_or_default()
@@ -281,7 +281,7 @@ impl Connection {
         Some((chain.first()?.into(), own))
     }
 
-    /// The intermediate and root certificates behind that of the connected server.
+    /// The intermediate and root certificates of the connected server's chain.
     pub fn authorities(&self) -> Vec<Certificate> {
         let tls = &self.shared.settings.tls;
         let of = |live: OpenSession| tls.authorities_of(&live.session.certificates);
@@ -299,7 +299,7 @@ impl Connection {
         self.shared.login.has_user()
     }
 
-    /// Whether the server knows a user for this connection, whose permissions it checks.
+    /// Whether the connection has credentials or a client certificate, so that the server may check permissions.
     pub(crate) fn has_identity(&self) -> bool {
         self.shared.settings.identity.is_some() || self.shared.settings.tls.has_certificate()
     }
@@ -329,7 +329,7 @@ impl Connection {
         self.shared.settings.retries
     }
 
-    /// The deadline for a short step, also of a connection without a fixed one.
+    /// The deadline for a short step: the connection's fixed deadline, or else the command timeout from now.
     pub(crate) fn deadline_of_step(&self) -> Deadline {
         if self.deadline.is_soft() {
             Deadline::after(self.command_timeout())
@@ -355,7 +355,7 @@ impl Connection {
         self.shared.settings.max_recv_bytes
     }
 
-    /// False for the drop-in, which makes no further calls and prints no warnings.
+    /// False in drop-in mode, which makes no extra calls and prints no warnings.
     pub fn is_native(&self) -> bool {
         self.shared.settings.is_native
     }
@@ -368,14 +368,14 @@ impl Connection {
         self.shared.reporter.detail(message);
     }
 
-    /// Prints the reason for waiting, but not the same one again and again.
+    /// Prints why the command is waiting, unless the same reason was printed recently.
     pub fn log_waiting(&self, reason: &str) {
         if self.record_message(reason) {
             self.shared.reporter.status(reason);
         }
     }
 
-    /// Returns false if the message was recorded a short time ago.
+    /// Records a message so that repeats can be suppressed. Returns false if it was already recorded recently.
     pub(crate) fn record_message(&self, message: &str) -> bool {
         let messages = self.shared.messages.lock();
         let mut messages = messages.unwrap_or_else(PoisonError::into_inner);
@@ -386,7 +386,7 @@ impl Connection {
     }
 }
 
-fn turns(endpoints: &[Endpoint]) -> HashMap<String, Mutex<()>> {
+fn connect_locks(endpoints: &[Endpoint]) -> HashMap<String, Mutex<()>> {
     let names = endpoints.iter().map(|one| one.as_str().to_owned());
     names.map(|name| (name, Mutex::default())).collect()
 }

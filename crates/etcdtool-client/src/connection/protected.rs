@@ -13,25 +13,25 @@ use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::tunnel::{is_same_host, outside_endpoints};
 use crate::dial::via::Via;
 
-/// The time for all host name lookups. The name server of a protected context may be out of reach, for example without a VPN,
-/// and must not hold up writes to other clusters.
+/// Timeout for all host name lookups together. A protected context's name server may be unreachable, for example without a VPN,
+/// and that must not delay writes to other clusters.
 const LOOKUP_TIMEOUT: Duration = Duration::from_millis(200);
-/// The time for ssh to print its configuration for a context that is not in use. A `Match exec` in it can need the network.
+/// Timeout for ssh to print its configuration for a context that is not in use. A `Match exec` there can need the network.
 const CONFIG_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The protected contexts. They are compared with the endpoints only before the first write.
 #[derive(Debug)]
 pub struct ProtectedContexts {
-    /// The name and the endpoints of each.
+    /// Each context's name and endpoints.
     contexts: Vec<(String, Vec<Endpoint>)>,
-    /// Those with a tunnel, also with the loopback addresses of its host.
+    /// The contexts that use a tunnel. Their endpoints include loopback addresses on the tunnel's host.
     tunneled: Vec<(String, Vec<Endpoint>, Via)>,
     /// `--confirm-context`.
     confirmed: Option<String>,
     found: OnceCell<Option<Protection>>,
 }
 
-/// An address in a form that is the same for all its spellings.
+/// A normalized address, so that different spellings compare equal.
 #[derive(PartialEq, Eq)]
 enum Location {
     Name(String, u16),
@@ -55,7 +55,7 @@ impl ProtectedContexts {
         Self { tunneled, ..self }
     }
 
-    /// For a protected context that is in use: it applies to any endpoints.
+    /// Creates the protection for a protected context that the user selected. It applies whatever the endpoints are.
     pub fn in_use(protection: Protection) -> Self {
         Self {
             found: Some(protection).into(),
@@ -84,7 +84,8 @@ impl ProtectedContexts {
         self.found.get_or_init(search).await.as_ref()
     }
 
-    /// Searches the contexts of the same SSH host. Its addresses are unknown, so loopback matches any address with that port.
+    /// Searches the contexts that use the same SSH host. The host's addresses are unknown, so a loopback address matches any
+    /// address with the same port.
     async fn search_on_host(
         &self,
         endpoints: &[Endpoint],
@@ -114,7 +115,8 @@ impl ProtectedContexts {
         similar
     }
 
-    /// A server on loopback of an SSH host usually listens on the address of that host, too. This applies to both sides.
+    /// Searches by address. A server on an SSH host's loopback usually listens on the host's own address too, so that address is
+    /// added for both the given endpoints and the contexts.
     async fn search_by_address(
         &self,
         endpoints: &[Endpoint],
@@ -125,7 +127,7 @@ impl ProtectedContexts {
             given.extend(outside_endpoints(via, endpoints).await);
         }
         for (name, own, own_via) in &self.tunneled {
-            // Running ssh takes time, and only the same port can match.
+            // Running ssh is slow, so skip contexts that cannot match because their ports differ.
             if shares_port(own, endpoints) {
                 let outside = Deadline::after(CONFIG_TIMEOUT)
                     .limit(outside_endpoints(own_via, own))
@@ -153,7 +155,7 @@ impl ProtectedContexts {
         if protected.is_empty() {
             return None;
         }
-        // The same spelling needs no lookup, and decides between several contexts of one server.
+        // Try exact matches first: they need no lookup, and pick the right context if several have the same server.
         for (name, own) in &protected {
             if let Some(given) = endpoints.iter().find(|it| it.address() == own.address()) {
                 return Some(protection(name, given));
@@ -168,8 +170,8 @@ impl ProtectedContexts {
         let (given, own) = all.split_at_checked(endpoints.len())?;
         protected.iter().zip(own).find_map(|((name, _), own)| {
             let is_own = |given: &Vec<Location>| given.iter().any(|it| own.contains(it));
-            let place = given.iter().position(is_own)?;
-            Some(protection(name, endpoints.get(place)?))
+            let index = given.iter().position(is_own)?;
+            Some(protection(name, endpoints.get(index)?))
         })
     }
 }
@@ -207,8 +209,8 @@ async fn locations(endpoint: &Endpoint, limit: Deadline) -> Vec<Location> {
     found.chain([Location::Name(name, port)]).collect()
 }
 
-/// Whether it is an address of this machine: a server usually listens on several of them. Further loopback addresses, such as
-/// 127.0.0.2, are used to tell local servers apart.
+/// Whether `ip` belongs to this machine, where one server usually listens on several addresses. Loopback addresses such as
+/// 127.0.0.2 do not count, because they are used to tell local servers apart.
 fn is_this_machine(ip: IpAddr, port: u16) -> bool {
     if ip.is_loopback() || ip.is_unspecified() {
         return ip.is_ipv6() || ip.is_unspecified() || ip == Ipv4Addr::LOCALHOST;
@@ -217,7 +219,7 @@ fn is_this_machine(ip: IpAddr, port: u16) -> bool {
         IpAddr::V4(_) => Ipv4Addr::UNSPECIFIED.into(),
         IpAddr::V6(_) => Ipv6Addr::UNSPECIFIED.into(),
     };
-    // This sends nothing. The route to an own address has that address as its source.
+    // Connecting a UDP socket sends nothing, but picks a source address, which equals `ip` if `ip` is local.
     let source = UdpSocket::bind((any, 0)).and_then(|socket| {
         socket.connect((ip, port))?;
         socket.local_addr()

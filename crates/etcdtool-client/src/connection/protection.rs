@@ -12,10 +12,10 @@ use crate::base::prompt;
 #[derive(Debug)]
 pub struct Protection {
     context: String,
-    /// The endpoint through which the context applies, if the user did not choose the context itself.
+    /// The endpoint that matched the context, if the user did not select the context itself.
     endpoint: Option<String>,
     confirmed: Option<String>,
-    /// Why a write needs a confirmation, after the name of the context.
+    /// Why a write needs confirmation; printed after the context's name.
     state: &'static str,
     asking: Mutex<()>,
     since: OnceLock<Instant>,
@@ -33,7 +33,7 @@ impl Protection {
         }
     }
 
-    /// For a context whose tunnel can lead to another cluster.
+    /// Protection for a context whose tunnel may lead to a different cluster.
     pub(crate) fn in_doubt(context: String, confirmed: Option<String>) -> Self {
         Self {
             state: "may lead to another cluster",
@@ -63,7 +63,7 @@ impl Protection {
         Ok(())
     }
 
-    /// The name to type before the first write, for a view that fills the terminal and asks by itself.
+    /// The context name that must still be typed before the first write, for full-screen views that prompt by themselves.
     pub fn wanted_name(&self) -> Option<&str> {
         let is_open = self.confirmed.is_none() && self.answered().is_none();
         is_open.then_some(&self.context)
@@ -96,14 +96,14 @@ impl Protection {
             Some(endpoint) => format!("{endpoint} belongs to it, and "),
             None => String::new(),
         };
-        let question = format!(
+        let prompt_text = format!(
             "The context '{}' {}: {belongs}{doing} needs a confirmation.\nType the name of the context to continue: ",
             self.context, self.state
         );
         let reporter = reporter.clone();
-        // In another thread, so that signals are handled meanwhile.
+        // Prompt in another thread, so that signals are still handled.
         let prompted = tokio::task::spawn_blocking(move || {
-            prompt::line_from_terminal(|| reporter.prompt(&question))
+            prompt::line_from_terminal(|| reporter.prompt(&prompt_text))
         });
         let answer = prompted
             .await

@@ -1,4 +1,4 @@
-//! The words of the server's errors. No other file decides by them: code asks for the type, as in
+//! The server's error messages. Only this file matches their text; other code checks the type, as in
 //! `error.is(ServerError::Compacted)`.
 
 use crate::base::error::{Kind, ServerError, Stage};
@@ -6,7 +6,7 @@ use crate::base::{Message, Suggestion, message};
 
 /// The kind, the stage and the hint of an error.
 type Report = (Kind, Stage, Hint);
-/// A part of the server's message, its type if code asks for it, and its report.
+/// A substring of the server's message, its type if any code checks for it, and how to report it.
 type Refusal = (&'static str, Option<ServerError>, Option<Report>);
 
 #[derive(Clone, Copy)]
@@ -27,12 +27,12 @@ pub fn majority_hint() -> Message {
 
 const SIZE_LIMIT: &str = "the servers' --max-request-bytes is the limit, 1.5 MiB unless set: write less at once, or raise it on every member";
 
-/// The refusal in a message of the server, also in one inside a stream.
+/// Identifies the error in a server message, including a message inside a stream.
 pub fn identify(message: &str) -> Option<ServerError> {
     find(message)?.1
 }
 
-/// How the message is reported, if its gRPC code does not decide that. `path` is that of the call, or empty.
+/// How to report the message; `None` if its gRPC code decides. `path` is the call's gRPC path, or empty.
 pub(crate) fn report_of(message: &str, path: &str) -> Option<(Kind, Stage, Option<Message>)> {
     let (pattern, _, report) = find(message)?;
     let (kind, stage, hint) = (*report)?;
@@ -46,7 +46,7 @@ pub(crate) fn report_of(message: &str, path: &str) -> Option<(Kind, Stage, Optio
     Some((kind, stage, hint))
 }
 
-/// Pattern, call and hint, where a message has another meaning than for most calls.
+/// Pattern, call and hint for messages that mean something different for one particular call.
 #[rustfmt::skip]
 const HINTS_OF_CALLS: &[(&str, &str, &str)] = &[
     ("has been compacted", "/etcdserverpb.KV/Compact", "the history before this revision is gone already: only a later revision drops more"),
@@ -59,7 +59,7 @@ fn find(message: &str) -> Option<&'static Refusal> {
         .find(|(pattern, ..)| message.contains(pattern))
 }
 
-/// The first pattern that the message contains counts.
+/// The known errors. The first pattern that the message contains wins.
 #[rustfmt::skip]
 const REFUSALS: &[Refusal] = {
     use Hint::{Absent, Text, WithCommand};
@@ -100,7 +100,7 @@ const REFUSALS: &[Refusal] = {
         ("etcdserver: not capable", Some(NotCapable), Some((Unreachable, ServerRefusal, Text("the member has just started: try again")))),
         ("raft proposal dropped", Some(ProposalDropped), Some((Unreachable, Quorum, Absent))),
         ("etcdserver: no leader", Some(NoLeader), Some((Unreachable, Quorum, WithCommand(majority_hint)))),
-        // Other wordings do not show that nothing was applied.
+        // Other wordings get no type, because they do not prove that nothing was applied.
         ("no leader", None, Some((Unreachable, Quorum, WithCommand(majority_hint)))),
         ("too many requests", Some(TooManyRequests), Some((Unreachable, Quorum, Text("the members cannot keep up with the requests: a disk is slow, or clients write too much; try again later")))),
         ("revision of auth store is old", Some(UsersChanged), None),

@@ -16,11 +16,11 @@ pub struct Rpc {
     pub path: &'static str,
     pub doing: &'static str,
     pub access: Access,
-    /// Whether it has no end, so that no deadline applies.
+    /// Whether the call is an open-ended stream, so that no deadline applies.
     pub endless: bool,
-    /// Whether the response is read as it arrives, after its first message.
-    pub in_pieces: bool,
-    /// Whether a member without a leader must refuse the call. Otherwise it would keep it in silence.
+    /// Whether the response is streamed to the caller after its first message, instead of being buffered.
+    pub in_chunks: bool,
+    /// Whether a member without a leader must refuse the call. Otherwise the call would hang without an error.
     pub needs_leader: bool,
     /// The first minor version of etcd 3 with this RPC, if some supported versions lack it.
     pub since_minor: Option<u8>,
@@ -28,7 +28,7 @@ pub struct Rpc {
     pub is_repeatable: bool,
     /// Whether the member passes this small read on to the leader, so that it is lost if the leader fails.
     pub is_forwarded: bool,
-    /// Whether it goes through the whole database, which can take many minutes.
+    /// Whether the call scans the whole database, which can take many minutes.
     pub is_long: bool,
 }
 
@@ -55,7 +55,7 @@ impl Rpc {
         call.is_some_and(|call| !matches!(call, "Add" | "List"))
     }
 
-    /// A write that was not sent cannot have been applied.
+    /// The access to assume after a failure. An unsent write counts as a read, because it cannot have been applied.
     pub(crate) fn access_if(&self, sent: bool) -> Access {
         if sent { self.access } else { Access::Read }
     }
@@ -75,9 +75,9 @@ impl Rpc {
     }
 
     /// The response is read as it arrives, even if it is one message.
-    pub(crate) const fn in_pieces(self) -> Self {
+    pub(crate) const fn in_chunks(self) -> Self {
         Self {
-            in_pieces: true,
+            in_chunks: true,
             ..self
         }
     }
@@ -117,7 +117,7 @@ const fn read(path: &'static str, doing: &'static str) -> Rpc {
         doing,
         access: Access::Read,
         endless: false,
-        in_pieces: false,
+        in_chunks: false,
         needs_leader: false,
         since_minor: None,
         is_repeatable: false,
@@ -137,7 +137,7 @@ pub const RANGE: Rpc = read("/etcdserverpb.KV/Range", "reading keys");
 pub(crate) const RANGE_STREAM: Rpc =
     read("/etcdserverpb.KV/RangeStream", "reading keys as a stream")
         .since_minor(7)
-        .in_pieces();
+        .in_chunks();
 pub const STATUS: Rpc = read("/etcdserverpb.Maintenance/Status", "reading the status");
 /// gRPC's own service, which is not part of etcd's API.
 pub(crate) const PROCESS_CHECK: Rpc = read("/grpc.health.v1.Health/Check", "checking the process");
@@ -150,7 +150,7 @@ pub(crate) const READING_TXN: Rpc = read("/etcdserverpb.KV/Txn", "reading keys")
 pub(crate) const TXN_CHECK: Rpc = read("/etcdserverpb.KV/Txn", "the transaction");
 pub const SNAPSHOT: Rpc = read("/etcdserverpb.Maintenance/Snapshot", "taking the snapshot")
     .endless()
-    .in_pieces();
+    .in_chunks();
 pub(crate) const DEFRAGMENT: Rpc =
     write("/etcdserverpb.Maintenance/Defragment", "defragmenting").long();
 pub(crate) const AUTHENTICATE: Rpc = read("/etcdserverpb.Auth/Authenticate", "logging in");
@@ -169,7 +169,7 @@ pub(crate) const USER_CHANGE_PASSWORD: Rpc = write(
 );
 pub(crate) const LEASE_GRANT: Rpc = write("/etcdserverpb.Lease/LeaseGrant", "granting the lease");
 pub(crate) const LEASE_REVOKE: Rpc = write("/etcdserverpb.Lease/LeaseRevoke", "revoking the lease");
-/// Renewing a lease twice is harmless, so that it counts as a read.
+/// Counts as a read, because renewing a lease twice is harmless.
 pub(crate) const LEASE_KEEP_ALIVE: Rpc =
     read("/etcdserverpb.Lease/LeaseKeepAlive", "renewing the lease")
         .endless()
@@ -184,12 +184,12 @@ pub(crate) const STATUS_WITH_LEADER: Rpc =
 pub const WATCH: Rpc = read("/etcdserverpb.Watch/Watch", "watching")
     .endless()
     .needing_a_leader();
-/// Same path as [`ALARM`], which a request without an explicit RPC is taken for.
+/// Has the same path as [`ALARM`]. A request to that path without an explicit RPC is treated as [`ALARM`].
 pub(crate) const ALARM_LIST: Rpc =
     read("/etcdserverpb.Maintenance/Alarm", "listing the alarms").forwarded();
 pub const ALARM: Rpc = write("/etcdserverpb.Maintenance/Alarm", "changing the alarm");
 
-/// The request decides which of the next three it is.
+/// The base of the next three RPCs, which share one path and differ by the request's action.
 const DOWNGRADE: Rpc = write("/etcdserverpb.Maintenance/Downgrade", "the downgrade").since_minor(5);
 pub(crate) const DOWNGRADE_VALIDATE: Rpc = Rpc {
     doing: "validating the downgrade",

@@ -32,14 +32,14 @@ use crate::rpc::{self, Rpc};
 /// Headers that this module adds to a response: its RPC and its endpoint.
 pub(crate) const CALL: &str = "etcdtool-call";
 pub(crate) const ENDPOINT: &str = "etcdtool-endpoint";
-/// Makes a member without a leader refuse the call instead of keeping it.
+/// The header that makes a member without a leader refuse the call instead of letting it hang.
 pub(crate) const REQUIRE_LEADER: &str = "hasleader";
 const USER_AGENT: &str = concat!("etcdtool/", env!("CARGO_PKG_VERSION"));
 const TOKEN: &str = "token";
 const GRPC_TIMEOUT: &str = "grpc-timeout";
-/// gRPC allows eight digits.
+/// The `grpc-timeout` header allows at most eight digits.
 const LONGEST_GRPC_TIMEOUT_MS: u128 = 99_999_999;
-/// The server's time limit is longer than the client's, so that the client reports the timeout.
+/// Added to the server's timeout, so that the client times out first and reports it.
 const GRACE: Duration = Duration::from_secs(1);
 
 #[derive(Clone)]
@@ -51,7 +51,7 @@ pub(crate) struct Session {
     /// The member that must answer.
     member: Option<MemberId>,
     is_checked: Arc<AtomicBool>,
-    /// The chain that the server has sent.
+    /// The server's certificate chain.
     pub(crate) certificates: Arc<[CertificateDer<'static>]>,
 }
 
@@ -86,7 +86,7 @@ impl Session {
         self.is_checked.store(true, Ordering::Relaxed);
     }
 
-    /// As the user wrote it.
+    /// The endpoint as the user wrote it.
     pub(crate) fn endpoint(&self) -> &str {
         &self.endpoint
     }
@@ -113,8 +113,8 @@ impl Session {
         if deadline.left().is_some_and(|left| left.is_zero()) {
             return Err(self.timeout(rpc, deadline, false));
         }
-        // The reader of a response in pieces limits each wait by itself.
-        let whole = unlimited(rpc.endless || rpc.in_pieces);
+        // A streamed response has no overall deadline, because its reader times out each wait itself.
+        let whole = unlimited(rpc.endless || rpc.in_chunks);
         self.set_origin(&mut request);
         let headers = request.headers_mut();
         add_headers(headers, token, whole);
@@ -151,7 +151,7 @@ impl Session {
         tower::service_fn(move |request| self.call(request, token.clone(), deadline))
     }
 
-    /// tonic sets only the path, but HTTP/2 needs the full URI.
+    /// Adds the scheme and the authority, because tonic sets only the path and HTTP/2 needs the full URI.
     fn set_origin(&self, request: &mut Request<TonicBody>) {
         let path = request.uri().path_and_query().cloned();
         let mut parts = self.origin.clone().into_parts();
@@ -173,7 +173,7 @@ impl Session {
         if let Some(status) = HttpStatus::of(&response) {
             return Err(self.error(rpc, Failure::Http(status)));
         }
-        // tonic's own errors about a response contain its headers, but not the call.
+        // Put the call and the endpoint into the headers, because tonic's own errors carry only the response headers.
         let headers = response.headers_mut();
         headers.insert(CALL, HeaderValue::from_static(rpc.path));
         if let Ok(endpoint) = HeaderValue::from_str(&self.endpoint) {
@@ -222,8 +222,8 @@ impl Session {
     }
 }
 
-/// Whether the server reports that it has not processed the call. A server that shuts down refuses the
-/// call, or ends the connection at an earlier call.
+/// Whether the server reports that it did not process the call. A server that is shutting down refuses the stream, or sends a
+/// GOAWAY that excludes it.
 fn is_unprocessed(error: &hyper::Error) -> bool {
     let source = std::error::Error::source(error);
     let source = source.and_then(|source| source.downcast_ref::<h2::Error>());

@@ -14,15 +14,15 @@ use crate::{
 #[derive(Clone, Debug)]
 pub struct ConnectionSettings {
     pub endpoints: Vec<Endpoint>,
-    /// Whether no setting has named the endpoints.
+    /// Whether the endpoints are the defaults, because no setting named any.
     pub has_default_endpoints: bool,
     pub discovery: Option<Discovery>,
     pub proxy: Option<Proxy>,
     pub tunnel: Option<Arc<Tunnel>>,
-    /// For host name lookup, connecting, TLS and the server's first byte together.
+    /// Total timeout for host name lookup, connecting, TLS and the server's first byte.
     pub dial_timeout: Duration,
     pub command_timeout: Duration,
-    /// For long work, which has no limit by default.
+    /// Timeout for long-running work, which has no limit by default.
     pub long_timeout: Option<Duration>,
     /// Maximum time to wait for a starting server, before `command_timeout` begins.
     pub wait_for_server: Duration,
@@ -38,34 +38,34 @@ pub struct ConnectionSettings {
     pub token_cache: Option<TokenCache>,
     pub endpoint_map: EndpointMap,
     pub protected: Option<Arc<ProtectedContexts>>,
-    /// False for the drop-in. It makes no further calls to find out why a call waits or was refused, prints no warnings, has fixed
+    /// False in drop-in mode. That mode makes no extra calls to explain a slow or refused call, prints no warnings, has fixed
     /// deadlines, and accepts advertised addresses without TLS.
     pub is_native: bool,
-    /// Whether the names of its TLS flags begin with `--dest-`.
+    /// Whether this is a command's destination cluster, whose TLS flags begin with `--dest-`.
     pub is_destination: bool,
-    /// For a second cluster: the flags that reach it. Those of the running command would send a suggestion to the first one.
+    /// The flags that reach this cluster, if it is a command's second one. Suggested commands would otherwise go to the first.
     pub own_flags: Option<Arc<ConnectionFlags>>,
-    /// Whether the first connection is tried again until its time is up, since the server may be starting.
+    /// Whether to retry the first connection until the deadline, because the server may be starting.
     pub redials: bool,
 }
 
 impl ConnectionSettings {
-    /// Finds the endpoints in DNS, and opens the tunnel, if these are set. It can prompt, so no deadline must have begun.
+    /// Discovers endpoints in DNS and opens the tunnel, if configured. It can prompt, so call it before any deadline starts.
     pub async fn discover(&mut self, reporter: &Reporter) -> Result<()> {
         self.discover_in_dns(reporter).await?;
         self.open_tunnel(self.wait_for_server, reporter).await
     }
 
-    /// The second step of [`ConnectionSettings::discover`]. After a failure, each dial reports it, too. `patience` is the
-    /// time to wait for a host or pods that are not there yet.
-    pub async fn open_tunnel(&mut self, patience: Duration, reporter: &Reporter) -> Result<()> {
+    /// Opens the tunnel: the second step of [`ConnectionSettings::discover`]. If it fails, later dials report the failure too.
+    /// `timeout` is how long to wait for a host or pods that are not up yet.
+    pub async fn open_tunnel(&mut self, timeout: Duration, reporter: &Reporter) -> Result<()> {
         let Some(tunnel) = &self.tunnel else {
             return Ok(());
         };
-        let opened = Box::pin(tunnel.open(patience, reporter)).await;
+        let opened = Box::pin(tunnel.open(timeout, reporter)).await;
         self.wait_for_server = self.wait_for_server.saturating_sub(tunnel.waited());
         if let Some(protection) = tunnel.protection().filter(|_| reporter.is_terminal()) {
-            // The question of a protected context stays: the tunnel can lead to that cluster.
+            // Keep the prompt of a matching protected context, because the tunnel may still lead to that cluster.
             let is_protected = match &self.protected {
                 Some(contexts) => contexts
                     .find(&self.endpoints, Some(tunnel.via()))
@@ -98,7 +98,7 @@ impl ConnectionSettings {
         Ok(())
     }
 
-    /// The first step of [`ConnectionSettings::discover`].
+    /// Looks up the endpoints in DNS: the first step of [`ConnectionSettings::discover`].
     pub async fn discover_in_dns(&mut self, reporter: &Reporter) -> Result<()> {
         let Some(discovery) = &self.discovery else {
             return Ok(());
@@ -112,20 +112,19 @@ impl ConnectionSettings {
         Ok(())
     }
 
-    /// Whether only the user can choose an address without TLS, and not a member that advertises one: all endpoints have TLS.
-    /// Under the name etcdctl, such addresses are refused only if they would receive a password or a token.
+    /// Whether to refuse advertised addresses without TLS, because all of the user's endpoints use TLS. As etcdctl, they are
+    /// refused only if they would receive a password or a token.
     pub(crate) fn requires_tls(&self) -> bool {
         let may_refuse = self.is_native || self.identity.is_some();
         may_refuse && self.endpoints.iter().all(Endpoint::is_tls)
     }
 
-    /// A new deadline of a command. Unless the user has set it, it only limits calls that make no progress, except in the
-    /// drop-in.
+    /// A new command deadline. It is soft, unless the user set the timeout or this is drop-in mode.
     pub fn deadline(&self) -> Deadline {
         self.deadline_after(self.command_timeout)
     }
 
-    /// Like `deadline`, for another time. Less than the command timeout is a fixed limit.
+    /// Like `deadline`, with a custom timeout. A timeout shorter than the command timeout is never soft.
     pub(crate) fn deadline_after(&self, allowed: Duration) -> Deadline {
         let is_default = self.is_native && self.long_timeout.is_none();
         if is_default && allowed >= self.command_timeout {

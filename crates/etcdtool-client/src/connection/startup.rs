@@ -17,7 +17,7 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
             Ok(status) if status.leader != 0 || connection.is_kine().await => return Ok(()),
             Ok(_) => Error::new(Kind::Unreachable, "the member has no leader"),
             Err(error) if can_pass(&error) => error,
-            // The server is running; the command itself reports this error.
+            // The server is running, so stop waiting. The command itself will report this error.
             Err(_) => return Ok(()),
         };
         let left = connection.deadline.left().unwrap_or_default();
@@ -30,7 +30,7 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     }
 }
 
-/// Whether the error can be that of a starting server. An untrusted certificate is not.
+/// Whether the error may go away once the server has started. A TLS error, such as an untrusted certificate, will not.
 pub fn can_pass(error: &Error) -> bool {
     let causes = error.causes();
     let is_tls = !causes.is_empty() && causes.iter().all(|cause| cause.stage == Stage::Tls);

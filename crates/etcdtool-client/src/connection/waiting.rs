@@ -5,7 +5,7 @@ use crate::base::error::{Cause, Error, ServerError, Stage};
 use crate::connection::Connection;
 
 impl Connection {
-    /// Prints the new causes of an error after which the command tries again.
+    /// Prints the causes of an error that is being retried, except those printed recently.
     pub fn report_wait(&self, error: &Error) {
         self.report_wait_to(self.reporter(), error);
     }
@@ -16,7 +16,7 @@ impl Connection {
         }
     }
 
-    /// Like [`Connection::report_wait`] for a command that is silent about members that are down.
+    /// Like [`Connection::report_wait`], but prints only problems with credentials, and not members that are down.
     pub(crate) fn report_refused_credentials(&self, error: &Error) {
         for cause in self
             .lasting_causes(error)
@@ -27,7 +27,7 @@ impl Connection {
         }
     }
 
-    /// Tokens expire regularly, and the next attempt logs in again.
+    /// The causes worth printing. An expired token is left out, because that is routine and the next attempt logs in again.
     fn lasting_causes<'a>(&self, error: &'a Error) -> &'a [Cause] {
         let is_expiry = self.has_user()
             && error
@@ -49,10 +49,11 @@ impl Connection {
     }
 }
 
-/// Such a cause lasts until a person acts, so it is printed in every format, with `--quiet`, and under every name.
+/// Whether the cause is about credentials. It needs a person to fix it, so it is printed in every format and
+/// mode, even with `--quiet`.
 fn is_about_credentials(cause: &Cause) -> bool {
     match cause.stage {
-        // A handshake also fails at a member that stops or hangs.
+        // A handshake also fails when a member stops or hangs, so count only certificate errors.
         Stage::Tls => cause.message.contains("certificate"),
         stage => stage == Stage::Authentication,
     }

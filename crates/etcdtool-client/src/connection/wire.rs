@@ -1,4 +1,4 @@
-//! The bounds of messages and fields in bytes that are still arriving.
+//! Finds message and field boundaries in protobuf data that is still arriving.
 
 use prost::encoding::{WireType, decode_key, decode_varint};
 
@@ -44,7 +44,7 @@ pub(crate) fn field(rest: &[u8], left: usize) -> Result<Option<(u32, usize, usiz
     match found {
         Ok((_, _, end)) if end > left => Err(Malformed),
         Ok(found) => Ok(Some(found)),
-        // An incomplete field looks malformed.
+        // An incomplete field looks malformed, so wait for more bytes.
         Err(Malformed) if message.len() < left && message.len() < 2 * VARINT => Ok(None),
         Err(malformed) => Err(malformed),
     }

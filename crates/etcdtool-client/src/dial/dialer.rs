@@ -28,7 +28,7 @@ const WINDOW: u32 = 12 << 20;
 /// Window of a connection, so large that unread streams do not block the others.
 const ALL_WINDOWS: u32 = 512 << 20;
 
-/// Servers close a connection with more frequent pings. Go's client has the same minimum.
+/// Minimum keepalive interval, as in Go's client. Servers close a connection that pings more often.
 const MIN_PING_INTERVAL: Duration = Duration::from_secs(10);
 
 pub(crate) struct Dialer {
@@ -56,7 +56,7 @@ impl Dialer {
                 .hint("check that etcd runs in the pod, and listens on 127.0.0.1 there")
                 .at(endpoint));
         }
-        // The next dial gets certificates that were renewed on the SSH host.
+        // Reread the files on the SSH host, so that the next dial uses renewed certificates.
         if opened
             .as_ref()
             .is_err_and(|error| error.stage == Stage::Tls)
@@ -87,7 +87,7 @@ impl Dialer {
         error
     }
 
-    /// A socket to one endpoint, with TLS if it has that, for another protocol than HTTP/2.
+    /// Opens a socket to the endpoint, with TLS if the endpoint uses it, for protocols other than HTTP/2.
     pub(crate) async fn connect(&self, endpoint: &Endpoint) -> Result<Box<dyn Stream>, DialError> {
         let limit = Deadline::after(self.settings.dial_timeout);
         let tls = self.tls.as_ref().filter(|_| endpoint.is_tls());
@@ -96,7 +96,7 @@ impl Dialer {
         socket.await.map_err(|error| error.at(endpoint))
     }
 
-    /// Tries the other scheme after a failure: only the server can tell whether it uses TLS.
+    /// Tries the other scheme after a failure, and returns a better error if the scheme was the problem.
     async fn scheme_mismatch(&self, endpoint: &Endpoint, limit: Deadline) -> Option<DialError> {
         let trace = &mut Trace::default();
         if endpoint.is_tls() {
@@ -141,7 +141,7 @@ impl Dialer {
             return Ok(socket);
         };
         trace.begin(Step::Tls);
-        // The steps are boxed: they are large, and each caller would copy them.
+        // Boxed, because the future is large and every caller would copy it.
         let handshake = Box::pin(self.tls_handshake(endpoint, socket, config, trace));
         socket::wait(limit, Stage::Tls, handshake).await
     }
@@ -273,7 +273,7 @@ pub(crate) async fn uses_tls(
     Some(!result.is_err_and(|error| tls::is_no_tls(&error)))
 }
 
-/// The error for an address without TLS that only the member has chosen. Nothing is sent to it.
+/// The error for an address without TLS that a member advertised and the user did not choose. Nothing is sent to it.
 fn plain_address(endpoint: &Endpoint) -> DialError {
     let message = format!("{endpoint} was not used: it has no TLS, but all of --endpoints have it");
     let hint = if endpoint.is_advertised() {

@@ -16,7 +16,7 @@ pub struct Discovery {
     pub service_name: Option<String>,
     pub insecure: bool,
     pub dns_server: Option<SocketAddr>,
-    /// As in etcdctl, host names keep their final dot, and it is no failure if all endpoints are without TLS.
+    /// Whether to behave like etcdctl: host names keep their final dot, and finding only endpoints without TLS is not an error.
     pub is_lenient: bool,
 }
 
@@ -34,7 +34,7 @@ impl Discovery {
             .map_or_else(Resolver::of_system, Resolver::of_server);
         let names = SERVICES.map(|(service, _)| self.name(service));
         let [with_tls, without] = &names;
-        let (with_tls, without) = (self.question(with_tls)?, self.question(without)?);
+        let (with_tls, without) = (self.query_name(with_tls)?, self.query_name(without)?);
         let answers = tokio::time::timeout(allowed, async {
             tokio::join!(
                 resolver.srv_records(&with_tls),
@@ -80,7 +80,7 @@ impl Discovery {
         Ok(endpoints)
     }
 
-    fn question<'a>(&self, name: &'a str) -> Result<Name<'a>> {
+    fn query_name<'a>(&self, name: &'a str) -> Result<Name<'a>> {
         dns::parse_name(name).map_err(|error| {
             let domain = &self.domain;
             Error::usage(format!("'{domain}' is not a valid domain"))

@@ -27,7 +27,7 @@ type Records = Result<Vec<(String, u16)>, String>;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Resolver {
-    /// At least one.
+    /// The name servers; never empty.
     servers: Vec<SocketAddr>,
     is_tcp_only: bool,
 }
@@ -44,7 +44,7 @@ impl Resolver {
         Self::of_config(&std::fs::read("/etc/resolv.conf").unwrap_or_default())
     }
 
-    /// As in libc, unknown lines are ignored, and the default server is this machine.
+    /// Parses `resolv.conf`. As in libc, unknown lines are ignored, and the default server is this machine.
     fn of_config(text: &[u8]) -> Self {
         let (config, _) = resolv_conf::Config::parse_with_errors(text);
         let servers = config.get_nameservers_or_local().into_iter();
@@ -56,13 +56,13 @@ impl Resolver {
 
     /// The records of the first server that can answer. The caller limits the time.
     pub(crate) async fn srv_records(&self, name: &Name<'_>) -> Records {
-        let queries = (0..).zip(&self.servers).map(|(place, server)| {
+        let queries = (0..).zip(&self.servers).map(|(index, server)| {
             Box::pin(async move {
-                sleep(NEXT_SERVER_AFTER * place).await;
+                sleep(NEXT_SERVER_AFTER * index).await;
                 let response = self.query(*server, name).await;
                 let response = response.map_err(|error| system_reason(&error))?;
                 match header_buffer::rcode(&response) {
-                    // Other servers would not find the name either.
+                    // Treat "no such name" as final, because other servers would not find the name either.
                     Ok(RCODE::NoError | RCODE::NameError) => Ok(records(&response)),
                     _ => records(&response).map(Ok),
                 }
@@ -93,7 +93,7 @@ impl Resolver {
     }
 }
 
-/// Fails with the reason if no query can have this name.
+/// Parses a DNS name. The error explains why the name cannot be queried.
 pub(crate) fn parse_name(text: &str) -> Result<Name<'_>, &'static str> {
     if text.split('.').any(str::is_empty) {
         return Err("a label is empty");
@@ -140,7 +140,7 @@ async fn over_tcp(server: SocketAddr, query: &Packet<'_>) -> io::Result<Vec<u8>>
     Ok(response)
 }
 
-/// Refusals may lack the question, and truncated responses may be unreadable.
+/// Whether the packet answers `query`. A missing or unreadable question is accepted, as in refusals and truncated responses.
 fn is_response(packet: &[u8], query: &Packet<'_>) -> bool {
     let has_other_name = Packet::parse(packet).is_ok_and(|response| {
         let mut questions = response.questions.iter().zip(&query.questions);
@@ -151,7 +151,7 @@ fn is_response(packet: &[u8], query: &Packet<'_>) -> bool {
         && !has_other_name
 }
 
-/// Whether the response is too large for UDP, or the server lacks the option for its size.
+/// Whether to retry over TCP: the response was truncated, or the server rejected the EDNS size option.
 fn needs_tcp(response: &[u8]) -> bool {
     header_buffer::has_flags(response, PacketFlag::TRUNCATION) == Ok(true)
         || header_buffer::rcode(response) == Ok(RCODE::FormatError)

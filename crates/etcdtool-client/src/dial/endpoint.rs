@@ -38,7 +38,7 @@ pub struct Endpoint {
     tls: bool,
     /// The host in the server's certificate, if it differs from the address.
     stands_for: Option<String>,
-    /// Whether a member, and not the user, has chosen between TLS and plain.
+    /// Whether the scheme (TLS or plain) came from a member's advertisement rather than from the user.
     has_advertised_scheme: bool,
     /// The member that must answer; `None` for any.
     member: Option<MemberId>,
@@ -74,7 +74,8 @@ impl Endpoint {
         })
     }
 
-    /// This endpoint instead of `other`, whose certificate the server shows, and whose scheme it may have.
+    /// Marks this endpoint as a replacement for `other`, so the certificate must match `other`'s host. `has_its_scheme` is true
+    /// if the scheme was copied from `other`.
     #[must_use]
     pub(crate) fn standing_for(self, other: &Self, has_its_scheme: bool) -> Self {
         Self {
@@ -84,14 +85,14 @@ impl Endpoint {
         }
     }
 
-    /// This endpoint with another name in its certificate.
+    /// This endpoint with a different name expected in the server's certificate.
     #[must_use]
     pub(crate) fn with_server_name(self, name: &str) -> Self {
         let stands_for = Some(name.to_owned());
         Self { stands_for, ..self }
     }
 
-    /// Whether the address leads to another server on each machine.
+    /// Whether the address is local to whichever machine dials it: loopback, unspecified, or a Unix socket.
     pub fn is_local(&self) -> bool {
         let Address::Tcp(host, _) = &self.address else {
             return true;
@@ -107,7 +108,7 @@ impl Endpoint {
         }
     }
 
-    /// This address for requests to one member: no other one can answer them.
+    /// This endpoint, restricted so that only `member` may answer.
     #[must_use]
     pub fn for_member(&self, member: Option<MemberId>) -> Self {
         Self {
@@ -120,12 +121,12 @@ impl Endpoint {
         self.member
     }
 
-    /// Whether a member has chosen the address.
+    /// Whether a member advertised this address, and it was not remapped.
     pub(crate) fn is_advertised(&self) -> bool {
         self.has_advertised_scheme && self.stands_for.is_none()
     }
 
-    /// Whether a member has chosen to do without TLS.
+    /// Whether the endpoint has no TLS because a member advertised it that way.
     pub(crate) fn is_plain_by_advertisement(&self) -> bool {
         self.has_advertised_scheme && !self.tls
     }
@@ -139,7 +140,7 @@ impl Endpoint {
         Self { text, ..self }
     }
 
-    /// As the user wrote it.
+    /// The endpoint as the user wrote it.
     pub fn as_str(&self) -> &str {
         &self.text
     }
@@ -187,7 +188,7 @@ impl Endpoint {
             Address::Tcp(host, port) => format!("{host}:{port}"),
             Address::Unix(path) => {
                 let name = path.file_name().and_then(|name| name.to_str());
-                // Some file names are not valid in a URI.
+                // Fall back to `localhost`, because some file names are not valid in a URI.
                 let valid = name.filter(|name| name.parse::<Authority>().is_ok());
                 valid.unwrap_or("localhost").to_owned()
             }
@@ -205,7 +206,7 @@ impl fmt::Display for Endpoint {
     }
 }
 
-/// `unix:PATH` is valid without slashes.
+/// Splits off the scheme. `unix:PATH` is also accepted without slashes.
 fn scheme_and_rest(text: &str) -> (&str, &str) {
     let short = ["unix", "unixs"].iter().find_map(|scheme| {
         let path = text.strip_prefix(scheme)?.strip_prefix(':')?;
@@ -214,7 +215,7 @@ fn scheme_and_rest(text: &str) -> (&str, &str) {
     text.split_once("://").or(short).unwrap_or(("", text))
 }
 
-/// A path is ignored, as in etcdctl.
+/// Strips the URL's path, which is ignored as in etcdctl.
 fn without_path(text: &str) -> &str {
     text.split('/').next().unwrap_or_default()
 }
@@ -250,7 +251,7 @@ fn host_and_port(text: &str) -> std::result::Result<Address, String> {
     Ok(Address::Tcp(with_plain_zone(host), port))
 }
 
-/// In a URL, the zone of an IPv6 address follows `%25`.
+/// Decodes the `%25` that precedes an IPv6 zone in a URL.
 fn with_plain_zone(host: &str) -> String {
     match host.split_once("%25") {
         Some((address, zone)) if !zone.is_empty() => format!("{address}%{zone}"),

@@ -10,7 +10,7 @@ use crate::dial::endpoint::{Address, Endpoint};
 pub struct EndpointMap(Vec<(Address, String)>);
 
 impl EndpointMap {
-    /// Each address is `HOST:PORT` or a URL.
+    /// Builds the map from (advertised, replacement) pairs. Each address is `HOST:PORT` or a URL.
     pub fn new<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> Result<Self> {
         let pair = |(from, to): (&str, &str)| {
             Endpoint::parse(to.trim(), false)?;
@@ -37,23 +37,23 @@ impl EndpointMap {
         urls.map(move |url| Ok(self.reach(url)?.for_member(id)))
     }
 
-    /// These endpoints, and the other places at which the members can be reached.
+    /// Returns `endpoints` plus the members' advertised client addresses, mapped and without duplicates.
     pub fn with_advertised<'a>(
         &self,
         endpoints: &[Endpoint],
         members: impl IntoIterator<Item = &'a PbMember>,
     ) -> Vec<Endpoint> {
-        let mut places = endpoints.to_vec();
+        let mut addresses = endpoints.to_vec();
         let urls = members.into_iter().flat_map(|member| &member.client_ur_ls);
-        for place in urls.filter_map(|url| self.reach(url).ok()) {
+        for candidate in urls.filter_map(|url| self.reach(url).ok()) {
             let is_known = |known: &Endpoint| {
-                known.is_same_place(&place) && known.server_name() == place.server_name()
+                known.is_same_place(&candidate) && known.server_name() == candidate.server_name()
             };
-            if !places.iter().any(is_known) {
-                places.push(place);
+            if !addresses.iter().any(is_known) {
+                addresses.push(candidate);
             }
         }
-        places
+        addresses
     }
 
     pub fn reached(&self, advertised: Endpoint) -> Endpoint {

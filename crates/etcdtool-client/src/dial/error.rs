@@ -5,10 +5,11 @@ use std::fmt;
 use crate::base::error::Stage;
 use crate::dial::endpoint::Endpoint;
 
-/// In `::1:2379` all colons belong to the address.
+/// The hint for an address such as `::1:2379`, where the intended port is parsed as part of the address.
 const BRACKETS: &str = "an IPv6 address needs brackets if a port follows, as in [::1]:2379";
 
-/// A balancer closes the connection if it has chosen a dead member. The next one may reach another.
+/// Maximum number of dials while the connection keeps being closed. A load balancer closes it if it picked a dead member, and the
+/// next dial may reach another one.
 pub(crate) const MAX_CLOSED: u32 = 10;
 
 pub(crate) const NOT_ETCD: &str =
@@ -16,7 +17,7 @@ pub(crate) const NOT_ETCD: &str =
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DialError {
-    /// As the user wrote it.
+    /// The endpoint as the user wrote it.
     pub(crate) endpoint: String,
     pub(crate) stage: Stage,
     pub(crate) message: String,
@@ -55,7 +56,7 @@ impl DialError {
         self
     }
 
-    /// Names the flags of the destination in the hint.
+    /// Rewrites the TLS flags in the hint to their `--dest-` forms.
     #[must_use]
     pub(crate) fn of_destination(mut self) -> Self {
         self.hint = self.hint.map(|hint| {

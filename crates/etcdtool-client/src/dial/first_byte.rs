@@ -36,13 +36,13 @@ impl<S> FirstByte<S> {
 
     fn report(&mut self, first_bytes: FirstBytes) {
         if let Some(listener) = self.listener.take() {
-            // The receiver is gone if another endpoint was faster.
+            // Ignore errors, because the receiver is gone if another endpoint was faster.
             let _ = listener.send(first_bytes);
         }
     }
 
-    /// Hides a failed write until something was read: the server's reason for closing the connection is
-    /// still to be read.
+    /// Hides write errors until something has been read, so that the server's reason for closing the connection
+    /// can still be read.
     fn hide_early_failure<T>(
         &self,
         written: Poll<io::Result<T>>,

@@ -20,9 +20,9 @@ pub enum SocketError {
     /// The file with the authorities cannot be used.
     Authorities(Error),
     Unreachable(Stage, String),
-    /// The handshake of TLS has failed, and would fail again.
+    /// The TLS handshake failed, and a retry would fail too.
     Refused(String),
-    /// The connection has broken during that handshake.
+    /// The connection broke during the TLS handshake.
     Lost(String),
 }
 

@@ -1,7 +1,7 @@
-//! Sends everything that tasks write at the same time in one packet.
+//! Combines concurrent writes into one packet.
 //!
-//! hyper writes and flushes the headers of a request before its message. Each packet costs both sides a system call, and wakes
-//! the server.
+//! hyper flushes a request's headers before it writes the message. Each extra packet costs both sides a system
+//! call, and wakes the server.
 
 use std::io;
 use std::pin::Pin;
@@ -28,8 +28,8 @@ impl<S: AsyncWrite + Unpin> Packets<S> {
     }
 }
 
-/// Waits for the tasks that are ready, and for those that they wake: the first request follows the acknowledgement of the
-/// server's settings in two steps.
+/// Yields twice, so that ready tasks and the tasks that they wake can write too. The first request is written two steps after the
+/// acknowledgement of the server's settings.
 async fn other_tasks() {
     yield_now().await;
     yield_now().await;

@@ -36,7 +36,7 @@ impl Proxy {
     /// `proxy` may begin with `http://`; `except` lists names, domains, addresses and networks.
     pub fn new(proxy: &str, except: &str) -> Self {
         let address = address_of(proxy);
-        // An invalid proxy is an error where it would be used.
+        // Use a placeholder for an invalid proxy, so that it causes an error only for endpoints that would use it.
         let proxy = match address {
             Some(_) => proxy,
             None => "http://unreadable.invalid",
@@ -88,14 +88,14 @@ fn authority(host: &str, port: u16) -> String {
     }
 }
 
-/// Go accepts `*.example.org` for `.example.org`.
+/// Normalizes a `NO_PROXY` entry: as in Go, `*.example.org` means `.example.org`.
 fn domain(name: &str) -> &str {
     let name = name.trim();
     let below = name.strip_prefix('*');
     below.filter(|it| it.starts_with('.')).unwrap_or(name)
 }
 
-/// The matcher may contain a password.
+/// Prints no fields, because the matcher may contain a password.
 impl fmt::Debug for Proxy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Proxy").finish_non_exhaustive()

@@ -15,7 +15,7 @@ const LARGE: usize = 64 << 10;
 pub(crate) struct ReadAhead<S> {
     stream: S,
     buffer: Vec<u8>,
-    /// The bytes of the buffer that were received, and how many of them were read.
+    /// How many bytes the buffer holds, and how many of them have been read.
     received: usize,
     read: usize,
 }

@@ -1,4 +1,4 @@
-//! Ends a connection on which nothing moves. A limit for whole requests would also end large ones on slow lines.
+//! An idle timeout for a connection. A timeout for whole requests would also abort large ones on slow links.
 
 use std::io;
 use std::pin::Pin;
@@ -60,7 +60,7 @@ impl AsyncWrite for SilenceLimit {
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        // A flush without data succeeds, and is no sign of life.
+        // A flush with nothing to write always succeeds, so it must not reset the timer.
         match Pin::new(&mut self.stream).poll_flush(cx) {
             Poll::Pending => self.watch(cx, Poll::Pending),
             flushed @ Poll::Ready(_) => flushed,

@@ -117,12 +117,12 @@ async fn tcp(
     let stream = limit.limit(connect).await.ok_or_else(late)?;
     let stream = stream.map_err(connect_error)?;
     trace.address = stream.peer_addr().ok();
-    // Requests are small, and each waits for its response.
+    // Disable Nagle's algorithm, because requests are small and each waits for its response.
     let _ = stream.set_nodelay(true);
     Ok(stream)
 }
 
-/// Only a link-local address needs its zone. The system refuses the name of an interface after any other.
+/// Strips the zone unless the address is link-local, because the system rejects an interface name on other addresses.
 fn without_needless_zone(host: &str) -> &str {
     let address = host.split('%').next().unwrap_or(host);
     match address.parse::<Ipv6Addr>() {
@@ -159,7 +159,7 @@ fn connect_error(error: std::io::Error) -> DialError {
 
 fn unknown_host(host: &str, error: &std::io::Error) -> DialError {
     let text = error.to_string();
-    // The system puts the name of the operation before the reason.
+    // Keep only the reason, without the operation's name that precedes it.
     let reason = text.rsplit(": ").next().unwrap_or_default();
     DialError::new(Stage::Dns, format!("no address for '{host}' ({reason})")).hint(NO_NAME)
 }

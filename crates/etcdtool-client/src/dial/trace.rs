@@ -106,10 +106,10 @@ impl Trace {
         }
     }
 
-    /// Why kubectl has closed the socket, which it accepts before it connects in the pod.
+    /// Why kubectl closed the socket. kubectl accepts a connection before it connects inside the pod, so failures show up late.
     pub(crate) async fn forwarding_error(&self) -> Option<String> {
         let (log, since) = self.forwarder.as_ref()?;
-        // kubectl prints the reason first, but another thread reads it.
+        // kubectl has already printed the reason, but give the reader thread time to collect it.
         tokio::time::sleep(Duration::from_millis(20)).await;
         let line = log.find(*since, "error occurred forwarding")?;
         let reason = printable(forwarding_reason(&line)?.as_bytes());

@@ -33,7 +33,7 @@ pub(super) struct KubeObject {
 }
 
 impl Via {
-    /// The error never repeats the text, which may contain a password.
+    /// Parses a `--via` value. Errors never quote the input, because it may contain a password.
     pub fn parse(text: &str) -> Result<Self, String> {
         let target = match text.split_once("://") {
             Some(("ssh", rest)) => Target::Ssh(ssh_host(rest.trim_end_matches('/'))?),
@@ -111,7 +111,7 @@ fn with_port(text: &str) -> Result<(&str, Option<u16>), String> {
     }
 }
 
-/// A name that is safe as an argument, and in the shell line that ssh makes of a `ProxyCommand`.
+/// Checks that a name is safe as an argument, and in the shell command that ssh builds from a `ProxyCommand`.
 fn name(part: &str, text: &str, also_allowed: &str) -> Result<String, String> {
     let is_allowed =
         |c: char| c.is_ascii_alphanumeric() || "._-".contains(c) || also_allowed.contains(c);

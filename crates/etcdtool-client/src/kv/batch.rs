@@ -16,10 +16,9 @@ use crate::connection::call::call_error::CallError;
 use crate::kv::{Compare, GetRequest, KeyRange};
 use crate::rpc;
 
-/// Default limit of servers on the operations of a transaction, and on its conditions. Nested transactions add
-/// up the levels.
+/// The servers' default limit on a transaction's operations, and on its conditions. With nesting, the levels are added up.
 pub const OPERATIONS: usize = 128;
-/// Default limit on the writes of a [`Batch`] that may be nested: the first one, and 63 groups of 64.
+/// How many writes a nested [`Batch`] can have under the default limit: one at the top level, and 63 groups of 64.
 pub const NESTED_OPERATIONS: usize = 1 + 63 * 64;
 
 /// The fields of etcd's `RequestOp`.
@@ -32,7 +31,7 @@ pub enum Write<'a> {
     Put {
         key: &'a [u8],
         value: &'a [u8],
-        /// 0 for none.
+        /// The lease ID; 0 for none.
         lease: i64,
     },
     Delete {
@@ -83,7 +82,7 @@ impl<'a> Write<'a> {
     }
 }
 
-/// The size of a field with a number below 16 and a content of this size.
+/// The encoded size of a field with `content` bytes. The field number must be below 16.
 fn field_size(content: usize) -> usize {
     1 + prost::length_delimiter_len(content) + content
 }
@@ -104,7 +103,7 @@ impl From<&Write<'_>> for TxnOp {
     }
 }
 
-/// etcd's `TxnRequest` with encoded writes. A write is then copied as one piece, and its size is computed once.
+/// etcd's `TxnRequest` with pre-encoded writes, so that each write is copied in one go and its size is computed once.
 #[derive(Clone, PartialEq, Message)]
 struct WriteRequest {
     #[prost(message, repeated, tag = "1")]
@@ -134,7 +133,7 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// The conditions stay in both halves when the batch is split.
+    /// Creates a batch with conditions that apply to all entries. Both halves keep them when the batch is split.
     pub fn guarded(conditions: &[Compare]) -> Self {
         let mut batch = Self::default();
         batch.append(conditions, &[]);
@@ -174,7 +173,7 @@ impl Batch {
         self.bytes
     }
 
-    /// The number that etcd compares with its limit on operations, with these conditions and writes added.
+    /// The operation count that etcd would check against its limit after adding these conditions and writes.
     pub fn operations_with(&self, conditions: usize, writes: usize) -> usize {
         let WriteRequest { compare, success } = &self.txn;
         (compare.len() + conditions).max(success.len() + writes)
@@ -209,8 +208,8 @@ impl Batch {
         writes > OPERATIONS && self.txn.compare.len() <= writes / 2
     }
 
-    /// The transaction with its writes in nested ones. The first write, which should be a put, is not nested: many
-    /// versions of etcd apply neither quota nor NOSPACE alarm to a transaction whose puts are all nested.
+    /// Groups the writes into nested transactions. The first write, which should be a put, stays at the top level, because many
+    /// etcd versions skip the quota and the NOSPACE alarm if all puts are nested.
     fn nested(&self) -> WriteRequest {
         let mut txn = self.txn.clone();
         let writes = txn.success.split_off(1);
@@ -241,13 +240,13 @@ impl Connection {
         self.write_txn(batch.txn.clone()).await
     }
 
-    /// Like `write`, but nests the writes if they are more than servers allow otherwise. The first one must be a put.
+    /// Like `write`, but nests the writes if they would exceed the servers' limit. The first write must be a put.
     pub async fn write_atomically(&self, batch: &Batch) -> Result<BatchAnswer, CallError> {
         self.write_txn(self.atomic_txn(batch).await).await
     }
 
-    /// Has the servers check the transaction of [`Self::write_atomically`] without applying it: instead of its first
-    /// condition, it has one on `key` that never holds.
+    /// Has the server validate the transaction of [`Self::write_atomically`] without applying it. The first condition is replaced
+    /// by one on `key` that never holds.
     pub async fn check_atomically(&self, batch: &Batch, key: &[u8]) -> Result<(), CallError> {
         let mut txn = self.atomic_txn(batch).await;
         let never = etcd_client::Compare::mod_revision(key, CompareOp::Equal, -1);
@@ -258,8 +257,8 @@ impl Connection {
         Ok(())
     }
 
-    /// Whether the server is `etcd grpc-proxy --namespace`. A member refuses a condition on the empty key, and that proxy makes
-    /// it one on its prefix.
+    /// Whether the server is `etcd grpc-proxy --namespace`. A member refuses a condition on the empty key, but that proxy adds
+    /// its prefix to the key, so the request succeeds.
     pub async fn has_namespace(&self) -> Result<bool, CallError> {
         let condition = etcd_client::Compare::version("", CompareOp::Equal, 0);
         let txn = PbTxnRequest::from(Txn::new().when([condition]));

@@ -7,7 +7,7 @@ pub struct KeyRange {
     end: Option<Vec<u8>>,
 }
 
-/// As a range's end: no upper bound. As a key: the lowest one.
+/// As a range end, this means no upper bound. As a key, it is the lowest one.
 const NUL: &[u8] = b"\0";
 
 impl KeyRange {
@@ -92,7 +92,7 @@ impl KeyRange {
         is_common.then(|| Self::between(second.key.clone(), first.end.clone().unwrap_or_default()))
     }
 
-    /// The same range for a read: only a watch accepts the empty key as the lowest one.
+    /// This range with an empty start key replaced by the lowest key, because only a watch accepts the empty key.
     #[must_use]
     pub fn for_reading(&self) -> Self {
         Self {

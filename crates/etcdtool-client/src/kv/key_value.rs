@@ -1,4 +1,4 @@
-//! A key with its value, whose bytes are those of the response.
+//! A key-value pair that shares the response's buffer.
 
 use bytes::Bytes;
 use prost::Message;
@@ -16,7 +16,7 @@ pub struct KeyValue {
     pub version: i64,
     #[prost(bytes = "bytes", tag = "5")]
     pub value: Bytes,
-    /// 0 for none.
+    /// The lease ID; 0 for none.
     #[prost(int64, tag = "6")]
     pub lease: i64,
 }

@@ -44,7 +44,7 @@ pub async fn read_from_majority(connection: &Connection) -> Result<()> {
     // Bypasses etcd-client, because the user's size limits must not apply to this check.
     let read = connection.call(rpc::RANGE, RangeRequest::for_health_key(false));
     match read.await {
-        // A missing permission is noticed only after a majority has confirmed the read.
+        // A missing permission counts as success, because it is detected only after a majority has confirmed the read.
         Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
         Ok(()) | Err(_) => Ok(()),
     }

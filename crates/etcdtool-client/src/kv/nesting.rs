@@ -20,7 +20,7 @@ impl Connection {
             return true;
         }
         let ask = async || match Box::pin(self.all_check_nested()).await {
-            // An unreachable member is queried again next time.
+            // Treat errors as "unsafe", but do not cache that for an unreachable member, so that it is queried again next time.
             Err(error) if error.kind() != Kind::Unreachable => Ok(false),
             answer => answer,
         };
@@ -34,7 +34,7 @@ impl Connection {
         if !is_fixed(&first.version) {
             return Ok(false);
         }
-        // No member is older than the cluster's version, which is also the storage version.
+        // No member is older than the storage version, so above 3.6 all members have the fix.
         if matches!(version_numbers(&first.storage_version)[..], [major, minor, ..] if [major, minor] > [3, 6])
         {
             return Ok(true);
@@ -44,12 +44,12 @@ impl Connection {
             .members;
         let mut unknown: HashSet<_> = members.iter().map(|member| member.id).collect();
         let settings = &self.shared.settings;
-        let places = settings
+        let endpoints = settings
             .endpoint_map
             .with_advertised(&self.shared.endpoints, &members);
-        let statuses = places.into_iter().map(async |place| {
+        let statuses = endpoints.into_iter().map(async |endpoint| {
             let member = self
-                .with_endpoints(vec![place], None)
+                .with_endpoints(vec![endpoint], None)
                 .with_capped_timeout(self.dial_timeout());
             maintenance::status(&member).await
         });

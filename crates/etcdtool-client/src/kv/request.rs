@@ -11,7 +11,7 @@ pub struct PutRequest {
     pub key: Vec<u8>,
     /// Empty with `ignore_value`.
     pub value: Vec<u8>,
-    /// 0 for none.
+    /// The lease ID; 0 for none.
     pub lease: i64,
     pub prev_kv: bool,
     pub ignore_value: bool,
@@ -41,7 +41,7 @@ pub struct Sort {
 }
 
 impl Sort {
-    /// The same order, stated in full. Without that, etcd applies a limit first, and sorts only the remaining keys.
+    /// Makes the default order explicit. Otherwise etcd applies the limit first, and sorts only the remaining keys.
     #[must_use]
     pub fn explicit(self) -> Self {
         let order = match self.order {
@@ -51,8 +51,8 @@ impl Sort {
         Self { order, ..self }
     }
 
-    /// The order to request. Keys are in their own order anyway, and a server that sorts reads the whole range for any
-    /// limit.
+    /// The order to send. Ascending by key is omitted: it is the natural order, and a sort makes the server
+    /// read the whole range whatever the limit.
     pub(crate) fn order_on_the_wire(self) -> SortOrder {
         match (self.target, self.order) {
             (SortTarget::Key, SortOrder::Ascend) => SortOrder::None,
@@ -73,9 +73,9 @@ impl Default for Sort {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GetRequest {
     pub range: KeyRange,
-    /// 0 for all keys.
+    /// Maximum number of keys; 0 for no limit.
     pub limit: i64,
-    /// 0 for the current one.
+    /// The revision to read at; 0 for the current one.
     pub revision: i64,
     pub sort: Sort,
     /// Accepts the response of one member, which may be behind.
@@ -171,7 +171,7 @@ pub enum CompareTarget {
     /// 0 if the key does not exist.
     ModRevision(i64),
     Value(Vec<u8>),
-    /// 0 for none.
+    /// The lease ID; 0 for none.
     Lease(i64),
 }
 
@@ -241,7 +241,7 @@ impl From<&TxnRequest> for client::Txn {
             items.iter().map(U::from).collect()
         }
         let mut request = Self::new();
-        // etcd-client panics if a part is set twice or in the wrong order.
+        // Set each part once and in this order, because etcd-client panics otherwise.
         if !txn.compares.is_empty() {
             request = request.when(all::<_, client::Compare>(&txn.compares));
         }

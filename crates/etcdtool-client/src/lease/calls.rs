@@ -90,12 +90,13 @@ pub async fn time_to_live(
     let request = LeaseTimeToLiveRequest { id, keys };
     let mut left: PbLeaseTimeToLiveResponse =
         connection.call(rpc::LEASE_TIME_TO_LIVE, request).await?;
-    // etcd's order changes from call to call.
+    // Sort the keys, because etcd's order changes from call to call.
     left.keys.sort_unstable();
     Ok(left)
 }
 
-/// The leases that the member has. A member that lags lacks the newest ones, unless [`read_from_majority`](crate::kv::read_from_majority) has waited for it.
+/// Lists the connected member's leases. A lagging member misses the newest ones, unless
+/// [`read_from_majority`](crate::kv::read_from_majority) is called first.
 pub async fn list_leases(connection: &Connection) -> Result<PbLeaseLeasesResponse> {
     // Bypasses etcd-client, whose limit of 4 MiB for a response is too low for many leases.
     connection.call(rpc::LEASE_LEASES, ()).await

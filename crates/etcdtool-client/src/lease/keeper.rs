@@ -18,11 +18,10 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 /// Interval between two attempts to renew; less for a short TTL.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// Keeps a lease alive until it is dropped or the lease is lost.
+/// Keeps a lease alive until the keeper is dropped or the lease is lost.
 ///
-/// The lease is renewed after each third of its TTL. If the stream breaks or its member does not respond, another
-/// member is tried, as long as the lease certainly exists. That time starts when the last successful renewal was
-/// sent.
+/// The lease is renewed after each third of its TTL. If the stream breaks or its member does not respond, other members are tried
+/// until one TTL after the last successful renewal was sent. Until then the lease cannot have expired.
 pub struct Keeper {
     id: i64,
     state: watch::Receiver<State>,
@@ -58,7 +57,7 @@ impl Keeper {
         Ok(Self::start(connection, renewed, requested_at))
     }
 
-    /// `requested_at` is the time of the request for `renewed`.
+    /// Starts the background task. `requested_at` is when the request that returned `renewed` was sent.
     fn start(
         connection: Connection,
         renewed: PbLeaseKeepAliveResponse,
@@ -67,7 +66,7 @@ impl Keeper {
         let id = renewed.id;
         let clock = Clock::new(requested_at, ttl(&renewed));
         let (sender, mut state) = watch::channel(State::Kept(renewed));
-        // `next` returns the first renewal too.
+        // Mark the initial state as new, so that `next` also returns the first renewal.
         state.mark_changed();
         let task = Task {
             id,
@@ -127,7 +126,7 @@ struct Clock {
 
 impl Clock {
     fn new(requested_at: Instant, ttl: Duration) -> Self {
-        // The server's time begins later, when it receives the renewal. A TTL beyond the clock's range never ends.
+        // Count from the request, which is safe because the server starts counting later. A TTL that overflows never expires.
         let after = |time| requested_at.checked_add(time).unwrap_or_else(far);
         Self {
             ttl,

@@ -12,13 +12,13 @@ pub use renewals::{Renewals, renew};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::integer;
 
-/// A random ID for a new lease. With an ID of its own, a lease can be found although the response to its grant was lost.
+/// A random ID for a new lease. Choosing it on the client lets us find the lease even if the grant's response is lost.
 pub fn new_id() -> Result<i64> {
     let random = getrandom::u64().map_err(|error| {
         let error = error.to_string();
         Error::failed("choosing a lease's id failed").local_cause(error)
     })?;
-    // Positive, as etcd's own.
+    // Keep the ID positive, like those that etcd generates.
     Ok(i64::try_from(random >> 1).unwrap_or(i64::MAX).max(1))
 }
 

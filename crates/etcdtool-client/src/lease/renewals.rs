@@ -33,7 +33,7 @@ impl Renewals {
         connection: &Connection,
         id: i64,
     ) -> Result<(Self, PbLeaseKeepAliveResponse)> {
-        // There is one renewal at a time.
+        // One slot is enough, because only one renewal is in flight at a time.
         let (requests, ids) = mpsc::channel(1);
         let sent = requests.try_send(id);
         sent.map_err(|_| ended(id))?;

@@ -114,7 +114,7 @@ impl Connection {
     }
 }
 
-/// The document of a good response, or the cause of a bad one with the setting to change.
+/// Returns the JSON of a successful response, or an error with the cause and the setting to change.
 fn judge(status: StatusCode, body: &[u8]) -> Result<Value> {
     let document: Value = serde_json::from_slice(body).unwrap_or_default();
     if status == StatusCode::OK {

@@ -15,23 +15,22 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::{MAX_CLOSED, root_cause};
 use crate::http1;
 
-/// Maximum size of the metrics in bytes. Those of a large cluster have less than one MiB.
+/// Maximum size of the metrics in bytes. Even a large cluster's metrics are below 1 MiB.
 const MAX_SIZE: usize = 32 << 20;
 
 /// The line in the metrics of a member that defragments its database.
 const DEFRAGMENTS: &str = "etcd_disk_defrag_inflight 1";
 
-/// The metrics of a member.
 #[derive(Clone, Debug)]
 pub struct MetricsResponse {
     /// In Prometheus's text format.
     pub text: String,
-    /// Clock of the server minus that of this machine, in seconds: the lowest and the highest possible value.
+    /// The server's clock minus this machine's, in seconds: the lowest and the highest possible value.
     pub clock_difference: Option<[f64; 2]>,
 }
 
 impl MetricsResponse {
-    /// The ID of the member. `None` if these are the metrics of something else.
+    /// The member's ID; `None` if the metrics do not come from an etcd member.
     pub fn member(&self) -> Option<u64> {
         let line = self
             .text
@@ -42,8 +41,8 @@ impl MetricsResponse {
 }
 
 impl Connection {
-    /// Ends as soon as the member at the first endpoint reports that it defragments its database, and never otherwise. Until
-    /// it is done, the member answers neither reads nor status requests.
+    /// Returns if the member at the first endpoint reports that it is defragmenting, and otherwise waits forever. A defragmenting
+    /// member answers neither reads nor status requests.
     pub async fn defragmentation(&self) {
         if let Ok(endpoint) = self.first_endpoint() {
             self.defragmentation_at(endpoint.as_str()).await;
@@ -66,7 +65,7 @@ impl Connection {
         self.metrics_at(self.first_endpoint()?).await
     }
 
-    /// The metrics of the member that the endpoint is for, or of any.
+    /// Reads the metrics of the endpoint's required member, or of any member if it requires none.
     async fn metrics_at(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
         let Some(wanted) = endpoint.member() else {
             return self.any_metrics_at(endpoint).await;
@@ -151,7 +150,7 @@ fn unread(endpoint: &Endpoint, stage: Stage, reason: String) -> Error {
     error.cause(stage, Some(endpoint.as_str().to_owned()), reason)
 }
 
-/// The server sets the date, in full seconds, between the request and the response.
+/// Bounds of the clock difference. The server sets `date`, in whole seconds, sometime between `sent` and `received`.
 fn difference(date: SystemTime, sent: SystemTime, received: SystemTime) -> [f64; 2] {
     let seconds = |time: SystemTime| {
         let since = time.duration_since(UNIX_EPOCH);

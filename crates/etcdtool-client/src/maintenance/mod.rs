@@ -28,7 +28,7 @@ impl Connection {
 
 #[derive(Clone, PartialEq, Message)]
 pub struct SnapshotPiece {
-    /// Bytes after this piece, without the checksum.
+    /// How many bytes follow this chunk, excluding the checksum.
     #[prost(uint64, tag = "2")]
     pub remaining_bytes: u64,
     #[prost(bytes = "bytes", tag = "3")]
@@ -83,7 +83,7 @@ pub async fn status(connection: &Connection) -> Result<PbStatusResponse> {
     Ok(Box::pin(client.status()).await?.0)
 }
 
-/// A call that needs neither the disk nor other members.
+/// Checks that the member's process responds, with a call that needs neither the disk nor other members.
 pub async fn check_process(connection: &Connection) -> Result<()> {
     // etcd-client lacks this call, which belongs to gRPC's health service.
     match connection.try_call::<_, ()>(rpc::PROCESS_CHECK, ()).await {

@@ -15,14 +15,14 @@ use crate::{Certificate, Connection, tls};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeerPort {
     Responds,
-    /// The machine runs, and nothing listens.
+    /// The machine is up, but nothing listens on the port.
     Closed,
-    /// With the reason. A lost machine is silent, and so are a frozen process and a firewall.
+    /// No response, with the reason. The machine may be down, the process frozen, or a firewall in the way.
     Silent(String),
 }
 
 impl Connection {
-    /// The state of the first endpoint.
+    /// Probes the first endpoint as a peer port.
     pub async fn peer_port(&self) -> PeerPort {
         match self.socket(&mut Trace::default()).await {
             Err(error) if error.message() == socket::REFUSED => PeerPort::Closed,
@@ -43,7 +43,7 @@ impl Connection {
         uses_tls.is_none_or(|uses_tls| uses_tls == endpoint.is_tls())
     }
 
-    /// Whether a process answers at the first endpoint. The system also accepts connections for one that is frozen.
+    /// Whether a process responds at the first endpoint. Connecting is not enough: the kernel also accepts for a frozen process.
     pub async fn is_running(&self) -> bool {
         self.probe().await.flatten().is_some()
     }
@@ -75,7 +75,7 @@ impl Connection {
         let socket =
             socket::connect_to_member(endpoint, &self.shared.settings, self.deadline, trace).await;
         let socket = socket.map_err(|error| Error::new(Kind::Unreachable, error.message))?;
-        // Without a name, the handshake has none.
+        // Fall back to an IP address, so that the handshake sends no server name.
         let none = ServerName::from(std::net::Ipv4Addr::UNSPECIFIED);
         let name = tls::server_name(endpoint.server_name());
         let name = name.filter(|name| !tls::is_substitute(name));

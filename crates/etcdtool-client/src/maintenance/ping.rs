@@ -28,14 +28,14 @@ use crate::tls::{Handshake, Recorder, expiry_warnings};
 use crate::{ConnectionSettings, Identity, Via, rpc};
 
 /// Maximum number of authorities in a description.
-const MOST_NAMES: usize = 4;
+const MAX_NAMES: usize = 4;
 
 #[derive(Clone, Debug)]
 pub enum StepOutcome {
     Ok,
     /// The step was unnecessary, or an earlier one failed.
     Skipped,
-    /// With the error that any other command would report.
+    /// The step failed, with the error that any other command would report.
     Failed(Error),
 }
 
@@ -99,7 +99,7 @@ impl PingReport {
 /// Pings the first endpoint of the connection. Fails only if the settings are wrong.
 pub async fn ping(connection: &Connection, with_gateway: bool) -> Result<PingReport> {
     let endpoint = connection.first_endpoint()?;
-    // A tunnel to pods finds the member by its ID.
+    // A tunnel to pods already routes by member ID, so it needs no search.
     let is_routed = connection.via().is_some_and(Via::names_cluster);
     let Some(wanted) = endpoint.member().filter(|_| !is_routed) else {
         return ping_at(endpoint, connection, with_gateway).await;
@@ -114,7 +114,7 @@ pub async fn ping(connection: &Connection, with_gateway: bool) -> Result<PingRep
     let balanced = |other: &MemberId| (other.cluster == wanted.cluster).then_some(other.member);
     match Box::pin(search(attempt, balanced)).await {
         Ok(report) => report,
-        // Its calls fail with the reason.
+        // The member was not found. Ping once more with its ID required, so that the report shows why.
         Err(_) => Box::pin(ping_at(endpoint, connection, with_gateway)).await,
     }
 }
@@ -128,8 +128,8 @@ async fn ping_at(
         retries: Some(0),
         ..ConnectionSettings::clone(&connection.shared.settings)
     };
-    // A connection of its own: the log-in of other members shows nothing about this one, and the state of the
-    // member belongs into the report rather than on stderr.
+    // Use a separate, silent connection: a login at another member proves nothing about this one, and the member's state belongs
+    // in the report rather than on stderr.
     let connection = Connection::new(
         vec![endpoint.clone()],
         Arc::new(settings),
@@ -156,7 +156,7 @@ async fn ping_at(
             Box::pin(ping.call_gateway()).await;
         }
     } else if with_gateway && ping.steps.contains_key(&Step::Http2) {
-        // The address of --listen-client-http-urls has no gRPC.
+        // Still test the gateway, because an address from --listen-client-http-urls serves HTTP but no gRPC.
         Box::pin(ping.call_gateway()).await;
     }
     Ok(ping.report(with_gateway))
@@ -200,10 +200,10 @@ impl Ping<'_> {
         });
         let steps = self.trace.steps().to_vec();
         let failed = dialled.as_ref().err().map(|error| {
-            // A server may refuse the client certificate only after the handshake.
+            // Blame the TLS step even if it has finished, because a server may refuse the client certificate after the handshake.
             let is_tls = error.stage == Stage::Tls && steps.iter().any(|(it, _)| *it == Step::Tls);
             let last = steps.last().map_or(Step::Dns, |(step, _)| *step);
-            // kubectl reports a refused connection only after the first bytes.
+            // Blame the connect step, because kubectl reports a refused connection only after the first bytes.
             let is_unforwarded = self.trace.forwarder.is_some() && !self.trace.is_tunneled;
             match () {
                 () if is_unforwarded => Step::Connect,
@@ -271,7 +271,7 @@ impl Ping<'_> {
         self.connection.add_session(live);
     }
 
-    /// Makes the calls, until one of them is refused for the user.
+    /// Runs the status and read steps, and stops when authentication fails.
     async fn call(&mut self) {
         let start = Instant::now();
         let status = self
@@ -283,7 +283,7 @@ impl Ping<'_> {
                 self.status = Some(status);
                 self.note(Step::Status, start.elapsed(), StepOutcome::Ok, "");
             }
-            // Since etcd 3.7 an unknown user gets no status.
+            // Since etcd 3.7 the status needs a valid user, so this only repeats the failed login.
             Err(_) if self.is_refused() => {}
             Err(error) => self.fail(Step::Status, start, error),
         }
@@ -316,7 +316,7 @@ impl Ping<'_> {
     }
 
     async fn call_gateway(&mut self) {
-        // Without a quorum, the linearizable read has used up the time.
+        // Use a new deadline, because without a quorum the linearizable read has used up the old one.
         let connection = self
             .connection
             .with_fixed_timeout(self.connection.command_timeout());
@@ -328,7 +328,7 @@ impl Ping<'_> {
         self.note(Step::Gateway, start.elapsed(), outcome, detail);
     }
 
-    /// A call that is refused for the user is a failure of the log-in.
+    /// Records a failed step. A call that is refused for the user counts as a failure of the authentication step.
     fn fail(&mut self, step: Step, start: Instant, error: CallError) {
         let error = Error::from(error);
         let (step, detail) = match (error.kind(), self.steps.get(&Step::Authentication)) {
@@ -446,12 +446,12 @@ impl Ping<'_> {
                 None => "the server requested a client certificate, but none is set".to_owned(),
             });
             let names = &handshake.authorities;
-            let more = match names.len().saturating_sub(MOST_NAMES) {
+            let more = match names.len().saturating_sub(MAX_NAMES) {
                 0 => String::new(),
                 more => format!(" or {}", counted(more, "other", "others")),
             };
             if !names.is_empty() {
-                let first = list(names.iter().take(MOST_NAMES));
+                let first = list(names.iter().take(MAX_NAMES));
                 parts.push(format!("it accepts certificates signed by {first}{more}"));
             }
         }

@@ -1,7 +1,7 @@
-//! Copies of certificates for webpki, which has the rules of the public web and no options for those of Go.
+//! Adapts certificates for webpki, which enforces the public web's rules and cannot be configured to follow Go's.
 //!
-//! A copy differs from its original only in the extensions. webpki makes every check on the copy, and verifies the
-//! signature on the bytes of the original.
+//! An adapted copy differs from its original only in the extensions. webpki runs every check on the copy, but verifies the
+//! signature against the original's bytes.
 
 use tokio_rustls::rustls::pki_types::{
     AlgorithmIdentifier, CertificateDer, InvalidSignature, SignatureVerificationAlgorithm,
@@ -14,7 +14,7 @@ use x509_cert::ext::pkix::{BasicConstraints, CertificatePolicies, ExtendedKeyUsa
 
 use super::certificate::ANY_PURPOSE;
 
-/// The tag of the last field of the signed part.
+/// The tag of the extensions, the last field in a certificate's signed part.
 pub(super) const EXTENSIONS: Tag = Tag::ContextSpecific {
     constructed: true,
     number: TagNumber(3),
@@ -29,7 +29,7 @@ pub(super) struct Adapted {
 }
 
 impl Adapted {
-    /// The server's certificate. Whether it may sign others does not matter, since it is the end of the chain.
+    /// Adapts the server's certificate. Its basic constraints are dropped, because the end of a chain signs nothing.
     pub(super) fn server(original: &CertificateDer<'_>) -> Self {
         Self::new(original, |extensions| {
             extensions.retain(|it| it.extn_id != BasicConstraints::OID && !allows_all(it));
@@ -92,7 +92,7 @@ fn allows_all(extension: &Extension) -> bool {
     }
 }
 
-/// An algorithm that verifies the signature of a copy in `chain` on its original.
+/// Wraps an algorithm so that a signature on a copy in `chain` is verified against the original.
 #[derive(Debug)]
 pub(super) struct OnOriginals<'a> {
     pub(super) algorithm: &'static dyn SignatureVerificationAlgorithm,

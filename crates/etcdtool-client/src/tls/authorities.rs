@@ -4,7 +4,7 @@ use tokio_rustls::rustls::pki_types::CertificateDer;
 
 use super::certificate::Certificate;
 
-/// The issuer of the first certificate of `chain`, then the issuer of that one, up to one of `roots`.
+/// The chain of issuers above the first certificate in `chain`, up to one of `roots`.
 pub(super) fn path(chain: &[CertificateDer<'_>], roots: &[CertificateDer<'_>]) -> Vec<Certificate> {
     let read = |all: &[CertificateDer<'_>]| all.iter().map(Certificate::from).collect::<Vec<_>>();
     let (chain, roots) = (read(chain), read(roots));
@@ -22,7 +22,7 @@ pub(super) fn path(chain: &[CertificateDer<'_>], roots: &[CertificateDer<'_>]) -
     path
 }
 
-/// Of the candidates with the right name and key ID, the one that expires last.
+/// Finds the certificate's issuer by name and key ID. If several candidates match, picks the one that expires last.
 fn issuer_of<'a>(
     certificate: &Certificate,
     candidates: &'a [Certificate],

@@ -31,11 +31,11 @@ pub struct Certificate {
 pub struct CertificateFields {
     /// As in `CN=etcd-1,O=example`; may be empty.
     pub subject: String,
-    /// etcd uses it as the user name.
+    /// The common name, which etcd uses as the user name.
     pub common_name: Option<String>,
     pub issuer: String,
     pub names: Vec<String>,
-    /// In hex.
+    /// The serial number in hex.
     pub serial: String,
     pub not_before: Timestamp,
     pub not_after: Timestamp,
@@ -122,7 +122,7 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
     let names = names.map_or_else(Vec::new, |(_, names)| names.0);
     let purposes = certificate.get_extension::<ExtendedKeyUsage>()?;
     let validity = certificate.validity();
-    // Some old string types cannot be decoded.
+    // Ignore decoding errors in the common name, because some old string types are unsupported.
     let common_name = certificate.subject().common_name().ok().flatten();
     let key_id = certificate.get_extension::<SubjectKeyIdentifier>();
     let issuer = certificate.get_extension::<AuthorityKeyIdentifier>();

@@ -24,9 +24,9 @@ const REISSUE: &str =
 const RSA_BITS: usize = 2048;
 
 /// Maximum number of names of a certificate in a message.
-const MOST_NAMES: usize = 8;
+const MAX_NAMES: usize = 8;
 
-/// `None` if the error is not about TLS. `own` is the client certificate.
+/// Turns a TLS error into a message and a hint; `None` for other errors. `own` is the client certificate.
 pub(crate) fn explain(error: &io::Error, own: Option<&Certificate>) -> Option<DialError> {
     let error: &Error = error.get_ref()?.downcast_ref()?;
     let (message, hint) = match error {
@@ -67,7 +67,7 @@ fn refusal(message: String, hint: &'static str) -> Error {
     CertificateError::Other(OtherError(Arc::new(Refusal((message, Some(hint)))))).into()
 }
 
-/// Names the authority that caused an error of the chain, if one did. rustls does not report the certificate.
+/// Adds the name of the authority that caused a chain error, if any, because rustls does not report which certificate failed.
 pub(super) fn with_authority(error: Error, authorities: &[Certificate]) -> Error {
     let Error::InvalidCertificate(reason) = &error else {
         return error;
@@ -98,7 +98,7 @@ pub(super) fn of_authority(name: &str, fault: &str) -> Error {
     )
 }
 
-/// Explains why the signature of the handshake was refused. rustls reports it like that of a certificate.
+/// Explains a rejected handshake signature, which rustls reports as if it were a certificate's signature.
 pub(super) fn of_handshake(error: Error, certificate: &Certificate) -> Error {
     let bits = certificate
         .contents
@@ -202,7 +202,7 @@ fn fault(error: &CertificateError) -> String {
     text.to_owned()
 }
 
-/// The server ends the handshake with an alert, mostly because of the client certificate.
+/// Explains an alert from the server, which is usually about the client certificate.
 fn client_certificate(alert: AlertDescription, own: Option<&Certificate>) -> Explained {
     use AlertDescription as A;
     let own = match (alert, own) {
@@ -258,7 +258,7 @@ fn client_certificate(alert: AlertDescription, own: Option<&Certificate>) -> Exp
     }
 }
 
-/// Why every server refuses this client certificate, if it does.
+/// A defect for which every server would refuse this client certificate, if it has one.
 fn fault_of_own(own: &CertificateFields) -> Option<Explained> {
     let now = time::now();
     Some(if own.not_after.unix() < now {
@@ -294,7 +294,7 @@ fn incompatible(reason: &str) -> Explained {
     (message, Some("TLS 1.2 with an ECDHE cipher is the minimum"))
 }
 
-/// rustls lists names as `DnsName("a.b")` and `IpAddress(127.0.0.1)`.
+/// Formats a certificate's names for a message. rustls lists them as `DnsName("a.b")` and `IpAddress(127.0.0.1)`.
 fn names(presented: &[String]) -> String {
     let bare = presented.iter().map(|name| {
         let inside = name.split_once('(').map_or(name.as_str(), |(_, name)| name);
@@ -307,10 +307,10 @@ fn names(presented: &[String]) -> String {
     names.dedup();
     match names.len() {
         0 => "no name at all".to_owned(),
-        1..=MOST_NAMES => names.join(", "),
+        1..=MAX_NAMES => names.join(", "),
         all => {
-            names.truncate(MOST_NAMES);
-            format!("{} and {} more", names.join(", "), all - MOST_NAMES)
+            names.truncate(MAX_NAMES);
+            format!("{} and {} more", names.join(", "), all - MAX_NAMES)
         }
     }
 }

@@ -12,7 +12,7 @@ use super::certificate::{Certificate, distinguished_name};
 #[derive(Clone, Debug, Default)]
 pub struct Handshake {
     pub chain: Vec<Certificate>,
-    /// The same as it was sent.
+    /// The chain in DER, as it was sent.
     pub(super) encoded: Vec<CertificateDer<'static>>,
     /// Whether the certificate is trusted; `None` before it was checked.
     pub accepted: Option<bool>,

@@ -1,6 +1,6 @@
-//! Go's rules for the certificates that sign others. webpki checks none of them for a root, and the key usage for no certificate.
+//! Go's rules for issuer certificates. webpki checks none of them for a root, and never checks the key usage.
 //!
-//! Only the fields that the rules need are decoded: old roots have others that a strict parser refuses.
+//! Only the fields that the rules need are decoded, because old roots have other fields that a strict parser rejects.
 
 use tokio_rustls::rustls::pki_types::UnixTime;
 use x509_cert::der::asn1::{AnyRef, BitStringRef, ObjectIdentifier};
@@ -17,7 +17,7 @@ use super::certificate::{ANY_PURPOSE, Timestamp, distinguished_name};
 
 const SERVER_AUTHENTICATION: ObjectIdentifier = ObjectIdentifier::new_unwrap("1.3.6.1.5.5.7.3.1");
 
-/// In the first byte of the key usage.
+/// The `keyCertSign` bit in the first byte of the key usage.
 const KEY_CERT_SIGN: u8 = 0x04;
 
 /// The extensions that may be critical.
@@ -34,14 +34,14 @@ const SUPPORTED: [ObjectIdentifier; 10] = [
     SubjectAltName::OID,
 ];
 
-/// A certificate that must not sign a chain.
+/// An issuer that is not allowed to sign the chain.
 pub(super) struct Unfit {
     pub(super) subject: String,
     /// As in `has expired on 2020-01-01`.
     pub(super) fault: String,
 }
 
-/// Checks the issuer of a chain that has `below` intermediates between it and the server's certificate.
+/// Checks an issuer, and returns its defect if it has one. `below` counts the intermediates between it and the server.
 pub(super) fn check(der: &[u8], below: usize, now: UnixTime) -> Option<Unfit> {
     let fields = signed_fields(der).unwrap_or_default();
     // Version 1 has no field for the version, and no extensions.
@@ -74,7 +74,7 @@ fn signed_fields(der: &[u8]) -> Option<Vec<AnyRef<'_>>> {
     parts.first()?.decode_as().ok()
 }
 
-/// A date before 1970 cannot be decoded, and is not checked.
+/// Checks the validity period. A date before 1970 cannot be decoded, so it is not checked.
 fn fault_of_dates(validity: &[u8], now: UnixTime) -> Option<String> {
     let dates = Vec::<AnyRef<'_>>::from_der(validity).ok()?;
     let date = |index: usize| {
@@ -89,7 +89,7 @@ fn fault_of_dates(validity: &[u8], now: UnixTime) -> Option<String> {
 }
 
 fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'static str>> {
-    // Each has an ID, perhaps a mark as critical, and a value. `Extension` refuses unusual IDs.
+    // Decode extensions by hand, because `Extension` rejects unusual IDs. Each has an ID, an optional critical flag and a value.
     let extensions = match fields.last().filter(|last| last.tag() == EXTENSIONS) {
         Some(last) => Vec::<Vec<AnyRef<'_>>>::from_der(last.value())?,
         None => Vec::new(),
@@ -112,7 +112,7 @@ fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'s
     let purposes = list(ExtendedKeyUsage::OID)?;
     let has_purpose = |id: ObjectIdentifier| purposes.iter().any(|it| it.value() == id.as_bytes());
     let is_unsupported = |it: &Vec<AnyRef<'_>>| {
-        let is_critical = matches!(it.as_slice(), [_, mark, _] if mark.value() != [0]);
+        let is_critical = matches!(it.as_slice(), [_, flag, _] if flag.value() != [0]);
         is_critical && !SUPPORTED.into_iter().any(|id| has_id(it, id))
     };
     Ok(if !is_authority {

@@ -29,7 +29,7 @@ pub fn private_key_in(
 ) -> Result<Arc<dyn SigningKey>> {
     let key = match encrypted(bytes) {
         Some(der) => decrypt(file, &der, passphrase)?,
-        // Its key derivation is one round of MD5.
+        // Reject legacy PEM encryption, whose key derivation is a single round of MD5.
         None if String::from_utf8_lossy(bytes).contains("Proc-Type: 4,ENCRYPTED") => {
             return Err(unsupported_encryption(file));
         }
@@ -63,7 +63,7 @@ fn encrypted(bytes: &[u8]) -> Option<Vec<u8>> {
     files::from_base64(rest.split_once("-----END")?.0)
 }
 
-/// Only PBKDF2 is supported: with scrypt the file would decide how much memory is allocated.
+/// Parses an encrypted key if it uses PBKDF2. scrypt is refused, because the file would control how much memory is allocated.
 fn decryptable(der: &[u8]) -> Option<EncryptedPrivateKeyInfoRef<'_>> {
     let key = EncryptedPrivateKeyInfoRef::from_der(der).ok()?;
     let scheme = &key.encryption_algorithm;

@@ -98,7 +98,7 @@ impl TlsSettings {
 #[derive(Clone, Debug)]
 pub struct Tls {
     settings: TlsSettings,
-    /// Clones share it.
+    /// The latest configuration, shared between clones.
     latest: Arc<Mutex<Latest>>,
     /// The passphrase from a prompt or a command. Clones share it.
     passphrase: Arc<OnceLock<SecretString>>,
@@ -109,7 +109,7 @@ pub struct Tls {
 #[derive(Debug, Default)]
 struct Latest {
     built: Option<Arc<Built>>,
-    /// Why the files have not replaced `built`.
+    /// Why the current files could not be loaded, if `built` is from earlier ones.
     problem: Option<Error>,
 }
 
@@ -121,7 +121,7 @@ struct Built {
     contents: Contents,
     own_certificate: Option<Certificate>,
     config: Arc<ClientConfig>,
-    /// rustls does not return the verifier of a configuration.
+    /// Kept separately, because rustls does not expose a configuration's verifier.
     verifier: Verifier,
 }
 
@@ -155,7 +155,7 @@ impl Tls {
 
     /// Prompts for the passphrase with `ask`, or runs its command, if the key is encrypted.
     pub fn unlock(&self, ask: impl FnOnce(&Path) -> Result<SecretString>) -> Result<()> {
-        // A pipe can be read only once.
+        // Check only regular and remote files, because a pipe can be read only once.
         let key = self
             .settings
             .key
@@ -216,7 +216,7 @@ impl Tls {
         Ok(Arc::new(config))
     }
 
-    /// Why the latest connection has used an earlier state of the files.
+    /// Why the latest connection fell back to an earlier version of the files.
     pub(super) fn renewal_problem(&self) -> Option<Error> {
         self.lock().problem.clone()
     }
@@ -245,7 +245,7 @@ impl Tls {
         Ok(built)
     }
 
-    /// A pipe, which can be read only once, and a missing file keep their last content.
+    /// Reads all TLS files. A missing file, and a pipe, which can be read only once, keep their previous content.
     fn read_all(&self, last: Option<&Built>) -> Result<Contents> {
         let settings = &self.settings;
         let cacert = settings.cacert.iter().filter(|_| !settings.skip_verify);
@@ -287,7 +287,7 @@ impl Tls {
         match &self.settings.cacert {
             Some(file) => {
                 let mut certificates = certificates_in(file, content(contents, file))?;
-                // Clients can get a new file before the members get their new certificates.
+                // Keep trusting the earlier CAs, because clients can get a new CA file before the members get new certificates.
                 for earlier in last.iter().flat_map(|it| &it.verifier.trusted) {
                     if !certificates.contains(earlier) {
                         certificates.push(earlier.clone());
@@ -325,7 +325,7 @@ impl Tls {
             matched => matched,
         };
         match matched {
-            // Certificates of version 1 cannot be read, but servers accept them.
+            // Accept a certificate that rustls cannot parse, because servers accept version 1 certificates.
             Ok(()) | Err(rustls::Error::InvalidCertificate(_)) => Ok(pair),
             Err(rustls::Error::InconsistentKeys(InconsistentKeys::Unknown)) => Ok(pair),
             Err(rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) => Err(unusable(
@@ -353,7 +353,7 @@ impl Tls {
     }
 }
 
-/// Compares the public keys without a parser for certificates, which refuses those of version 1.
+/// Whether the certificate is for a different key. Avoids the usual parser, which rejects version 1 certificates.
 fn has_other_key(pair: &CertifiedKey) -> bool {
     let certified = pair.cert.first().and_then(|it| issuers::public_key(it));
     let keys = certified.zip(pair.key.public_key());
@@ -364,7 +364,7 @@ fn content<'a>(contents: &'a Contents, file: &Path) -> &'a [u8] {
     contents.get(file).map_or(&[], ExposeSecret::expose_secret)
 }
 
-/// A configuration that only shows whether a server uses TLS: it checks nothing and shows no certificate.
+/// A configuration for detecting whether a server uses TLS. It verifies nothing and sends no client certificate.
 pub(super) fn for_diagnosis() -> Result<Arc<ClientConfig>> {
     client_config(Verifier::trusting_all(), None)
 }

@@ -1,6 +1,7 @@
 //! Checks the name of a server.
 //!
-//! rustls refuses `*.etcd` and names that end in a number. With one more label on both sides it compares them as Go does.
+//! rustls rejects `*.etcd` and names that end in a number. Appending the same suffix to the expected name and to the
+//! certificate's names makes it compare them as Go does.
 
 use std::net::IpAddr;
 
@@ -16,19 +17,19 @@ use x509_cert::ext::pkix::name::GeneralName;
 
 use super::adapted::Adapted;
 
-/// No real name ends like this.
+/// The suffix to append. No real name ends with it.
 const SUFFIX: &str = ".etcdtool.invalid";
 
 /// The name for rustls; `None` if the text is not a host name or an address.
 pub(crate) fn server_name(text: &str) -> Option<ServerName<'static>> {
-    // The zone of an address only selects an interface of this machine.
+    // Strip an IPv6 zone, because it only selects an interface on this machine.
     let address = text.split('%').next()?.parse::<IpAddr>();
     let name = address.map(ServerName::from);
     let name = name.or_else(|_| text.to_owned().try_into());
     name.ok().or_else(|| with_suffix(text))
 }
 
-/// Whether the name stands for one that rustls refuses. It must not be sent to the server.
+/// Whether the name has the artificial suffix, in which case it must not be sent to the server.
 pub(crate) fn is_substitute(name: &ServerName<'_>) -> bool {
     name.to_str().ends_with(SUFFIX)
 }
@@ -62,7 +63,7 @@ fn matches_with_suffix(certificate: &CertificateDer<'_>, name: &str) -> bool {
         let extension = extensions.find(|it| it.extn_id == SubjectAltName::OID)?;
         let mut names = SubjectAltName::from_der(extension.extn_value.as_bytes()).ok()?;
         for name in &mut names.0 {
-            // In Go, `*` alone matches no name.
+            // Leave a lone `*` unchanged, because in Go it matches no name.
             if let GeneralName::DnsName(name) = name
                 && name.as_bytes() != b"*"
             {

@@ -35,12 +35,12 @@ pub(super) struct Verifier {
 #[derive(Debug)]
 struct Roots {
     store: RootCertStore,
-    /// In the order of `store`, which keeps only their names and keys.
+    /// The full certificates, in the same order as `store`, which keeps only names and keys.
     certificates: Vec<CertificateDer<'static>>,
 }
 
 impl Roots {
-    /// Leaves out malformed certificates.
+    /// Builds the root store, skipping malformed certificates.
     fn new(mut certificates: Vec<CertificateDer<'static>>) -> Self {
         let mut store = RootCertStore::empty();
         certificates.retain(|it| store.add(it.clone()).is_ok());
@@ -50,7 +50,7 @@ impl Roots {
         }
     }
 
-    /// The first issuer in a path to one of the roots that must not sign it.
+    /// The first issuer in `path`, including the root, that is not allowed to sign the chain.
     fn unfit_issuer(&self, path: &VerifiedPath<'_>, now: UnixTime) -> Option<Unfit> {
         let roots = self.store.roots.iter().zip(&self.certificates);
         let root = roots.filter(|(anchor, _)| std::ptr::eq(*anchor, path.anchor()));
@@ -111,7 +111,8 @@ impl Verifier {
         };
         let server = Adapted::server(certificate);
         if roots.certificates.contains(certificate) {
-            // webpki checks the dates and the purpose before it looks for the authority.
+            // The certificate itself is trusted. Verify it without roots, because webpki checks dates and
+            // purpose before the issuer.
             match verify_chain(&server, &[], &Roots::new(Vec::new()), now) {
                 Err(Error::InvalidCertificate(CertificateError::UnknownIssuer)) => {}
                 other => other?,
@@ -131,7 +132,7 @@ impl Verifier {
         certificate: &CertificateDer<'_>,
         verify: impl FnOnce(&CertificateDer<'_>) -> Result<HandshakeSignatureValid, Error>,
     ) -> Result<HandshakeSignatureValid, Error> {
-        // The signature of an unchecked certificate proves nothing.
+        // Skip the check if certificates are not verified, because the signature would prove nothing.
         if self.roots.is_none() {
             return Ok(HandshakeSignatureValid::assertion());
         }
@@ -156,7 +157,7 @@ fn verify_chain(
     let algorithms: Vec<_> = algorithms.iter().map(|it| it as _).collect();
     let intermediates: Vec<_> = intermediates.iter().map(|it| it.der.clone()).collect();
     let unfit = OnceCell::new();
-    // After a refusal webpki continues with other paths.
+    // Remember the first unfit issuer for the error message, because webpki goes on to try other paths.
     let check = |path: &VerifiedPath<'_>| match roots.unfit_issuer(path, now) {
         Some(issuer) => {
             unfit.get_or_init(|| issuer);
@@ -183,7 +184,7 @@ fn verify_chain(
     if let Some(Unfit { subject, fault }) = unfit.get() {
         return Err(explain::of_authority(subject, fault));
     }
-    // rustls converts the errors of webpki only in a check of its own.
+    // Verify again through rustls, because that is the only way to get webpki's error converted to a rustls error.
     let server = ParsedCertificate::try_from(&server.der)?;
     verify_server_cert_signed_by_trust_anchor(
         &server,

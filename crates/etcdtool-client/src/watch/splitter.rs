@@ -1,7 +1,7 @@
-//! Splits large messages of a watch into fragments while they arrive.
+//! Splits large watch messages into fragments as they arrive.
 //!
-//! A member sends the events of 1,000 revisions in one message, which can have gigabytes. The member can send fragments, too, but the
-//! time for each one grows with the square of its events.
+//! A member sends the events of 1,000 revisions in one message, which can be gigabytes in size. etcd's own fragmentation is not
+//! used, because its time per fragment is quadratic in the number of events.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
@@ -17,16 +17,16 @@ pub(crate) const MAX_FRAGMENT: usize = 256 << 10;
 #[derive(Clone, Copy)]
 enum SplitterState {
     Frame,
-    /// The remaining bytes of a message that stays as it is.
+    /// Passing a message through unchanged, with this many bytes left.
     Whole(usize),
-    /// The remaining bytes of a message that is split, after the events of the next fragment.
+    /// Splitting a message, with this many bytes left after the fields collected so far.
     Split(usize),
 }
 
 pub(crate) struct Splitter {
     /// Larger messages are split.
     max_bytes: usize,
-    place: SplitterState,
+    state: SplitterState,
     input: BytesMut,
     /// The fields before the events. Each fragment repeats them.
     head: BytesMut,
@@ -38,7 +38,7 @@ impl Splitter {
     pub(crate) fn new(max_bytes: usize) -> Self {
         Self {
             max_bytes,
-            place: SplitterState::Frame,
+            state: SplitterState::Frame,
             input: BytesMut::new(),
             head: BytesMut::new(),
             events: BytesMut::new(),
@@ -46,18 +46,18 @@ impl Splitter {
         }
     }
 
-    /// Takes the next bytes of the stream, and returns those that replace them.
+    /// Takes the next bytes of the stream, and returns the rewritten bytes that are ready.
     pub(crate) fn push(&mut self, bytes: &[u8]) -> Bytes {
         self.input.extend_from_slice(bytes);
-        while let Some(place) = self.step() {
-            self.place = place;
+        while let Some(state) = self.step() {
+            self.state = state;
         }
         self.output.split().freeze()
     }
 
-    /// Returns none if more bytes are needed.
+    /// Processes the next part of the input and returns the new state; `None` if more bytes are needed.
     fn step(&mut self) -> Option<SplitterState> {
-        match self.place {
+        match self.state {
             SplitterState::Frame => {
                 let &[is_compressed, a, b, c, d] = self.input.first_chunk::<FRAME>()?;
                 let length = u32::from_be_bytes([a, b, c, d]) as usize;
@@ -76,7 +76,7 @@ impl Splitter {
             }
             SplitterState::Split(left) => {
                 let Ok(found) = field(&self.input, left) else {
-                    // Either no field is left, or the decoder reports the malformed one.
+                    // Pass the rest through: either no field is left, or the decoder will report the malformed one.
                     self.begin_message(left);
                     return Some(SplitterState::Whole(left));
                 };

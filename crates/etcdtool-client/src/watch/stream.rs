@@ -18,7 +18,7 @@ use crate::watch::{EventKind, WatchRequest};
 
 #[derive(Clone, PartialEq, Message)]
 pub struct WatchResponse {
-    /// Its revision is that of the store.
+    /// The header's revision is the store's current revision.
     #[prost(message, optional, tag = "1")]
     pub header: Option<PbResponseHeader>,
     #[prost(int64, tag = "2")]
@@ -116,15 +116,15 @@ pub struct WatchStream {
 }
 
 impl Connection {
-    /// Opens a stream with its first watch. With `fragment_bytes`, a message that is larger than that or than the settings
-    /// allow arrives in fragments.
+    /// Opens a stream with its first watch. If `fragment_bytes` is set, a message above that size or above the configured receive
+    /// limit arrives in fragments.
     pub async fn watch(
         &self,
         request: &WatchRequest,
         fragment_bytes: Option<usize>,
     ) -> Result<WatchStream, CallError> {
         let (requests, mut waiting) = unbounded_channel();
-        // The receiver is still there.
+        // This cannot fail, because the receiver is still in scope.
         let _ = requests.send(StreamRequest::create(request));
         let sent = stream::poll_fn(move |cx| waiting.poll_recv(cx));
         let max_bytes = self.max_recv_bytes();

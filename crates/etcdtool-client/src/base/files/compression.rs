@@ -7,11 +7,11 @@ use lzma_rust2::XzReader;
 use super::gzip::Gzip;
 use super::zip;
 
-/// More than any level of xz needs, in KiB. A damaged file can ask for more.
+/// Memory limit for xz in KiB. No compression level needs this much, but a damaged file can ask for more.
 const XZ_MEMORY: u32 = 512 << 10;
 /// The largest window of `zstd --long`, as a power of two. Memory is used only as far as the content fills the window.
 const ZSTD_WINDOW: u32 = if usize::BITS == 64 { 31 } else { 30 };
-/// The errors of zstd for intact files. It has no error codes in Rust.
+/// zstd errors that can occur with intact files. They are matched by text, because the Rust crate has no error codes.
 const ZSTD_LIMITS: [&str; 3] = ["too much memory", "Allocation error", "Dictionary mismatch"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ impl Compression {
     pub fn of(start: &[u8]) -> Option<Self> {
         match start {
             [0x1f, 0x8b, 8, ..] => Some(Self::Gzip),
-            // The second one is a skippable frame, with which parallel compressors begin.
+            // The second pattern is a skippable frame, which parallel compressors write first.
             [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => Some(Self::Zstd),
             [0xfd, b'7', b'z', b'X', b'Z', 0, ..] => Some(Self::Xz),
             [b'P', b'K', 3, 4, ..] => Some(Self::Zip),
@@ -41,7 +41,7 @@ impl Compression {
         input: impl BufRead + Send + 'r,
         is_wanted: fn(&[u8]) -> bool,
     ) -> io::Result<Box<dyn Read + Send + 'r>> {
-        // With one type of input, the program has each decoder only once.
+        // Box the input, so that each decoder is compiled only once.
         let input: Box<dyn BufRead + Send + 'r> = Box::new(input);
         Ok(match self {
             Self::Gzip => Box::new(Gzip::new(input)),
@@ -56,7 +56,7 @@ impl Compression {
     }
 }
 
-/// Whether a decoder has failed because of its own limits, so that the file can be intact.
+/// Whether a decoder failed because of its own limits, in which case the file may be intact.
 pub fn is_unsupported(error: &io::Error) -> bool {
     let message = error.to_string();
     matches!(

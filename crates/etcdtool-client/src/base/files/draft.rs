@@ -10,16 +10,15 @@ use super::links::behind_links;
 use super::private::{folder_of, private};
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 
-/// An unfinished file for a target. Dropping it removes it; only its owner may read it.
+/// A temporary file that becomes the target when finished. It is private to its owner, and removed when dropped.
 #[derive(Debug)]
 pub struct Draft {
     file: File,
-    /// Its name beside the target, if the file system supports no files without a name. These vanish even if the process is
-    /// killed.
+    /// The temporary name next to the target. `None` for an unnamed file, which vanishes even if the process is killed.
     name: Option<TempPath>,
     /// The path as the user wrote it.
     target: PathBuf,
-    place: PathBuf,
+    destination: PathBuf,
     may_replace: bool,
 }
 
@@ -27,15 +26,15 @@ impl Draft {
     /// Starts a file that replaces `target`, or the file behind it if `target` is a link. A usage
     /// error if the folder is missing or if `target` is not a regular file.
     pub fn beside(target: &Path) -> Result<Self> {
-        let place = behind_links(target).map_err(|error| cannot_open(target, &error))?;
-        Self::at(target, place)
+        let destination = behind_links(target).map_err(|error| cannot_open(target, &error))?;
+        Self::at(target, destination)
     }
 
     pub fn instead_of(target: &Path) -> Result<Self> {
         Self::at(target, target.to_owned())
     }
 
-    fn at(target: &Path, place: PathBuf) -> Result<Self> {
+    fn at(target: &Path, destination: PathBuf) -> Result<Self> {
         if target.as_os_str().is_empty() {
             return Err(Error::usage("the file has no name").etcdctl_message(
                 "could not rename .part to  (rename .part : no such file or directory)",
@@ -45,16 +44,16 @@ impl Draft {
             let shown = target.display();
             let error = Error::usage(format!("{shown} exists and is not a regular file"));
             if !target.is_dir() {
-                // etcdctl replaces devices such as /dev/null, if it may.
+                // There is no etcdctl message for this, because etcdctl replaces devices such as /dev/null if it can.
                 return Err(error);
             }
             return Err(error.etcdctl_message(format!(
                 "could not rename {shown}.part to {shown} (rename {shown}.part {shown}: file exists)"
             )));
         }
-        let created = match create_unnamed(folder_of(&place)) {
+        let created = match create_unnamed(folder_of(&destination)) {
             Some(file) => Ok((file, None)),
-            None => name_beside(&place, |name| {
+            None => name_beside(&destination, |name| {
                 private().read(true).create_new(true).open(name)
             })
             .map(|(file, name)| (file, Some(name))),
@@ -64,19 +63,19 @@ impl Draft {
             file,
             name,
             target: target.to_owned(),
-            place,
+            destination,
             may_replace: true,
         })
     }
 
-    /// Makes `finish` fail if the target exists by then.
+    /// Makes `finish` fail if the target exists at that point.
     #[must_use]
     pub fn without_replacing(mut self) -> Self {
         self.may_replace = false;
         self
     }
 
-    /// Gives it the owner and the permissions of an existing file, as far as that is allowed.
+    /// Copies the owner and the permissions of `other` to the draft, as far as allowed.
     pub fn keep_access_of(&self, other: &Path) {
         let Ok(old) = other.metadata() else { return };
         #[cfg(unix)]
@@ -109,7 +108,7 @@ impl Draft {
     /// Reserves disk space, if the file system supports it. Fails if the disk is full.
     pub fn reserve(&self, bytes: u64) -> Result<()> {
         match reserve(&self.file, bytes) {
-            // Without support, a full disk is noticed while writing.
+            // Ignore other errors: if reserving is unsupported, a full disk is noticed while writing.
             Err(error) if error.kind() == io::ErrorKind::StorageFull => Err(self.unwritten(&error)),
             _ => Ok(()),
         }
@@ -128,25 +127,25 @@ impl Draft {
             file,
             name,
             target,
-            place,
+            destination,
             may_replace,
         } = self;
         let name = match name {
             Some(name) => Ok(name),
-            None => name_beside(&place, |name| link(&file, name)).map(|((), name)| name),
+            None => name_beside(&destination, |name| link(&file, name)).map(|((), name)| name),
         };
         let moved = name.and_then(|name| {
             if may_replace {
-                Ok(name.persist(&place)?)
+                Ok(name.persist(&destination)?)
             } else {
-                Ok(name.persist_noclobber(&place)?)
+                Ok(name.persist_noclobber(&destination)?)
             }
         });
         moved.map_err(|error| match error.kind() {
             io::ErrorKind::AlreadyExists => exists(&target),
             _ => failed(&target, "rename snapshot", &error),
         })?;
-        sync_folder(folder_of(&place)).map_err(|error| {
+        sync_folder(folder_of(&destination)).map_err(|error| {
             let message = format!("syncing the directory of {} failed", target.display());
             Error::failed(message).local_cause(error.to_string())
         })
@@ -159,16 +158,16 @@ pub fn exists(target: &Path) -> Error {
     Error::new(Kind::ConditionNotMet, message)
 }
 
-/// Calls `make` with new names in the folder of `place` until one is free.
+/// Calls `make` with random names next to `destination` until one is free.
 fn name_beside<T>(
-    place: &Path,
+    destination: &Path,
     make: impl FnMut(&Path) -> io::Result<T>,
 ) -> io::Result<(T, TempPath)> {
-    let mut prefix = place.file_name().unwrap_or_default().to_os_string();
+    let mut prefix = destination.file_name().unwrap_or_default().to_os_string();
     prefix.push(".");
     let mut builder = tempfile::Builder::new();
     let named = builder.prefix(&prefix).suffix(".part");
-    Ok(named.make_in(folder_of(place), make)?.into_parts())
+    Ok(named.make_in(folder_of(destination), make)?.into_parts())
 }
 
 /// Creates a file without a name. Returns none if the file system or the kernel does not support that.
@@ -177,7 +176,7 @@ fn create_unnamed(folder: &Path) -> Option<File> {
     use rustix::fs::{CWD, Mode, OFlags, openat};
     let flags = OFlags::TMPFILE | OFlags::RDWR | OFlags::CLOEXEC;
     let file = File::from(openat(CWD, folder, flags, Mode::RUSR | Mode::WUSR).ok()?);
-    // Without /proc it could not get a name later.
+    // Use the file only if /proc is mounted, because it cannot be linked to a name otherwise.
     descriptor_path(&file).exists().then_some(file)
 }
 
@@ -220,7 +219,7 @@ fn failed(target: &Path, what: &str, error: &io::Error) -> Error {
 
 #[cfg(target_os = "linux")]
 fn reserve(file: &File, bytes: u64) -> io::Result<()> {
-    // The length stays, so that a shorter file needs no truncation.
+    // Keep the file's length, so that it needs no truncation if less is written.
     let how = rustix::fs::FallocateFlags::KEEP_SIZE;
     Ok(rustix::fs::fallocate(file, how, 0, bytes)?)
 }
@@ -302,12 +301,12 @@ mod tests {
         symlink("far/old", at("near")).unwrap();
         symlink("near", at("nearer")).unwrap();
         symlink("../new", at("far/dangling")).unwrap();
-        for (link, place) in [("nearer", "far/old"), ("far/dangling", "new")] {
+        for (link, destination) in [("nearer", "far/old"), ("far/dangling", "new")] {
             let mut draft = Draft::beside(&at(link)).unwrap();
             draft.write(b"whole").unwrap();
             draft.finish().unwrap();
-            assert_eq!(std::fs::read(at(place)).unwrap(), b"whole");
-            assert!(at(link).is_symlink() && !at(place).is_symlink());
+            assert_eq!(std::fs::read(at(destination)).unwrap(), b"whole");
+            assert!(at(link).is_symlink() && !at(destination).is_symlink());
         }
         assert_eq!(names(folder.path()), ["far", "near", "nearer", "new"]);
         assert_eq!(names(&at("far")), ["dangling", "old"]);

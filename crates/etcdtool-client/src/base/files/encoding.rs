@@ -8,7 +8,7 @@ use age::stream::StreamWriter;
 use super::Recipients;
 use crate::base::error::Result;
 
-/// Higher levels are slower than a member sends a snapshot or keys.
+/// A low level, because higher ones cannot keep up with a member that sends a snapshot or keys.
 const ZSTD_LEVEL: i32 = 1;
 
 /// How a file is stored: compressed by zstd, and then encrypted by age.
@@ -34,7 +34,7 @@ impl Form {
         }
     }
 
-    /// What the programs zstd and age add to the name.
+    /// The file name suffix that the zstd and age programs would add.
     pub fn suffix(self) -> &'static str {
         match (self.is_compressed, self.is_encrypted) {
             (false, false) => "",
@@ -58,7 +58,7 @@ impl Encoding {
     }
 }
 
-/// Takes the content of a file in pieces, and returns the bytes to store.
+/// Takes a file's content in chunks, and returns the bytes to store.
 pub struct Encoder {
     compressor: Option<zstd::Encoder<'static, Vec<u8>>>,
     encryptor: Option<(StreamWriter<Chunks>, Receiver<Vec<u8>>)>,
@@ -96,7 +96,7 @@ impl Encoder {
         Ok(bytes)
     }
 
-    /// The end of the file. Without it, zstd and age report that the file is incomplete.
+    /// Returns the file's last bytes. Without them, zstd and age report the file as incomplete.
     pub fn finish(self) -> io::Result<Vec<u8>> {
         let compressed = self.compressor.map(zstd::Encoder::finish);
         let mut bytes = compressed.transpose()?.unwrap_or_default();
@@ -109,7 +109,7 @@ impl Encoder {
     }
 }
 
-/// Passes on the output of age, which gives no access to its writer before the end.
+/// Sends age's output to a channel, because age gives no access to its writer until it has finished.
 struct Chunks(Sender<Vec<u8>>);
 
 impl Write for Chunks {

@@ -26,7 +26,7 @@ pub struct Recipients {
 }
 
 impl Recipients {
-    /// The errors do not repeat the text, which may be a private key.
+    /// Parses public keys. Errors never quote the input, because it may be a private key.
     pub fn parse(texts: &[String]) -> Result<Self> {
         let texts = Vec::from_iter(texts.iter().map(|text| text.trim().to_owned()));
         let keys = texts
@@ -34,7 +34,7 @@ impl Recipients {
             .map(|text| recipient(text))
             .collect::<Result<_>>()?;
         let recipients = Self { keys, texts };
-        // Some keys cannot be combined.
+        // Build an encryptor now to fail early, because some key types cannot be combined.
         recipients.encryptor()?;
         Ok(recipients)
     }
@@ -48,7 +48,7 @@ impl Recipients {
         &self.texts
     }
 
-    /// Starts a file. None without recipients.
+    /// Creates the encryptor for one file; `None` without recipients.
     pub(super) fn encryptor(&self) -> Result<Option<Encryptor>> {
         if self.is_empty() {
             return Ok(None);
@@ -60,7 +60,7 @@ impl Recipients {
     }
 }
 
-// age recommends post-quantum keys, but `age-keygen` makes those of X25519.
+// age deprecates X25519 keys in favour of post-quantum ones, but `age-keygen` still generates them.
 #[allow(deprecated)]
 fn recipient(text: &str) -> Result<Box<dyn age::Recipient>> {
     if let Ok(key) = text.parse::<pq::Recipient>() {
@@ -105,7 +105,7 @@ impl Identities {
                 .hint("decrypt it into a pipe: --identity <(age -d key.age)"));
         }
         let text = saved.text().map_err(|_| unusable("it is not text"))?;
-        // A key from a block of YAML is indented.
+        // Trim each line, because a key copied from a YAML block is indented.
         let text = Vec::from_iter(text.lines().map(str::trim)).join("\n");
         let keys = IdentityFile::from_buffer(text.as_bytes());
         let keys = keys.map_err(|error| unusable(&error.to_string()))?;
@@ -128,7 +128,7 @@ impl Identities {
         let file = Decryptor::new_buffered(ArmoredReader::new(input));
         match file.and_then(|file| file.decrypt(keys)) {
             Ok(content) => Ok(Some(Decrypted(content))),
-            // A later version of the format is no damage.
+            // An unknown format may be a newer version, so do not report it as damage.
             Err(DecryptError::NoMatchingKeys | DecryptError::UnknownFormat) => Ok(None),
             Err(DecryptError::Io(error)) => Err(Undecryptable::unless_system(error)),
             Err(_) => Err(io::Error::new(ErrorKind::InvalidData, Undecryptable)),
@@ -136,7 +136,7 @@ impl Identities {
     }
 }
 
-/// Without the keys.
+/// Shows only the file name, so that the private keys are never printed.
 impl fmt::Debug for Identities {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("Identities").field(&self.file).finish()
@@ -151,7 +151,7 @@ impl<R: Read> Read for Decrypted<R> {
     }
 }
 
-/// The reason in the error of a damaged file, by which it is recognized behind a decompressor.
+/// Marks an I/O error as a decryption failure, so that it can be recognized after passing through a decompressor.
 #[derive(Debug)]
 pub struct Undecryptable;
 

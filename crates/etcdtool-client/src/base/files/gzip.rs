@@ -1,4 +1,4 @@
-//! Reads all members of a gzip file. Like gzip, it ignores zeros after them, with which tapes and `dd conv=sync` fill a block.
+//! Reads all members of a gzip file. Like gzip, it ignores trailing zeros, which tapes and `dd conv=sync` add as padding.
 
 use std::io::{self, BufRead, Read};
 
@@ -28,7 +28,7 @@ impl<R: BufRead> Read for Gzip<R> {
     }
 }
 
-/// Returns whether other bytes follow.
+/// Skips zero bytes. Returns whether other bytes follow.
 fn skip_zeros(input: &mut impl BufRead) -> io::Result<bool> {
     loop {
         let bytes = input.fill_buf()?;

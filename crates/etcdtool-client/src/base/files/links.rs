@@ -1,4 +1,4 @@
-//! The links of a path.
+//! Follows symbolic links.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -8,25 +8,25 @@ use super::private::{check_owner, folder_of};
 /// Maximum number of links to follow, as in the operating system.
 const LINKS: usize = 40;
 
-/// The file behind a path that is a link. The file need not exist; a cycle of links is an error, and so is the link of
-/// another user in a shared folder.
+/// Follows symbolic links to the final path, which need not exist. Fails on a cycle, and on another user's link
+/// in a shared folder.
 pub fn behind_links(path: &Path) -> io::Result<PathBuf> {
-    let mut place = PathBuf::new();
-    for next in places(path) {
+    let mut resolved = PathBuf::new();
+    for next in link_chain(path) {
         if next.is_symlink() {
             check_owner(&next)?;
         }
-        place = next;
+        resolved = next;
     }
-    if place.is_symlink() {
-        place.metadata().map(|_| place)
+    if resolved.is_symlink() {
+        resolved.metadata().map(|_| resolved)
     } else {
-        Ok(place)
+        Ok(resolved)
     }
 }
 
-/// The path and the target of each link, one after the other.
-pub(super) fn places(path: &Path) -> impl Iterator<Item = PathBuf> {
-    let next = |place: &PathBuf| Some(folder_of(place).join(place.read_link().ok()?));
+/// Yields the path, and then the target of each link in the chain.
+pub(super) fn link_chain(path: &Path) -> impl Iterator<Item = PathBuf> {
+    let next = |resolved: &PathBuf| Some(folder_of(resolved).join(resolved.read_link().ok()?));
     std::iter::successors(Some(path.to_owned()), next).take(LINKS + 1)
 }

@@ -23,13 +23,13 @@ pub struct NotLocked {
 
 impl Locked {
     pub fn take(path: &Path) -> std::result::Result<Self, NotLocked> {
-        // All links to the file share one lock.
+        // Follow links first, so that all paths to the file share one lock.
         let path = &behind_links(path).map_err(|error| NotLocked {
             lock: path.to_owned(),
             error: Some(error),
         })?;
         let lock = beside(path, ".lock");
-        // Every user that can read the file could hold the lock.
+        // Make the lock file private, because any user who can read it could hold the lock.
         let locked = open_private(&lock)
             .map_err(TryLockError::Error)
             .and_then(|file| {
@@ -75,7 +75,7 @@ impl Locked {
 
 impl Drop for Locked {
     fn drop(&mut self) {
-        // Closing is not enough: a child that was just forked still has the lock file open.
+        // Unlock explicitly. Closing is not enough, because a newly forked child may still have the lock file open.
         let _ = self.lock.unlock();
     }
 }

@@ -2,7 +2,7 @@
 
 use std::io::{self, BufRead, Chain, Cursor, ErrorKind, Read};
 
-/// An input from its beginning, of which a part was read already.
+/// A reader that replays the peeked bytes, and then continues with the rest of the input.
 pub type Peeked<R> = Chain<Cursor<Vec<u8>>, R>;
 
 /// Returns the first bytes, up to `length`, and the whole input.
@@ -10,8 +10,8 @@ pub fn peek<R: BufRead>(input: R, length: usize) -> io::Result<(Vec<u8>, Peeked<
     peek_until(input, length, |_| false)
 }
 
-/// Like [`peek`], but stops as soon as the first bytes are enough. The error of truncated compressed data is left to the
-/// reader of the input.
+/// Like [`peek`], but stops as soon as `is_enough` returns true. Truncated compressed data is not an error here; the reader of
+/// the input gets that error later.
 pub fn peek_until<R: BufRead>(
     mut input: R,
     length: usize,

@@ -39,23 +39,22 @@ fn hide(_: &File) -> io::Result<()> {
     Ok(())
 }
 
-/// Fails if another user has put the file or link into a shared folder: it could lead the data to that user, or to a file
-/// that must not change. Linux has the same rule, but not for links that a program resolves itself, and some systems turn it
-/// off.
+/// Fails if another user put the file or link into a shared folder, because it could redirect data to that user or overwrite
+/// another file. Linux has the same rule, but not for links that a program resolves itself, and some systems turn it off.
 #[cfg(unix)]
-pub(super) fn check_owner(place: &Path) -> io::Result<()> {
+pub(super) fn check_owner(entry: &Path) -> io::Result<()> {
     use std::os::unix::fs::MetadataExt;
-    let folder = folder_of(place).metadata()?;
+    let folder = folder_of(entry).metadata()?;
     let user = rustix::process::geteuid().as_raw();
     if is_foreign(
         folder.mode(),
         folder.uid(),
-        place.symlink_metadata()?.uid(),
+        entry.symlink_metadata()?.uid(),
         user,
     ) {
         Err(io::Error::other(format!(
             "another user has put {} into a shared directory",
-            place.display()
+            entry.display()
         )))
     } else {
         Ok(())
@@ -70,7 +69,7 @@ pub(super) fn check_owner(_: &Path) -> io::Result<()> {
 /// Whether an entry of a folder belongs to neither the user nor the folder's owner, and all users can write to the folder.
 #[cfg(unix)]
 fn is_foreign(folder_mode: u32, folder_owner: u32, owner: u32, user: u32) -> bool {
-    /// Each user can write to the folder, and can remove only own entries.
+    /// World-writable with the sticky bit, like /tmp.
     const SHARED: u32 = 0o1002;
     folder_mode & SHARED == SHARED && owner != user && owner != folder_owner
 }

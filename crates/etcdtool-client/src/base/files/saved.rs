@@ -1,4 +1,4 @@
-//! Reads the files that people save: in UTF-8 or UTF-16, and within a limit, since a wrong path may have no end.
+//! Reads user-supplied files in UTF-8 or UTF-16. Their size is limited, because a wrong path may lead to an endless stream.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -32,7 +32,7 @@ impl<R: Read> Limited<R> {
         Self { input, limit }
     }
 
-    /// Allows as many bytes again as at the start.
+    /// Resets the limit, so that the full amount can be read again.
     pub fn renew(&mut self) {
         self.input.set_limit(self.limit.saturating_add(1));
     }
@@ -49,15 +49,15 @@ impl<R: Read> Read for Limited<R> {
     }
 }
 
-/// The content of a file that an editor, a shell or a download has written. It may have secrets, so it lacks `Debug`.
+/// The content of a user-supplied file. It may contain secrets, so it does not implement `Debug`.
 pub struct SavedFile {
-    /// For messages.
+    /// The file's name, for messages.
     name: String,
     bytes: Vec<u8>,
 }
 
 impl SavedFile {
-    /// Reads a file with settings or the like. A large file is refused: it must be another one by mistake.
+    /// Reads a small file, such as settings. A large file is refused, because it must be the wrong one.
     pub fn open(path: &Path) -> Result<Self> {
         Self::read(&shown_name(path), File::open(path), SMALL)
     }
@@ -81,7 +81,7 @@ impl SavedFile {
         &self.name
     }
 
-    /// For formats that also have a binary form.
+    /// The raw bytes, for formats that also have a binary form.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }
@@ -94,7 +94,7 @@ impl SavedFile {
         })
     }
 
-    /// Like [`SavedFile::text`], but replaces invalid bytes. For formats whose own content is ASCII, beside comments.
+    /// Like [`SavedFile::text`], but replaces invalid bytes. For formats that are ASCII except for comments.
     pub fn lossy_text(&self) -> String {
         decode_lossy(&self.bytes)
     }

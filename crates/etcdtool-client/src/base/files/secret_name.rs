@@ -1,4 +1,4 @@
-//! People put a secret where the name of its file belongs, above all in variables. Messages must not repeat it.
+//! Keeps secrets out of messages. Users sometimes give a secret instead of its file's name, especially in variables.
 
 use std::borrow::Cow;
 use std::path::Path;
@@ -7,7 +7,7 @@ use regex::{Captures, Regex};
 
 const HIDDEN: &str = "(hidden: the content of a file instead of its name?)";
 
-/// What keys of age, PEM files, PEM files in base64 and JSON web tokens contain, and files with several lines.
+/// Substrings that reveal file content: an age key, PEM, PEM in base64, a JSON web token, or several lines.
 const CONTENTS: [&str; 5] = [
     "AGE-SECRET-KEY-",
     "-----BEGIN ",
@@ -16,7 +16,7 @@ const CONTENTS: [&str; 5] = [
     "\n",
 ];
 
-/// The name of a file for a message, unless it is no file and looks like the content of one.
+/// The file name to show in a message. It is hidden if no such file exists and the name looks like file content.
 pub fn shown_name(path: &Path) -> Cow<'_, str> {
     let name = path.to_string_lossy();
     let is_content = CONTENTS.iter().any(|part| name.contains(part));
@@ -27,7 +27,7 @@ pub fn shown_name(path: &Path) -> Cow<'_, str> {
     }
 }
 
-/// The same for the file with a password, which can look like anything. So the name has to look like a path.
+/// Like [`shown_name`], for a password file. A password can look like anything, so only names that look like paths are shown.
 pub fn shown_password_file(path: &Path) -> Cow<'_, str> {
     let name = shown_name(path);
     let is_plain = |c: char| c.is_alphanumeric() || " ._-:/\\".contains(c);
@@ -53,7 +53,7 @@ pub fn without_url_secrets(message: &str) -> Cow<'_, str> {
     let hide = |found: &Captures<'_>| {
         let part = |number| found.get(number).map_or("", |it| it.as_str());
         match part(0) {
-            // Hints show the form of a URL in this way.
+            // Keep this placeholder, which hints use to show the URL's format.
             form @ "://USER:PASSWORD@" => form.to_owned(),
             _ => [part(1), part(3), "(hidden)", part(2)].concat(),
         }

@@ -5,7 +5,7 @@ use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
 use super::draft::cannot_open;
-use super::links::places;
+use super::links::link_chain;
 use super::private::check_owner;
 use super::private::folder_of;
 use super::{Draft, behind_links};
@@ -14,7 +14,7 @@ use crate::base::error::{Error, Result, system_reason};
 /// Folders that list the process's own file descriptors.
 const DESCRIPTORS: [&str; 2] = ["/proc/self/fd", "/dev/fd"];
 
-/// Has the flags of each file descriptor.
+/// The folder that lists each file descriptor's flags.
 const DESCRIBED: &str = "/proc/self/fdinfo";
 /// The flag of a descriptor that child processes do not inherit.
 const CLOSE_ON_EXEC: u32 = 0o2_000_000;
@@ -41,11 +41,11 @@ impl Target {
         }
         let opened = match descriptor(target) {
             Some(number) if is_our_own(&number) => Err(ErrorKind::NotFound.into()),
-            Some(number) => match handed_over(&number) {
+            Some(number) => match duplicate_inherited(&number) {
                 Ok(file) if file.metadata().is_ok_and(|it| it.is_file()) => writable(file),
                 _ => open(target).await,
             },
-            None => match behind_links(target).and_then(|place| check_owner(&place)) {
+            None => match behind_links(target).and_then(|resolved| check_owner(&resolved)) {
                 Ok(()) => open(target).await,
                 Err(error) => Err(error),
             },
@@ -100,10 +100,10 @@ fn is_nul(target: &Path) -> bool {
 /// The number of the descriptor that the path names, directly or through links.
 fn descriptor(target: &Path) -> Option<PathBuf> {
     let folders = DESCRIPTORS.map(|folder| Path::new(folder).canonicalize().ok());
-    places(target).find_map(|place| {
-        let folder = folder_of(&place).canonicalize().ok()?;
+    link_chain(target).find_map(|resolved| {
+        let folder = folder_of(&resolved).canonicalize().ok()?;
         let is_ours = folders.iter().flatten().any(|ours| *ours == folder);
-        place.file_name().filter(|_| is_ours).map(PathBuf::from)
+        resolved.file_name().filter(|_| is_ours).map(PathBuf::from)
     })
 }
 
@@ -111,16 +111,16 @@ fn descriptor(target: &Path) -> Option<PathBuf> {
 async fn open(target: &Path) -> io::Result<File> {
     let path = target.to_owned();
     let opened = tokio::task::spawn_blocking(move || {
-        // A regular file behind a descriptor may have contents already.
+        // Append, because a regular file behind a descriptor may already have content.
         OpenOptions::new().append(true).open(path)
     });
     opened.await.map_err(io::Error::other).flatten()
 }
 
-/// A duplicate of the inherited descriptor. Opening `/dev/fd/N` by name would start at another
-/// position of a regular file than the shell that redirected it.
+/// Duplicates the inherited descriptor. Opening `/dev/fd/N` by name would not share the file offset with the
+/// shell that redirected it.
 #[cfg(target_os = "linux")]
-fn handed_over(number: &Path) -> io::Result<File> {
+fn duplicate_inherited(number: &Path) -> io::Result<File> {
     use rustix::process::{PidfdFlags, PidfdGetfdFlags, getpid, pidfd_getfd, pidfd_open};
     let number = number.to_str().and_then(|number| number.parse().ok());
     let number = number.ok_or(ErrorKind::NotFound)?;
@@ -130,7 +130,7 @@ fn handed_over(number: &Path) -> io::Result<File> {
 
 /// Other systems duplicate the descriptor when its name is opened.
 #[cfg(not(target_os = "linux"))]
-fn handed_over(_: &Path) -> io::Result<File> {
+fn duplicate_inherited(_: &Path) -> io::Result<File> {
     Err(ErrorKind::Unsupported.into())
 }
 

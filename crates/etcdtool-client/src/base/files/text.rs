@@ -28,11 +28,11 @@ pub fn encoding_of(start: &[u8]) -> Option<(&'static Encoding, usize)> {
 
 /// Decodes a small file, which must be UTF-8 or UTF-16.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, NotText> {
-    let (encoding, mark) = match (encoding_of(bytes), std::str::from_utf8(bytes)) {
+    let (encoding, bom_length) = match (encoding_of(bytes), std::str::from_utf8(bytes)) {
         (None, Ok(text)) => return Ok(text.to_owned()),
         (detected, _) => detected.unwrap_or((UTF_8, 0)),
     };
-    let mut decoded = Decoded::new(bytes.get(mark..).unwrap_or_default(), encoding);
+    let mut decoded = Decoded::new(bytes.get(bom_length..).unwrap_or_default(), encoding);
     let mut text = String::new();
     match decoded.read_to_string(&mut text) {
         Ok(_) => Ok(text),
@@ -50,7 +50,7 @@ pub(super) fn decode_lossy(bytes: &[u8]) -> String {
 pub fn read_line(input: &mut dyn BufRead) -> io::Result<Vec<u8>> {
     let mut line = Vec::new();
     while !is_line(&line) {
-        // In UTF-16LE, the line break has one more byte.
+        // After a newline, read only one byte, because a UTF-16LE line break ends with a zero byte.
         let most = if line.ends_with(b"\n") { 1 } else { u64::MAX };
         if input.take(most).read_until(b'\n', &mut line)? == 0 {
             break;

@@ -1,5 +1,5 @@
-//! Reads one file of a zip archive without the list of files at its end. So the archive can come from a pipe, or be incomplete.
-//! The `zip` crate needs that list for archives that Go and macOS write.
+//! Reads one file from a zip archive without using the central directory at its end, so the archive can come from a pipe or be
+//! incomplete. The `zip` crate needs that directory for archives written by Go and macOS.
 
 use std::io::{self, BufRead, Cursor, ErrorKind, Read, Take};
 
@@ -7,13 +7,13 @@ use flate2::Crc;
 use flate2::bufread::DeflateDecoder;
 
 const FILE: [u8; 4] = *b"PK\x03\x04";
-/// Begins the list of files at the end.
+/// Signature of the central directory, which lists the files at the end of the archive.
 const LIST: [u8; 4] = *b"PK\x01\x02";
 /// Begins the optional checksum and sizes after a file.
 const DESCRIPTOR: [u8; 4] = *b"PK\x07\x08";
 /// The ID of the extra field with sizes that do not fit into the header.
 const ZIP64: u64 = 1;
-/// The number of bytes by which a file is selected.
+/// How many leading bytes of a file the selector gets.
 const SAMPLE: u64 = 512;
 
 /// Selects a file by its first bytes.
@@ -21,9 +21,9 @@ type Selector = fn(&[u8]) -> bool;
 
 /// The only selected file of an archive.
 pub(super) struct ZippedFile<R> {
-    /// The bytes by which it was selected.
+    /// The leading bytes that were already read for the selector.
     start: Cursor<Vec<u8>>,
-    /// None after its end.
+    /// The rest of the file; `None` once it has been read.
     rest: Option<Entry<R>>,
     is_wanted: Selector,
 }
@@ -35,7 +35,7 @@ pub(super) fn open<R: BufRead>(mut input: R, is_wanted: Selector) -> io::Result<
     file.ok_or_else(|| io::Error::new(ErrorKind::NotFound, "the archive has no file"))
 }
 
-/// `signature` is the beginning of the next part of the archive, which was read already.
+/// Finds the next selected file. `signature` is the next record's first four bytes, which were already read.
 fn find<R: BufRead>(
     mut input: R,
     mut signature: [u8; 4],
@@ -46,7 +46,7 @@ fn find<R: BufRead>(
         let mut start = Vec::new();
         match entry.by_ref().take(SAMPLE).read_to_end(&mut start) {
             Err(error) if error.kind() != ErrorKind::UnexpectedEof => return Err(error),
-            // The next read reports an incomplete file again.
+            // Ignore a truncated file here, because the next read reports it again.
             _ => {}
         }
         if entry.is_content && is_wanted(&start) {

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 const SECOND: u64 = 1_000_000_000;
 
-/// Nanoseconds of the longest duration, which is negative.
+/// The largest magnitude that a duration can have, in nanoseconds. Only a negative duration reaches it.
 const LARGEST: u64 = i64::MIN.unsigned_abs();
 
 /// Nanoseconds per unit. There are two micro signs in Unicode.
@@ -135,7 +135,7 @@ fn multiply(whole: &str, fraction: &str, unit: u64) -> Option<u64> {
         .checked_add(parse_fraction(fraction, unit))
 }
 
-/// The nanoseconds in a fraction of `unit`. Floating point, since Go's rounding is visible.
+/// The nanoseconds in a fraction of `unit`. Uses floating point in order to round exactly like Go.
 fn parse_fraction(digits: &str, unit: u64) -> u64 {
     let mut value = 0_u64;
     let mut scale = 1_f64;
@@ -167,7 +167,7 @@ pub fn format(nanos: i64) -> String {
     format!("{sign}{text}")
 }
 
-/// A second or more: smaller units are shown even if they are zero.
+/// Formats a second or more. Smaller units are shown even if they are zero.
 fn format_clock(nanos: u64) -> String {
     let seconds = with_fraction(nanos % (60 * SECOND), SECOND);
     let minutes = nanos / (60 * SECOND);

@@ -20,7 +20,7 @@ pub fn hex_digits(text: &str) -> &str {
         .unwrap_or(text)
 }
 
-/// The end of an error for a text that is not an ID in hex: its hex form if it is a decimal number, as Go's JSON has IDs.
+/// The suffix for an error about an invalid hex ID. If the text is decimal, as IDs are in Go's JSON, it suggests the hex form.
 pub fn hex_form(text: &str) -> String {
     let id = text.parse::<u64>().ok();
     let form = id.map(|id| format!("; if this is a decimal ID, as in -w json, use {id:x}"));
@@ -67,7 +67,7 @@ fn radix(digits: &str) -> (u32, &str) {
     }
 }
 
-/// The digits without underscores, if these are only between digits or after a prefix.
+/// Removes the underscores. `None` for invalid digits, or for an underscore that is not between digits or after a prefix.
 fn well_placed(digits: &str, radix: u32) -> Option<String> {
     let first = radix == 10 && digits.starts_with('_');
     let wrong = first || digits.ends_with('_') || digits.contains("__");

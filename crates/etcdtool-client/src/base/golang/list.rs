@@ -14,7 +14,7 @@ pub fn items(list: &str) -> Vec<String> {
     items
 }
 
-/// The list in `[a,b]`, the form in which Go prints one. None if the brackets belong to IPv6 addresses.
+/// Strips the brackets from `[a,b]`, which is how Go prints a list. `None` if there are none, or they enclose an IPv6 address.
 fn without_brackets(list: &str) -> Option<&str> {
     let inner = list.trim().strip_prefix('[')?.strip_suffix(']')?;
     let first = inner.split([']', '%']).next()?;

@@ -8,12 +8,12 @@ pub fn is_printable(c: char) -> bool {
     !is_newer_than_go(c) && (is_escape_free(c) || is_mark(c))
 }
 
-/// Rust escapes the same classes for a character that stands alone.
+/// Whether Rust prints `c` unescaped. For a lone character, Rust escapes the same classes as Go.
 fn is_escape_free(c: char) -> bool {
     c.escape_debug().len() == 1
 }
 
-/// Rust escapes a combining mark only if there is no character before it; Go never escapes it.
+/// Detects combining marks, which Go never escapes. Rust escapes them only at the start of a string.
 fn is_mark(c: char) -> bool {
     String::from_iter(['a', c]).escape_debug().count() == 2
 }

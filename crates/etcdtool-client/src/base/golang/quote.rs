@@ -104,7 +104,7 @@ fn read_escaped<'a>(input: &'a str, body: &'a str) -> Result<(Vec<u8>, &'a str),
     }
 }
 
-/// The offset is that of the opening quote.
+/// The error for an unclosed quote. Its offset points to the opening quote.
 fn never_closed() -> QuoteError {
     QuoteError {
         offset: 0,

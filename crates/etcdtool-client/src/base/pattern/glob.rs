@@ -51,7 +51,7 @@ fn translate(glob: &str) -> Result<String, &'static str> {
         match next {
             '*' if skip(&mut rest, '*') => {
                 while skip(&mut rest, '*') {}
-                // As a level of its own, it also stands for no level.
+                // `**/` as a whole path segment also matches zero segments.
                 begins_level = was_at_level && skip(&mut rest, '/');
                 regex += if begins_level { "(?:.*/)?" } else { ".*" };
             }

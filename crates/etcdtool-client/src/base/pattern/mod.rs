@@ -12,19 +12,19 @@ pub use self::glob::Glob;
 
 /// The limit for a compiled expression, as in ripgrep: classes such as `\w` are large in Unicode.
 const MAX_SIZE: usize = 100 << 20;
-/// Invalid bytes stand for the last characters of Unicode, which have no use.
+/// Invalid bytes are mapped to the last 256 Unicode code points, which are not used in normal text.
 const INVALID_BYTES: u32 = 0x10_ff00;
 
 /// A regular expression.
 #[derive(Clone, Debug)]
 pub struct Pattern {
     regex: Regex,
-    /// Whether it is matched with the bytes as they are.
+    /// Whether to match the raw bytes instead of decoded characters.
     is_raw: bool,
 }
 
 impl Pattern {
-    /// An expression that names a byte above `\x7f`, or turns Unicode off, matches bytes.
+    /// Parses a regular expression. It matches raw bytes if it contains a byte escape above `\x7f`, or turns Unicode off.
     pub fn parse(text: &str) -> Result<Self, String> {
         let unpaired = text.replace(r"\\", "");
         let mut escapes = unpaired.split(r"\x").skip(1);
@@ -35,7 +35,7 @@ impl Pattern {
             .build();
         Ok(Self {
             regex: regex.map_err(|error| error.to_string())?,
-            // For plain text both ways have the same result, and this one is faster.
+            // Also match a literal as raw bytes, because the result is the same and it is faster.
             is_raw: has_byte || text.contains("(?-u") || regex::escape(text) == text,
         })
     }
@@ -53,7 +53,7 @@ impl Pattern {
     }
 }
 
-/// Texts of which a pattern that selects anything rejects at least one.
+/// Sample texts for detecting a pattern that matches everything. A selective pattern rejects at least one of them.
 fn samples() -> impl Iterator<Item = String> {
     let characters = (' '..='~').chain(['\0', '\t', 'ü', 'я', '中']);
     let long = characters.clone().collect::<String>().repeat(100);

@@ -1,4 +1,5 @@
-//! A background program that does not outlive this process. It needs no runtime, since a command starts several in turn.
+//! A background program that does not outlive this process. It is not tied to an async runtime, because a
+//! command starts several runtimes in turn.
 
 use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, Read};
@@ -27,7 +28,7 @@ pub(crate) struct BoundChild {
     folder: Option<TempDir>,
 }
 
-/// Ends a program and its children if this process ends before the guard is dropped.
+/// Terminates a program and its children if this process dies before the guard is dropped.
 pub(crate) struct Guard(Child);
 
 /// The latest lines of a program's stdout and stderr.
@@ -82,7 +83,8 @@ impl BoundChild {
         self.folder.as_ref()
     }
 
-    /// After `true`, drop this at once: the system can reuse the process ID that the guard has.
+    /// Whether the program has exited. If so, drop this at once, because the system can reuse the process ID
+    /// that the guard holds.
     pub(crate) fn has_ended(&mut self) -> bool {
         !matches!(self.child.try_wait(), Ok(None))
     }
@@ -117,7 +119,7 @@ impl Drop for BoundChild {
 }
 
 impl Guard {
-    /// `None` on a system without `sh`. `folder` is removed with the program.
+    /// Starts the guard, which also removes `folder` when it terminates the program. `None` on a system without `sh`.
     pub(crate) fn start(id: u32, folder: Option<&TempDir>) -> Option<Self> {
         start_guard(id, folder).map(Self)
     }
@@ -159,7 +161,7 @@ fn start_guard(_: u32, _: Option<&TempDir>) -> Option<Child> {
     None
 }
 
-/// Keeps the signals of the terminal from the program: after Ctrl-C, a command may need it to clean up.
+/// Keeps terminal signals from reaching the program, because a command may still need it to clean up after Ctrl-C.
 #[cfg(unix)]
 pub fn detach(command: &mut Command) {
     std::os::unix::process::CommandExt::process_group(command, 0);

@@ -16,12 +16,11 @@ use super::signals::{Signal, Signals};
 use crate::base::exit;
 
 const END_TIMEOUT: Duration = Duration::from_secs(10);
-/// Each search for children reads all of `/proc`.
+/// The longest interval between scans for descendants. Scans are spaced out because each one reads all of `/proc`.
 const MAX_TRACKING_INTERVAL: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// The process is killed when its handle is dropped. It stays in this process group, so that Ctrl-C in
-/// a terminal reaches it too.
+/// Builds a command that is killed when its handle is dropped. It stays in this process group, so that Ctrl-C reaches it too.
 pub fn command(program: &OsStr, arguments: &[OsString]) -> Command {
     let mut command = Command::new(&*executable(program));
     command.args(arguments).kill_on_drop(true);
@@ -47,8 +46,8 @@ pub async fn wait(child: &mut Child, signals: &mut Signals) -> io::Result<u8> {
 /// Like [`wait`], but SIGHUP is only passed on: many services reload their settings then. If the child ends after that, so
 /// do its descendants.
 pub async fn wait_for_service(child: &mut Child, signals: &mut Signals) -> io::Result<u8> {
-    // A closed terminal ends a script at once, and its children cannot be found afterwards. Most of them begin soon after the
-    // start or after SIGHUP.
+    // Track descendants all along, because closing the terminal kills a script at once, and its children cannot be found
+    // afterwards. Scan most often after the start and after SIGHUP, when most of them are spawned.
     let mut family = Family::of(child);
     let (mut since, mut has_hung_up) = (Instant::now(), false);
     loop {
@@ -76,7 +75,7 @@ pub async fn wait_for_service(child: &mut Child, signals: &mut Signals) -> io::R
     }
 }
 
-/// Returns the exit code of the child if the signal ends the wait.
+/// Forwards the signal to the child. Returns the child's exit code if the signal terminates it.
 async fn pass_on(signal: Signal, child: &mut Child) -> io::Result<Option<u8>> {
     match signal {
         Signal::Interrupt if io::stdin().is_terminal() => {}
@@ -88,7 +87,7 @@ async fn pass_on(signal: Signal, child: &mut Child) -> io::Result<Option<u8>> {
     Ok(None)
 }
 
-/// Ends the processes that a script has left after SIGHUP. One that only reloads its settings then needs SIGTERM.
+/// Terminates the processes that a script left behind after SIGHUP. SIGTERM follows for those that only reload on SIGHUP.
 async fn end_orphans(mut family: Family) {
     for signal in [Signal::Hangup, Signal::Terminate] {
         family.signal_descendants(Some(signal));
@@ -105,25 +104,25 @@ async fn all_ended(family: &mut Family) {
 
 /// Terminates the child, and kills it after `timeout`. Returns its exit code as a shell would.
 pub async fn end(child: &mut Child, timeout: Duration) -> io::Result<u8> {
-    // Windows can't ask a single process to end.
+    // Kill at once on Windows, which cannot ask a single process to exit.
     let timeout = if cfg!(unix) { timeout } else { Duration::ZERO };
     end_by(child, Signal::Terminate, timeout).await
 }
 
-/// The child gets the signal first, since it may end its own children in some order. Those that are left get it when the child
-/// has ended, or after half of the time: a shell runs its trap only after the running step.
+/// Signals the child first, because it may stop its own children in a certain order. The remaining descendants are signalled when
+/// the child exits, or after half of `timeout`, because a shell runs its trap only after the current command.
 async fn end_by(child: &mut Child, signal: Signal, timeout: Duration) -> io::Result<u8> {
     let mut family = Family::of(child);
     send(child, signal);
     let ended = async {
-        // A failure is returned below.
+        // Ignore errors here, because the final wait returns them.
         let _ = time::timeout(timeout / 2, child.wait()).await;
         family.signal_descendants(Some(signal));
         let _ = child.wait().await;
         all_ended(&mut family).await;
     };
     if time::timeout(timeout, ended).await.is_err() {
-        // The child comes first, so that it starts no further step.
+        // Kill the child first, so that it cannot start another process.
         family.update();
         if child.id().is_some() {
             child.start_kill()?;
@@ -133,14 +132,14 @@ async fn end_by(child: &mut Child, signal: Signal, timeout: Duration) -> io::Res
     Ok(exit_code(child.wait().await?))
 }
 
-/// Does nothing once the child has been waited for, since its process ID may have been reused.
+/// Sends a signal to the child. Does nothing once the child has been waited for, because its ID may have been reused.
 pub fn send(child: &Child, signal: Signal) {
     if let Some(id) = child.id() {
         family::send(id, Some(signal));
     }
 }
 
-/// Gives the process a group, which its own children join.
+/// Puts the process into a new process group, which its children inherit.
 #[cfg(unix)]
 pub fn separate_group(command: &mut Command) {
     command.process_group(0);

@@ -1,7 +1,7 @@
-//! A child with the processes that it has started, such as the running step of a script.
+//! A child process and its descendants, such as the running step of a script.
 //!
-//! A process group would hide them from Ctrl-C and from programs that kill our group. So they are found in Linux's `/proc`.
-//! On other systems a family is empty.
+//! They are tracked through Linux's `/proc`, because a separate process group would hide them from Ctrl-C and from programs that
+//! kill our group. On other systems a family is empty.
 
 use std::fs;
 
@@ -18,14 +18,14 @@ pub(super) struct Family {
 struct Process {
     id: u32,
     parent: u32,
-    /// Differs for a later process with the same ID.
+    /// The start time, which distinguishes a later process with the same ID.
     start: u64,
 }
 
 impl Family {
-    /// Call it before the child ends: its children then get another parent.
+    /// Finds the child's descendants. Call it before the child exits, because they are reparented then.
     pub(super) fn of(child: &Child) -> Self {
-        // The parent differs if `/proc` is that of another namespace.
+        // Check the parent too, because `/proc` may belong to another PID namespace.
         let is_child = |it: &Process| Some(it.id) == child.id() && it.parent == std::process::id();
         let mut family = Self {
             child: child.id(),
@@ -72,7 +72,7 @@ impl Family {
 /// The IDs of the processes that a child of this process has started itself.
 pub(super) fn children_of(child: u32) -> Vec<u32> {
     let all = running();
-    // The parent differs if `/proc` is that of another namespace.
+    // Check the parent too, because `/proc` may belong to another PID namespace.
     let is_own = all
         .iter()
         .any(|it| it.id == child && it.parent == std::process::id());
@@ -93,7 +93,7 @@ fn running() -> Vec<Process> {
 impl Process {
     /// Reads `/proc/ID/stat`. None for a process that has ended.
     fn parse(id: u32, stat: &str) -> Option<Self> {
-        // The name before it can have any character.
+        // Split at the last parenthesis, because the process name before it can contain any character.
         let (_, fields) = stat.rsplit_once(") ")?;
         let mut fields = fields.split(' ');
         fields.next().filter(|state| *state != "Z")?;
@@ -116,7 +116,7 @@ pub(super) fn send(id: u32, signal: Option<Signal>) {
         None => process::Signal::KILL,
     };
     let id = i32::try_from(id).ok().and_then(Pid::from_raw);
-    // Fails if the process has just ended, or belongs to another user.
+    // Ignore errors: the process may have just exited, or belong to another user.
     let _ = id.map(|id| process::kill_process(id, signal));
 }
 

@@ -8,7 +8,7 @@ use tempfile::TempDir;
 /// A folder that only its owner can read. It is removed when it is dropped, and on Unix also when the process is killed.
 pub struct TemporaryFolder {
     folder: TempDir,
-    /// Killed when it is dropped, after the folder. None on a system without `sh`.
+    /// The cleanup process, which is killed after `folder` is dropped. `None` on a system without `sh`.
     #[cfg(unix)]
     _remover: Option<tokio::process::Child>,
 }
@@ -43,7 +43,7 @@ fn start_remover(folder: &Path) -> io::Result<tokio::process::Child> {
 
     const SCRIPT: &str = r#"trap '' HUP INT TERM; read -r line; rm -rf -- "$0""#;
     let mut command = child::command("sh".as_ref(), &["-c".into(), SCRIPT.into(), folder.into()]);
-    // The signals of the terminal do not reach another group.
+    // Use a separate process group, so that terminal signals do not kill the remover.
     child::separate_group(&mut command);
     command.stdout(Stdio::null()).stderr(Stdio::null());
     command.stdin(Stdio::piped()).spawn()

@@ -1,4 +1,4 @@
-//! The origin of the pipeline whose data this process reads: a person at a shell prompt, or a script.
+//! Detects whether the pipeline that feeds this process was typed at a shell prompt or run by a script.
 
 /// A pipeline in the foreground of the terminal on stderr.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,7 +10,8 @@ pub enum Pipeline {
 }
 
 impl Pipeline {
-    /// None if standard input is no such pipe, or if a script certainly runs the command.
+    /// Classifies this process's pipeline. `None` if stdin is not a pipe in the foreground, or a script
+    /// certainly runs the command.
     #[cfg(unix)]
     pub fn of_process() -> Option<Self> {
         use rustix::fs::{FileType, fstat};
@@ -26,7 +27,7 @@ impl Pipeline {
         if has_own_group && has_prompt != Some(false) && reads_terminal(parent) {
             return Some(Self::Typed);
         }
-        // The subshell of a function or of parentheses has the command line of its shell.
+        // Check for a prompt too, because the subshell of a function or of parentheses has its shell's command line.
         let is_unclear = has_own_group || has_prompt == Some(true) || getsid(None) == Ok(parent);
         is_unclear.then_some(Self::Unclear)
     }
@@ -48,21 +49,21 @@ pub fn is_foreground_job() -> bool {
     true
 }
 
-/// A job in the background is stopped when it reads the terminal.
+/// Whether this process is in the terminal's foreground. A background job is stopped when it reads the terminal.
 #[cfg(unix)]
 fn is_in_foreground() -> bool {
     rustix::termios::tcgetpgrp(rustix::stdio::stderr()) == Ok(rustix::process::getpgrp())
 }
 
-/// A shell with a prompt gives each line a process group. The commands of a script stay in the group of their parent.
+/// Whether the process group differs from the parent's. Interactive shells create a group per command line; scripts do not.
 #[cfg(unix)]
 fn has_own_group() -> bool {
     use rustix::process::{getpgid, getpgrp, getppid};
     getppid().is_none_or(|parent| getpgid(Some(parent)) != Ok(getpgrp()))
 }
 
-/// Whether the shell was started for a prompt: a script with `set -m` makes process groups, too. None on systems without
-/// `/proc`, where the process group is the only evidence.
+/// Whether the shell is interactive, which is needed because a script with `set -m` also creates process groups. `None` on
+/// systems without `/proc`, where the process group is the only evidence.
 #[cfg(unix)]
 fn has_prompt(shell: rustix::process::Pid) -> Option<bool> {
     let line = std::fs::read(format!("/proc/{}/cmdline", shell.as_raw_nonzero()));

@@ -13,7 +13,7 @@ use crate::base::error::Error;
 pub fn split_command(line: &OsStr) -> Vec<OsString> {
     let words = line.to_str().and_then(|line| {
         if cfg!(windows) {
-            // A backslash separates directories there, and quotes nothing.
+            // Double the backslashes, because on Windows they separate directories and do not escape.
             shlex::split(&line.replace('\\', r"\\"))
         } else {
             shlex::split(line)
@@ -39,7 +39,7 @@ pub fn check_command(command: &[OsString]) -> crate::base::error::Result<()> {
     }
 }
 
-/// The program as the system has to be called with it. Windows itself adds no extension other than `.exe`.
+/// The program name to pass to the system. On Windows it is resolved here, because the system only tries `.exe`.
 pub(super) fn executable(program: &OsStr) -> Cow<'_, OsStr> {
     if cfg!(windows)
         && let Ok(path) = find(Path::new(program))
@@ -51,7 +51,7 @@ pub(super) fn executable(program: &OsStr) -> Cow<'_, OsStr> {
 
 fn find(program: &Path) -> Result<PathBuf, String> {
     let is_bare = is_bare_name(program);
-    // Without a list, the only folder is the empty one, which leaves the path as it is.
+    // For a path with a folder, search only the empty folder, which leaves the path unchanged.
     let folders = env::var_os("PATH").filter(|_| is_bare).unwrap_or_default();
     let mut candidates =
         env::split_paths(&folders).flat_map(|folder| file_names(folder.join(program)));
@@ -82,7 +82,7 @@ pub(crate) fn is_bare_name(program: &Path) -> bool {
     program.components().count() == 1 && !program.is_absolute()
 }
 
-/// The error is the reason without the program's name.
+/// Checks that the path is an executable file. The error is the reason, without the program's name.
 pub(crate) fn check_runnable(path: &Path) -> Result<(), String> {
     match path.metadata() {
         Ok(metadata) if !metadata.is_file() => Err("it is not a file".to_owned()),

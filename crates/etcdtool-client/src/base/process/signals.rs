@@ -50,7 +50,7 @@ pub struct Signals {
 
 #[cfg(unix)]
 impl Signals {
-    /// Signals that arrive between two calls of [`Signals::next`] are kept.
+    /// Starts listening. Signals that arrive between two calls of [`Signals::next`] are not lost.
     pub fn listen() -> io::Result<Self> {
         let hangup = (!hangup_is_ignored()).then(|| signal(SignalKind::hangup()));
         Ok(Self {
@@ -75,7 +75,7 @@ impl Signals {
     }
 }
 
-/// `nohup` ignores SIGHUP for its command, and that must stay so.
+/// Whether SIGHUP is ignored, as under `nohup`. No handler is installed then, so that it stays ignored.
 #[cfg(unix)]
 fn hangup_is_ignored() -> bool {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
@@ -84,8 +84,8 @@ fn hangup_is_ignored() -> bool {
     ignored.is_some_and(|mask| mask & 1 != 0)
 }
 
-/// Makes a write beyond `ulimit -f` fail like a full disk, instead of ending the process. A handler, not
-/// `SIG_IGN`, which child processes would inherit.
+/// Makes a write beyond `ulimit -f` fail like a full disk, instead of killing the process. Uses a handler, because child
+/// processes would inherit `SIG_IGN`.
 #[cfg(unix)]
 pub(crate) fn survive_full_files() {
     let _ = signal(SignalKind::from_raw(rustix::process::Signal::XFSZ.as_raw()));

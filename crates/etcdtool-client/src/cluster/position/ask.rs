@@ -11,7 +11,7 @@ use crate::{Connection, watch};
 const MAX_MEMBERS: usize = 9;
 
 impl Position {
-    /// Needs a majority. The member that responds has applied all writes that were confirmed before the call.
+    /// Reads the cluster's position, which needs a quorum. The result covers all writes that were confirmed before the call.
     pub async fn ask(connection: &Connection) -> Result<Self> {
         Self::ask_for(connection, &KeyRange::single(HEALTH_KEY)).await
     }
@@ -24,7 +24,8 @@ impl Position {
         let Some(before) = before else {
             return Ok(Self::from(&now));
         };
-        // A proxy passes each call to another member, which can be behind.
+        // A proxy can route each call to a different member, so retry until the status comes from the member
+        // that served the read.
         for _ in 0..MAX_MEMBERS {
             let Some(after) = raft_status(&connection).await? else {
                 break;
@@ -37,7 +38,8 @@ impl Position {
     }
 }
 
-/// None if the server has no raft log, as kine, or refuses the request: some versions allow it only for root.
+/// Reads the member's status. `None` if the server has no raft log (kine), or refuses the request: some
+/// versions allow it only for root.
 async fn raft_status(connection: &Connection) -> Result<Option<PbStatusResponse>> {
     match status(connection).await {
         Err(error) if error.kind() == Kind::Unreachable => Err(error),

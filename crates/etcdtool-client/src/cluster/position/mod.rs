@@ -1,15 +1,15 @@
-//! Where a cluster stands, and whether it has stayed in one history.
+//! A cluster's position in its history, for detecting restores.
 //!
-//! A restored cluster can keep its ID, and uses its revisions again. But three numbers never fall within one history:
+//! A restored cluster can keep its ID, and reuses its revisions. But three numbers never decrease within one history:
 //!
-//! | number | falls after |
+//! | number | decreases after |
 //! |---|---|
 //! | the revision | a restore that does not raise it, until the cluster has caught up |
-//! | the raft term | each restore, if there was an election before |
-//! | the surplus: the raft index minus the revision | each restore, which counts entries from 1 again. An entry makes at most one revision |
+//! | the raft term | any restore, if there was an election before |
+//! | the surplus: raft index minus revision | any restore, which restarts the index at 1. An entry creates at most one revision |
 //!
-//! A member reports the term and the index of the last entry that it has applied. After it has caught up from a raft snapshot, both
-//! are outdated until the next write, so a term counts only if the member's status shows that it is current.
+//! A member reports the term and the index of its last applied entry. After it has caught up from a raft snapshot, both are stale
+//! until the next write, so a term is used only if the member's status shows that it is current.
 
 mod ask;
 mod witness;
@@ -18,14 +18,14 @@ use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
 
 pub use self::witness::Witness;
 
-/// A field is none if the server or a file does not have it.
+/// How far a cluster has come in its history. A field is `None` if the server or the file did not provide it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Position {
-    /// 0 if it is unknown.
+    /// The cluster ID; 0 if unknown.
     pub cluster: u64,
     pub revision: i64,
     pub term: Option<u64>,
-    /// The bounds of the surplus. The index and the revision are from different responses.
+    /// Bounds of the surplus (raft index minus revision). It is not exact, because the two numbers come from different responses.
     pub min_surplus: Option<i64>,
     pub max_surplus: Option<i64>,
 }
@@ -33,14 +33,14 @@ pub struct Position {
 /// Whether a position continues an earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Continuity {
-    /// No number has fallen. Only the keys themselves could show more.
+    /// No number has decreased. Only comparing keys could still reveal a restore.
     Yes,
     No(Break),
-    /// The surplus is missing, and the other numbers have not fallen.
+    /// The surplus is unknown, and the other numbers have not decreased.
     Unknown,
 }
 
-/// The first sign of another history.
+/// The first number that shows that the cluster is in a different history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Break {
     Cluster,
@@ -58,7 +58,7 @@ impl Position {
         after: Option<&PbStatusResponse>,
     ) -> Self {
         let surplus = |index: u64| index.cast_signed().saturating_sub(read.revision);
-        // A member under load always has entries to apply, so its progress counts as well.
+        // A member under load always has unapplied entries, so also trust its term if it has caught up with `before` meanwhile.
         let has_current_term = |after: &PbStatusResponse| {
             let applied = after.raft_applied_index;
             applied >= after.raft_index
@@ -73,10 +73,10 @@ impl Position {
         position
     }
 
-    /// `earlier` must have been known before this position was asked for.
+    /// Whether this position is in the same history as `earlier`, which must have been read before this one was requested.
     pub fn continues(&self, earlier: &Self) -> Continuity {
         let clusters = [self.cluster, earlier.cluster];
-        let sign = if !clusters.contains(&0) && self.cluster != earlier.cluster {
+        let reason = if !clusters.contains(&0) && self.cluster != earlier.cluster {
             Break::Cluster
         } else if self.revision < earlier.revision {
             Break::Revision
@@ -89,7 +89,7 @@ impl Position {
                 Some(_) => Break::Surplus,
             }
         };
-        Continuity::No(sign)
+        Continuity::No(reason)
     }
 
     /// Whether the cluster was certainly restored or replaced since `earlier`.
@@ -97,7 +97,7 @@ impl Position {
         matches!(self.continues(earlier), Continuity::No(_))
     }
 
-    /// Adds a further position of the same history.
+    /// Merges in another position from the same history, keeping the higher numbers.
     pub fn advance(&mut self, other: &Self) {
         self.revision = self.revision.max(other.revision);
         self.term = self.term.max(other.term);
@@ -110,7 +110,7 @@ impl From<&PbResponseHeader> for Position {
         Self {
             cluster: header.cluster_id,
             revision: header.revision,
-            // A member that has applied no entry since its start reports 0.
+            // A member that has applied no entry since it started reports term 0, so treat that as unknown.
             term: Some(header.raft_term).filter(|term| *term > 0),
             ..Self::default()
         }

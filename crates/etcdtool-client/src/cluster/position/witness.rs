@@ -1,5 +1,5 @@
-//! The newest writes that a watch or a mirror has seen. A cluster that lacks one has another history, even if none of its numbers has
-//! fallen, as after the way back from a restore.
+//! The newest writes that a watch or a mirror has seen. A cluster that lacks one of them is in a different history, even if its
+//! revision, term and surplus have not decreased, as happens when a restore is undone.
 
 use etcd_client::GetOptions;
 use serde::{Deserialize, Serialize};
@@ -10,25 +10,25 @@ use crate::base::golang::quote::{quote, unquote};
 use crate::kv::{KeyRange, Pair};
 use crate::watch::{DELETE, Message};
 
-/// The number of bytes of a value that are compared.
+/// How many leading bytes of a value are hashed.
 const COMPARED: usize = 1024;
-/// In bytes. A mirror saves the keys with each transaction.
+/// Keys with more bytes are skipped, because a mirror saves the witness with each transaction.
 const MAX_KEY: usize = 1024;
-/// The last key alone is often a lock or a heartbeat, which says little.
+/// How many writes to keep. One is not enough, because the last key is often a lock or a heartbeat.
 const KEYS: usize = 3;
 
-/// Cursors and checkpoints store it.
+/// The newest writes seen, kept to detect a restore later. Stored in cursors and checkpoints.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 pub struct Witness {
-    /// The oldest first, each with another key.
+    /// One write per key, oldest first.
     writes: Vec<Write>,
-    /// Their keys have not changed again up to this revision, which outlasts more compactions than theirs.
+    /// The keys are unchanged up to this revision. They are checked at it, because it is compacted later than the writes' own.
     until: i64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 struct Write {
-    /// Quoted.
+    /// The key as a Go quoted string.
     key: String,
     revision: i64,
     /// None for a deletion. 16 bits are enough to tell writes apart, and too few to confirm a guess of the value.
@@ -36,7 +36,7 @@ struct Write {
 }
 
 impl Witness {
-    /// Adds a message of a watch. `whole` is its range, if the watch gets all kinds of events.
+    /// Records the newest writes in a watch message. `whole` is the watch's range, or `None` if the watch filters events.
     pub(crate) fn note_message(
         newest: &mut Option<Self>,
         message: &Message,
@@ -59,7 +59,7 @@ impl Witness {
                 .clone()
                 .rev()
                 .take_while(|(_, other)| other.mod_revision == pair.mod_revision);
-            // A key that one transaction has put and deleted leaves no trace.
+            // Skip a key that was put and deleted in one transaction, because no read can show that it existed.
             if kind != DELETE || !same_revision.any(|(_, other)| other.key == pair.key) {
                 writes.insert(0, Write::of(&pair.into(), kind == DELETE));
             }
@@ -94,23 +94,23 @@ impl Witness {
         *known = Self { writes, until };
     }
 
-    /// Keeps the write of a pair if it is among the newest ones of a read so far.
+    /// Records the pair's write if it is among the newest that a read has returned so far.
     pub fn note_pair(newest: &mut Option<Self>, pair: &Pair<'_>) {
         let writes = &mut newest.get_or_insert_default().writes;
-        let place = writes.partition_point(|write| write.revision < pair.mod_revision);
-        if (place > 0 || writes.len() < KEYS) && pair.key.len() <= MAX_KEY {
-            writes.insert(place, Write::of(pair, false));
+        let index = writes.partition_point(|write| write.revision < pair.mod_revision);
+        if (index > 0 || writes.len() < KEYS) && pair.key.len() <= MAX_KEY {
+            writes.insert(index, Write::of(pair, false));
             writes.drain(..writes.len().saturating_sub(KEYS));
         }
     }
 
-    /// Adds the revision of the read.
+    /// Sets the revision at which the keys were read.
     #[must_use]
     pub fn read_at(self, until: i64) -> Self {
         Self { until, ..self }
     }
 
-    /// Keeps the one that is known up to the later revision. Returns whether that is `other`.
+    /// Replaces `newest` with `other` if `other` is valid up to a later revision. Returns whether it was replaced.
     pub fn note(newest: &mut Option<Self>, other: Option<&Self>) -> bool {
         let is_newer = |other: &&Self| {
             !other.writes.is_empty()
@@ -124,7 +124,7 @@ impl Witness {
             .is_some()
     }
 
-    /// The reason for a message about a cluster that lacks a write.
+    /// The reason to print when the cluster is missing one of the writes.
     pub fn reason(&self) -> String {
         let revision = self
             .writes
@@ -133,14 +133,14 @@ impl Witness {
         format!("the cluster has other keys at revision {revision} than before")
     }
 
-    /// Fails if the cluster does not respond.
+    /// Whether the cluster is missing one of the recorded writes. Fails if the cluster does not respond.
     pub async fn is_missing_in(&self, connection: &Connection) -> Result<bool> {
         for write in &self.writes {
             match write.is_missing_at(self.until, connection).await {
                 Ok(true) => return Ok(true),
                 Err(error) if error.is(ServerError::FutureRevision) => return Ok(true),
                 Err(error) if error.kind() == Kind::Unreachable => return Err(error),
-                // A compaction leaves nothing to compare, and the watch itself reports a missing permission.
+                // Ignore other errors: a compaction leaves nothing to compare, and the watch itself reports a missing permission.
                 Ok(false) | Err(_) => {}
             }
         }
@@ -161,7 +161,7 @@ impl Write {
         let expected = self.short_hash.map(|hash| (self.revision, hash));
         let at = |revision| self.read(GetOptions::new().with_revision(revision), connection);
         match at(until).await {
-            // Only a key that has not changed since can still show the difference.
+            // That revision is compacted, so check the current key. It proves something only if it has not changed since.
             Err(error) if error.is(ServerError::Compacted) => {
                 match self
                     .read(GetOptions::new().with_keys_only(), connection)
@@ -175,7 +175,7 @@ impl Write {
                     now => Ok(now.is_some_and(|(revision, _)| revision <= until)),
                 }
             }
-            // A deleted key has existed before.
+            // The write was a deletion, so the key must have existed one revision earlier.
             Ok(None) if expected.is_none() => Ok(at(self.revision - 1).await?.is_none()),
             then => Ok(then? != expected),
         }
@@ -199,7 +199,7 @@ impl Write {
     }
 }
 
-/// FNV-1a. Files keep the result, so the hasher of the standard library does not serve.
+/// A 16-bit FNV-1a hash. It is stored in files, so the standard library's hasher, which may change, cannot be used.
 fn short_hash(pair: &Pair<'_>) -> u16 {
     let numbers = [pair.version, pair.lease, pair.value.len() as i64].map(i64::to_be_bytes);
     let value = pair.value.iter().take(COMPARED);

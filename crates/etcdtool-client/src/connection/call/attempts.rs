@@ -1,9 +1,8 @@
 //! Decides where and when a request is sent, until the first response.
 //!
-//! A call begins at the first member that connects. After a failure, and after an interval of silence, another member
-//! joins. A member that failed is asked again, but not more often than every 25 ms. So the call ends once any member can
-//! answer it, and a member that hangs delays nothing. A write is only at one member at a time, and is sent again only if
-//! it was certainly not applied.
+//! A call starts at the first member that connects. After a failure, or an interval without a response, another member is tried
+//! as well. A failed member is retried at most every 25 ms. So the call finishes as soon as any member can answer, and a hanging
+//! member does not block it. A write goes to one member at a time, and is resent only if it was certainly not applied.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
@@ -22,13 +21,13 @@ use crate::rpc::Rpc;
 /// Minimum time between two attempts at the same member.
 const PAUSE: Duration = Duration::from_millis(25);
 
-/// Minimum time for the last attempt: a refusal explains more than the end of the time, and shows that a write was not
-/// applied. With little time, a fifth of it.
+/// No attempt starts with less time left than this, or a fifth of a short timeout. An earlier refusal is a better error than a
+/// timeout, because it has a reason and shows that a write was not applied.
 const TIME_TO_ANSWER: Duration = Duration::from_millis(250);
 
 pub(crate) type Endpoints = BTreeSet<String>;
 
-/// The members as a call sees them. The tests simulate them.
+/// The operations that a call needs from the members. A trait, so that tests can simulate them.
 pub(crate) trait Members: Sync {
     type Session: Send;
     type Answer: Send;
@@ -52,11 +51,11 @@ pub(crate) trait Members: Sync {
 
 pub(crate) struct Rules {
     pub(crate) rpc: Rpc,
-    /// Time without any event before another member joins.
+    /// How long to wait without any event before also trying another member.
     pub(crate) interval: Duration,
     /// Maximum number of further attempts.
     pub(crate) retries: Option<u32>,
-    /// No attempt begins after it. A soft one begins again, once, when the request has waited for an election.
+    /// No attempt starts after this deadline. A soft deadline is restarted once if the request had to wait for an election.
     pub(crate) deadline: Deadline,
     /// Whether several members may have the request at the same time.
     pub(crate) is_parallel: bool,
@@ -76,9 +75,9 @@ pub(crate) struct Attempts<'a, M: Members> {
     members: &'a M,
     rules: Rules,
     steps: FuturesUnordered<BoxFuture<'a, Step<M>>>,
-    /// The endpoints that no attempt uses, and that may take the request.
+    /// Endpoints that no attempt is using, and that can be tried next.
     free: Endpoints,
-    /// The endpoints that have the request.
+    /// Endpoints where the request is in flight.
     asked: Endpoints,
     ready: VecDeque<(String, M::Session)>,
 }
@@ -137,7 +136,7 @@ impl<'a, M: Members> Attempts<'a, M> {
             }
             let retry = retry::after(self.rules.rpc, &error);
             if retry == Retry::Never {
-                // The request that another member has decides about the result.
+                // A failure to connect is not final while the request is in flight at another member, so wait for that result.
                 if was_asked || self.asked.is_empty() {
                     return Err(most_helpful(error, earlier));
                 }
@@ -159,7 +158,7 @@ impl<'a, M: Members> Attempts<'a, M> {
         self.rules.is_parallel || self.asked.is_empty()
     }
 
-    /// Starts the attempts that follow a failure. Returns their description.
+    /// Starts the attempts that follow a failure. Returns a description of them for the log.
     fn continue_after(
         &mut self,
         error: &CallError,
@@ -204,7 +203,7 @@ impl<'a, M: Members> Attempts<'a, M> {
     fn connect(&self, endpoints: Endpoints, start: Instant) {
         let members = self.members;
         self.steps.push(Box::pin(async move {
-            // A timer waits for up to a millisecond even if its time is over.
+            // Skip the timer if the time has come, because even an expired timer can wait up to a millisecond.
             if start > Instant::now() {
                 sleep_until(start).await;
             }
@@ -225,13 +224,13 @@ impl<'a, M: Members> Attempts<'a, M> {
     }
 }
 
-/// Whether the call may have been applied, so that no later error may hide this one.
+/// Whether the failed call may have been applied. A later error must not hide such an error.
 fn may_be_applied(error: &CallError) -> bool {
     Error::from(error.clone()).kind() == Kind::OutcomeUnknown
 }
 
-/// The error to report after several attempts. An earlier one explains more if the last attempt was not sent or had
-/// little time, unless it only says that the member is a learner.
+/// Chooses the error to report after several attempts. The earlier error wins if its call may have been applied, or if the last
+/// attempt was not sent or ran out of time, unless it only reports that the member is a learner.
 fn most_helpful(error: CallError, earlier: Option<CallError>) -> CallError {
     let is_unsent = match error.failure {
         Failure::Deadline { sent: false, .. } => true,

@@ -24,18 +24,18 @@ pub(crate) const TOO_LARGE: &str = "decoded message length too large";
 pub enum Failure {
     Dial(Vec<DialError>),
     Settings(Error),
-    /// A call that had to come first failed: the log-in, or the check of the member or its cluster.
+    /// A preliminary call failed: the login, or the check of the member's or the cluster's ID.
     LogIn(Box<CallError>),
     /// The connection broke. `sent` is false only if the server certainly did not process the call.
     Lost {
         sent: bool,
         message: String,
     },
-    /// The time was up. `sent` is false only if the call was certainly not sent.
+    /// The call timed out. `sent` is false only if it was certainly not sent.
     Deadline {
         sent: bool,
         allowed: Duration,
-        /// What was found out about the member while the call waited.
+        /// The member's state, if it was probed while the call waited.
         state: Option<MemberState>,
     },
     /// The response is too large, or not etcd's.
@@ -50,15 +50,15 @@ pub enum Failure {
 #[derive(Clone, Debug)]
 pub struct CallError {
     pub rpc: Rpc,
-    /// As the user wrote it; `None` if no endpoint was reached.
+    /// The endpoint as the user wrote it; `None` if no endpoint was reached.
     pub endpoint: Option<String>,
     pub failure: Failure,
-    /// The flags for the commands in the hint, if the call went to a second cluster.
+    /// The connection flags for suggested commands, if the call went to a second cluster.
     pub own_flags: Option<Arc<ConnectionFlags>>,
 }
 
 impl CallError {
-    /// An error before an endpoint was reached.
+    /// An error that occurred before any endpoint was reached.
     pub(crate) fn local(rpc: Rpc, failure: Failure) -> Self {
         Self {
             rpc,
@@ -171,7 +171,7 @@ impl fmt::Display for CallError {
 }
 
 impl Failure {
-    /// The failure of a call that has to come before the one of the command.
+    /// Wraps the error of a preliminary call, such as the login, as a failure of the actual call.
     pub(crate) fn before_call(error: CallError) -> Self {
         match error.failure {
             failure @ Self::WrongMember(_) => failure,
@@ -196,5 +196,5 @@ impl Failure {
     }
 }
 
-// No `source`: tonic would return a status from the chain instead of this error.
+// `source` is not implemented, because tonic would then return a status from the chain instead of this error.
 impl std::error::Error for CallError {}

@@ -54,7 +54,7 @@ impl From<CallError> for Error {
         let error =
             match failure {
                 Failure::Settings(error) => error,
-                // etcdctl logs in when it creates its client.
+                // etcdctl logs in while creating its client, so a failed login gets its exit code for a bad connection.
                 Failure::LogIn(error) if !matches!(error.failure, Failure::Settings(_)) => {
                     Self::from(*error).etcdctl_code(exit::etcdctl::BAD_CONNECTION)
                 }
@@ -131,7 +131,7 @@ impl From<CallError> for Error {
     }
 }
 
-/// Without a response, a write may have been applied.
+/// The error for a call that got no response. For a write, the outcome is unknown.
 fn unanswered(access: Access, failed: String, hint: impl Into<Message>) -> Error {
     match access {
         Access::Read => Error::new(Kind::Unreachable, failed).hint(hint),
@@ -143,7 +143,7 @@ fn unanswered(access: Access, failed: String, hint: impl Into<Message>) -> Error
     }
 }
 
-/// There was a response, so that a write was probably applied.
+/// The error for a response that cannot be decoded. The server did respond, so a write was probably applied.
 fn unreadable(access: Access, failed: String, endpoint: Option<String>, message: &str) -> Error {
     let error = match access {
         Access::Read => Error::failed(failed),
@@ -203,7 +203,7 @@ fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) 
     let known = known(&failed, endpoint.as_deref(), message, rpc.path);
     let error = match (known, status.code()) {
         (Some(error), _) => error,
-        // The server gave up waiting, but the cluster may still agree.
+        // The server timed out, but the cluster may still commit the request, so treat it as unanswered.
         (None, code) if is_server_timeout(status) || rpc.endless && !refuses_request(code) => {
             unanswered(rpc.access, failed, show_state_hint()).cause(
                 Stage::Quorum,
@@ -232,7 +232,7 @@ fn go_message(rpc: Rpc, status: &Status) -> String {
     message.to_owned()
 }
 
-/// The server does not have the call, or not for this request.
+/// The error for gRPC's `Unimplemented`: the server does not support the call, or this form of it.
 fn unimplemented(rpc: Rpc, failed: String, endpoint: Option<String>, message: &str) -> Error {
     let error = Error::failed(failed);
     let is_missing = ["unknown method", "unknown service"]

@@ -1,4 +1,4 @@
-//! Makes a call: gives `attempts.rs` the members, and sends the request to those that it chooses.
+//! Makes a call: `attempts.rs` chooses the members, and this module sends the request to them.
 
 pub(crate) mod attempts;
 pub(crate) mod call_error;
@@ -39,7 +39,7 @@ pub(crate) type Outcome = Result<Response<Body>, CallError>;
 /// tonic's encoder allocates at least this for each request.
 const ENCODER_BUFFER: usize = 8 * 1024;
 
-/// Time without a response after which a small read may be lost.
+/// A small read that is forwarded to the leader is resent after this time without a response, because it may be lost.
 const LOST_AFTER: Duration = Duration::from_millis(500);
 
 impl Connection {
@@ -78,7 +78,7 @@ impl Connection {
 
     async fn send_confirmed(&self, request: Request<Body>, rpc: Rpc) -> Outcome {
         let (head, body) = request.into_parts();
-        if rpc.endless && !rpc.in_pieces {
+        if rpc.endless && !rpc.in_chunks {
             let requests = StreamRequests::new(body).await;
             let send = self.first_answer(rpc, head, Content::Stream(requests));
             return self.adapt_to_kine(rpc, &[], Box::pin(send)).await;
@@ -89,7 +89,7 @@ impl Connection {
             .map_err(|_| CallError::local(rpc, Failure::Settings(session::too_large(rpc))))?;
         let mut body = body.to_bytes();
         if body.len() < ENCODER_BUFFER / 2 {
-            // Frees the encoder's buffer while the call waits.
+            // Copy a small request, so that the encoder's larger buffer is freed while the call waits.
             body = Bytes::copy_from_slice(&body);
         }
         let mut head = head;
@@ -116,7 +116,7 @@ impl Connection {
             retries: self.retries(),
             deadline: self.deadline.renewed().or(self.command_timeout()),
             is_parallel: !is_stream && (rpc.access == Access::Read || rpc.is_repeatable),
-            // A lock must survive a restart of its only member.
+            // Keep retrying while all members are down, because a lock must survive a restart of a single-member cluster.
             waits_for_members: rpc.is_repeatable && self.shared.cluster.is_known(),
         };
         let call = Call {
@@ -182,13 +182,13 @@ impl Members for Call<'_> {
     }
 
     fn failed(&self, error: &CallError, next: &str) {
-        // `wait_for_call` only reports members that keep the call.
+        // `wait_for_call` reports only calls that hang, so report here when a missing leader causes repeated refusals.
         let is_slow = self.since.elapsed() > self.connection.dial_timeout() / 2;
         if is_slow && self.connection.is_native() && error.is(ServerError::NoLeader) {
             let reason = MemberState::NoLeader.description();
             self.connection.report_waiting(self.rpc, &reason);
         }
-        // The reasons of endpoints that cannot be reached were printed while dialling.
+        // Skip unreachable endpoints, because their errors were already logged while dialling.
         if !error.is_unreachable() {
             let at = error.endpoint().map(|endpoint| format!(" at {endpoint}"));
             let (at, reason) = (at.unwrap_or_default(), error.failure.reason());
@@ -222,7 +222,7 @@ impl Call<'_> {
 
     async fn exchange_once(&self, live: &OpenSession) -> Outcome {
         let rpc = self.rpc;
-        // `wait_for_call` ends calls with a soft deadline.
+        // Set no limit here for a soft deadline, because `wait_for_call` enforces it.
         let deadline = if self.connection.deadline.is_soft() {
             Deadline::never()
         } else {
@@ -237,7 +237,7 @@ impl Call<'_> {
             live.session
                 .call(request, live.token.value.clone(), deadline)
         };
-        if rpc.access == Access::Write || rpc.in_pieces {
+        if rpc.access == Access::Write || rpc.in_chunks {
             let begun = async { begin(send().await?).await };
             let begun = deadline.limit(begun).await;
             return begun.unwrap_or_else(|| Err(live.session.timeout(rpc, deadline, true)));
@@ -254,7 +254,7 @@ impl Call<'_> {
     }
 }
 
-/// Reads a whole response, so that one that breaks off can be requested elsewhere.
+/// Buffers the whole response, so that the call can be retried elsewhere if the response breaks off.
 async fn read_whole(answer: Response<Body>) -> Outcome {
     let (head, mut body) = answer.into_parts();
     let mut frames = Vec::new();
@@ -264,12 +264,12 @@ async fn read_whole(answer: Response<Body>) -> Outcome {
         };
         frames.push(Ok::<Frame<Bytes>, CallError>(frame.map_err(inner_error)?));
     }
-    // An iterator frees each frame when it has been read.
+    // Use an iterator, so that each frame is freed once it has been read.
     let body = Body::new(StreamBody::new(stream::iter(frames)));
     Ok(Response::from_parts(head, body))
 }
 
-/// Reads the first frame of a response. Over TLS etcd sends a refusal only after the headers.
+/// Waits for the first frame of a response, because over TLS etcd sends a refusal only after the headers.
 async fn begin(answer: Response<Body>) -> Outcome {
     let (head, mut body) = answer.into_parts();
     let first = body.frame().await.transpose().map_err(inner_error)?;
@@ -288,7 +288,7 @@ fn inner_error(status: Status) -> CallError {
 /// second one only after a response.
 struct StreamRequests {
     first: Option<Bytes>,
-    /// The number of the latest attempt, and its later requests.
+    /// The number of the latest attempt, and the requests after the first. Only the latest attempt may read them.
     rest: Arc<Mutex<(u32, Body)>>,
 }
 

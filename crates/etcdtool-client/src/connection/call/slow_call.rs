@@ -21,15 +21,15 @@ use crate::connection::session::Session;
 use crate::kv::RangeRequest;
 use crate::rpc::{self, Rpc};
 
-/// Interval between two requests for the state during the same call.
+/// Interval between two probes of the member's state during one call.
 const INTERVAL: Duration = Duration::from_secs(1);
 
-/// A member reports that it works, but not on which request. So a call waits for at most this many times its soft limit.
-const PATIENCE: u32 = 10;
-/// The same for a call that goes through the whole database: an hour by default.
-const LONG_PATIENCE: u32 = 720;
+/// A call waits at most this many times its soft timeout, because a busy member may be working on other requests.
+const TIMEOUT_FACTOR: u32 = 10;
+/// Replaces `TIMEOUT_FACTOR` for calls that scan the whole database. This gives an hour by default.
+const LONG_TIMEOUT_FACTOR: u32 = 720;
 
-/// The state of the member at the other end of the session; `None` if the session ends.
+/// Probes the state of the session's member; `None` if the session ends.
 pub(crate) async fn ask(
     connection: &Connection,
     session: &Session,
@@ -38,7 +38,7 @@ pub(crate) async fn ask(
 ) -> Option<MemberState> {
     let deadline = Deadline::after(within);
     let ask_status = session.ask(rpc::STATUS_WITH_LEADER, (), token.clone(), deadline);
-    // The members as this one knows them: this needs neither a majority nor the store.
+    // Also request the member's local member list, which needs neither a quorum nor the store.
     let ask_members = session.ask::<_, PbMemberListResponse>(
         rpc::MEMBER_LIST,
         MemberListRequest::default(),
@@ -62,9 +62,9 @@ pub(crate) async fn ask(
             Failure::Deadline { .. } if members.as_ref().is_err_and(|it| is_late(it)) => {
                 return Some(MemberState::Silent);
             }
-            // A large deletion locks the store.
+            // Only the status timed out, so the store is locked, as during a large deletion.
             Failure::Deadline { .. } => return Some(MemberState::Busy),
-            // The member checks for a leader before it checks the user.
+            // The member checks for a leader before it checks the user, so any other refusal means that it has one.
             Failure::Status(_) => MemberState::Undecided {
                 behind: 0,
                 applied: 0,
@@ -77,7 +77,7 @@ pub(crate) async fn ask(
     }
     let request = RangeRequest::for_health_key(false);
     let read = session.ask::<_, PbRangeResponse>(rpc::RANGE, request, token, deadline);
-    // A refusal, for example for a missing permission, also comes only after the cluster has agreed.
+    // A refusal, such as a missing permission, also proves a quorum, because it comes only after the cluster has agreed.
     let agrees = match read.await {
         Ok(_) => true,
         Err(error) => {
@@ -96,8 +96,8 @@ pub(crate) async fn ask(
 }
 
 impl Connection {
-    /// Waits for a call at a member. If the call takes long, asks the member for its state, again and again. A soft deadline
-    /// ends a call that makes no progress, and any other much later.
+    /// Waits for a call, and keeps probing the member's state if the call is slow. A soft deadline ends the call only if the
+    /// member makes no progress; otherwise the deadline is extended by `TIMEOUT_FACTOR`.
     pub(crate) async fn wait_for_call<T>(
         &self,
         rpc: Rpc,
@@ -111,13 +111,17 @@ impl Connection {
         }
         let mut call = pin!(call);
         let (mut pause, mut found) = (self.slow_call_threshold(), None::<MemberState>);
-        let times = if rpc.is_long { LONG_PATIENCE } else { PATIENCE };
+        let times = if rpc.is_long {
+            LONG_TIMEOUT_FACTOR
+        } else {
+            TIMEOUT_FACTOR
+        };
         let latest = Deadline::after(deadline.allowed().saturating_mul(times));
         let mut limit = deadline;
         loop {
             let request = async {
                 tokio::time::sleep(pause).await;
-                // Boxed, since most calls end before this request.
+                // Boxed to keep the future small, because most calls finish before this probe.
                 Box::pin(ask(self, session, token.value.clone(), pause)).await
             };
             tokio::select! {
@@ -144,8 +148,7 @@ impl Connection {
         }
     }
 
-    /// Time without a response before the state of the member is requested. Time is left to notice that the member is
-    /// silent.
+    /// How long to wait for a response before probing the member. Leaves enough time to notice that the member is silent.
     pub(crate) fn slow_call_threshold(&self) -> Duration {
         let third = self.deadline.left().map_or(Duration::MAX, |left| left / 3);
         (self.dial_timeout() / 2).min(third)
@@ -160,9 +163,9 @@ impl Connection {
     /// Whether the connected server responds in time, and does not report that it has no leader.
     pub(crate) async fn has_leader(&self, within: Duration) -> bool {
         match self.ask_status(within).await {
-            // kine has neither a leader nor a term.
+            // kine reports neither a leader nor a term, so accept term 0.
             Some(Ok(status)) => status.leader != 0 || status.raft_term == 0,
-            // Newer versions return the status only to some users.
+            // Newer versions return the status only to some users, so accept a refusal.
             Some(Err(error)) => error.is_refusal(),
             None => false,
         }
@@ -173,13 +176,13 @@ impl Connection {
         self.ask_status(within).await?.ok()
     }
 
-    /// Whether the server is known to be no gRPC proxy, whose list of members has no header.
+    /// Whether the connected server is certainly a member, and not etcd's gRPC proxy, whose member list has no header.
     pub async fn is_member(&self, within: Duration) -> bool {
         let list = self.ask_members(within).await;
         list.is_some_and(|list| list.header.is_some())
     }
 
-    /// Whether the connected server is known to be that proxy.
+    /// Whether the connected server is certainly etcd's gRPC proxy.
     pub async fn is_proxy(&self, within: Duration) -> bool {
         let list = self.ask_members(within).await;
         list.is_some_and(|list| is_of_proxy(&list))

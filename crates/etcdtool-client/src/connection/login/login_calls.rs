@@ -31,7 +31,7 @@ fn has_code(error: &CallError, code: Code) -> bool {
     matches!(&error.failure, Failure::Status(status) if status.code() == code)
 }
 
-/// prost's `Debug` would show the password.
+/// `Debug` is skipped, because it would show the password.
 #[derive(Clone, PartialEq, Message)]
 #[prost(skip_debug)]
 struct AuthenticateRequest {

@@ -32,7 +32,7 @@ use crate::{ConnectionSettings, Identity, Secret};
 /// Maximum time to wait for the log-in of another connection, and for a member to accept a token.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Time for a password file to be written completely, after its password was refused.
+/// How long to wait before rereading a password file after a refusal, in case the file is still being written.
 const TIME_TO_WRITE: Duration = Duration::from_secs(1);
 
 /// The log-in that the connections of a command share.
@@ -46,13 +46,13 @@ pub struct Login {
 #[derive(Default)]
 struct Latest {
     token: Token,
-    /// `None` without a cache, and once it has failed.
+    /// The token cache; `None` if there is none, or after it has failed.
     cache: Option<(TokenFile, Reporter)>,
     is_cache_read: bool,
-    /// Whether a member may lack the token.
+    /// Whether the next connection must log in again, because a member may not have the token.
     is_outdated: bool,
     refusal: Option<(Instant, CallError)>,
-    /// The password of the last log-in.
+    /// The password of the last successful login.
     accepted: Option<SecretString>,
 }
 
@@ -99,18 +99,18 @@ impl Login {
         matches!(self.identity, Some(Identity::User { .. }))
     }
 
-    /// Whether the file of the token has changed, so that a refused token may be replaced.
+    /// Whether the token file has changed since the start, so that a refused token can be replaced.
     pub(crate) fn has_renewed_token(&self) -> bool {
         matches!(&self.identity, Some(Identity::Token(token)) if token.is_renewed())
     }
 
-    /// Whether the cluster ignores the user, and that has not been reported yet.
+    /// Whether to warn that the user is ignored because authentication is off. Returns true only once.
     pub(crate) fn warns_about(&self, token: &Token) -> bool {
         let is_ignored = self.has_user() && token.value.is_none();
         is_ignored && !self.has_warned.swap(true, Ordering::Relaxed)
     }
 
-    /// A token that is newer than `old`: that of another connection if the member accepts it, else a new one.
+    /// Returns a token newer than `old`. Reuses another connection's token if the member accepts it, and otherwise logs in.
     pub(crate) async fn newer_than(
         &self,
         old: &Token,
@@ -132,7 +132,7 @@ impl Login {
             None => deadline.capped(TIMEOUT).limit(self.turn.lock()).await,
         };
         if let Some(token) = self.latest_after(old) {
-            // Other connections need not wait while this member checks the token.
+            // Release the lock, so that other connections need not wait while this member checks the token.
             drop(turn);
             let deadline = deadline.capped(TIMEOUT);
             if accepts_token(session, token.value.clone(), deadline).await {
@@ -145,14 +145,14 @@ impl Login {
         let password = password.unwrap_or(&unknown);
         let answer = self.log_in(name, password, session, deadline).await;
         if password.is_renewed() {
-            // The cache is encrypted with the first password.
+            // Stop using the cache, because it is encrypted with the original password.
             self.lock().cache = None;
         }
         self.store(answer)
     }
 
-    /// Logs in with the current password. A file and the cluster do not change at the same moment: after a refusal, the
-    /// password of the last log-in is tried, and then the file once more.
+    /// Logs in with the current password. A password file and the cluster are never updated at the same moment, so after a
+    /// refusal this tries the last accepted password, and then rereads the file.
     async fn log_in(
         &self,
         name: &str,
@@ -188,7 +188,7 @@ impl Login {
         deadline: Deadline,
     ) -> Answer {
         let log_in = || authenticate(session, name, password.expose_secret(), deadline);
-        // Checking a password takes long on a busy member.
+        // Resend only after a quarter of the timeout, because checking a password is slow on a busy member.
         let token = Box::pin(repeated(deadline.allowed() / 4, log_in)).await?;
         self.lock().accepted = Some(password.clone());
         Ok(token)
@@ -219,7 +219,7 @@ impl Login {
         is_newer.then(|| latest.token.clone())
     }
 
-    /// Connections that waited for another one's log-in share its refusal.
+    /// The login refusal that occurred since `start`, so that connections waiting for that login do not repeat it.
     fn refusal_since(&self, start: Instant) -> Option<CallError> {
         let latest = self.lock();
         let (at, refusal) = latest.refusal.as_ref()?;
@@ -267,8 +267,8 @@ fn token_file(settings: &ConnectionSettings) -> Option<TokenFile> {
     let Some(Identity::User { name, password }) = &settings.identity else {
         return None;
     };
-    // The same address is another cluster behind each tunnel.
-    let via = settings.tunnel.as_ref().map(|tunnel| tunnel.place());
+    // Include the tunnel in the cache key, because the same address can be a different cluster behind each tunnel.
+    let via = settings.tunnel.as_ref().map(|tunnel| tunnel.cache_key());
     let endpoints = settings.endpoints.iter().map(Endpoint::as_str);
     let purpose = Purpose {
         user: name,

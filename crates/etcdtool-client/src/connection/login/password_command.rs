@@ -12,7 +12,7 @@ use crate::base::error::{Error, Result, Stage};
 use crate::base::prompt;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Between two checks whether the program has ended.
+/// How often to check whether the program has exited.
 const PAUSE: Duration = Duration::from_millis(5);
 
 #[derive(Clone, Debug)]
@@ -21,7 +21,7 @@ pub struct PasswordCommand {
     pub setting: &'static str,
     /// The program and its arguments. No shell is involved.
     pub words: Vec<String>,
-    /// The line of the config file, for errors.
+    /// The setting's location in the config file, for errors.
     pub place: String,
     pub allowed: Option<Duration>,
 }
@@ -51,7 +51,7 @@ impl PasswordCommand {
         thread::spawn(move || {
             if let Some(mut stdout) = stdout {
                 let _ = sender.send(prompt::first_line(&mut stdout));
-                // The program must not fail because its output has no reader.
+                // Drain the rest of the output, so that the program does not fail with a broken pipe.
                 let _ = io::copy(&mut stdout, &mut io::sink());
             }
         });

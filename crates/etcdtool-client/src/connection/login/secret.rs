@@ -12,7 +12,7 @@ pub struct Secret {
     first: SecretString,
     /// The file whose first line is the secret.
     file: Option<PathBuf>,
-    /// Clones share it.
+    /// The last value read, shared between clones.
     latest: Arc<Mutex<SecretString>>,
 }
 
@@ -25,10 +25,10 @@ impl Secret {
         }
     }
 
-    /// Reads the file again. While that is missing or empty, the latest value is returned.
+    /// Rereads the file. Returns the last value read if the file is missing or empty.
     pub fn read(&self) -> SecretString {
         let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
-        // A pipe can be read only once.
+        // Reread only regular files, because a pipe can be read only once.
         let file = self.file.as_deref().filter(|file| file.is_file());
         let line = file.and_then(|file| prompt::first_line_of(file).ok());
         if let Some(line) = line.filter(|line| !line.expose_secret().is_empty()) {
@@ -41,7 +41,7 @@ impl Secret {
         self.file.is_some()
     }
 
-    /// Whether the file has another secret than at the start.
+    /// Whether the secret in the file has changed since the start.
     pub(crate) fn is_renewed(&self) -> bool {
         self.read().expose_secret() != self.first.expose_secret()
     }

@@ -6,11 +6,11 @@ use super::{Transport, Tunnel};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::{printable, unix_word};
 
-/// The start-up files of a shell can print before the command does.
+/// Marks the start of the command's output, because the shell's startup files can print before it.
 const BEGIN: &str = "etcdtool-output-begins";
 
 impl Tunnel {
-    /// The output of a line for the shell of the SSH host.
+    /// Runs a shell command line on the SSH host, and returns its output.
     pub async fn run_on_host(&self, line: &str) -> Result<Vec<u8>> {
         let Transport::Ssh(ssh) = &self.transport else {
             return Err(Error::usage(format!(
@@ -36,7 +36,7 @@ impl Tunnel {
             .ok_or_else(|| Error::failed(message()))
     }
 
-    /// Reads a file, with sudo only if the user cannot. An error names `all` files that the user needs.
+    /// Reads a file on the SSH host, with sudo only if the user cannot read it. `all` lists every needed file, for the hint.
     pub async fn read_on_host(&self, path: &str, all: &[&str]) -> Result<Vec<u8>> {
         let word = unix_word(path);
         let line = format!("test -r {word} && exec cat {word}; exec sudo -n cat {word}");
@@ -83,7 +83,7 @@ impl Tunnel {
     }
 }
 
-/// An argument that matches only this path.
+/// Escapes a path for sudoers, so that it matches only itself.
 fn for_sudoers(path: &str) -> String {
     let escaped = path.chars().flat_map(|c| {
         r"*?[]!^:\,= #"

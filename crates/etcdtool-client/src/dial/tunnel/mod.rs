@@ -26,8 +26,8 @@ use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
 use crate::tls::Tls;
 
-/// All connections of a command share it. Its programs start with [`Tunnel::open`], start again after a failure, and end
-/// when it is dropped.
+/// The tunnel that all connections of a command share. Its programs start with [`Tunnel::open`], restart after a failure, and
+/// exit when it is dropped.
 pub struct Tunnel {
     via: Via,
     transport: Transport,
@@ -42,7 +42,7 @@ enum Transport {
 }
 
 impl Tunnel {
-    /// `keepalive_time` is the one that the user has set.
+    /// Creates a tunnel without opening it. `keepalive_time` is `None` unless the user set it.
     pub fn new(
         via: Via,
         record: KubeRecord,
@@ -75,8 +75,8 @@ impl Tunnel {
         }
     }
 
-    /// The tunnel, with kubectl's context: a text that differs for each cluster.
-    pub(crate) fn place(&self) -> String {
+    /// A string that identifies where the tunnel leads, including kubectl's context. Part of the token cache's key.
+    pub(crate) fn cache_key(&self) -> String {
         match &self.transport {
             Transport::Kube(kube) => format!("{} {:?}", self.via, kube.identity()),
             Transport::Ssh(_) => self.via.to_string(),
@@ -87,7 +87,7 @@ impl Tunnel {
         self.waited.get().copied().unwrap_or_default()
     }
 
-    /// A question before the first write, if kubectl's context can lead to another cluster than the recorded one.
+    /// Requires confirmation before the first write if kubectl's context may lead to a different cluster than the recorded one.
     pub(crate) fn protection(&self) -> Option<Protection> {
         match &self.transport {
             Transport::Kube(kube) => kube.protection(),
@@ -95,7 +95,7 @@ impl Tunnel {
         }
     }
 
-    /// Why the tunnel is not open now. A failure of all members proves nothing about them until this has returned none.
+    /// Why the tunnel is down; `None` if it works. Check this before concluding that all members are down.
     pub async fn problem(&self) -> Option<String> {
         let checked = match &self.transport {
             Transport::Ssh(ssh) => ssh.check().await,
@@ -108,20 +108,20 @@ impl Tunnel {
         ))
     }
 
-    /// Keeps ssh from prompting from now on: a program of the user reads the terminal, and would get the answer.
+    /// Stops ssh from prompting, because a user's program is about to read the terminal and would receive the answer.
     pub fn end_prompts(&self) {
         if let Transport::Ssh(ssh) = &self.transport {
             ssh.end_prompts();
         }
     }
 
-    /// Logs in, or finds the pods. It waits up to `patience` for a host or pods that are not there yet. Call it before any
-    /// deadline begins.
-    pub async fn open(&self, patience: Duration, reporter: &Reporter) -> Result<()> {
+    /// Logs in, or finds the pods. Waits up to `timeout` for a host or pods that are not up yet. Call it before
+    /// any deadline starts.
+    pub async fn open(&self, timeout: Duration, reporter: &Reporter) -> Result<()> {
         let start = Instant::now();
         let (opened, waited) = loop {
             let waited = start.elapsed();
-            let may_wait = waited < patience;
+            let may_wait = waited < timeout;
             let opened = match &self.transport {
                 Transport::Ssh(ssh) => ssh.open(reporter).await,
                 Transport::Kube(kube) => kube.open(may_wait, reporter).await,
@@ -131,12 +131,13 @@ impl Tunnel {
                     reporter.detail(&format!("waiting for the tunnel: {}", failure.message));
                     sleep(program::RETRY_DELAY).await;
                 }
-                opened => break (opened, waited.min(patience)),
+                opened => break (opened, waited.min(timeout)),
             }
         };
-        // The log-in that succeeds can prompt, and does not count. After a failure no time is left, so no refused one is repeated.
+        // Do not count the successful login, which may have prompted. A failure uses up all the time, so that a
+        // refused login is not repeated.
         self.waited
-            .get_or_init(|| if opened.is_ok() { waited } else { patience });
+            .get_or_init(|| if opened.is_ok() { waited } else { timeout });
         if opened.is_ok() {
             self.opened_in.get_or_init(|| start.elapsed());
         }
@@ -161,7 +162,7 @@ impl Tunnel {
         }
     }
 
-    /// The endpoint of a pod with today's name for its certificate: another pod may have replaced the first one.
+    /// The pod's endpoint with the current certificate name, which changes if another pod has replaced the original one.
     pub(super) fn current_endpoint(&self, endpoint: &Endpoint) -> Option<Endpoint> {
         match &self.transport {
             Transport::Kube(kube) if !endpoint.is_advertised() => kube.current_endpoint(endpoint),
@@ -205,7 +206,7 @@ impl Tunnel {
     }
 }
 
-/// Whether both lead to the same SSH host, perhaps under different aliases. In doubt, they do.
+/// Whether both tunnels lead to the same SSH host, perhaps under different aliases. Returns true if in doubt.
 pub(crate) async fn is_same_host(one: &Via, other: &Via) -> bool {
     let (Target::Ssh(first), Target::Ssh(second)) = (&one.target, &other.target) else {
         return false;
@@ -219,7 +220,7 @@ pub(crate) async fn is_same_host(one: &Via, other: &Via) -> bool {
     }
 }
 
-/// The endpoints that are on loopback of an SSH host, under the name that this host has for other machines.
+/// Rewrites endpoints on an SSH host's loopback to use the host's external name. Other endpoints are left out.
 pub(crate) async fn outside_endpoints(via: &Via, endpoints: &[Endpoint]) -> Vec<Endpoint> {
     let mut ports = Vec::new();
     for endpoint in endpoints {
@@ -234,7 +235,7 @@ pub(crate) async fn outside_endpoints(via: &Via, endpoints: &[Endpoint]) -> Vec<
         _ => None,
     };
     let host = match name.as_deref() {
-        // A forwarded port, such as that of a virtual machine.
+        // An SSH host on loopback is a forwarded port, as for a virtual machine, so it has no external name.
         None | Some("localhost" | "127.0.0.1" | "::1") => return Vec::new(),
         Some(name) if name.contains(':') => format!("[{name}]"),
         Some(name) => name.to_owned(),

@@ -1,4 +1,4 @@
-//! Runs the programs of a tunnel, and starts one again that has ended.
+//! Runs a tunnel's programs, and restarts them when they exit.
 
 use std::io;
 use std::process::Command;
@@ -18,19 +18,19 @@ pub(super) const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// Minimum time between a failed start and the next one.
 pub(super) const RETRY_DELAY: Duration = Duration::from_secs(1);
 const POLL_INTERVAL: Duration = Duration::from_millis(2);
-/// A program that is ready sooner needs nothing from the user.
+/// A starting program's output is shown only after this delay. One that is ready sooner needs nothing from the user.
 const RELAY_AFTER: Duration = Duration::from_secs(1);
 const SHOWN_LINES: usize = 4;
 
 /// A program that keeps running.
 pub(super) trait Daemon {
-    /// The way to connect through it.
+    /// The address for connecting through the program.
     type Address: Clone;
     const NAME: &'static str;
 
     /// Returns the process, and the time that it has to become ready.
     fn start(&self) -> io::Result<(BoundChild, Duration)>;
-    /// `None` until the process is ready.
+    /// The address to connect to; `None` until the process is ready.
     fn address(child: &BoundChild) -> Option<Self::Address>;
     /// Whether a process that was ready still runs but no longer works.
     fn is_broken(child: &BoundChild) -> bool;
@@ -47,7 +47,7 @@ enum State<A> {
     Stopped,
     Starting(BoundChild, Deadline),
     Ready(BoundChild, A),
-    /// With the earliest time of the next start.
+    /// The start failed; holds the earliest time for the next attempt.
     Failed(DialError, Instant),
 }
 
@@ -182,9 +182,9 @@ pub(super) async fn output(
     }
 }
 
-/// Whether ssh or kubectl has refused the user. Servers ban addresses, and lock accounts, after many such attempts.
+/// Whether ssh or kubectl refused the user. Repeating such attempts can get the address banned or the account locked.
 pub(super) fn is_refusal(message: &str) -> bool {
-    let signs = [
+    let patterns = [
         "Permission denied",
         "Host key verification",
         "authentication failures",
@@ -193,10 +193,10 @@ pub(super) fn is_refusal(message: &str) -> bool {
         "(Unauthorized)",
         "must be logged in",
     ];
-    signs.iter().any(|sign| message.contains(sign))
+    patterns.iter().any(|pattern| message.contains(pattern))
 }
 
-/// Whether waiting cannot help.
+/// Whether the failure is permanent, so that retrying cannot help.
 pub(super) fn is_lasting(message: &str) -> bool {
     is_refusal(message) || message.starts_with("cannot run ")
 }

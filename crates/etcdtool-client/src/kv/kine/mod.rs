@@ -1,8 +1,8 @@
-//! kine, which serves a part of etcd's API from an SQL database for k3s and k0s.
+//! Support for kine, which serves part of etcd's API from an SQL database for k3s and k0s.
 //!
-//! It answers some reads and writes wrongly, without an error. So these are answered here, with requests that it does support,
-//! and commands need not know about it. A server is asked whether it is kine only after a response without a cluster ID, or after
-//! the refusal of a feature: etcd gets no further call.
+//! kine silently gives wrong answers to some reads and writes. This module emulates them with requests that kine supports, so
+//! commands need no special cases. The check for kine runs only after a response without a cluster ID, or after an unsupported
+//! call, so etcd gets no extra call.
 
 mod put;
 mod range;
@@ -24,7 +24,7 @@ use crate::rpc::{self, Rpc};
 
 type Result<T> = std::result::Result<T, CallError>;
 
-/// Whether this is kine's list: it has one member with this name, and no IDs.
+/// Whether the member list comes from kine, which lists one member named `kine` with ID 0.
 pub fn is_of_kine(list: &PbMemberListResponse) -> bool {
     matches!(&list.members[..], [member] if member.id == 0 && member.name == "kine")
         && list.header.is_some()
@@ -67,14 +67,14 @@ impl Connection {
         self.shared.is_kine.get() == Some(&true)
     }
 
-    /// The result of `send`, or the one that etcd would give if the server is kine. `body` is the framed request.
+    /// Returns the result of `send`, or emulates etcd's result if the server is kine. `body` is the framed request.
     pub(crate) async fn adapt_to_kine(
         &self,
         rpc: Rpc,
         body: &[u8],
         send: impl Future<Output = Result<Response<Body>>>,
     ) -> Result<Response<Body>> {
-        // kine confirms a compaction that it does not make.
+        // Check before sending, because kine confirms a compaction without doing it.
         if rpc == rpc::COMPACT && self.is_native() {
             self.live(rpc, &self.endpoints()).await?;
             if self.is_kine().await {
@@ -134,7 +134,7 @@ impl Connection {
         )
     }
 
-    /// Makes a call as it is.
+    /// Sends a call directly, without adapting it to kine.
     async fn ask_kine<Q, A>(&self, rpc: Rpc, request: Q) -> Result<A>
     where
         Q: Message + 'static,

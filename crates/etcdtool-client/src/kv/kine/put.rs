@@ -12,7 +12,7 @@ use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::KeyRange;
 use crate::rpc;
 
-/// An attempt fails if another client changes the key meanwhile.
+/// The put is retried up to this limit, because it fails if another client changes the key meanwhile.
 const MAX_ATTEMPTS: usize = 20;
 
 #[derive(Clone, PartialEq, Message)]
@@ -32,7 +32,7 @@ pub(super) struct PutRequest {
 }
 
 impl Connection {
-    /// `was_confirmed`: kine has confirmed the plain write.
+    /// Emulates a put with a transaction. `was_confirmed` is true if kine has already confirmed the plain put.
     pub(super) async fn put_to_kine(
         &self,
         put: PutRequest,

@@ -20,12 +20,12 @@ use crate::rpc;
 
 const PAGE: i64 = 500;
 const PAGE_WITHOUT_VALUES: i64 = 10_000;
-/// The bounds of all keys. The databases store them as text.
+/// Bounds that cover all keys. They are text, because kine's databases store keys as text.
 const FIRST: &str = "\u{1}";
 const END: &str = "\u{10ffff}";
 
 impl Connection {
-    /// A range that kine can list and watch, with all keys of this one.
+    /// Widens `range` to one that kine can list and watch.
     pub(crate) async fn range_for_kine(&self, range: &KeyRange) -> Result<KeyRange> {
         let key = range.key();
         if range.is_single() {
@@ -33,11 +33,11 @@ impl Connection {
         }
         let slashes = key.iter().enumerate().filter(|(_, byte)| **byte == b'/');
         let directories =
-            slashes.filter_map(|(place, _)| Some(KeyRange::prefix(key.get(..=place)?)));
+            slashes.filter_map(|(index, _)| Some(KeyRange::prefix(key.get(..=index)?)));
         if let Some(directory) = directories.rev().find(|it| it.includes(range)) {
             return Ok(directory);
         }
-        // kine has keys of its own.
+        // kine always has keys of its own, so an empty result means that it cannot list this range.
         let all = KeyRange::between(FIRST, END);
         if !self.page(&all, all.key(), 0, 1, true).await?.kvs.is_empty() {
             return Ok(all);
@@ -74,7 +74,7 @@ impl Connection {
             let page = self
                 .page(&listed, &start, revision, size, keys_only)
                 .await?;
-            // Before 0.16.3 a key is matched as a pattern that ignores case.
+            // Before 0.16.3, kine matches a key as a case-insensitive pattern, so retry as a range if other keys came back.
             if range.is_single() && page.kvs.iter().any(|kv| kv.key != range.key()) {
                 let range_end = [range.key(), b"\0"].concat().into();
                 return Box::pin(self.range_of_kine(RangeRequest {
@@ -91,7 +91,7 @@ impl Connection {
             };
             let mut has_more = false;
             for kv in page.kvs {
-                // Before 0.16.3 a start that ends with a null byte is the key before.
+                // Skip keys already seen, because before 0.16.3 kine ignores the null byte at the end of the start key.
                 if kv.key < start {
                     continue;
                 }
@@ -119,7 +119,7 @@ impl Connection {
         Ok(result)
     }
 
-    /// A transaction that only reads.
+    /// Emulates a read-only transaction by running its reads one by one.
     pub(super) async fn ranges_of_kine(&self, txn: PbTxnRequest) -> Result<PbTxnResponse> {
         let mut result = PbTxnResponse {
             succeeded: true,
@@ -159,7 +159,7 @@ impl Connection {
             ..plain(range, start, revision)
         };
         match self.ask_kine(rpc::RANGE, request(keys_only)).await {
-            // Before 0.14.
+            // kine before 0.14 does not support `keys_only`, so read the values too.
             Err(error) if keys_only && error.is(ServerError::Unsupported) => {
                 self.ask_kine(rpc::RANGE, request(false)).await
             }
@@ -177,7 +177,7 @@ fn plain(range: &KeyRange, start: &[u8], revision: i64) -> RangeRequest {
     }
 }
 
-/// A bound of 0 is none.
+/// Whether the key's revisions are within the request's bounds. A bound of 0 means no bound.
 fn is_within_bounds(kv: &PbKeyValue, request: &RangeRequest) -> bool {
     let is_within = |value, min, max| value >= min && (max == 0 || value <= max);
     is_within(

@@ -8,10 +8,11 @@ use prost::Message;
 
 use super::pair::{KVS, number};
 use super::piece::{Piece, Run};
-use super::{Malformed, Trouble};
+use super::{DecodeFailure, Malformed};
 use crate::connection::wire::{FRAME, field};
 
-/// Maximum allocation for an announced length: the default limit of servers on a request. The rest follows as it arrives.
+/// The most bytes to preallocate for an announced length; about the servers' default request limit. Beyond it,
+/// the buffer grows as data arrives.
 const RESERVED: usize = 2 << 20;
 /// Field numbers of `RangeResponse` and `RangeStreamResponse`.
 const HEADER: u32 = 1;
@@ -28,7 +29,7 @@ pub struct RangeSummary {
     pub count: i64,
 }
 
-/// The position of the next byte. The numbers are the remaining bytes of the message.
+/// What the next byte belongs to. Each number is the bytes left in the message.
 #[derive(Clone, Copy, Debug)]
 enum DecoderState {
     Frame,
@@ -38,7 +39,7 @@ enum DecoderState {
 
 /// A part of the stream that is processed as a whole.
 enum Unit {
-    /// The length of a frame head or message head, and the position after it.
+    /// The length of a frame or message header, and the state after it.
     Step(usize, DecoderState),
     /// A field: its number, the offset of its content, and its end.
     Field(u32, usize, usize),
@@ -46,19 +47,19 @@ enum Unit {
 
 pub(super) struct Decoder {
     wrapped: bool,
-    most: usize,
-    place: DecoderState,
+    max_bytes: usize,
+    state: DecoderState,
     partial: BytesMut,
     summary: RangeSummary,
 }
 
 impl Decoder {
-    /// Decodes `RangeStreamResponse` messages if `wrapped`, else `RangeResponse`, of at most `most` bytes.
-    pub(super) fn new(wrapped: bool, most: usize) -> Self {
+    /// Decodes `RangeStreamResponse` messages if `wrapped`, else `RangeResponse`, of at most `max_bytes` bytes.
+    pub(super) fn new(wrapped: bool, max_bytes: usize) -> Self {
         Self {
             wrapped,
-            most,
-            place: DecoderState::Frame,
+            max_bytes,
+            state: DecoderState::Frame,
             partial: BytesMut::new(),
             summary: RangeSummary::default(),
         }
@@ -73,7 +74,7 @@ impl Decoder {
         &mut self,
         mut data: Bytes,
         pieces: &mut VecDeque<Piece>,
-    ) -> Result<(), Trouble> {
+    ) -> Result<(), DecodeFailure> {
         while !data.is_empty() {
             if self.partial.is_empty() {
                 let taken = self.take_whole(&data, pieces)?;
@@ -82,7 +83,7 @@ impl Decoder {
                 return Ok(());
             }
             let missing = self.missing()?;
-            // Otherwise the buffer would double again and again, and be copied each time.
+            // Reserve the space up front. Otherwise the buffer would keep doubling, with a copy each time.
             self.partial.reserve(missing.min(RESERVED));
             let part = data.split_to(missing.min(data.len()));
             self.partial.extend_from_slice(&part);
@@ -98,10 +99,14 @@ impl Decoder {
     }
 
     pub(super) fn is_between_messages(&self) -> bool {
-        matches!(self.place, DecoderState::Frame) && self.partial.is_empty()
+        matches!(self.state, DecoderState::Frame) && self.partial.is_empty()
     }
 
-    fn take_whole(&mut self, data: &Bytes, pieces: &mut VecDeque<Piece>) -> Result<usize, Trouble> {
+    fn take_whole(
+        &mut self,
+        data: &Bytes,
+        pieces: &mut VecDeque<Piece>,
+    ) -> Result<usize, DecodeFailure> {
         let mut taken = 0;
         let mut run = Run::default();
         loop {
@@ -120,9 +125,9 @@ impl Decoder {
                     self.pass(length);
                     taken += length;
                 }
-                Unit::Step(length, place) => {
+                Unit::Step(length, state) => {
                     pieces.extend(run.end(data, taken));
-                    self.place = place;
+                    self.state = state;
                     taken += length;
                 }
             }
@@ -132,8 +137,8 @@ impl Decoder {
     }
 
     /// The first unit in `rest`, or the minimum number of missing bytes.
-    fn unit(&self, rest: &[u8]) -> Result<Result<Unit, usize>, Trouble> {
-        match self.place {
+    fn unit(&self, rest: &[u8]) -> Result<Result<Unit, usize>, DecodeFailure> {
+        match self.state {
             DecoderState::Frame => self.message(rest),
             DecoderState::Wrapper(0) | DecoderState::Field(0) => {
                 Ok(Ok(Unit::Step(0, DecoderState::Frame)))
@@ -155,7 +160,7 @@ impl Decoder {
         }
     }
 
-    fn message(&self, rest: &[u8]) -> Result<Result<Unit, usize>, Trouble> {
+    fn message(&self, rest: &[u8]) -> Result<Result<Unit, usize>, DecodeFailure> {
         let Some((&[flag, a, b, c, d], _)) = rest.split_first_chunk::<FRAME>() else {
             return Ok(Err(FRAME - rest.len()));
         };
@@ -163,29 +168,29 @@ impl Decoder {
         if flag != 0 {
             return Err(Malformed.into());
         }
-        if length > self.most {
-            return Err(Trouble::TooLarge(length));
+        if length > self.max_bytes {
+            return Err(DecodeFailure::TooLarge(length));
         }
-        let place = if self.wrapped {
+        let state = if self.wrapped {
             DecoderState::Wrapper(length)
         } else {
             DecoderState::Field(length)
         };
-        Ok(Ok(Unit::Step(FRAME, place)))
+        Ok(Ok(Unit::Step(FRAME, state)))
     }
 
     /// The minimum number of bytes that the current unit lacks.
-    fn missing(&self) -> Result<usize, Trouble> {
+    fn missing(&self) -> Result<usize, DecodeFailure> {
         Ok(self.unit(&self.partial)?.err().unwrap_or(1))
     }
 
     fn pass(&mut self, length: usize) {
-        if let DecoderState::Field(left) = &mut self.place {
+        if let DecoderState::Field(left) = &mut self.state {
             *left = left.saturating_sub(length);
         }
     }
 
-    fn read(&mut self, tag: u32, mut content: &[u8]) -> Result<(), Trouble> {
+    fn read(&mut self, tag: u32, mut content: &[u8]) -> Result<(), DecodeFailure> {
         let known = &mut self.summary;
         match tag {
             HEADER => {

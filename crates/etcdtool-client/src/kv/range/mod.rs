@@ -27,12 +27,12 @@ use crate::kv::{GetRequest, RangeRequest};
 use crate::rpc::{self, Rpc};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Trouble {
+enum DecodeFailure {
     Malformed,
     TooLarge(usize),
 }
 
-impl From<Malformed> for Trouble {
+impl From<Malformed> for DecodeFailure {
     fn from(_: Malformed) -> Self {
         Self::Malformed
     }
@@ -74,7 +74,7 @@ pub struct RangeAnswer {
 }
 
 impl Connection {
-    /// Reads a range. The response may take this connection's time to begin, and each later part up to `timeout`.
+    /// Reads a range. The connection's deadline applies to the start of the response, and `timeout` to each later chunk.
     pub async fn range(
         &self,
         request: &GetRequest,
@@ -118,8 +118,8 @@ impl RangeAnswer {
                 let taken = self.decoder.take(data, &mut self.pieces);
                 taken.map_err(|trouble| {
                     self.unreadable(match trouble {
-                        Trouble::Malformed => MALFORMED.to_owned(),
-                        Trouble::TooLarge(length) => {
+                        DecodeFailure::Malformed => MALFORMED.to_owned(),
+                        DecodeFailure::TooLarge(length) => {
                             format!("{TOO_LARGE}: {length} bytes")
                         }
                     })
@@ -169,7 +169,7 @@ fn framed(rpc: Rpc, request: &GetRequest) -> http::Request<Body> {
         HeaderValue::from_static("application/grpc"),
     );
     headers.insert(header::TE, HeaderValue::from_static("trailers"));
-    // The response is read while it arrives.
-    framed.extensions_mut().insert(rpc.in_pieces());
+    // Stream the response instead of buffering it.
+    framed.extensions_mut().insert(rpc.in_chunks());
     framed
 }

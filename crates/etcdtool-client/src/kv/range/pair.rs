@@ -17,7 +17,7 @@ pub struct Pair<'a> {
     pub mod_revision: i64,
     /// Number of writes since the key was created.
     pub version: i64,
-    /// 0 for none.
+    /// The lease ID; 0 for none.
     pub lease: i64,
     /// The encoded field `kvs` of the response; empty if the pair has another source.
     pub wire: &'a [u8],
@@ -84,7 +84,7 @@ impl<'a> Pair<'a> {
     }
 }
 
-/// A field with a length before its bytes.
+/// Reads a length-prefixed field.
 pub(super) fn bytes<'a>(rest: &mut &'a [u8]) -> Result<&'a [u8], Malformed> {
     let length = decode_varint(rest)?;
     let length = usize::try_from(length).map_err(|_| Malformed)?;

@@ -1,4 +1,4 @@
-//! Keys that are read together.
+//! A chunk of encoded keys from a range response.
 
 use bytes::Bytes;
 use prost::encoding::{WireType, encode_key, encode_varint};
@@ -53,7 +53,7 @@ impl Piece {
         Ok(kept)
     }
 
-    /// Joins encoded keys from another source than a response, up to the first one with which they have `size` bytes.
+    /// Builds a chunk from encoded keys that did not come from a response. Stops as soon as it has at least `size` bytes.
     pub fn join<T: AsRef<[u8]>>(keys: impl IntoIterator<Item = T>, size: usize) -> Self {
         let mut piece = Self::default();
         let mut fields = Vec::new();

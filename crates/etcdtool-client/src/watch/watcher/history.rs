@@ -1,11 +1,11 @@
-//! Detects changes that a watch would miss: deletions at a compacted revision, and clusters that were restored.
+//! Detects changes that a watch would miss: deletions at a compacted revision, and restores of the cluster.
 //!
-//! A deletion at the very revision that was compacted is sent since etcd 3.6. Older members leave it out without an
-//! error. So a watch that must not miss it starts one revision earlier, at one that it has seen. If a member refuses
-//! that because its history begins at the next revision, the watch continues only if the member's version sends such
-//! deletions; else it ends as after any compaction.
+//! Since etcd 3.6, a deletion at exactly the compacted revision is sent. Older members silently drop it. So a
+//! watch that must not miss it starts one revision earlier, at a revision that it has already seen. If the
+//! member refuses because its history begins at the next revision, the watch continues only if the member's
+//! version sends these deletions. Otherwise it ends as after any compaction.
 //!
-//! A cluster that was restored from a snapshot has other changes under the revisions that were seen.
+//! A cluster that was restored from a snapshot reuses revisions that were already seen for different changes.
 
 use std::time::Duration;
 
@@ -20,12 +20,12 @@ use crate::kv::KeyRange;
 use crate::maintenance::status;
 use crate::watch::WatchResponse;
 
-/// Some patches of older versions send deletions too. Treating them as older costs a comparison of all keys. After an
-/// upgrade, a deletion that the older version left out is still missed.
+/// The first version that sends a deletion at the compacted revision. Some older patch releases do too; treating them as old
+/// costs a comparison of all keys. After an upgrade, a deletion that the older version dropped is still missed.
 const DELETIONS_SENT_SINCE: [u32; 2] = [3, 6];
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
-/// Events wait during a check.
+/// Kept short, because events are held up during a check.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(super) struct AtCompaction {
@@ -34,8 +34,8 @@ pub(super) struct AtCompaction {
 }
 
 impl Watcher {
-    /// Watches end, as after any compaction, if the member may leave out a deletion. Watches that continue after a lost
-    /// connection do so anyway, except in the drop-in.
+    /// Ends watches, as after any compaction, if the member may have dropped a deletion. Watches that resume after a lost
+    /// connection always do this, except in drop-in mode.
     pub fn require_all_events(&mut self) {
         self.needs_all_events = true;
     }
@@ -50,7 +50,7 @@ impl Watcher {
                 let is_same = member(status.header) == member(refusal.header);
                 is_same && version_numbers(&status.version)[..] >= DELETIONS_SENT_SINCE[..]
             }
-            // Another member may have more history.
+            // Reconnect instead of ending the watch, because another member may have more history.
             Err(error) if error.kind() == Kind::Unreachable => {
                 return self.reconnect(reconnect::ended()).await;
             }
@@ -60,7 +60,7 @@ impl Watcher {
             return Ok(());
         };
         match self.watch(watch) {
-            // The same stream, and so the same member.
+            // Request the watch again on the same stream, so that it goes to the member whose version was checked.
             Some(resumed) if sends_deletions => {
                 (resumed.is_exact, resumed.id) = (true, None);
                 self.confirmed_before = self.confirmed_before.min(watch);
@@ -75,7 +75,8 @@ impl Watcher {
         self.is_rolled_back
     }
 
-    /// Adds the header of a confirmation. A restore can raise the revision, which only the surplus shows.
+    /// Records the header of a watch confirmation, and schedules a rollback check if needed. If the surplus is tracked, each
+    /// reconnect needs one, because a restore that raises the revision shows only in the surplus.
     pub(super) fn note_state(&mut self, header: &PbResponseHeader) {
         let position = Position::from(header);
         let may_be_raised = self.loss.is_some() && self.furthest.min_surplus.is_some();
@@ -86,7 +87,7 @@ impl Watcher {
         }
     }
 
-    /// Finds out whether the whole cluster is behind, or only this member.
+    /// Fails if the whole cluster was rolled back, as opposed to only this member lagging.
     pub(super) async fn check_rollback(&mut self) -> std::result::Result<(), CallError> {
         let Some(watch) = self.watches.iter().flatten().next() else {
             return Ok(());
@@ -94,11 +95,11 @@ impl Watcher {
         let range = &watch.request.range;
         let mut now = Position::from(&current_state(&self.connection, range).await?);
         let has_surplus = self.furthest.min_surplus.is_some();
-        // Only the member's status shows whether a lower term is current.
+        // Read the full position, because only the member's status has the surplus and shows whether a lower term is current.
         if has_surplus || now.continues(&self.furthest) == Continuity::No(Break::Term) {
             let exact = Box::pin(Position::ask_for(&self.connection, range)).await;
             now = exact.map_err(|_| reconnect::ended())?;
-            // A known surplus would turn on the regular checks.
+            // Drop a surplus that was not tracked before, because it would turn on the periodic checks.
             now.min_surplus = now.min_surplus.filter(|_| has_surplus);
         }
         let missing = Box::pin(self.missing_write()).await;
@@ -107,7 +108,7 @@ impl Watcher {
         self.compare(&now, missing)
     }
 
-    /// A write that was seen, and that the cluster lacks.
+    /// Returns a witness with a write that the watcher has seen but the cluster does not have.
     async fn missing_write(&mut self) -> Result<Option<Witness>> {
         for witness in self.unchecked.iter().chain(&self.witness) {
             if witness.is_missing_in(&self.connection).await? {
@@ -128,12 +129,12 @@ impl Watcher {
         self.witness.as_ref()
     }
 
-    /// Only for a watch that is checked after a lost connection.
+    /// Records the message's newest writes, but only if the surplus is tracked, which enables the check after a reconnect.
     pub(super) fn keep_witness(&mut self, message: &Message) {
         if self.furthest.min_surplus.is_none() || message.response.fragment {
             return;
         }
-        // A proxy reconnects by itself, so a later write can be from another history already.
+        // Keep the old witness until the next check: a proxy reconnects silently, so newer writes may be from another history.
         if self.is_proxy == Some(true) && self.unchecked.is_none() {
             self.unchecked.clone_from(&self.witness);
         }
@@ -150,13 +151,14 @@ impl Watcher {
         );
     }
 
-    /// Fails if the cluster has another history than the events so far. A restore that raises the revision can look like a
-    /// compaction, so a caller that continues after one has to ask.
+    /// Fails if the cluster's history differs from the events seen so far. A restore that raises the revision can look like a
+    /// compaction, so call this before continuing after one.
     pub async fn check_history(&mut self, range: &KeyRange) -> Result<()> {
         Ok(self.check_briefly(range).await?)
     }
 
-    /// The time of the next regular check. It keeps the surplus up to date, and a proxy hides a restore by reconnecting itself.
+    /// When the next periodic check is due. Checks keep the surplus up to date, and detect a restore behind a proxy, which
+    /// reconnects silently.
     pub(super) fn next_check(&self) -> Option<Instant> {
         let is_needed = self.furthest.min_surplus.is_some() || self.is_proxy == Some(true);
         is_needed.then(|| self.checked + CHECK_INTERVAL)
@@ -170,12 +172,12 @@ impl Watcher {
         }
     }
 
-    /// The stream itself shows whether the member has failed.
+    /// Checks the history with a short timeout. Failed calls are ignored, because the stream itself detects a failed member.
     async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
         let ask = Position::ask_for(&self.connection, range);
         let now = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
         let mut missing = None;
-        // Without a proxy, another history needs a new connection, after which the writes are compared.
+        // Only a proxy needs this. Without one, a restore breaks the connection, and the writes are compared on reconnect.
         if self.is_proxy == Some(true) {
             let found = timeout(CHECK_TIMEOUT, Box::pin(self.missing_write())).await;
             missing = found.ok().and_then(Result::ok).flatten();
@@ -209,7 +211,7 @@ impl Watcher {
 }
 
 impl Watch {
-    /// Whether it was refused only because it started one revision earlier.
+    /// Whether the watch was refused as compacted only because it started one revision early.
     pub(super) fn is_at_compaction(&self, response: &WatchResponse) -> bool {
         let is_refused = response.canceled && response.compact_revision > 0;
         is_refused && !self.is_exact && response.compact_revision == self.resume_revision()

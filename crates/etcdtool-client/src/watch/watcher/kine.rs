@@ -1,4 +1,5 @@
-//! Watches at kine, which gets a range that it supports. Before 0.16.3 it also sends the past to a watch without a revision.
+//! Adapts watches to kine, which supports only some ranges. Before 0.16.3 it also sends past events to a watch
+//! without a revision.
 
 use super::{Watch, WatchNumber, Watcher};
 use crate::CallError;
@@ -46,7 +47,7 @@ impl Watch {
                 (kv.create_revision, kv.lease) = (0, 0);
                 kv.value.clear();
             }
-            // kine ignores filters.
+            // kine ignores event filters and may watch a wider range, so filter here.
             self.request.range.contains(&kv.key)
                 && self.request.excluded_type() != Some(event.r#type)
         });

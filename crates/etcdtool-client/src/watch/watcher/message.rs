@@ -13,7 +13,7 @@ pub struct Message {
     pub response: WatchResponse,
     /// The first revision that the watch had not seen before this message.
     pub next_revision: i64,
-    /// The same after this message. All events of a revision are in one message, unless revisions are divided.
+    /// The first unseen revision after this message. A revision's events are all in one message, unless revisions are divided.
     pub next_after: i64,
     /// The server's reason, if the stream itself has ended.
     pub failure: Option<String>,
@@ -81,7 +81,7 @@ pub(super) fn revision(event: &Event) -> i64 {
     event.kv.as_ref().map_or(0, |kv| kv.mod_revision)
 }
 
-/// Events of a revision that may continue in the next fragment.
+/// Buffered events of the last revision, which may continue in the next fragment.
 #[derive(Debug, Default)]
 pub(super) struct Fragments(Vec<Event>);
 

@@ -1,5 +1,4 @@
-//! Watches on one stream. When their member fails, they continue at another one: no event is lost, and none comes
-//! twice.
+//! Runs watches on one stream. If the member fails, they resume at another one without losing or repeating events.
 
 mod history;
 mod kine;
@@ -39,7 +38,7 @@ pub type WatchNumber = usize;
 /// The server's ID for a refused watch, and for progress notifications to all watches.
 const NO_ID: i64 = -1;
 
-/// The size from which on a message is divided between its revisions.
+/// Larger messages are split at revision boundaries.
 const MAX_MESSAGE: usize = 32 << 20;
 
 pub struct Watcher {
@@ -47,20 +46,20 @@ pub struct Watcher {
     all: Connection,
     connection: Connection,
     cluster: Option<u64>,
-    /// The latest state of the cluster.
+    /// The furthest cluster position seen so far.
     furthest: Position,
-    /// Whether the member is behind that state: it lags, or the cluster was restored from a snapshot.
+    /// Whether the member may be behind `furthest`: it lags, or the cluster was restored from a snapshot.
     is_behind: bool,
     is_rolled_back: bool,
     witness: Option<Witness>,
-    /// Behind a proxy, the first witness that was replaced since the last check.
+    /// Behind a proxy, the oldest witness that has been replaced without being checked.
     unchecked: Option<Witness>,
-    /// The last regular comparison with that state.
+    /// When the cluster was last compared with `furthest`.
     checked: Instant,
     is_kine: bool,
     /// What to do behind etcd's gRPC proxy (`proxy.rs`).
     proxy_care: ProxyCare,
-    /// Whether the server is that proxy; none until it was asked.
+    /// Whether the server is etcd's gRPC proxy; `None` until checked.
     is_proxy: Option<bool>,
     /// Whether watches end rather than miss a deletion (`history.rs`).
     needs_all_events: bool,
@@ -73,8 +72,7 @@ pub struct Watcher {
     /// All watches before this one are confirmed or have ended. It saves a search through thousands of watches for
     /// each message.
     confirmed_before: WatchNumber,
-    /// The watch that was requested last and is not confirmed yet. There is at most one, since a confirmation does not
-    /// name its request.
+    /// The watch that awaits confirmation. Only one is requested at a time, because a confirmation does not identify its request.
     requested: Option<WatchNumber>,
     /// Number of progress requests to send.
     progress_requests: usize,
@@ -97,21 +95,21 @@ struct Watch {
     /// The revision at which a watch of new events began.
     began: i64,
     was_confirmed: bool,
-    /// Progress up to this revision may respond to a request that was sent before this watch (`progress.rs`).
+    /// Ignore progress up to this revision, because it may answer a request sent before this watch existed (`progress.rs`).
     uncovered_until: i64,
     /// Whether the member sends all events of the next revision (`history.rs`).
     is_exact: bool,
-    /// Whether it was refused once although the user may be allowed to watch.
+    /// Whether a "permission denied" was already retried once, in case it meant an expired token.
     was_denied: bool,
     fragments: Fragments,
-    /// The number of events of the next revision that were returned, if revisions are divided.
+    /// How many events of `next_revision` were already returned, if revisions are divided.
     returned: usize,
-    /// The number of those that a new stream has yet to repeat.
+    /// How many already returned events a new stream will send again. They are skipped.
     repeated: usize,
 }
 
 impl Watcher {
-    /// Nothing is sent before [`Watcher::next`].
+    /// Creates a watcher. Nothing is sent until [`Watcher::next`] is called.
     pub fn new(connection: Connection, reporter: Reporter, policy: RetryPolicy) -> Self {
         Self {
             all: connection.clone(),
@@ -161,13 +159,14 @@ impl Watcher {
         self.connection.endpoint()
     }
 
-    /// Continues an earlier watch of a cluster with this state: the first connection is waited for like a lost one.
+    /// Resumes an earlier watch that saw the cluster at `position`. The first connection is then retried like a reconnect.
     pub fn expect_cluster(&mut self, position: &Position) {
         self.was_connected = true;
         self.furthest.advance(position);
     }
 
-    /// Returns revisions of any size in constant memory: all parts of a server's message but the last one have `fragment` set.
+    /// Lets a revision span several messages, so that any size needs constant memory. All parts of a server message except the
+    /// last have `fragment` set.
     pub fn divide_revisions(&mut self) {
         self.divides_revisions = true;
     }
@@ -230,12 +229,12 @@ impl Watcher {
             )),
             request => request,
         };
-        // An unconfirmed watch would get no progress notification.
+        // Request progress only once all watches are confirmed, because an unconfirmed watch would get no notification.
         let may_request_progress = self.requested.is_none() && request.is_none();
         let fragment_bytes = if self.divides_revisions {
             Some(MAX_FRAGMENT)
         } else {
-            // The drop-in prints each message as it was sent.
+            // Do not split in drop-in mode, which prints each message as it was sent.
             self.policy.is_native().then_some(MAX_MESSAGE)
         };
         let stream = match (&mut self.stream, request) {
@@ -251,7 +250,7 @@ impl Watcher {
                 self.requested = Some(number);
                 self.stream.insert(opened)
             }
-            // Confirmed watches always have a stream.
+            // Not expected, because confirmed watches always have a stream.
             (None, None) => return Ok(None),
         };
         while may_request_progress && self.progress_requests > 0 {
@@ -290,8 +289,8 @@ impl Watcher {
     fn unconfirmed(&mut self) -> Option<(WatchNumber, WatchRequest)> {
         while let Some(slot) = self.watches.get(self.confirmed_before) {
             if let Some(watch) = slot.as_ref().filter(|watch| watch.id.is_none()) {
-                // A watch of new events requests revision 0. With the next revision, later servers would send no
-                // progress before it exists.
+                // A new watch for future events requests revision 0. Given the next revision instead, newer servers would send no
+                // progress until that revision exists.
                 let revision = if watch.was_confirmed {
                     watch.resume_revision()
                 } else {
@@ -313,8 +312,8 @@ impl Watcher {
         None
     }
 
-    /// Finds the current revision for a watch of new events, so that it gets no older event after a reconnect. The
-    /// server's confirmation has only an approximate one.
+    /// Reads the current revision for a watch of new events, so that a reconnect does not deliver older events. The revision in
+    /// the server's confirmation is only approximate.
     async fn find_start(&mut self) -> std::result::Result<(), CallError> {
         let unconfirmed = self.unconfirmed();
         let Some((number, request)) = unconfirmed.filter(|(_, it)| it.revision == 0) else {
@@ -342,7 +341,7 @@ async fn current_state(
     let got = kv.get(range.for_reading().key(), Some(options)).await;
     let got = got.map_err(|error| {
         let mut error = CallError::of(rpc::RANGE, error);
-        // A watch needs more than this one key.
+        // Report the whole range as the missing permission, because the watch needs more than this one key.
         if let Failure::Denied(denied) = &mut error.failure {
             denied.needs = permission::to_read(range);
         }

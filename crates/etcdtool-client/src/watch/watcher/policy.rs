@@ -7,13 +7,13 @@ use tonic::Code;
 use crate::base::error::ServerError;
 use crate::{CallError, Failure};
 
-/// An election takes less than two seconds by default.
+/// Long enough for an election, which takes less than two seconds by default.
 const BRIEFLY: Duration = Duration::from_secs(10);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RetryPolicy {
-    /// Continues at any member that has a leader, and gives up when none was reached for this time. A watch that never
-    /// began does not wait for members, and at most 10 seconds for a leader.
+    /// Resumes at any member that has a leader, and gives up after `give_up_after` without one. A watch that has never connected
+    /// does not wait for unreachable members, and waits at most 10 seconds for a leader.
     Native { give_up_after: Option<Duration> },
     /// Waits forever for a member, but ends the watch if its member has no leader.
     Etcdctl,
@@ -36,7 +36,7 @@ impl RetryPolicy {
         self.limit(true).is_none_or(|limit| failing_for < limit)
     }
 
-    /// The time to find a member; `None` for any time.
+    /// How long to keep looking for a member; `None` for no limit.
     pub(super) fn limit(self, was_connected: bool) -> Option<Duration> {
         match self {
             Self::Etcdctl => None,
@@ -52,7 +52,7 @@ impl RetryPolicy {
             && (!is_transient_to_etcdctl(error) || error.is(ServerError::NoLeader))
     }
 
-    /// `was_reached` is whether a member has accepted a connection, also if the watch has not begun.
+    /// Whether to reconnect after `error`. `was_reached` is true if a member has accepted a connection, even if no watch began.
     pub(super) fn should_retry(
         self,
         error: &CallError,
@@ -76,7 +76,7 @@ fn is_transient_to_etcdctl(error: &CallError) -> bool {
     match &error.failure {
         Failure::Status(status) => match status.code() {
             Code::Unavailable | Code::Internal => true,
-            // A server that shuts down cancels its watches.
+            // Retry, because a server that is shutting down cancels its watches.
             Code::Cancelled => error.is(ServerError::WatchCanceled),
             _ => false,
         },
@@ -89,11 +89,11 @@ fn is_transient(error: &CallError) -> bool {
         Failure::Lost { .. } | Failure::Dial(_) => true,
         Failure::Status(_) | Failure::Http(_) => !error.refuses_request(),
         Failure::WrongMember(wrong) => wrong.is_of_same_cluster(),
-        // A log-in needs a majority, which may return.
+        // A login times out without a quorum, so retry in case the quorum returns.
         Failure::LogIn(error) => {
             is_transient(error) || matches!(error.failure, Failure::Deadline { .. })
         }
-        // Revisions of another cluster are unrelated.
+        // Do not retry. In particular, a watch cannot resume in another cluster, whose revisions are unrelated.
         Failure::WrongCluster(_)
         | Failure::Settings(_)
         | Failure::Deadline { .. }

@@ -1,6 +1,6 @@
-//! Advances the position of quiet watches, so that they resume after a compaction during which they were connected.
+//! Advances the position of idle watches, so that they can resume even if a compaction happened while they were connected.
 //!
-//! etcd's own progress notifications come every 10 minutes, and Kubernetes compacts every 5. So the watcher also requests them.
+//! etcd's own progress notifications come every 10 minutes, but Kubernetes compacts every 5. So the watcher also requests them.
 
 use std::time::Duration;
 
@@ -10,15 +10,15 @@ use tokio::time::Instant;
 use super::{Watch, WatchNumber, Watcher};
 use crate::cluster::has_fix;
 
-/// Earlier members answer a request for progress also while events are still due.
+/// The first versions that send progress only after all earlier events. Older members can let it overtake events.
 const ORDERED_SINCE: [[u32; 3]; 3] = [[3, 4, 31], [3, 5, 13], [3, 6, 0]];
 const INTERVAL: Duration = Duration::from_secs(5);
-/// The interval doubles up to this while requests get no response, or none can be sent.
+/// The polling interval doubles up to this limit while requests go unanswered or cannot be sent.
 const MAX_INTERVAL: Duration = Duration::from_secs(300);
-/// Events wait while the status is requested.
+/// Kept short, because events are held up while the status is requested.
 const STATUS_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// The requests for progress on one stream.
+/// The state of progress polling on one stream.
 pub(super) struct Polling {
     pub(super) due: Instant,
     interval: Duration,
@@ -37,8 +37,8 @@ impl Polling {
 }
 
 impl Watcher {
-    /// Keeps the position of watches without events up to date. That causes no messages, and rules out
-    /// [`Watcher::request_progress`], whose responses look the same.
+    /// Polls for progress to keep idle watches up to date, without returning messages for it. Do not combine with
+    /// [`Watcher::request_progress`], because the responses cannot be told apart.
     pub fn follow_progress(&mut self) {
         self.polling = Some(Polling::new());
     }
@@ -71,7 +71,7 @@ impl Watcher {
         };
         polling.due = Instant::now() + polling.interval;
         polling.interval = MAX_INTERVAL.min(polling.interval * 2);
-        // The proxy logs each request for progress as an error, and old ones crash.
+        // Poll only real members, because the gRPC proxy logs each progress request as an error, and old versions crash.
         if polling.ordered_member.is_none() && self.connection.is_member(STATUS_TIMEOUT).await {
             let status = self.connection.status_of_member(STATUS_TIMEOUT).await;
             let status = status.filter(|status| has_fix(&status.version, &ORDERED_SINCE));
@@ -101,7 +101,7 @@ impl Watcher {
 
 impl Watch {
     fn advance_to(&mut self, revision: i64) {
-        // A confirmation can overtake the response to an earlier request, which does not cover this watch.
+        // Skip a new watch: its confirmation can overtake the response to an earlier progress request, which does not cover it.
         let is_covered = self.id.is_some() && revision > self.uncovered_until;
         if is_covered && self.returned == 0 && revision >= self.resume_revision() {
             self.next_revision = revision.saturating_add(1);

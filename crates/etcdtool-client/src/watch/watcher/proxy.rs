@@ -1,25 +1,25 @@
 //! Watches behind etcd's gRPC proxy, which can drop events without an error.
 //!
-//! A member sends past events in batches of 1,000 revisions, each with its current revision in the header. The proxy takes that
-//! revision for the position of the watch, merges the watch with one of another client, and drops the further batches. So the
-//! watcher begins again after each batch that can have a successor. It cannot notice the rare case that the proxy has first
-//! merged its watch with one that is behind, nor a watch that the proxy fails to resume.
+//! A member sends past events in batches of 1,000 revisions, each with the current revision in its header. The proxy mistakes
+//! that revision for the watch's position, merges the watch with another client's, and drops the remaining batches. So the
+//! watcher restarts the stream after each batch that may not be the last. Two cases cannot be detected: the rare one where the
+//! proxy first merged the watch with a lagging one, and a watch that the proxy fails to resume.
 
 use std::time::Duration;
 
 use super::message::revision;
 use super::{Message, Watcher};
 
-/// Events wait while the server is asked.
+/// Timeout for detecting the proxy. Events are held up meanwhile.
 const TIMEOUT: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProxyCare {
-    /// The server is not asked whether it is the proxy.
+    /// Do not check whether the server is the proxy.
     None,
-    /// For a caller that notices a missing event itself.
+    /// Restart the stream after each batch, without a warning. For callers that detect missing events themselves.
     Resume,
-    /// Also warns once of the case that cannot be noticed.
+    /// Like `Resume`, but also warn once that events can be dropped unnoticed.
     Warn,
 }
 
@@ -28,7 +28,7 @@ impl Watcher {
         self.proxy_care = care;
     }
 
-    /// Asks before the first response of a connection is read.
+    /// Checks whether the server is the gRPC proxy, before a connection's first response is read.
     pub(super) async fn check_for_proxy(&mut self) {
         if self.proxy_care == ProxyCare::None || self.is_proxy.is_some() || self.stream.is_none() {
             return;
@@ -41,7 +41,7 @@ impl Watcher {
                 "the endpoint is etcd's gRPC proxy, which can drop events without an error: connect to the members",
             );
         }
-        // With a filter, the proxy would hide a batch.
+        // Restart without the event filter, because it could hide a batch. `deliver` filters instead.
         if is_proxy
             && self
                 .watches

@@ -16,7 +16,7 @@ use crate::{CallError, Connection, Deadline, Failure, rpc};
 const PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(1);
 
-/// Number of status requests within the time limit, and the bounds of the interval between them.
+/// How many status probes fit into the retry limit, and the bounds of the interval between them.
 const STATUS_REQUESTS: u32 = 4;
 const SHORTEST_INTERVAL: Duration = Duration::from_millis(250);
 const LONGEST_INTERVAL: Duration = Duration::from_secs(5);
@@ -61,7 +61,7 @@ impl Watcher {
         };
         let connection = self.connection.clone();
         let interval = (limit / STATUS_REQUESTS).clamp(SHORTEST_INTERVAL, LONGEST_INTERVAL);
-        // Responses are read only here, so the time before this call does not count.
+        // Responses are read only here, so do not count the time before this call as silence.
         let earliest = Instant::now().checked_sub(interval);
         let mut last = earliest.map_or(self.last_response, |time| self.last_response.max(time));
         let response = tokio::select! {
@@ -88,11 +88,11 @@ impl Watcher {
         self.watches.iter().all(is_confirmed)
     }
 
-    /// The cluster's revision, if one member serves all watches and has applied that revision `within` this time.
+    /// The cluster's revision, if one member serves all watches and applies that revision before `within` has passed.
     pub async fn current_revision(&self, within: Duration) -> Option<i64> {
         let watch = self.watches.iter().flatten().next()?;
         let check = async {
-            // This member must respond first, because the read could go on to another one.
+            // Check this member first, because the read could fail over to another one.
             if !self.is_confirmed() || !self.connection.has_leader(within).await {
                 return None;
             }
@@ -116,7 +116,7 @@ impl Watcher {
         loss.error = error.clone();
         let (failing_for, attempts) = (loss.since.elapsed(), loss.attempts);
         loss.attempts += 1;
-        // Without any member, the first attempt fails at once.
+        // With no member reachable, the first attempt is not retried, so a second attempt means that one was reached.
         let was_reached = self.was_connected || attempts > 0;
         if !self
             .policy
@@ -126,15 +126,15 @@ impl Watcher {
         }
         let endpoint = error.endpoint.as_deref();
         if attempts == 0 {
-            let place = endpoint.unwrap_or("the cluster");
+            let server = endpoint.unwrap_or("the cluster");
             self.log(&format!(
-                "{error} at {place}: continuing at any member that answers"
+                "{error} at {server}: continuing at any member that answers"
             ));
         } else {
             self.all
                 .report_wait_to(&self.reporter, &error.clone().into());
         }
-        // A member that has lost the others still accepts connections.
+        // Avoid a member that returned an error, because one that is cut off from the others still accepts connections.
         self.connection = match &error.failure {
             Failure::Status(_) => self.all.elsewhere(endpoint),
             _ => self.all.clone(),
@@ -170,7 +170,7 @@ impl Watcher {
         self.was_connected = true;
     }
 
-    /// The drop-in prints this only with `--debug`.
+    /// Prints a status line; in drop-in mode only with `--debug`.
     fn log(&self, message: &str) {
         if self.policy.is_native() {
             self.reporter.status(message)
@@ -194,7 +194,7 @@ impl Watcher {
                 "was the cluster restored, or created again? Then read the keys again: its revisions are not those that were seen",
             );
         }
-        // The revisions of a restored cluster are of no use.
+        // Do not suggest resuming in a restored cluster, because the old revisions mean nothing there.
         let is_impossible = matches!(error.failure, Failure::Settings(_));
         let error = Error::from(error);
         let mut next = self.watches.iter().flatten().map(Watch::resume_revision);
@@ -215,7 +215,7 @@ async fn silence(connection: &Connection, last: &mut Instant, interval: Duration
         match Box::pin(connection.is_answering(interval)).await {
             Some(true) => *last = Instant::now(),
             Some(false) => return,
-            // Dialling has a timeout of its own.
+            // There is no connection yet. Keep waiting, because dialling has its own timeout.
             None => sleep(interval).await,
         }
     }
@@ -230,7 +230,7 @@ pub(super) fn ended() -> CallError {
     lost_stream("the server has ended the stream".to_owned())
 }
 
-/// A new connection logs in again.
+/// Turns a rejected token into `Unavailable`, so that the watcher reconnects and logs in again.
 pub(super) fn token_refused(reason: &str) -> CallError {
     CallError::local(rpc::WATCH, Failure::Status(Status::unavailable(reason)))
 }

@@ -16,7 +16,7 @@ impl Watcher {
         self.ready.drain(..)
     }
 
-    /// An error means that the stream is unusable.
+    /// Handles one response. An error means that the stream is unusable.
     pub(super) fn handle(&mut self, response: WatchResponse) -> Result<(), CallError> {
         if response.created {
             return match self.requested.take() {
@@ -34,11 +34,11 @@ impl Watcher {
             }
             return Ok(());
         }
-        // A watch that has just ended may still get responses.
+        // Ignore unknown IDs, because a watch that has just ended may still get responses.
         let Some(number) = self.number_of(response.watch_id) else {
             return Ok(());
         };
-        // Otherwise the gRPC proxy keeps the ended watch, and attaches the next one of the range to it.
+        // Cancel the ended watch explicitly. Otherwise the gRPC proxy keeps it, and attaches the range's next watch to it.
         if let Some(stream) = self.stream.as_ref().filter(|_| response.canceled) {
             stream.cancel(response.watch_id);
         }
@@ -77,9 +77,9 @@ impl Watcher {
     /// Handles the response to the request for a watch.
     fn confirm(&mut self, number: WatchNumber, response: WatchResponse) -> Result<(), CallError> {
         let header = response.header.unwrap_or_default();
-        // The gRPC proxy makes up the confirmation of a watch that it shares: the header has no facts about the cluster.
+        // The gRPC proxy fakes the confirmation of a shared watch, so that header must not be used to check the cluster.
         let is_shared = header.cluster_id == 0;
-        // Revisions of another cluster are unrelated to those that were seen.
+        // Fail if the cluster has changed, because its revisions are unrelated to those already seen.
         if !is_shared && self.policy.is_native() {
             let cluster = *self.cluster.get_or_insert(header.cluster_id);
             if cluster != header.cluster_id {
@@ -116,14 +116,14 @@ impl Watcher {
         watch.was_confirmed = true;
         watch.uncovered_until = if has_polled { header.revision } else { 0 };
         if watch.began == 0 {
-            // The event of this revision may still come: later servers read the revision after creating the watch.
+            // Include the header's revision: newer servers read it after creating the watch, so its event may still come.
             watch.began = header.revision;
         }
         Ok(())
     }
 
-    /// Whether a new log-in may help. Older servers report an expired token as a missing permission. That is tried once
-    /// for each watch, and only if the token was valid for another one.
+    /// Whether logging in again may help. Older servers report an expired token as a missing permission, so that error is retried
+    /// once per watch, but only if the token worked for another watch.
     fn may_log_in_again(&mut self, number: WatchNumber, reason: &str) -> bool {
         if !self.policy.is_native() {
             return false;
@@ -146,8 +146,7 @@ impl Watcher {
         is_new && self.connection.has_user()
     }
 
-    /// Passes a progress notification on to all confirmed watches. It may have overtaken events, so it does not move
-    /// them.
+    /// Forwards a progress notification to all confirmed watches. It may have overtaken events, so positions are not advanced.
     fn notify_all(&mut self, response: &WatchResponse) {
         for (number, watch) in self.watches.iter().enumerate() {
             if let Some(watch) = watch.as_ref().filter(|watch| watch.id.is_some()) {
@@ -168,7 +167,7 @@ impl Watcher {
     fn number_of(&self, id: i64) -> Option<WatchNumber> {
         let has_id =
             |watch: &Option<Watch>| watch.as_ref().is_some_and(|watch| watch.id == Some(id));
-        // The server numbers the watches of a stream in the same way, unless some have ended.
+        // Try the ID as an index first, because the server numbers watches as we do, unless some have ended.
         let likely = WatchNumber::try_from(id).ok();
         likely
             .filter(|&number| self.watches.get(number).is_some_and(has_id))

@@ -1,4 +1,4 @@
-//! Checks that only the current user can access folder and files of the cache.
+//! Checks that only the current user can access the cache's folder and files.
 
 use std::fs::{self, DirBuilder, Metadata};
 use std::io;
@@ -13,7 +13,7 @@ pub(super) fn make(folder: &Path) -> Result<(), Unusable> {
     #[cfg(unix)]
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     let made = builder.create(folder);
-    // The next check has the better message for other problems.
+    // Check the folder before reporting a failure to create it, because the check has better messages.
     if is_there(folder)? {
         return Ok(());
     }
@@ -21,38 +21,38 @@ pub(super) fn make(folder: &Path) -> Result<(), Unusable> {
 }
 
 pub(super) fn is_there(folder: &Path) -> Result<bool, Unusable> {
-    let Some(found) = look(folder)? else {
+    let Some(found) = metadata_of(folder)? else {
         return Ok(false);
     };
     if !found.is_dir() {
-        return Err(in_the_way(folder, "is not a directory"));
+        return Err(blocked_by(folder, "is not a directory"));
     }
-    only_ours(folder, &found, "chmod 700")?;
+    check_private(folder, &found, "chmod 700")?;
     Ok(true)
 }
 
-/// Whether the file exists. Nobody else can replace it later, since the folder belongs to the user.
+/// Whether the file exists; fails unless it is private. Other users cannot swap it later, because the folder is private too.
 pub(super) fn is_own_file(path: &Path) -> Result<bool, Unusable> {
-    let Some(found) = look(path)? else {
+    let Some(found) = metadata_of(path)? else {
         return Ok(false);
     };
     if !found.is_file() {
-        return Err(in_the_way(path, "is not a regular file"));
+        return Err(blocked_by(path, "is not a regular file"));
     }
-    only_ours(path, &found, "rm")?;
+    check_private(path, &found, "rm")?;
     Ok(true)
 }
 
-fn look(path: &Path) -> Result<Option<Metadata>, Unusable> {
+fn metadata_of(path: &Path) -> Result<Option<Metadata>, Unusable> {
     match fs::symlink_metadata(path) {
-        Ok(found) if found.is_symlink() => Err(in_the_way(path, "is a symbolic link")),
+        Ok(found) if found.is_symlink() => Err(blocked_by(path, "is a symbolic link")),
         Ok(found) => Ok(Some(found)),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         Err(error) => Err(Unusable::io(path, &error)),
     }
 }
 
-fn in_the_way(path: &Path, what: &str) -> Unusable {
+fn blocked_by(path: &Path, what: &str) -> Unusable {
     let remove = if cfg!(windows) { "del" } else { "rm" };
     let path = path.display();
     Unusable {
@@ -62,7 +62,7 @@ fn in_the_way(path: &Path, what: &str) -> Unusable {
 }
 
 #[cfg(unix)]
-fn only_ours(path: &Path, found: &Metadata, remedy: &str) -> Result<(), Unusable> {
+fn check_private(path: &Path, found: &Metadata, remedy: &str) -> Result<(), Unusable> {
     use std::os::unix::fs::MetadataExt;
     let path = path.display();
     if found.uid() != rustix::process::geteuid().as_raw() {
@@ -82,6 +82,6 @@ fn only_ours(path: &Path, found: &Metadata, remedy: &str) -> Result<(), Unusable
 
 /// On Windows a user's folder is private by default.
 #[cfg(not(unix))]
-fn only_ours(_: &Path, _: &Metadata, _: &str) -> Result<(), Unusable> {
+fn check_private(_: &Path, _: &Metadata, _: &str) -> Result<(), Unusable> {
     Ok(())
 }

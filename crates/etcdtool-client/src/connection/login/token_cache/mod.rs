@@ -14,10 +14,10 @@ use sha2::{Digest, Sha256};
 
 use crate::base::to_hex;
 
-/// How long a token is used. etcd's simple tokens end earlier unless they are used.
-const LONGEST: Duration = Duration::from_secs(60 * 60);
+/// Maximum age of a cached token. etcd's simple tokens expire sooner when they are not used.
+const MAX_AGE: Duration = Duration::from_secs(60 * 60);
 const EXTENSION: &str = "token";
-const LARGEST: u64 = 1 << 16;
+const MAX_FILE_SIZE: u64 = 1 << 16;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TokenCache {
@@ -64,7 +64,7 @@ impl TokenCache {
         Self { folder }
     }
 
-    /// The token can be read only with the password that it was written with.
+    /// The cache file for `purpose`. Its token can only be decrypted with the password that it was written with.
     pub fn file(&self, purpose: &Purpose<'_>, password: SecretString) -> TokenFile {
         let path = self.folder.join(purpose.name()).with_extension(EXTENSION);
         TokenFile {
@@ -91,7 +91,7 @@ impl TokenCache {
                 match forget(&path, age) {
                     Ok(true) => forgotten += 1,
                     Ok(false) => {}
-                    // Another process was faster.
+                    // Another process has already removed the file.
                     Err(error) if error.kind() == io::ErrorKind::NotFound => {}
                     Err(error) => return Err(error),
                 }
@@ -101,7 +101,7 @@ impl TokenCache {
     }
 }
 
-/// Removes the file if it is at least that old.
+/// Removes the file if it is at least `age` old. Returns whether it was removed.
 fn forget(path: &Path, age: Duration) -> io::Result<bool> {
     let written = fs::symlink_metadata(path)?.modified()?;
     // A time in the future is wrong, so the file is removed too.
@@ -113,15 +113,15 @@ fn forget(path: &Path, age: Duration) -> io::Result<bool> {
 }
 
 impl TokenFile {
-    /// `None` if there is no token, if it is too old, or if the password is another one. An error if others can access
-    /// the folder or the file.
+    /// Reads the token. `None` if it is missing, too old, or was written with a different password. Fails if other users can
+    /// access the folder or the file.
     pub fn read(&self) -> Result<Option<SecretString>, Unusable> {
         if !folder::is_there(&self.cache.folder)? || !folder::is_own_file(&self.path)? {
             return Ok(None);
         }
         let mut bytes = Vec::new();
-        let read =
-            fs::File::open(&self.path).and_then(|file| file.take(LARGEST).read_to_end(&mut bytes));
+        let read = fs::File::open(&self.path)
+            .and_then(|file| file.take(MAX_FILE_SIZE).read_to_end(&mut bytes));
         match read {
             Ok(_) => Ok(seal::open(&bytes, &self.context(), &self.password)
                 .filter(|opened| is_fresh(opened.written))
@@ -139,7 +139,7 @@ impl TokenFile {
         let failed = |error: io::Error| Unusable::io(folder, &error);
         let sealed = seal::seal(token, SystemTime::now(), &self.context(), &self.password);
         let sealed = sealed.map_err(failed)?;
-        // `tempfile` creates it for the current user only.
+        // `tempfile` makes the file private to the current user, so no mode is set here.
         let mut file = tempfile::Builder::new()
             .suffix(&format!(".{EXTENSION}"))
             .tempfile_in(folder)
@@ -147,11 +147,11 @@ impl TokenFile {
         file.write_all(&sealed).map_err(failed)?;
         file.persist(&self.path)
             .map_err(|error| failed(error.error))?;
-        self.cache.forget_older_than(LONGEST).map_err(failed)?;
+        self.cache.forget_older_than(MAX_AGE).map_err(failed)?;
         Ok(())
     }
 
-    /// A token is bound to the name of its file.
+    /// The file name, which is authenticated with the token so that a renamed file cannot be decrypted.
     fn context(&self) -> Vec<u8> {
         let name = self.path.file_name().unwrap_or_default();
         name.as_encoded_bytes().to_vec()
@@ -160,7 +160,7 @@ impl TokenFile {
 
 pub struct Purpose<'a> {
     pub user: &'a str,
-    /// In any order. Nothing else is known of a cluster before it responds.
+    /// The endpoints, in any order. They stand for the cluster, whose ID is unknown until it responds.
     pub endpoints: Vec<&'a str>,
     /// The TLS settings: a token from a server whose certificate was checked must not be sent to one whose certificate is
     /// not.
@@ -168,7 +168,7 @@ pub struct Purpose<'a> {
 }
 
 impl Purpose<'_> {
-    /// A file name that reveals nothing.
+    /// The cache file's name: a hash, so that it reveals neither the user nor the endpoints.
     fn name(&self) -> String {
         let mut endpoints = self.endpoints.clone();
         endpoints.sort_unstable();
@@ -186,7 +186,7 @@ impl Purpose<'_> {
 }
 
 fn is_fresh(written: SystemTime) -> bool {
-    written.elapsed().is_ok_and(|age| age < LONGEST)
+    written.elapsed().is_ok_and(|age| age < MAX_AGE)
 }
 
 #[cfg(test)]

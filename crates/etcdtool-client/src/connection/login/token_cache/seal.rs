@@ -13,7 +13,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 /// The first bytes of a file, with the version of the format.
 const MAGIC: &[u8; 16] = b"etcdtool token 1";
-/// About ten milliseconds. A server's own check takes several times as long.
+/// PBKDF2 iterations, which take about 10 ms. A server's own password check takes several times as long.
 const ROUNDS: NonZeroU32 = NonZeroU32::new(50_000).unwrap();
 
 type Salt = [u8; 16];
@@ -44,7 +44,7 @@ pub(super) fn seal(
     Ok(bytes)
 }
 
-/// `None` if password or context are wrong.
+/// Decrypts a token file. `None` if the password or the context is wrong.
 pub(super) fn open(bytes: &[u8], context: &[u8], password: &SecretString) -> Option<Opened> {
     let rest = bytes.strip_prefix(MAGIC)?;
     let (salt, rest) = rest.split_first_chunk()?;
@@ -69,7 +69,7 @@ fn key(password: &SecretString, salt: &Salt) -> Result<LessSafeKey, ring::error:
     Ok(LessSafeKey::new(UnboundKey::new(&CHACHA20_POLY1305, &key)?))
 }
 
-/// Each file has its own salt and so its own key, which encrypts only once.
+/// A fixed nonce. This is safe because each file has its own salt, so each key encrypts only once.
 fn only_nonce() -> Nonce {
     Nonce::assume_unique_for_key([0; NONCE_LEN])
 }

@@ -94,7 +94,7 @@ fn writing_removes_old_tokens() {
     let foreign = cache.folder.join("notes");
     for path in [&old, &foreign] {
         let made = fs::File::create(path).unwrap();
-        made.set_modified(SystemTime::now() - LONGEST).unwrap();
+        made.set_modified(SystemTime::now() - MAX_AGE).unwrap();
     }
     file.write(&"b.2".into()).unwrap();
     assert_eq!((old.exists(), foreign.exists()), (false, true));

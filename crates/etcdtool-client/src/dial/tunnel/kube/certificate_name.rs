@@ -31,7 +31,7 @@ impl Kube {
         let probes = self.pods().into_iter().map(async |pod| {
             let (port, _) = self.forward(&pod.name, pod.port).ready().await.ok()?;
             let socket = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.ok()?;
-            // With an address, the handshake has no name.
+            // Use an IP address, so that the handshake sends no server name.
             let chain = tls
                 .presented_by(Box::new(socket), tls::server_name("127.0.0.1")?)
                 .await;
@@ -39,7 +39,7 @@ impl Kube {
             Some(pod.name_among(names))
         });
         let mut probes = FuturesUnordered::from_iter(probes);
-        // A certificate with none of the names ends the search, too.
+        // If a certificate has none of the names, fall back to the first name, so that the search is not repeated.
         let mut fallback = None;
         while let Some(shown) = probes.next().await {
             match shown {

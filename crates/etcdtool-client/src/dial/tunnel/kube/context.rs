@@ -1,4 +1,4 @@
-//! Which of kubectl's contexts leads to the Kubernetes cluster that was meant.
+//! Chooses the kubectl context that leads to the intended Kubernetes cluster.
 
 use std::process::Command;
 
@@ -10,13 +10,13 @@ use crate::dial::tunnel::program;
 
 pub(super) const KUBECTL: &str = "kubectl";
 
-/// What the settings say about kubectl's context.
+/// The kubectl context and API server recorded in the settings.
 #[derive(Clone, Debug, Default)]
 pub struct KubeRecord {
-    /// The context of the config file that has the tunnel, unless that context follows kubectl.
+    /// The name of the config file's context that defines the tunnel; `None` if that context follows kubectl's current one.
     pub owner: Option<String>,
     pub context: Option<String>,
-    /// The [`ApiServer::Known`] of that context.
+    /// The recorded API server of kubectl's context, as in [`ApiServer::Known`].
     pub server: Option<String>,
     /// Whether the user has named the tunnel and not the context, and so may expect kubectl's current context.
     pub is_implied: bool,
@@ -27,19 +27,19 @@ pub struct KubeRecord {
 /// The API server of a context of kubectl.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ApiServer {
-    /// A hash of its CA, and its address. An address on loopback says nothing: each k3s has the same one, and each start of kind
-    /// another one. The CA alone is shared by all clusters behind a proxy.
+    /// A hash of the server's CA, and its address. A loopback address is left out if there is a CA: every k3s has the same one,
+    /// and kind gets a new one at each start. The CA alone is not enough, because all clusters behind a proxy share it.
     Known(String),
     NoContext,
     Unknown,
 }
 
-/// The context that each kubectl of a command gets.
+/// The context to pass to every kubectl process of a command.
 #[derive(Debug, Default)]
 pub(super) struct Choice {
     pub(super) context: Option<String>,
     pub(super) warning: Option<Message>,
-    /// Whether the cluster can be another one than the recorded one.
+    /// Whether the cluster may differ from the recorded one.
     pub(super) is_doubtful: bool,
 }
 
@@ -49,14 +49,14 @@ pub(super) fn kubectl(flags: &[String], words: &[&str]) -> Command {
     command
 }
 
-/// None if kubectl has none, as in a pod.
+/// kubectl's current context; `None` if it has none, as inside a pod.
 pub async fn current_context() -> Option<String> {
     let name = program::output(KUBECTL, kubectl(&[], &["config", "current-context"]), None).await;
     Some(String::from_utf8(name.ok()?).ok()?.trim().to_owned()).filter(|name| !name.is_empty())
 }
 
 pub async fn api_server(context: &str) -> ApiServer {
-    // The path leaves out the user's keys.
+    // The JSONPath selects only the cluster, so that the user's keys are not printed.
     let words = [
         "config",
         "view",

@@ -12,7 +12,7 @@ use crate::dial::error::DialError;
 use crate::dial::tunnel::program;
 use crate::dial::via::KubeObject;
 
-/// Each pod needs a process. A service with more is not that of etcd.
+/// Maximum number of pods, because each needs its own process. A service with more pods is not etcd's.
 const MAX_PODS: usize = 32;
 
 impl Kube {
@@ -44,7 +44,7 @@ impl Kube {
         })
     }
 
-    /// Includes the pods that are not ready, as all are in a cluster without a quorum.
+    /// Lists the pods. Includes those that are not ready, because no pod is ready in a cluster without a quorum.
     pub(super) async fn find_pods(
         &self,
         reporter: Option<&Reporter>,

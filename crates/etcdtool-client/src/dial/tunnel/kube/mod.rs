@@ -39,10 +39,11 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
 pub(super) struct Kube {
     object: KubeObject,
     dial_timeout: Duration,
-    /// The context at the start. A running command must not follow `kubectl config use-context` to another cluster.
+    /// The context chosen at the start, so that a running command does not follow `kubectl config use-context`
+    /// to another cluster.
     choice: OnceLock<Choice>,
     record: KubeRecord,
-    /// Set while the name in the certificates is unknown, because no pod has shown one yet.
+    /// The TLS settings for probing. Set only until a pod's certificate has shown which name to expect.
     unnamed: Mutex<Option<Tls>>,
     state: Mutex<State>,
     /// Held while [`Kube::refresh`] lists the pods.
@@ -79,8 +80,8 @@ impl Kube {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Lists the pods and forwards a port to each. The dial to a pod reports why its port is not forwarded, unless the caller
-    /// `needs_one` that works.
+    /// Lists the pods and forwards a port to each. A failed forward is reported later, when its pod is dialled. With `needs_one`,
+    /// this fails if no forward works.
     pub(super) async fn open(&self, needs_one: bool, reporter: &Reporter) -> Result<(), DialError> {
         if self.choice.get().is_none() {
             let choice = self.record.choose().await;
@@ -99,7 +100,7 @@ impl Kube {
         let (mut starting, mut limit) = (FuturesUnordered::from_iter(forwards), Deadline::never());
         let (mut has_one, mut failure) = (false, None);
         while let Some(Some(ready)) = limit.limit(starting.next()).await {
-            // A pod on a dead node must not delay the command for long.
+            // Once one pod is ready, wait only briefly for the rest, so that a pod on a dead node does not delay the command.
             if ready.is_ok() {
                 limit = limit.or(self.dial_timeout.min(START_TIMEOUT) / 2);
                 has_one = true;
@@ -111,7 +112,7 @@ impl Kube {
             .map_or(Ok(()), Err)
     }
 
-    /// kubectl's context, and the recorded API server unless the context may have another one.
+    /// kubectl's context, and the recorded API server. The server is `None` if the context may lead elsewhere.
     pub(super) fn identity(&self) -> (Option<&str>, Option<&str>) {
         let choice = self.choice.get();
         let server = self
@@ -136,7 +137,7 @@ impl Kube {
         let limit = Deadline::after(self.dial_timeout.min(START_TIMEOUT).max(REFRESH_INTERVAL));
         let listed = async {
             self.refresh().await;
-            // Another refresh can be under way.
+            // Wait for any other refresh that is in progress.
             drop(self.refreshing.lock().await);
         };
         limit
@@ -177,8 +178,8 @@ impl Kube {
         self.state().failure.clone().map_or(Ok(()), Err)
     }
 
-    /// Lists the pods again, and returns whether that has succeeded. It continues if the future is dropped: with a
-    /// credential plugin, kubectl can take longer than any dial.
+    /// Lists the pods again, and returns whether that succeeded. Keeps running if the future is dropped, because with a
+    /// credential plugin kubectl can take longer than any dial.
     async fn refresh(self: &Arc<Self>) -> bool {
         let kube = Arc::clone(self);
         let task = tokio::spawn(async move {
@@ -247,7 +248,7 @@ impl Kube {
         if !is_needed {
             return Vec::new();
         }
-        // After a failure, the known pods are used.
+        // Ignore a failure, and continue with the known pods.
         let _ = Deadline::after(self.dial_timeout)
             .limit(self.refresh())
             .await;
@@ -281,7 +282,7 @@ impl Kube {
     ) -> Result<Box<dyn Stream>, DialError> {
         let ready = async {
             let ready = async { self.forward_to(endpoint)?.ready().await }.await;
-            // The pod may have been replaced.
+            // The pod may have been replaced, so list the pods again and retry.
             if ready.is_err() && self.refresh().await {
                 return self.forward_to(endpoint)?.ready().await;
             }
@@ -289,13 +290,13 @@ impl Kube {
         };
         let late = || program::still_starting(KUBECTL, limit);
         let (port, log) = limit.limit(ready).await.ok_or_else(late)??;
-        // Half of the time is left for the dial itself if another pod is silent.
+        // Use at most half of the time, so that a silent pod leaves enough for the dial itself.
         let naming = Deadline::after(limit.left().unwrap_or(START_TIMEOUT) / 2);
         naming.limit(Box::pin(self.name_certificates())).await;
         trace.begin(Step::Connect);
         trace.forwarder = Some((log, Instant::now()));
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await;
-        // kubectl has just ended, and the next dial starts it again.
+        // A failure means that kubectl has just exited. Report it as closed, so that the next dial restarts kubectl.
         let stream = stream
             .map_err(|error| DialError::closed(Stage::Connect, format!("{KUBECTL}: {error}")))?;
         let _ = stream.set_nodelay(true);

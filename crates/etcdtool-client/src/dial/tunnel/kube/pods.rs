@@ -1,4 +1,4 @@
-//! The pods of a service in the JSON of kubectl, and which of them an address leads to.
+//! Parses a service's pods from kubectl's JSON, and routes addresses to them.
 
 use serde_json::Value;
 
@@ -20,7 +20,7 @@ pub(super) struct Pod {
     pub(super) certificate_names: Vec<String>,
 }
 
-/// A pod under the name of its endpoint, which stays if a pod with another name replaces it.
+/// A stable endpoint name and its current pod. The name stays when a differently named pod replaces the old one.
 #[derive(Debug)]
 pub(super) struct Slot {
     pub(super) name: String,
@@ -58,7 +58,7 @@ pub(super) fn selector(service: &Value) -> Option<String> {
     Some(labels.collect::<Option<Vec<_>>>()?.join(",")).filter(|all| !all.is_empty())
 }
 
-/// The port for clients among those of a service or a pod. `key` has the number.
+/// Picks the client port from a service's or a pod's ports. `key` is the JSON field with the port number.
 fn client_port<'a>(ports: &[&'a Value], key: &str) -> Option<&'a Value> {
     let is_usual = |port: &&&Value| port.get(key).and_then(number) == Some(CLIENT_PORT);
     let is_named = |port: &&&Value| text(port, "/name").is_some_and(|name| name.contains("client"));
@@ -90,7 +90,7 @@ pub(super) fn target_port(service: &Value, wanted: Option<u16>) -> Option<Value>
 }
 
 impl Pod {
-    /// `None` for a pod that has ended or lacks the named port. Without `target`, the pod's own ports decide.
+    /// Parses a pod; `None` if it has finished or lacks the named port. Without `target`, the port is picked from the pod's own.
     pub(super) fn parse(pod: &Value, target: Option<&Value>, object: &KubeObject) -> Option<Self> {
         if matches!(text(pod, "/status/phase"), Some("Succeeded" | "Failed")) {
             return None;

@@ -9,14 +9,14 @@ use crate::base::shell_word;
 use crate::dial::tunnel::program::{Daemon, RETRY_DELAY, START_TIMEOUT};
 
 pub(super) struct PortForward {
-    /// The namespace and the context.
+    /// kubectl's flags for the namespace and the context.
     pub(super) flags: Vec<String>,
     pub(super) pod: String,
     pub(super) port: u16,
 }
 
 impl Daemon for PortForward {
-    /// On loopback.
+    /// The local port, on loopback.
     type Address = u16;
     const NAME: &'static str = KUBECTL;
 
@@ -37,7 +37,7 @@ impl Daemon for PortForward {
         })
     }
 
-    /// kubectl keeps running after it has lost the API server, and before 1.23 also after it has lost the pod.
+    /// Checks the log, because kubectl keeps running after losing the API server, and before 1.23 also after losing the pod.
     fn is_broken(child: &BoundChild) -> bool {
         child.log().lines().iter().any(|line| is_loss(line))
     }
@@ -51,15 +51,15 @@ impl Daemon for PortForward {
     }
 }
 
-/// Whether the line reports a lost API server or pod. A credential plugin writes to the same stderr.
+/// Whether the line reports a lost API server or pod. Only known messages count, because credential plugins share the stderr.
 fn is_loss(line: &str) -> bool {
-    // Newer versions begin these messages with a capital letter.
+    // Ignore case, because newer versions capitalize these messages.
     let line = line.to_ascii_lowercase();
     let is_of_stream = [
         "error creating error stream",
         "error creating forwarding stream",
     ];
-    is_of_stream.iter().any(|sign| line.contains(sign))
+    is_of_stream.iter().any(|pattern| line.contains(pattern))
         || line
             .split_once("an error occurred forwarding")
             .is_some_and(|(_, reason)| reason.contains("sandbox"))

@@ -12,7 +12,7 @@ pub(super) const SSH: &str = "ssh";
 pub(super) fn through(socket: Option<&Path>) -> Command {
     let mut command = without_prompts();
     match socket {
-        // If the master has just ended, this process must not log in by itself.
+        // Disable direct connections, so that this process does not log in by itself if the master has just exited.
         Some(socket) => command
             .args(["-F/dev/null", "-oProxyCommand=false", "-S"])
             .arg(socket),
@@ -26,7 +26,7 @@ pub(super) fn shown_destination(host: &SshHost) -> String {
     Vec::from_iter(words).join(" ")
 }
 
-/// The last arguments of each ssh.
+/// The destination arguments that end every ssh command line.
 pub(super) fn destination(SshHost { user, host, port }: &SshHost) -> Vec<String> {
     let user = user.iter().flat_map(|user| ["-l".to_owned(), user.clone()]);
     let port = port
@@ -37,7 +37,7 @@ pub(super) fn destination(SshHost { user, host, port }: &SshHost) -> Vec<String>
         .collect()
 }
 
-/// ssh in the terminal's process group. It ignores Ctrl-C, after which a command may have to release a lock.
+/// An ssh that can prompt on the terminal. It ignores Ctrl-C, because a command may still need it to release a lock.
 pub(super) fn with_prompts() -> Command {
     let mut command = Command::new("sh");
     command.args(["-c", r#"trap '' INT; exec "$0" "$@""#, SSH]);
@@ -47,7 +47,7 @@ pub(super) fn with_prompts() -> Command {
 pub(super) fn without_prompts() -> Command {
     let mut command = Command::new(SSH);
     command.arg("-oBatchMode=yes");
-    // The ssh for a jump host inherits the variables, but not the option.
+    // Also block prompts through the environment, because a jump host's ssh inherits variables but not `BatchMode`.
     command
         .env("SSH_ASKPASS", "false")
         .env("SSH_ASKPASS_REQUIRE", "force");

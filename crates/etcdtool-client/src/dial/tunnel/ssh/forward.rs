@@ -16,7 +16,7 @@ use crate::dial::read_ahead::ReadAhead;
 use crate::dial::stream::Stream;
 use crate::dial::tunnel::program;
 
-/// The debug messages for a socket that the host has opened, with a master and without. ssh reports that in no other way.
+/// ssh's debug messages for an opened socket, with and without a master. ssh has no other way to report success.
 const OPENED: [&str; 2] = ["master session id", "open confirm"];
 
 /// Starts an `ssh -W`, and waits until the host has connected.
@@ -49,7 +49,7 @@ pub(super) async fn forward(
             return Ok(Box::new(ReadAhead::new(tokio::io::join(output, stdin))));
         }
     }
-    // The master's message is read by another thread.
+    // Give the reader thread time to collect the master's error message.
     tokio::time::sleep(Duration::from_millis(10)).await;
     Err(program::failure(SSH, messages))
 }
@@ -65,7 +65,7 @@ fn spawn_with_output(mut command: tokio::process::Command) -> io::Result<(Child,
     use std::os::fd::OwnedFd;
     let (ours, theirs) = std::os::unix::net::UnixStream::pair()?;
     let theirs = OwnedFd::from(theirs);
-    // Only this type has the option, which applies to any socket.
+    // Wrap it as a `TcpSocket` only to set the buffer size, which works for any kind of socket.
     let options = tokio::net::TcpSocket::from_std_stream(theirs.try_clone()?.into());
     let _ = options.set_send_buffer_size(2 << 20);
     ours.set_nonblocking(true)?;
@@ -79,7 +79,7 @@ fn spawn_with_output(mut command: tokio::process::Command) -> io::Result<(Child,
     Ok((child, stdout))
 }
 
-/// The standard output of a process that is killed with it. At a frozen member, closing the pipes would not end it.
+/// A process's stdout, which kills the process when dropped. Closing the pipes would not end it if the member is frozen.
 struct Output {
     stdout: Stdout,
     _guard: Option<Guard>,

@@ -13,9 +13,9 @@ use crate::dial::via::SshHost;
 const SOCKET: &str = "socket";
 /// Timeout for a log-in that may prompt. Servers allow less.
 const PROMPT_TIMEOUT: Duration = Duration::from_secs(600);
-/// Servers ban addresses from which many log-ins fail.
+/// A long delay after a refused login, because servers ban addresses with many failed logins.
 const DELAY_AFTER_REFUSAL: Duration = Duration::from_secs(60);
-/// Ends the ssh of a jump host at its first prompt for a password. Without an answer, it would send three empty ones.
+/// An askpass script that kills a jump host's ssh at its first password prompt. Otherwise ssh would send three empty passwords.
 const NO_PASSWORD: &str = r#"#!/bin/sh
 case $SSH_ASKPASS_PROMPT:$1 in
     [!:]* | *assphrase* | *PIN* | *yes/no*) ;;
@@ -42,7 +42,7 @@ impl Daemon for Master {
 
     fn start(&self) -> io::Result<(BoundChild, Duration)> {
         let folder = socket_folder()?;
-        // A view that fills the terminal reads the keyboard itself.
+        // Do not prompt during a full-screen view, because the view reads the keyboard itself.
         let is_in_view = crossterm::terminal::is_raw_mode_enabled().unwrap_or(false);
         let (mut command, allowed) = if self.can_prompt() && !is_in_view {
             (with_prompts(), PROMPT_TIMEOUT)
@@ -63,12 +63,12 @@ impl Daemon for Master {
         Ok((BoundChild::spawn(command, Some(folder))?, allowed))
     }
 
-    /// ssh creates the socket after the log-in.
+    /// The control socket, which ssh creates once it has logged in.
     fn address(child: &BoundChild) -> Option<PathBuf> {
         Some(child.folder()?.path().join(SOCKET)).filter(|socket| socket.exists())
     }
 
-    /// A cleaner of temporary files may have removed the socket.
+    /// Whether the control socket is gone, for example because a cleaner of temporary files removed it.
     fn is_broken(child: &BoundChild) -> bool {
         Self::address(child).is_none()
     }
@@ -98,7 +98,8 @@ fn write_script(path: &Path, text: &str) -> io::Result<()> {
     )
 }
 
-/// A private folder. The path of a socket has at most 104 bytes, and ssh expands some characters in it.
+/// Creates a private folder for the control socket. Falls back to /tmp, because a socket path is limited to 104 bytes and ssh
+/// expands some characters in it.
 fn socket_folder() -> io::Result<tempfile::TempDir> {
     let is_plain = |path: &str| path.len() < 56 && !path.contains(['%', '$', '~']);
     let parent = Some(std::env::temp_dir()).filter(|path| path.to_str().is_some_and(is_plain));

@@ -23,15 +23,15 @@ use crate::dial::stream::Stream;
 use crate::dial::trace::{Step, Trace};
 use crate::dial::via::SshHost;
 
-/// Without `-N`, ForkAfterAuthentication makes it fail.
+/// Prints ssh's configuration. Without `-N`, this fails if `ForkAfterAuthentication` is set.
 const PRINT_CONFIG: [&str; 2] = ["-G", "-N"];
 const CHECK: [&str; 2] = ["-O", "check"];
 /// The default dial timeout is for a member nearby. An SSH host can be distant, and starts a process before it responds.
 const MIN_CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
-/// Three unanswered requests end a connection, so a silent one ends after about 8 seconds.
+/// ssh's keepalive interval. Three unanswered probes close the connection, so a dead one is noticed after about 8 seconds.
 const ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
-/// Nothing listens there, so the SSH host refuses it at once.
+/// The address for probing the SSH connection. Nothing listens there, so the host refuses it at once.
 const PROBE_ADDRESS: &str = "127.0.0.1:1";
 const UNREACHED: &str = "the SSH host cannot connect to this address: check the address, that etcd runs there, and AllowTcpForwarding of sshd";
 
@@ -39,7 +39,7 @@ pub(super) struct Ssh {
     host: SshHost,
     dial_timeout: Duration,
     keepalive_time: Option<Duration>,
-    /// The result of reading the user's configuration. Without a master, the system cannot share connections.
+    /// The master process, set up from the user's configuration. `None` if the system cannot share connections.
     master: OnceLock<Result<Option<Supervisor<Master>>, DialError>>,
     /// Whether the user's own master runs, and is used instead.
     is_shared: Arc<AtomicBool>,
@@ -98,7 +98,7 @@ impl Ssh {
         }
     }
 
-    /// Adds the timeout for connecting only if the user's configuration lacks it.
+    /// Reads the user's ssh configuration, and prepares the master. A connect timeout is added only if none is configured.
     async fn configure(&self, can_prompt: bool) -> Result<Option<Supervisor<Master>>, DialError> {
         let config = ask(&self.host, &PRINT_CONFIG).await?;
         let config: HashMap<_, _> = config
@@ -116,13 +116,13 @@ impl Ssh {
         if cfg!(windows) {
             return Ok(None);
         }
-        // With StdinNull, a socket through the user's master could send nothing.
+        // Do not use the user's master with `StdinNull`, because a socket through it could not send anything.
         let is_shared =
             is_set("controlpath") && !is_set("stdinnull") && ask(&self.host, &CHECK).await.is_ok();
         self.is_shared.store(is_shared, Ordering::Relaxed);
         let seconds = |time: Duration| time.as_millis().div_ceil(1000).min(3600);
         let mut options = Vec::new();
-        // The prompts of a jump host would count against this timeout.
+        // Set no timeout with a jump host or proxy command either, because its prompts would count against the timeout.
         if !["connecttimeout", "proxyjump", "proxycommand"]
             .into_iter()
             .any(is_set)
@@ -135,7 +135,7 @@ impl Ssh {
             format!("-oServerAliveInterval={interval}"),
             "-oServerAliveCountMax=3".to_owned(),
         ]);
-        // Older versions refuse this option.
+        // Pass this option only if it is set, because older versions reject it.
         if is_set("forkafterauthentication") {
             options.push("-oForkAfterAuthentication=no".to_owned());
         }
@@ -157,7 +157,7 @@ impl Ssh {
         self.user.get().map(String::as_str)
     }
 
-    /// The last words of an ssh that a person runs.
+    /// The destination arguments for an ssh command shown to the user.
     pub(super) fn command_line(&self) -> String {
         shown_destination(&self.host)
     }
@@ -201,7 +201,7 @@ impl Ssh {
             self.is_shared.store(false, Ordering::Relaxed);
             return Err(program::failure(SSH, [no_response_within(PROBE_TIMEOUT)]));
         }
-        // The probe also ends with the master.
+        // Check that the master is still the same, because the probe also returns when the master exits.
         let now = limit.limit(self.ready()).await.ok_or_else(late)??;
         let is_same = now.map(|(socket, _)| socket) == master.map(|(socket, _)| socket);
         is_same
@@ -209,8 +209,8 @@ impl Ssh {
             .ok_or_else(|| program::failure(SSH, ["it has lost its connection"]))
     }
 
-    /// Leaves the user's master if it is silent, as after a change of the network. The test outlasts the dial that has caused it.
-    /// A silent master is therefore noticed only after a request or a keep-alive ping has timed out.
+    /// Probes the user's master in the background, and stops using it if it is silent, as after a network change. Only a slow
+    /// dial starts the probe, so a silent master is noticed only after a request or a keepalive ping has timed out.
     fn test_shared(&self) {
         if self.is_shared.load(Ordering::Relaxed) {
             let (probe, is_shared) = (
@@ -256,7 +256,7 @@ impl Ssh {
                 } else {
                     UNREACHED.to_owned()
                 };
-                // Only the master prints the host's reason.
+                // Look in the master's log, because only the master prints the host's reason.
                 let reason = master.and_then(|(_, log)| log.find(since, "open failed: "));
                 let reason = reason.and_then(|line| {
                     Some(program::failure(SSH, [line.split_once("open failed: ")?.1]))
@@ -284,7 +284,7 @@ pub(super) async fn host_name(host: &SshHost) -> Option<String> {
     name.map(str::to_owned)
 }
 
-/// A refusal is a response, too.
+/// Whether the SSH host responds to the probe in time. A refusal counts as a response.
 async fn responds(probe: Command) -> bool {
     Deadline::after(PROBE_TIMEOUT)
         .limit(forward(probe, true))

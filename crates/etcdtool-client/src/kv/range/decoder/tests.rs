@@ -169,6 +169,6 @@ fn a_compressed_message_and_a_false_length_are_malformed() {
     ] {
         let mut decoder = Decoder::new(false, 99);
         let taken = decoder.take(Bytes::copy_from_slice(bytes), &mut VecDeque::new());
-        assert!(matches!(taken, Err(Trouble::Malformed)), "{bytes:?}");
+        assert!(matches!(taken, Err(DecodeFailure::Malformed)), "{bytes:?}");
     }
 }

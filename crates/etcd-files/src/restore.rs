@@ -310,7 +310,7 @@ impl fmt::Display for RestoreError {
             Self::Damaged(damage) => write!(f, "the snapshot is damaged: {damage}"),
             Self::InUse => f.write_str("etcd is running on the file"),
             Self::NotEmpty(directory) => write!(f, "{} is not empty", directory.display()),
-            Self::RevisionTooHigh => f.write_str("there is no revision that is so much higher"),
+            Self::RevisionTooHigh => f.write_str("the bumped revision would be too high"),
             Self::Cancelled => f.write_str("cancelled"),
             Self::Io(error) => error.fmt(f),
         }

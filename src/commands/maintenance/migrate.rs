@@ -20,10 +20,10 @@ Examples:
   etcdtool migrate --data-dir /var/lib/etcd --target-version 3.6
 
 It is needed if a cluster was stopped after `etcdtool downgrade enable`, before its members had
-prepared their data themselves. An upgrade needs no migration: etcd does it when it starts.
+prepared their data themselves. An upgrade does not need this: etcd migrates at startup.
 `etcdtool help moving` shows how to move to another cluster.";
 
-/// Prepare the data of a stopped member for another version of etcd
+/// Prepare a stopped member's data for another etcd version
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct MigrateArgs {
@@ -33,7 +33,7 @@ pub struct MigrateArgs {
     /// Directory of the write-ahead log, if etcd has --wal-dir
     #[arg(long, value_name = "DIR")]
     wal_dir: Option<PathBuf>,
-    /// Version of etcd that will use it, from 3.5 to 3.7
+    /// Target etcd version, from 3.5 to 3.7
     #[arg(long, value_name = "X.Y", value_parser = version)]
     target_version: StorageVersion,
 }
@@ -61,7 +61,7 @@ impl MigrateArgs {
                 self.data_dir.display()
             );
             let hint = message!(
-                "run `{}` while the cluster runs",
+                "run `{}` while the cluster is running",
                 Suggestion::on_cluster("downgrade enable").arg(target)
             );
             return Err(Error::failed(message).hint(hint));
@@ -89,7 +89,7 @@ pub fn explain(error: MigrateError, data_dir: &Path, target: StorageVersion) -> 
     match error {
         MigrateError::UnknownVersion => {
             Error::failed(format!("{} has no version", data_dir.display()))
-                .hint("the data is that of etcd 3.4: start etcd 3.5 on it first")
+                .hint("the data is from etcd 3.4: start etcd 3.5 on it first")
         }
         MigrateError::Unsupported(from, to) => {
             Error::usage(format!("data of etcd {from} can't be migrated to {to}"))

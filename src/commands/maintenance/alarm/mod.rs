@@ -48,7 +48,7 @@ Examples:
   etcdtool alarm disarm --member m1       # name, or ID in hex
 
 Free space first with 'compaction' and 'defrag': otherwise a NOSPACE alarm is soon raised again.
-Exit code 0 also if no alarm is raised.";
+Exit code 0 even if no alarm is raised.";
 
 /// Disarm all alarms, or selected ones
 #[derive(Args, Clone, Debug)]
@@ -125,7 +125,7 @@ async fn warn_of_full_members(cx: &Context) {
             .and_then(|it| (it.db_size * 100).checked_div(it.db_size_quota));
         if let Some(used @ NEARLY_FULL..) = used {
             cx.reporter().warn(&message!(
-                "{endpoint} still uses {used}% of its quota, and soon raises the alarm again: `{}` frees space",
+                "{endpoint} still uses {used}% of its quota, and will soon raise the alarm again: `{}` frees space",
                 Suggestion::on_cluster("space reclaim")
             ));
         }

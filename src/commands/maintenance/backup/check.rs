@@ -27,12 +27,12 @@ Examples:
 
 Checks each snapshot as 'snapshot check' does. With --boot, etcd runs on a restored copy in a
 temporary directory until all keys have been read from it. Exit code 6 if there is a problem, or
-no snapshot. LOCATION can also be one snapshot, or end with a name that 'backup list' prints. Of an
-encrypted one, only the checksum can be verified without --identity FILE: the exit code is then
+no snapshot. LOCATION can also be one snapshot, or end with a name that 'backup list' prints. Without
+--identity FILE, only the checksum of an encrypted snapshot can be verified, and the exit code is
 not 0.
 
-After 'backup follow', the snapshot before it and the changes between them must give each checked
-snapshot. Later changes are read completely.";
+After 'backup follow', each checked snapshot must match the previous snapshot plus the changes in
+between. Later changes are read completely.";
 
 /// The maximum number of attempts, if another job keeps removing the backups that are being checked.
 const MAX_REPEATS: usize = 5;
@@ -59,7 +59,7 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
     }
     Err(
         Error::failed("the backups were removed faster than they could be checked")
-            .hint("let the other job keep more backups"),
+            .hint("configure the other job to keep more backups"),
     )
 }
 
@@ -116,7 +116,7 @@ async fn check_location(
         };
         for name in catalog.removed_since(backups.iter().filter(has_failed)) {
             cx.reporter()
-                .status(&format!("{name} was removed meanwhile"));
+                .status(&format!("{name} was removed during the check"));
             backups.retain(|it| it.name != name);
             unchecked.retain(|(other, _)| *other != name);
             if backups.iter().all(|it| it.name.cluster != name.cluster) {

@@ -47,9 +47,9 @@ With --pipe, LOCATION gets only the JSON file, and can be omitted. If the snapsh
 the command and its children are killed, so that an upload is not completed.
 
 On a terminal, the command offers to create a missing directory, and --yes accepts that. Elsewhere,
-a missing directory is an error, because it can be a disk that is not mounted.
+a missing directory is an error, because the cause may be an unmounted disk.
 
-A restore of Kubernetes also needs the cluster's CA, its service account key and
+A Kubernetes restore also needs the cluster's CA, its service account key and
 its EncryptionConfiguration. A backup has none of them: save them separately.";
 
 /// Save a backup: a checked snapshot, named by its time and cluster
@@ -67,7 +67,7 @@ pub struct CreateArgs {
     #[command(flatten)]
     keep: KeepOptions,
 
-    /// Whether a snapshot that can lack confirmed writes is worse than a retry.
+    /// Whether to fail and retry rather than save a snapshot that may be missing confirmed writes.
     #[arg(skip)]
     must_be_current: bool,
 }
@@ -220,7 +220,7 @@ pub(super) fn open(address: &Address, cx: &Context) -> Result<Location> {
         })
     });
     for name in abandoned? {
-        let message = format!("removed {name}, which a killed process had left");
+        let message = format!("removed {name}, which was left behind by a killed process");
         cx.reporter().status(&message);
     }
     Ok(location)
@@ -320,7 +320,7 @@ async fn back_up(
         // The snapshot can still be stale, because a proxy may send each request to a different member.
         if record.revision < position.revision {
             cx.reporter().warn_always(&format!(
-                "the snapshot lacks confirmed writes: it has revision {}, and the cluster had {}; connect to the members",
+                "the snapshot is missing confirmed writes: it has revision {}, and the cluster had {}; connect to the members",
                 record.revision, position.revision
             ));
         }

@@ -15,7 +15,7 @@ Examples:
   etcdtool backup list s3://backups/etcd
   etcdtool backup list /var/backups/etcd -o jsonl | jq -r .name
 
-Snapshots that 'backup create' has not made are only named on stderr.";
+Snapshots not made by 'backup create' are only mentioned on stderr.";
 
 /// List the backups in a directory or a bucket
 #[derive(Args, Clone, Debug)]

@@ -37,13 +37,13 @@ pub(super) struct ListedBackup {
     compressed: bool,
     /// Whether `--encrypt-to` has encrypted the snapshot.
     encrypted: bool,
-    /// Why the backup does not count as a good one; null if it does.
+    /// Why the backup does not count as good; null if it is good.
     problem: Option<String>,
     /// The same as `problem`.
     error: Option<String>,
-    /// Time of the last check of all pages, in UTC; null if a build before 1.0.0 has verified only the checksum.
+    /// Time of the last check of all pages, in UTC; null if a build before 1.0.0 verified only the checksum.
     checked: Option<String>,
-    /// The public keys for which the snapshot is encrypted; empty if a build before 1.0.0 has made it.
+    /// The public keys that the snapshot is encrypted for; empty if a build before 1.0.0 made it.
     recipients: Vec<String>,
     #[serde(skip)]
     age_seconds: i64,
@@ -197,7 +197,7 @@ pub struct BackupPruneOutput {
     dry_run: bool,
     /// All backups, the oldest first.
     backups: Vec<PrunedBackup>,
-    /// Number of files of `backup follow` that are removed.
+    /// Number of change files from `backup follow` that are removed.
     removed_changes: usize,
 }
 

@@ -88,7 +88,7 @@ impl Receiver {
         }
         self.end().await?;
         Err(Error::failed(
-            "the command of --pipe has not read the whole snapshot",
+            "the --pipe command did not read the whole snapshot",
         ))
     }
 
@@ -107,7 +107,7 @@ impl Receiver {
         } else {
             let code = process::exit_code(status);
             Err(Error::failed(format!(
-                "the command of --pipe failed with exit code {code}"
+                "the --pipe command failed with exit code {code}"
             )))
         }
     }

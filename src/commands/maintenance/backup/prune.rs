@@ -26,7 +26,7 @@ Examples:
 A backup is kept if one of the options applies to it, as in restic. Periods are in UTC, and those
 without a backup do not count. Each cluster has its own backups. The newest good backup is always
 kept, and so are damaged ones, which 'backup list' shows. A backup is removed only after a newer
-one has been verified, which reads all of that one. The options also apply to archived backups, and
+one has been verified, which reads it completely. The options also apply to archived backups, and
 to the leftovers of interrupted jobs. The command fails if the store does not return a backup.";
 
 /// Give up after this many failed removals, because each failure uses up all its retries.
@@ -68,7 +68,7 @@ pub(super) struct KeepOptions {
     /// Keep all backups made within DURATION before the newest one
     #[arg(long, value_name = "DURATION", value_parser = positive)]
     keep_within: Option<Duration>,
-    /// Keep the changes of `backup follow` for the last DURATION, and no older ones
+    /// Keep changes from `backup follow` only for the last DURATION
     #[arg(long, value_name = "DURATION", value_parser = positive)]
     keep_changes: Option<Duration>,
 }

@@ -25,14 +25,14 @@ Examples:
   etcdtool backup restore s3://backups/etcd --data-dir /var/lib/etcd \\
     --members m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380
 
-The options and the output are those of 'snapshot restore'. Exit code 4 if there
+Options and output are the same as for 'snapshot restore'. Exit code 4 if there
 is no good backup, and 6 if the chosen one turns out to be damaged. An
 encrypted backup needs --identity FILE.
 
-With the changes of 'backup follow', it restores the latest saved state, or that
-of --at or --rev. Exit code 4 if that is in a gap.";
+With the changes of 'backup follow', it restores the latest saved state, or the
+state at --at or --rev. Exit code 4 if that is in a gap.";
 
-/// Make the data directories of a new cluster from the newest good backup
+/// Create a new cluster's data directories from the newest good backup
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RestoreArgs {
@@ -46,7 +46,7 @@ pub struct RestoreArgs {
     /// Restore REVISION, with the changes of `backup follow`
     #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "at")]
     rev: Option<i64>,
-    /// Use the changes up to the file with this ID, as a hint names it
+    /// Use changes up to the file with this ID, as shown in a hint
     #[arg(long, value_name = "ID", value_parser = file_id)]
     last_file: Option<u64>,
     /// Don't ask whether TIME is meant in UTC
@@ -76,7 +76,7 @@ impl RestoreArgs {
             let state = if at.is_in_future() {
                 "the newest state".to_owned()
             } else {
-                format!("the state of {}", time::date_and_time(at.seconds))
+                format!("the state as of {}", time::date_and_time(at.seconds))
             };
             cx.agree(&format!("Restore {state}?"))?;
         }
@@ -190,7 +190,7 @@ fn nothing_to_restore(args: &RestoreArgs) -> Error {
     );
     let list = Suggestion::local("backup list").operand(location);
     Error::new(Kind::NotFound, message).hint(message!(
-        "`{}` shows what it has; 'snapshot restore' takes any single snapshot",
+        "`{}` lists its backups; 'snapshot restore' accepts any single snapshot",
         list
     ))
 }

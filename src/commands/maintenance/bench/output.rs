@@ -106,7 +106,7 @@ struct PartView {
 /// A range of latencies.
 #[derive(Serialize, JsonSchema)]
 struct Bucket {
-    /// Upper bound in seconds, exclusive. The lower bound is that of the previous bucket.
+    /// Upper bound in seconds, exclusive. The lower bound is the previous bucket's upper bound.
     below_seconds: f64,
     /// Number of requests.
     count: u64,

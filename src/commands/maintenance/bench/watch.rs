@@ -57,7 +57,7 @@ pub(super) async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -
     let keys = args.key_space.keys()?;
     if keys.value_size < Events::STAMP {
         return Err(Error::usage(format!(
-            "--value-size has to be at least {}: values contain the time when they were sent",
+            "--value-size must be at least {}, because each value contains its send time",
             Events::STAMP
         )));
     }

@@ -127,7 +127,7 @@ pub(crate) async fn memory(member: &Connection) -> Result<u64> {
     let value = Sample::take(member).await?.value(MEMORY);
     let bytes = value.filter(|bytes| *bytes > 0.0).ok_or_else(|| {
         let reason = format!("there is no {MEMORY} in its metrics");
-        Error::failed("the memory of the member is unknown").cause(
+        Error::failed("cannot read the member's memory usage").cause(
             Stage::ServerRefusal,
             None,
             reason,

@@ -65,7 +65,7 @@ pub(crate) struct LoadOptions {
     /// Compact the history at the end
     #[arg(long)]
     auto_compact: bool,
-    /// Defragment the members at the end, one after the other
+    /// Defragment the members at the end, one at a time
     #[arg(long)]
     auto_defrag: bool,
 }

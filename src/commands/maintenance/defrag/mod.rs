@@ -33,17 +33,17 @@ time, the leader last, and each has to be healthy before and after. There is no 
 because the server continues even without the client: after a lost connection, the command waits
 until the member serves reads again. After a failure no other member is started.";
 
-/// Defragment the database of one member after the other
+/// Defragment members, one at a time
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct DefragArgs {
     /// Defragment all members of the cluster instead of --endpoints
     #[arg(long)]
     pub(crate) cluster: bool,
-    /// Only members that can free this much: a part such as 20%, or a size such as 1GB
+    /// Only members that can free at least FREE, such as 20% or 1GB
     #[arg(long, value_name = "FREE")]
     if_free: Option<MinFree>,
-    /// Show the members in their order and the space that each could free
+    /// Show the order of the members and how much space each could free
     #[arg(long)]
     dry_run: bool,
     /// Continue with the other members after a failure

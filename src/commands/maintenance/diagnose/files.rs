@@ -27,7 +27,7 @@ pub(super) struct FileOptions {
     /// Check the data directory DIR of a member
     #[arg(long, value_name = "DIR")]
     data_dir: Option<PathBuf>,
-    /// Directory of its write-ahead log, if that is not in --data-dir
+    /// The member's write-ahead log directory, if not in --data-dir
     #[arg(long, value_name = "DIR")]
     wal_dir: Option<PathBuf>,
 }
@@ -65,7 +65,7 @@ impl FileOptions {
             return Err(Error::usage("--wal-dir needs --data-dir"));
         }
         if logs.iter().filter(|path| is_stdin(path)).count() > 1 {
-            return Err(Error::usage("standard input can be only one of the logs"));
+            return Err(Error::usage("only one log can be read from standard input"));
         }
         let read = |data_dir| MemberFiles::read(data_dir, self.wal_dir.as_deref());
         let member = directories

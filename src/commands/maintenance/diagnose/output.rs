@@ -22,13 +22,13 @@ pub struct DiagnoseOutput {
     causes: Vec<FoundCause>,
     /// What could not be checked.
     not_checked: Vec<NotChecked>,
-    /// The warnings of `health` that no cause and no open question names. They do not count for the result.
+    /// The `health` warnings that no cause or unchecked item covers. They do not affect the result.
     pub(super) findings: Vec<CheckResult>,
-    /// What the logs show besides the causes, for each log the oldest first. It does not count for the result.
+    /// Other notable events in the logs, oldest first for each log. They do not affect the result.
     pub(super) log_notes: Vec<LogNoteView>,
 }
 
-/// Something in a log that is no cause of the present state, but can explain an earlier problem.
+/// A log event that does not cause the current state, but may explain an earlier problem.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(super) struct LogNoteView {
     /// What the note reports.
@@ -94,16 +94,16 @@ struct FoundCause {
     summary: String,
     /// The measurements or log lines that show it.
     evidence: Vec<String>,
-    /// What helps.
+    /// How to fix it.
     remedy: Remedy,
 }
 
-/// The steps that help, in their order.
+/// The steps that fix a cause, in order.
 #[derive(Debug, Serialize, JsonSchema)]
 struct Remedy {
-    /// What helps at once.
+    /// Steps that help immediately.
     now: Vec<RemedyStep>,
-    /// What helps for good.
+    /// Steps that fix the cause permanently.
     then: Vec<RemedyStep>,
 }
 
@@ -124,7 +124,7 @@ struct RemedyStep {
 struct NotChecked {
     /// What was not checked, and why.
     subject: String,
-    /// The source or flag that would decide it.
+    /// The source or flag that is needed to check it.
     needs: String,
 }
 

@@ -76,7 +76,7 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
 /// The warning about a member without client URLs.
 fn left_out(member: &PbMember) -> String {
     let peer_urls = member.peer_ur_ls.join(",");
-    format!("the member at {peer_urls} has not started, and is left out")
+    format!("the member at {peer_urls} has not started; skipping it")
 }
 
 /// Builds an error without a message, because the rows already show the reasons. If every endpoint failed, it carries the first

@@ -41,7 +41,7 @@ Examples:
 
 The first line is the verdict: healthy, degraded, unhealthy or unknown. A line follows for each
 finding. Exit code 0 if the cluster is healthy, 6 if not. A value that cannot be measured is
-unknown. So is the verdict if that is the quorum, a whole member, or the comparison of --deep.
+unknown. The verdict is unknown if that applies to the quorum, a whole member, or the --deep check.
 `etcdtool diagnose` finds the cause of a slow cluster.";
 
 /// The pause between two measurements with --wait.
@@ -70,7 +70,7 @@ pub struct HealthArgs {
     sample: Duration,
     #[command(flatten)]
     metrics: MetricsOptions,
-    /// Also compare the data of the members, which reads all of it
+    /// Also compare the members' data, which reads all of it
     #[arg(long)]
     deep: bool,
     /// Also check the age of the newest backup in DIR, made by 'backup create'
@@ -81,7 +81,7 @@ pub struct HealthArgs {
     save: Option<PathBuf>,
     #[command(flatten)]
     overwrite: OverwriteOptions,
-    /// Judge the measurements in FILE instead of a cluster
+    /// Check the measurements in FILE, not a cluster
     #[arg(long, value_name = "FILE", conflicts_with_all = ["wait", "sample", "metrics_url", "deep", "backups", "save"])]
     from: Option<PathBuf>,
     /// Check only that one member responds, for a liveness probe
@@ -91,7 +91,7 @@ pub struct HealthArgs {
     live: bool,
     /// Peer URL of the member, for --live [default: port 2380 if the endpoint has 2379]
     ///
-    /// A member that waits for a majority after its start responds only there.
+    /// A member that has just started and is waiting for a quorum responds only on this URL.
     #[arg(long, value_name = "URL", requires = "live")]
     peer_url: Option<String>,
     /// Check only that one member serves requests, for a readiness probe
@@ -231,7 +231,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     };
     // Check the --save path before sending any request, so that a mistake is noticed at once.
     if args.save.as_deref() == Some(Path::new("-")) {
-        return Err(Error::usage("--save needs the name of a file"));
+        return Err(Error::usage("--save needs a file name"));
     }
     args.overwrite.confirm(&args.save, None, cx)?;
     let draft = args.save.as_deref().map(Draft::beside).transpose()?;

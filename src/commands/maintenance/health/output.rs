@@ -23,7 +23,7 @@ pub struct HealthOutput {
     measured_at: String,
     /// The results of all checks, the worst first.
     findings: Vec<HealthFinding>,
-    /// The checks that have no finding, because nothing was measured. They do not count for the verdict.
+    /// The checks that have no finding because nothing was measured. They do not affect the verdict.
     pub unmeasured: Vec<&'static str>,
     /// Unix time of the measurement, in seconds.
     #[serde(skip)]
@@ -45,7 +45,7 @@ struct HealthFinding {
 /// The result of a check.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(crate) struct CheckResult {
-    /// How bad it is.
+    /// Severity of the finding.
     level: Level,
     /// Name of the check, such as `quorum` or `space`.
     check: &'static str,
@@ -53,7 +53,7 @@ pub(crate) struct CheckResult {
     member: Option<String>,
     /// The finding as a sentence.
     message: String,
-    /// Since when, in UTC; null if that cannot be derived.
+    /// When the condition began, in UTC; null if unknown.
     since: Option<String>,
     /// A command that shows more or helps; null if nothing needs attention.
     command: Option<String>,

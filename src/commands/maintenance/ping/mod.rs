@@ -46,7 +46,7 @@ pub struct PingArgs {
     /// Also test the JSON gateway, which Patroni and APISIX use
     #[arg(long)]
     gateway: bool,
-    /// Repeat it N times, and print the times of each endpoint on stderr at the end
+    /// Ping N times, then print each endpoint's timings on stderr
     #[arg(short, long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     count: Option<u32>,
     /// Pause between two rounds

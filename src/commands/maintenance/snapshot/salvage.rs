@@ -23,12 +23,12 @@ use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::{FilePath, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
-/// Write the keys that a damaged snapshot still has to a file
+/// Save a damaged snapshot's readable keys to a file
 ///
 /// FILE is a snapshot, the `db` file of a member, or a member's data directory. KEYS gets the format of `export`.
 ///
-/// Where the newest change of a key is lost, it has an older value, or is there although it was deleted. Damage inside of
-/// values is not detected.
+/// If a key's newest change is lost, the key has an older value, or reappears although it was deleted. Damage inside values is
+/// not detected.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -54,7 +54,7 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     if args.keys == Path::new("-") || is_stdout(&args.keys) {
         return Err(Error::usage(
-            "standard output has the result: name a file for the keys",
+            "standard output is used for the result: specify a file for the keys",
         ));
     }
     export::check_name(&args.keys)?;
@@ -93,7 +93,7 @@ pub struct SnapshotSalvageOutput {
     revision: i64,
     /// Number of pages and entries of the backup that cannot be read.
     damaged: u64,
-    /// Number of changes since the last compaction that are missing, as a lower limit; null if it is unknown.
+    /// Lower bound for the number of changes lost since the last compaction; null if unknown.
     lost_changes: Option<u64>,
     /// Number of entries of the log that the database lacks; null without a readable log.
     missing_entries: Option<u64>,

@@ -49,7 +49,7 @@ pub struct Sizes {
 pub struct SpaceDocument<'a> {
     /// The databases of the members, or the file.
     databases: Vec<DatabaseView<'a>>,
-    /// Alarms of members that the cluster does not have: removed ones, or those of a restored backup.
+    /// Alarms of members that are not in the cluster: removed members, or members from a restored backup.
     stray_alarms: Vec<StrayAlarmView<'a>>,
     /// The keys; null unless they were read.
     keys: Option<KeySpaceView<'a>>,
@@ -101,7 +101,7 @@ struct SizesView<'a> {
 pub(super) struct KeySpaceView<'a> {
     /// Revision of the keys.
     revision: i64,
-    /// Oldest revision that can be read: that of the last compaction.
+    /// Oldest readable revision, which is the last compaction's revision.
     oldest_revision: i64,
     /// Number of keys.
     keys: u64,
@@ -109,7 +109,7 @@ pub(super) struct KeySpaceView<'a> {
     bytes: u64,
     /// Size of all keys and values that were written since the oldest revision, in bytes.
     written_bytes: u64,
-    /// Size of old keys and values, in bytes; null for a cluster, where it is about the part in use without `bytes`.
+    /// Size of old keys and values, in bytes. Null for a cluster; there it is roughly the size in use minus `bytes`.
     old_bytes: Option<u64>,
     /// The directories with the most bytes, up to the second `/`, each with all keys below it.
     prefixes: Vec<PrefixView<'a>>,

@@ -34,7 +34,7 @@ pub struct TopOutput {
     pub fault_tolerance: usize,
     /// Number of elections within the last 15 minutes, but not before the start of the command.
     pub elections: usize,
-    /// The kinds of all stored alarms, also of members that the cluster does not have.
+    /// The types of all stored alarms, including alarms of members that are not in the cluster.
     pub alarms: Vec<String>,
     /// The members.
     pub members: Vec<MemberLoad>,

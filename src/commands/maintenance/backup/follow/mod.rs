@@ -45,9 +45,9 @@ Examples:
   etcdtool backup follow s3://backups/etcd --keep-weekly 8 --keep-changes 168h
   etcdtool backup follow /var/backups/etcd --metrics-addr :9379
 
-It runs until a signal, and waits for an unreachable cluster or store without a limit. Then
-'backup restore' and all commands with --at have any second of the periods that 'backup status'
-shows. The command saves a snapshot at its start, after a gap, and after a change of users.";
+It runs until it gets a signal, and waits indefinitely for an unreachable cluster or store.
+'backup restore' and all commands with --at can use any second in the periods that 'backup status'
+shows. The command saves a snapshot at startup, after a gap, and after users change.";
 
 /// After a signal, how long to wait for the cluster to confirm the last changes.
 const LAST_POSITION: Duration = Duration::from_secs(2);
@@ -57,7 +57,7 @@ const FIRST_PAUSE: Duration = Duration::from_millis(250);
 /// The longest backoff after the watch or the store fails.
 const PAUSE: Duration = Duration::from_secs(4);
 
-/// Save snapshots and all changes continuously, to restore any second
+/// Continuously save snapshots and changes, to restore to any second
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct FollowArgs {
@@ -214,7 +214,7 @@ impl<'a> Failures<'a> {
     fn add(&mut self, error: &Error) {
         self.follower.metrics.progress().add_failure(self.work);
         if self.last_reason.replace(error.reason()) != Some(error.reason()) {
-            let warning = format!("{} failed, and is retried: {error}", self.work);
+            let warning = format!("{} failed and will be retried: {error}", self.work);
             self.follower.cx.reporter().warn_always(&warning);
         }
     }
@@ -225,7 +225,7 @@ impl<'a> Failures<'a> {
             self.follower
                 .cx
                 .reporter()
-                .status(&format!("{} works again", self.work));
+                .status(&format!("{} is working again", self.work));
         }
     }
 }

@@ -84,7 +84,7 @@ impl<'a> Recorder<'a> {
             // Wait for room before starting the next watch, because an unread watch puts load on its member.
             if self.outbox.is_full() {
                 self.follower.cx.reporter().warn_always(
-                    "there is no room for more changes: the watch pauses until they are stored",
+                    "there is no room for more changes: the watch is paused until the queued ones are stored",
                 );
                 self.outbox.emptied().await;
             }
@@ -300,7 +300,7 @@ async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()>
     if !cluster.is_proxy(timeout).await || !cluster.has_namespace().await? {
         return Ok(());
     }
-    let message = "the endpoint is etcd's gRPC proxy with --namespace, whose changes have other keys than its snapshots";
+    let message = "the endpoint is etcd's gRPC proxy with --namespace, which reports different keys in changes than in snapshots";
     Err(Error::usage(message).hint("connect to the members"))
 }
 

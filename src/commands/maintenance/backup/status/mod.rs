@@ -26,14 +26,14 @@ Examples:
   etcdtool backup status /var/backups/etcd -o json | jq .clusters
   etcdtool backup status /var/backups/etcd -o metrics > etcd-backup.prom
 
-Exit code 6 if a cluster has no good backup that is young enough. A good backup was complete and
+Exit code 6 if a cluster has no good backup that is recent enough. A good backup was complete and
 checked, and has not changed since then. With backups of several clusters, each needs one.
 
 After 'backup follow', it shows the periods in which any second can be restored. Exit code 6 also
 if the last one has ended more than --max-lag ago, or if newer changes cannot be restored. Without
 --max-lag, the changes do not count once 'backup create' has taken over.";
 
-/// Check that the newest backup is young enough, for monitoring
+/// Check that the newest backup is recent, for monitoring
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct StatusArgs {

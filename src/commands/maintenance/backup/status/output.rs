@@ -38,11 +38,12 @@ const GAUGES: [Gauge; 12] = [
 /// The output of `backup status`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct BackupStatusOutput {
-    /// Whether there is a cluster, and each one has a good backup that is young enough, and changes that are `ok` if a follower is expected.
+    /// Whether there is at least one cluster, and each has a recent good backup and, if a follower is expected, changes that are
+    /// `ok`.
     pub ok: bool,
     /// Maximum age in seconds.
     max_age_seconds: u64,
-    /// The clusters that have backups, and that of `--cluster-id`.
+    /// The clusters that have backups, plus the one named by `--cluster-id`.
     clusters: Vec<NewestBackup>,
 }
 
@@ -51,7 +52,7 @@ pub struct BackupStatusOutput {
 pub struct NewestBackup {
     /// Cluster ID in hex.
     cluster_id: Id,
-    /// Whether there is a good backup that is young enough.
+    /// Whether there is a good backup that is recent enough.
     ok: bool,
     /// Age in seconds; null without a good backup.
     age_seconds: Option<u64>,

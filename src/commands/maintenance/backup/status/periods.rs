@@ -18,7 +18,7 @@ pub struct SavedChanges {
     pub(super) lag_seconds: Option<u64>,
     /// The periods in which each second can be restored, the oldest first. Between them are gaps.
     periods: Vec<RestorablePeriod>,
-    /// The times for which `--at` can give the state of another time, with a warning.
+    /// The times for which `--at` may return the state of a different time, with a warning.
     inexact: Vec<InexactTime>,
     #[serde(skip)]
     ahead: Option<Duration>,
@@ -32,7 +32,7 @@ pub struct SavedChanges {
     pub(super) is_required: bool,
 }
 
-/// A time without a gap.
+/// A period without gaps.
 #[derive(Debug, Serialize, JsonSchema)]
 struct RestorablePeriod {
     /// The first time for `--at`, in UTC. It is after `to` in a period without a whole second.
@@ -45,7 +45,7 @@ struct RestorablePeriod {
     last_revision: i64,
 }
 
-/// A time without exact states.
+/// A period for which `--at` is not exact.
 #[derive(Debug, Serialize, JsonSchema)]
 struct InexactTime {
     /// The first second, in UTC.

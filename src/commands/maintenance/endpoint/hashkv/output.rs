@@ -59,7 +59,7 @@ impl DifferentKeys {
     pub fn hint(&self) -> Message {
         let ([old, new], revision) = (&self.members, self.revision);
         if old == new {
-            return "with the members' own addresses in --endpoints, the command names a `diff` that shows all differing keys".into();
+            return "put the members' own addresses in --endpoints to get a `diff` command that shows all differing keys".into();
         }
         let diff = Suggestion::on_cluster("diff").without_endpoints();
         let diff = diff.arg(old).arg(new).words("--rev").arg(revision);

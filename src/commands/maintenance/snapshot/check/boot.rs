@@ -72,8 +72,8 @@ pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<
     let version = version.ok_or_else(|| Error::usage(format!("{name} is not etcd")))?;
     match needed {
         Some(needed) if needed > version => {
-            let message = format!("the snapshot is of etcd {needed}, and {name} is {version}");
-            Err(Error::usage(message).hint(format!("name etcd {needed} with --etcd PATH")))
+            let message = format!("the snapshot is from etcd {needed}, but {name} is {version}");
+            Err(Error::usage(message).hint(format!("use --etcd PATH to select etcd {needed}")))
         }
         _ => Ok(version),
     }

@@ -82,7 +82,7 @@ pub(super) async fn check(
     let (file, wal_dir) = (args.file.file.as_written(), args.wal_dir.as_deref());
     if wal_dir.is_some() && !file.is_dir() {
         let message = format!(
-            "--wal-dir needs a data directory, and {} is none",
+            "--wal-dir needs a data directory, but {} is not one",
             file.display()
         );
         return Err(Error::usage(message));
@@ -95,7 +95,7 @@ pub(super) async fn check(
         shared::checked::report(&checked.parts(), cx, printer);
     }
     if checked.unknown().is_some() && wal_dir.is_none() && !file.join("member/wal").exists() {
-        let hint = "hint: name the write-ahead log with --wal-dir, or check only the `db` file";
+        let hint = "hint: specify the write-ahead log with --wal-dir, or check only the `db` file";
         cx.reporter().status(hint);
     }
     Outcome::of_verdict(shown, checked.failure())

@@ -32,7 +32,7 @@ pub struct Booted {
     pub keys: u64,
 }
 
-/// The answer of `snapshot check`.
+/// The output of `snapshot check`.
 #[derive(Serialize, JsonSchema)]
 pub struct SnapshotCheckDocument<'a> {
     /// The file.
@@ -47,7 +47,7 @@ pub struct SnapshotCheckDocument<'a> {
     in_use: bool,
     /// The first damage in the structure; null if there is none.
     damage: Option<DamageView<'a>>,
-    /// Why it is unknown whether a data directory is sound; null if it is known.
+    /// Why the data directory could not be fully checked; null if it could.
     unknown: Option<&'a str>,
     /// Number of entries of the log that the database lacks; null if no log was read.
     missing_entries: Option<u64>,
@@ -55,14 +55,14 @@ pub struct SnapshotCheckDocument<'a> {
     boot: Option<&'a Booted>,
 }
 
-/// A damaged place.
+/// The location of the damage.
 #[derive(Serialize, JsonSchema)]
 struct DamageView<'a> {
     /// Number of the page; null if the damage is not in a single page.
     page: Option<u64>,
     /// Name of the bucket, if it is known.
     bucket: Option<&'a str>,
-    /// What is wrong, with the place.
+    /// Description of the damage, including its location.
     message: String,
 }
 

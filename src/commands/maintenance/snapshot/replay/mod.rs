@@ -39,19 +39,19 @@ Examples:
   etcdtool history app/ --prefix --from /var/lib/etcd --wal   # deleted in 4711
   etcdtool snapshot replay old.db new.db --wal /var/lib/etcd --until-index 4710
 
-etcd applies the entries to a copy in TMPDIR, without serving clients. A second copy goes on to the
+etcd applies the entries to a copy in TMPDIR, without serving clients. A second copy is replayed to the
 member's last entry, and is compared with the member's database; a warning follows if that is not
 possible. Exit code 5 if the write-ahead log does not continue OLD, 6 if one of them is damaged or the
 replay differs. For kubeadm and k3s, which have no etcd in PATH, see `etcdtool help recovery`.";
 
-/// Bring a snapshot forward with the write-ahead log of a member
+/// Roll a snapshot forward with a member's write-ahead log
 ///
 /// NEW is an ordinary snapshot, with the original revisions, users and leases. The member may be running; its files are
 /// only read.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ReplayArgs {
-    /// Snapshot to begin with
+    /// Snapshot to start from
     #[arg(value_name = "OLD", value_hint = clap::ValueHint::AnyPath)]
     backup: Address,
     /// Snapshot to write
@@ -63,10 +63,10 @@ pub struct ReplayArgs {
     /// Directory of the write-ahead log, if etcd runs with --wal-dir
     #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     wal_dir: Option<PathBuf>,
-    /// End with the entry INDEX [default: the last committed one]
+    /// Stop after entry INDEX [default: the last committed one]
     #[arg(long, value_name = "INDEX")]
     until_index: Option<u64>,
-    /// End with the entry that has made REVISION
+    /// Stop after the entry that created REVISION
     #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "until_index")]
     until_rev: Option<i64>,
     /// Path of the etcd program, of the cluster's version [default: the one in PATH]
@@ -84,7 +84,7 @@ pub struct ReplayArgs {
 pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if args.new == Path::new("-") || is_stdout(&args.new) {
         return Err(Error::usage(
-            "standard output has the result: name a file for the snapshot",
+            "standard output is used for the result: specify a file for the snapshot",
         ));
     }
     printer.check::<SnapshotReplayOutput>()?;
@@ -126,7 +126,7 @@ fn where_to_get_etcd(version: Option<Minor>) -> String {
         |it| format!("version {it}"),
     );
     format!(
-        "--etcd PATH names an etcd of {version}. On a node of kubeadm, as root: --etcd /proc/$(pgrep -xo etcd)/exe. \
+        "use --etcd PATH to select an etcd of {version}. On a kubeadm node, as root: --etcd /proc/$(pgrep -xo etcd)/exe. \
          k3s has no such program: unpack a release from https://github.com/etcd-io/etcd/releases"
     )
 }

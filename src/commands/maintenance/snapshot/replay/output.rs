@@ -17,13 +17,13 @@ pub struct SnapshotReplayOutput {
     pub(super) size: u64,
     /// Its revision.
     pub(super) revision: i64,
-    /// Index of its last entry of the log.
+    /// Index of the last log entry that it includes.
     pub(super) index: u64,
     /// Revision of the backup.
     pub(super) backup_revision: i64,
     /// Index of the last entry that the backup has.
     pub(super) backup_index: u64,
-    /// Whether the replay leads to the keys of the member's database: at this revision, or at the member's last one.
+    /// Whether the replayed keys match the member's database, either at this revision or at the member's latest one.
     pub(super) verified: bool,
     #[serde(skip)]
     pub(super) is_proven_later: bool,

@@ -37,7 +37,7 @@ pub(super) async fn until_revision(
             before = Some(result);
         } else {
             let reached = result.revision;
-            let hint = format!("--until-rev {reached} ends with its last revision");
+            let hint = format!("--until-rev {reached} stops at the log's last revision");
             replayer
                 .log
                 .check_intact()

@@ -47,13 +47,13 @@ A restored snapshot starts a new cluster: restore all of its members from the
 same snapshot. To replace one member of a running cluster, do not restore it,
 but use `etcdtool member replace`.";
 
-/// Make the data directories of a new cluster from a snapshot
+/// Create a new cluster's data directories from a snapshot
 ///
 /// FILE is a snapshot, also compressed by gzip, zstd, xz or zip; - is standard input. With --skip-hash-check it can also be
 /// the `db` file or the data directory of a stopped member.
 ///
-/// If the snapshot has objects of Kubernetes, its revision is raised, and marked as compacted: otherwise controllers would
-/// continue with data from after the snapshot. Each later restore has a higher revision. --bump-revision 0 turns this off.
+/// If the snapshot contains Kubernetes objects, its revision is raised and marked as compacted; otherwise controllers would keep
+/// using data from after the snapshot. Each later restore gets a higher revision. --bump-revision 0 turns this off.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RestoreArgs {

@@ -28,8 +28,8 @@ pub struct RestoreOptions {
     pub(super) wal_dir: Option<PathBuf>,
     /// Replace the data in --data-dir, and keep the old data in member.old
     ///
-    /// etcd must be stopped. The new files get the old owner. A single member keeps its name and its peer URLs, unless flags
-    /// name others. After an interruption, etcd has its old data or refuses to start: repeat the command.
+    /// etcd must be stopped. The new files get the old files' owner. A single member keeps its name and peer URLs, unless flags
+    /// override them. After an interruption, etcd either has its old data or refuses to start; run the command again.
     #[arg(long, requires = "data_dir", conflicts_with = "into")]
     pub(super) in_place: bool,
     /// Name of the member
@@ -55,8 +55,8 @@ pub struct RestoreOptions {
     pub(super) skip_hash_check: bool,
     /// Raise the revision by N and mark it as compacted
     ///
-    /// By default, only a snapshot with objects of Kubernetes is raised: to 10,000 for each second since 2020. It is raised by
-    /// 1,000,000,000 instead if it is above that number, or if --initial-cluster has several members.
+    /// By default, only a snapshot with Kubernetes objects is raised, to 10,000 times the seconds since 2020. If its revision is
+    /// already higher, or --initial-cluster has several members, it is raised by 1,000,000,000 instead.
     #[arg(long, value_name = "N")]
     pub(super) bump_revision: Option<u64>,
     /// Accepted as in etcdutl: a raised revision is always marked
@@ -140,7 +140,7 @@ impl RestoreOptions {
             // The token was generated for another backup, so replace it; otherwise members with different data would form one
             // cluster.
             Some(suffix) if !token.starts_with(&own) => {
-                reporter.warn_always("this command was written for another backup: the member can join only members that are restored from this one");
+                reporter.warn_always("this command was written for another backup: the member can only join members restored from the backup used here");
                 format!("{own}{suffix}")
             }
             _ => token.clone(),

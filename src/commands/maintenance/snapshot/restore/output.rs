@@ -38,9 +38,9 @@ pub struct RestoredMember {
 /// The data that `--in-place` has replaced.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct OldDataView {
-    /// The directories that have it now.
+    /// The directories that now hold the old data.
     directories: Vec<String>,
-    /// A line for a Unix shell that brings it back while etcd is stopped.
+    /// A Unix shell command that brings the old data back. etcd must be stopped.
     undo_command: String,
 }
 
@@ -81,7 +81,7 @@ pub struct SnapshotRestoreDocument<'a> {
     token: &'a str,
     /// The members that were restored, or all members if only a plan was requested.
     members: Vec<RestoredMemberView<'a>>,
-    /// What to know before the members are started.
+    /// Notes to read before starting the members.
     notes: &'a [String],
 }
 

@@ -14,7 +14,7 @@ use super::options::RestoreOptions;
 use super::output::RestoredMember;
 use super::write::{explain, unwritten};
 
-const NOT_RAISED: &str = "note: the revision is not raised, so the watch of a client that has seen a later one misses writes without an error: restart all clients, or add --bump-revision 1000000000";
+const NOT_RAISED: &str = "note: the revision is not raised, so running watches can silently miss writes after this restore: restart all clients, or add --bump-revision 1000000000";
 
 pub(super) struct Target {
     pub(super) cluster: NewCluster,

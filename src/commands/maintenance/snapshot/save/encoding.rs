@@ -14,7 +14,7 @@ pub struct EncodingOptions {
     /// Compress the snapshot with zstd
     #[arg(long)]
     compress: bool,
-    /// Encrypt the snapshot for this public key of age; can be repeated
+    /// Encrypt the snapshot for this age public key; can be repeated
     #[arg(long, value_name = "RECIPIENT")]
     encrypt_to: Vec<String>,
 }

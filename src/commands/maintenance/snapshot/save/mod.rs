@@ -81,7 +81,7 @@ pub(crate) async fn run_save(
 fn check_object_name(url: &str, encoding: &Encoding) -> Result<()> {
     if url.ends_with('/') {
         return Err(
-            Error::usage(format!("{url} is not the name of an object")).hint(message!(
+            Error::usage(format!("{url} is not an object name")).hint(message!(
                 "add a name; `{}` chooses one",
                 Suggestion::on_cluster("backup create")
             )),
@@ -231,7 +231,7 @@ pub(in crate::commands) async fn mention_kubernetes(endpoint: &Endpoint, cx: &Co
     let prefix = cx.settings().etcd_prefix.as_deref();
     if cx.reporter().shows_status() && Box::pin(is_of_kubernetes(&connection, prefix)).await {
         cx.reporter().status(&message!(
-            "a restore of Kubernetes also needs the cluster's CA, its service account key and its EncryptionConfiguration, which no snapshot has: save them, too; see `{}`",
+            "a Kubernetes restore also needs the cluster's CA, its service account key and its EncryptionConfiguration, which are not in the snapshot: save them separately; see `{}`",
             Suggestion::local("help kubernetes")
         ));
     }

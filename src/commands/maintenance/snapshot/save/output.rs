@@ -25,7 +25,7 @@ pub struct SnapshotSaveOutput {
     endpoint: Option<String>,
     /// Member ID of the source, in hex.
     member_id: Option<Id>,
-    /// Revision of the source before the snapshot, which has at least this revision.
+    /// Revision of the source just before the snapshot. The snapshot has at least this revision.
     revision: Option<i64>,
     /// Size of the snapshot in bytes, before compression and encryption: the backend and its checksum of 32 bytes.
     size: u64,

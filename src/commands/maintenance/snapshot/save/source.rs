@@ -80,7 +80,7 @@ impl Source {
     pub(in crate::commands) fn warn_if_old(&self, cx: &Context) {
         if let Some(reason) = &self.doubt {
             cx.reporter().warn_always(&format!(
-                "the snapshot can lack confirmed writes, because {} has not shown that it is up to date: {reason}",
+                "the snapshot may be missing confirmed writes, because {} could not confirm that it is up to date: {reason}",
                 self.endpoint
             ));
         }

@@ -25,7 +25,7 @@ pub struct SnapshotStatusOutput {
     pub contents: Contents,
 }
 
-/// The answer of `snapshot status`.
+/// The output of `snapshot status`.
 #[derive(Serialize, JsonSchema)]
 pub struct SnapshotStatusDocument<'a> {
     /// The file.
@@ -34,7 +34,7 @@ pub struct SnapshotStatusDocument<'a> {
     checksum: ChecksumView,
     /// Whether a running etcd has locked the file.
     in_use: bool,
-    /// The hash that `etcdutl snapshot status` shows, there in hex except in JSON.
+    /// The hash that `etcdutl snapshot status` shows. etcdutl prints it in hex, except in JSON.
     hash: u32,
     /// Revision of the last change.
     revision: i64,

@@ -29,8 +29,8 @@ Examples:
   etcdtool space reclaim
   etcdtool space reclaim --keep 1000 --yes
 
-It drops old revisions, defragments one member after the other, the leader last, and disarms the
-NOSPACE alarm once no member is known to use 90% of its quota. Present keys stay. It works while
+It drops old revisions, defragments the members one at a time, the leader last, and disarms the
+NOSPACE alarm once no member is known to use 90% of its quota. Current keys stay. It works while
 the alarm is raised, and can be interrupted and run again.
 
 A member serves no requests while it defragments. So all members have to respond, before the first
@@ -50,7 +50,7 @@ pub(super) struct ReclaimArgs {
     /// Keep the last N revisions
     #[arg(long, value_name = "N", default_value_t = 0, value_parser = clap::value_parser!(i64).range(0..))]
     keep: i64,
-    /// Don't read all keys to find the prefixes that were written most
+    /// Don't read all keys to find the most written prefixes
     #[arg(long)]
     skip_keys: bool,
     #[command(flatten)]
@@ -98,7 +98,7 @@ pub(super) async fn run(
     if !reclaim.disarmed.is_empty() && !unknown.is_empty() {
         let names = unknown.join(", ");
         cx.reporter().status(&format!(
-            "the quota of {names} is unknown: if it is still used up, the next write raises the alarm again; --metrics-url names the address of the metrics, which have the quota"
+            "the quota of {names} is unknown: if it is still used up, the next write raises the alarm again; use --metrics-url to read the quota from the metrics"
         ));
     }
     printer.print(&reclaim)?;
@@ -185,7 +185,7 @@ async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
     let targets = Targets::of_cluster(cx.connector()).await?;
     match no_answer(&targets, message) {
         Some(error) => {
-            Err(error.hint("start the members that are down, or add the addresses of those that are not reached to --endpoints"))
+            Err(error.hint("start the members that are down, or add the unreachable members' addresses to --endpoints"))
         }
         None => Ok(targets),
     }
@@ -231,7 +231,7 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
             continue;
         }
         let (_, status) = it.answer.map_err(|error| {
-            let message = "the sizes cannot be verified, so that alarms stay raised";
+            let message = "the sizes cannot be verified, so the alarms stay raised";
             Error::new(Kind::Unhealthy, message).because(&error)
         })?;
         let (name, quota) = (naming::short_name(&it.member), quotas.of(&status));

@@ -30,7 +30,7 @@ pub async fn observe(
         Err(error) if error.kind() == Kind::Refused => Err(error),
         _ => Err(Error::new(
             Kind::Unreachable,
-            "the server ended the observation",
+            "the server closed the election stream",
         )),
     }
 }

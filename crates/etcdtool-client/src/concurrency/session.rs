@@ -111,7 +111,7 @@ impl Session {
                 Err(Error::new(Kind::OutcomeUnknown, message)
                     .because(&error)
                     .hint(message!(
-                        "`{}` ends it at once",
+                        "`{}` revokes it now",
                         Suggestion::on_cluster("lease revoke").arg(id)
                     ))
                     .etcdctl_message(error.etcdctl_text()))

@@ -88,7 +88,7 @@ impl Protection {
     async fn ask(&self, doing: &str, reporter: &Reporter) -> Result<()> {
         if !reporter.is_terminal() {
             return Err(self.refused().hint(format!(
-                "--confirm-context '{}' confirms it without a terminal",
+                "without a terminal, confirm with --confirm-context '{}'",
                 self.context
             )));
         }
@@ -97,7 +97,7 @@ impl Protection {
             None => String::new(),
         };
         let prompt_text = format!(
-            "The context '{}' {}: {belongs}{doing} needs a confirmation.\nType the name of the context to continue: ",
+            "The context '{}' {}: {belongs}{doing} needs confirmation.\nType the name of the context to continue: ",
             self.context, self.state
         );
         let reporter = reporter.clone();
@@ -105,9 +105,9 @@ impl Protection {
         let prompted = tokio::task::spawn_blocking(move || {
             prompt::line_from_terminal(|| reporter.prompt(&prompt_text))
         });
-        let answer = prompted
-            .await
-            .map_err(|error| Error::failed("asking failed").local_cause(error.to_string()))?;
+        let answer = prompted.await.map_err(|error| {
+            Error::failed("the confirmation prompt failed").local_cause(error.to_string())
+        })?;
         match answer {
             Ok(typed) => self.accept(&typed),
             Err(error) => Err(self.refused().because(&error)),

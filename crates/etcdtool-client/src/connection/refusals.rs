@@ -49,7 +49,7 @@ pub(crate) fn report_of(message: &str, path: &str) -> Option<(Kind, Stage, Optio
 /// Pattern, call and hint for messages that mean something different for one particular call.
 #[rustfmt::skip]
 const HINTS_OF_CALLS: &[(&str, &str, &str)] = &[
-    ("has been compacted", "/etcdserverpb.KV/Compact", "the history before this revision is gone already: only a later revision drops more"),
+    ("has been compacted", "/etcdserverpb.KV/Compact", "the history before this revision is already compacted: use a later revision to remove more"),
     ("invalid auth management", "/etcdserverpb.Auth/RoleGrantPermission", "the end of a range must be after its key"),
 ];
 

@@ -222,7 +222,7 @@ fn without_path(text: &str) -> &str {
 
 fn host_and_port(text: &str) -> std::result::Result<Address, String> {
     if text.contains('@') {
-        return Err("an endpoint names no user; use --user".to_owned());
+        return Err("an endpoint cannot contain a user name; use --user".to_owned());
     }
     // An IPv6 address without brackets cannot have a port.
     if text.parse::<std::net::Ipv6Addr>().is_ok() {

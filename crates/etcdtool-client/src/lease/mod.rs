@@ -16,7 +16,7 @@ use crate::base::golang::integer;
 pub fn new_id() -> Result<i64> {
     let random = getrandom::u64().map_err(|error| {
         let error = error.to_string();
-        Error::failed("choosing a lease's id failed").local_cause(error)
+        Error::failed("generating a lease ID failed").local_cause(error)
     })?;
     // Keep the ID positive, like those that etcd generates.
     Ok(i64::try_from(random >> 1).unwrap_or(i64::MAX).max(1))

@@ -68,15 +68,17 @@ fn recipient(text: &str) -> Result<Box<dyn age::Recipient>> {
     }
     let reason = match text.parse::<x25519::Recipient>() {
         Ok(key) if !is_low_order(text) => return Ok(Box::new(key)),
-        Ok(_) => "no private key belongs to it",
+        Ok(_) => "it cannot have a matching private key",
         Err(_) if text.is_empty() => "it is empty",
         Err(_) if text.contains("AGE-SECRET-KEY") => "it is a private key",
         Err(_) if text.starts_with("age1") => "it is mistyped, incomplete, or needs a plugin",
         Err(_) => "it does not begin with age1",
     };
-    Err(Error::usage("--encrypt-to needs a public key of age")
-        .cause(Stage::Settings, None, reason)
-        .hint("`age-keygen -y key.txt` prints the public key of a key file"))
+    Err(
+        Error::usage("--encrypt-to needs a public key in age format")
+            .cause(Stage::Settings, None, reason)
+            .hint("`age-keygen -y key.txt` prints the public key of a key file"),
+    )
 }
 
 /// Whether every shared secret with the key is zero, as with a placeholder of zeros. age panics on such a key.
@@ -97,11 +99,11 @@ impl Identities {
         let unusable = |reason: &str| {
             Error::usage(format!("cannot use the key file {}", file.display()))
                 .cause(Stage::Settings, None, reason)
-                .hint("--identity needs a file that `age-keygen` has written")
+                .hint("--identity needs a file written by `age-keygen`")
         };
         let saved = SavedFile::open(file)?;
         if is_encrypted(saved.bytes()) {
-            return Err(unusable("it is encrypted itself")
+            return Err(unusable("the key file itself is encrypted")
                 .hint("decrypt it into a pipe: --identity <(age -d key.age)"));
         }
         let text = saved.text().map_err(|_| unusable("it is not text"))?;

@@ -74,7 +74,10 @@ impl Target {
 impl Stream {
     pub fn write(&mut self, bytes: &[u8]) -> Result<()> {
         self.file.write_all(bytes).map_err(|error| {
-            let message = format!("what was written to {} is not whole", self.target.display());
+            let message = format!(
+                "the output written to {} is incomplete",
+                self.target.display()
+            );
             Error::failed(message).local_cause(&*system_reason(&error))
         })
     }

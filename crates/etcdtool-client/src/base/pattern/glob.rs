@@ -74,14 +74,14 @@ fn translate(glob: &str) -> Result<String, &'static str> {
         }
     }
     if braces > 0 {
-        return Err("a { has no }");
+        return Err("unclosed {: expected a matching }");
     }
     Ok(regex)
 }
 
 /// Translates the class after a `[`. Its first character can be a `]`.
 fn class(rest: &mut Chars<'_>) -> Result<String, &'static str> {
-    const OPEN: &str = "a [ has no ]";
+    const OPEN: &str = "unclosed [: expected a matching ]";
     let is_negated = skip(rest, '!') || skip(rest, '^');
     let mut members = String::new();
     while members.is_empty() || !skip(rest, ']') {
@@ -111,13 +111,18 @@ fn unescaped(next: char, rest: &mut Chars<'_>) -> Result<char, &'static str> {
     if next != '\\' {
         return Ok(next);
     }
-    Ok(match rest.next().ok_or(r"a \ is at the end")? {
-        'b' => '\x08',
-        'n' => '\n',
-        'r' => '\r',
-        't' => '\t',
-        other => other,
-    })
+    Ok(
+        match rest
+            .next()
+            .ok_or(r"the pattern ends with an unescaped backslash")?
+        {
+            'b' => '\x08',
+            'n' => '\n',
+            'r' => '\r',
+            't' => '\t',
+            other => other,
+        },
+    )
 }
 
 fn literal(character: char) -> String {

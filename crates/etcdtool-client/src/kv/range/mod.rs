@@ -40,7 +40,7 @@ impl From<Malformed> for DecodeFailure {
 
 impl From<Malformed> for Error {
     fn from(_: Malformed) -> Self {
-        let message = "a key of it is malformed".to_owned();
+        let message = "the response contains a malformed key".to_owned();
         CallError::local(rpc::RANGE, Failure::Unreadable(message)).into()
     }
 }

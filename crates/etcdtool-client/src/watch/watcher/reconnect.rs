@@ -191,7 +191,7 @@ impl Watcher {
     fn give_up(&self, error: CallError) -> Error {
         if error.wrong_cluster().is_some() {
             return Error::from(error).hint(
-                "was the cluster restored, or created again? Then read the keys again: its revisions are not those that were seen",
+                "was the cluster restored or recreated? If so, read the keys again: its revisions do not match the ones already seen",
             );
         }
         // Do not suggest resuming in a restored cluster, because the old revisions mean nothing there.
@@ -241,7 +241,7 @@ pub(super) fn other_cluster(known: u64, other: u64) -> CallError {
     impossible(
         Error::failed("the watch cannot continue")
             .cause(Stage::ServerRefusal, None, reason)
-            .hint("does an endpoint belong to another cluster, or was the cluster created again?"),
+            .hint("does an endpoint belong to another cluster, or was the cluster recreated?"),
     )
 }
 
@@ -257,7 +257,9 @@ pub(super) fn other_history(reason: String) -> CallError {
     impossible(
         Error::failed("the watch cannot continue")
             .cause(Stage::ServerRefusal, None, reason)
-            .hint("was it restored from a snapshot? Its revisions are not those that were seen"),
+            .hint(
+                "was it restored from a snapshot? Its revisions do not match the ones already seen",
+            ),
     )
 }
 

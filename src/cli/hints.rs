@@ -21,7 +21,7 @@ pub(super) fn for_failure(cli: &Cli, error: Error) -> Error {
             error.add_hint("--lease takes an ID, and --ttl a duration")
         }
         Command::Put(_) | Command::Txn(_) if error.is(ServerError::NoSpace) => {
-            error.add_hint("the write that has exceeded the quota may have been applied")
+            error.add_hint("the write that exceeded the quota may have been applied")
         }
         _ if lacks_quorum && command.reads_with_quorum() => {
             error.add_hint("--consistency s needs no quorum, but can return old data")

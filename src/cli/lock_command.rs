@@ -36,7 +36,7 @@ pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String>
     };
     let line = Line::new(&[job_of(&cli.command)?, rest].concat(), words, mode)?;
     Some(format!(
-        "'{}' was not run, because lock has shown its own help: to pass the flag on, write {}",
+        "'{}' was not run, because lock showed its own help: to pass the flag on, write {}",
         line.program,
         line.with_separator()
     ))

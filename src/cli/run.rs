@@ -73,7 +73,7 @@ pub fn run(process: Process) -> u8 {
 fn warn_of_name(resembled: Option<Mode>, style: Style, reporter: &Reporter) {
     if let Some(name) = resembled.map(Mode::program) {
         reporter.clone().structured(style.structured).warn(&format!(
-            "under this name, output and exit codes are those of etcdtool: only the name {name} selects those of {name}"
+            "under this name, the program uses etcdtool's output and exit codes: only the name {name} makes it behave like {name}"
         ));
     }
 }
@@ -274,7 +274,7 @@ fn reach_cluster(
         let opened = block_on(settings.connection.open_tunnel(Duration::ZERO, reporter));
         if let (Err(error), Command::Member(_)) = (opened, command) {
             reporter.warn_always(&format!(
-                "it is unknown whether the old members run: {error}"
+                "cannot check whether the old members are running: {error}"
             ));
         }
     }

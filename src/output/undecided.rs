@@ -11,7 +11,7 @@ use super::diff::{DiffDocument, DiffOutput};
 use super::key_value::{Key, lease_id, text_or_base64};
 use super::{Output, Table, Text, View};
 
-/// A key whose state the log does not decide.
+/// A key whose state cannot be determined from the log.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct UndecidedKey {
     #[serde(flatten)]
@@ -25,7 +25,7 @@ pub struct UndecidedKey {
 struct CandidateView {
     /// Whether the key exists in this state.
     exists: bool,
-    /// Index of the entry that has led to it; null if it is older than the log.
+    /// Index of the entry that produced this state; null if it is older than the log.
     index: Option<u64>,
     /// ID of the attached lease, in hex; null if there is none, or if it is unknown.
     lease: Option<String>,

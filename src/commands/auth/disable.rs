@@ -33,7 +33,7 @@ pub(super) async fn disable(
         cx.reporter().status(if status.enabled {
             "authentication would be disabled; users and roles would stay"
         } else {
-            "authentication is disabled already"
+            "authentication is already disabled"
         });
         printer.print(&status)?;
         return Ok(Outcome::DONE);

@@ -23,7 +23,7 @@ Examples:
   etcdtool move-leader m2
   etcdtool move-leader 8211f1d0f64f3269 -o json | jq -r .from.name
 
-Exit code 0 if the member is the leader already, 5 if it is a learner or down.";
+Exit code 0 if the member is already the leader, 5 if it is a learner or down.";
 
 const PAUSE: Duration = Duration::from_millis(50);
 
@@ -152,7 +152,7 @@ pub(crate) async fn move_leader(
 /// The output of `move-leader`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct MoveLeaderOutput {
-    /// Whether the leader changed; false if the member was the leader already.
+    /// Whether the leader changed; false if the member was already the leader.
     moved: bool,
     /// The previous leader.
     from: Leader,

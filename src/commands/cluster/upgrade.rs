@@ -137,7 +137,7 @@ fn read(files: &[PathBuf], cx: &Context) -> Result<Vec<EtcdSettings>> {
         // Warn of includes only for a single file: a copy can have any name, so any other file may be the included one.
         for included in settings.included_files().filter(|_| files.len() == 1) {
             cx.reporter().warn(&format!(
-                "{name} takes settings from {included}: add that with --flags-from"
+                "{name} takes settings from {included}: add that file with --flags-from"
             ));
         }
         if settings.is_template {
@@ -146,7 +146,7 @@ fn read(files: &[PathBuf], cx: &Context) -> Result<Vec<EtcdSettings>> {
             cx.reporter().warn(&warning);
         }
         if settings.is_empty() {
-            let warning = format!("{name} has no setting of etcd: check that it is the right file");
+            let warning = format!("{name} has no etcd settings: check that it is the right file");
             cx.reporter().warn(&warning);
         } else {
             sources.push(settings);
@@ -194,7 +194,7 @@ struct UpgradeStep {
     action: String,
     /// Name of the member to restart; null for a command that can run anywhere.
     member: Option<String>,
-    /// The command for it.
+    /// The command to run.
     command: String,
 }
 

@@ -105,7 +105,7 @@ pub enum ObjectChange {
 pub struct ObjectNames {
     /// Kind in lower case with its group, for example `deployment.apps`.
     kind: String,
-    /// Namespace; null for objects of the whole cluster.
+    /// Namespace; null for cluster-scoped objects.
     namespace: Option<String>,
     /// Name.
     name: String,
@@ -178,20 +178,20 @@ impl Output for KubeDiffOutput {
     }
 }
 
-/// A version of an object, and who has written it.
+/// A version of an object, and the program that wrote it.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct LoggedChange {
     #[serde(flatten)]
     pub object: ObjectNames,
     /// Kind of the change.
     pub change: Logged,
-    /// Time of the write, as in `metadata.managedFields` or as `backup follow` has received it; null if it is unknown.
+    /// Time of the write, as in `metadata.managedFields` or when `backup follow` received it; null if it is unknown.
     pub time: Option<String>,
-    /// Program that has written the object; null if it is unknown.
+    /// Program that wrote the object; null if it is unknown.
     pub manager: Option<String>,
     /// Revision of the write; null for writes before the oldest known version.
     pub revision: Option<i64>,
-    /// With `--wal`, the index of the write's entry in the log. Its revision is then null if the log does not decide that.
+    /// With `--wal`, the index of the write's entry in the log. Its revision is then null if the log does not determine it.
     pub index: Option<u64>,
     /// With `--wal`, whether etcd may have refused the write.
     pub undecided: bool,

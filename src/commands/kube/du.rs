@@ -33,7 +33,7 @@ enum Group {
     Kind,
     /// Namespace
     Namespace,
-    /// Program that has made a write, or has written an object last
+    /// Program that made a write, or last wrote an object
     Manager,
     /// Helm release
     HelmRelease,

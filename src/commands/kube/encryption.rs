@@ -29,7 +29,7 @@ Examples:
 Before an old key is removed from the API server's configuration, no object may need it.
 The current key is the first one of that configuration. The values are never shown.";
 
-const HISTORY: &str = "earlier values, plain or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored plain or with a leaked key";
+const HISTORY: &str = "earlier values, unencrypted or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored unencrypted or with a leaked key";
 
 /// Show which objects are encrypted, and with which key
 #[derive(Args, Clone, Debug)]

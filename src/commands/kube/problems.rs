@@ -57,7 +57,7 @@ impl<'a> Problems<'a> {
             if self.incomplete <= self.max_reported {
                 let fields = counted(object.unknown_fields as u64, "field is", "fields are");
                 self.reporter.warn_always(&format!(
-                    "{name}: {fields} missing, because a newer Kubernetes has written the object"
+                    "{name}: {fields} missing, because a newer Kubernetes wrote the object"
                 ));
             }
         }

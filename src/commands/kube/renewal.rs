@@ -81,10 +81,7 @@ pub(super) async fn wait(
     let mut holders = BTreeSet::new();
     holders.extend(leases.into_keys());
     if holders.is_empty() {
-        let message = format!(
-            "there is no lease of a control plane below {}",
-            reader.prefix()
-        );
+        let message = format!("there is no control plane lease below {}", reader.prefix());
         return Err(
             Error::new(Kind::NotFound, message).hint("--etcd-prefix selects another prefix")
         );
@@ -98,9 +95,8 @@ pub(super) async fn wait(
         cx,
     };
     let leases = counted(waiting.holders.len() as u64, "lease", "leases");
-    cx.reporter().status(&format!(
-        "waiting for the renewal of {leases} of the control plane"
-    ));
+    cx.reporter()
+        .status(&format!("waiting for the control plane to renew {leases}"));
     while !waiting.holders.is_empty() {
         match limit.limit(waiting.follow(revision)).await {
             Some(followed) => revision = followed?,
@@ -210,8 +206,8 @@ impl Waiting<'_> {
 
     fn timed_out(&self, limit: &Deadline) -> Error {
         let (after, holders) = (go_duration(limit.allowed()), self.listed());
-        let message = format!("timed out after {after}: no renewed lease of {holders}");
-        let hint = "check that they run and reach the API server; `kubectl delete node` removes a node that is gone";
+        let message = format!("timed out after {after}: no lease renewal from {holders}");
+        let hint = "check that they are running and can reach the API server; `kubectl delete node` removes a node that is gone";
         Error::new(Kind::ConditionNotMet, message).hint(hint)
     }
 }

@@ -205,7 +205,7 @@ impl Printer {
     pub fn stream<O: Output>(&mut self) -> Result<Show<'_, O>> {
         if self.format == Format::Ours(OutputChoice::Table) && !self.fall_back() {
             return Err(Error::usage(
-                "a stream has no table: use -o plain, json, jsonl or yaml",
+                "a stream cannot be shown as a table: use -o plain, json, jsonl or yaml",
             ));
         }
         self.series()

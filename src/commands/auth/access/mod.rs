@@ -82,7 +82,7 @@ impl Question {
         let (key, end) = self.keys.range()?;
         let range = KeyRange::between(key, end);
         if self.keys.key.is_empty() && range.is_single() {
-            return Err(Error::usage("the key is empty").hint("all keys are '' --prefix"));
+            return Err(Error::usage("the key is empty").hint("for all keys, use '' --prefix"));
         }
         if !range.contains(range.key()) {
             return Err(Error::usage(
@@ -110,7 +110,7 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
         let (coverage, granting) = grants.coverage(&held, args.question.needs(), &range);
         (is_granted, roles) = (coverage == Coverage::All, granting);
     } else if auth_enabled {
-        let error = Error::usage("the user to check is not known");
+        let error = Error::usage("no user to check");
         return Err(error.hint("log in with --user, or name the user with --as"));
     }
     if !auth_enabled {
@@ -155,10 +155,7 @@ pub(super) async fn who_can(args: &WhoCanArgs, cx: &Context) -> Result<WhoCanOut
     }
     if !found.partial_users.is_empty() {
         let users = Vec::from_iter(found.partial_users.iter().map(|it| it.user.as_str()));
-        let warning = format!(
-            "also allowed for a part of these keys: {}",
-            users.join(", ")
-        );
+        let warning = format!("also allowed for some of these keys: {}", users.join(", "));
         cx.reporter().warn(&warning);
     }
     Ok(found)

@@ -50,7 +50,7 @@ pub struct ApplyArgs {
     /// File with users and roles; - is standard input
     #[arg(value_name = "FILE", required = true, value_hint = clap::ValueHint::FilePath)]
     file: Option<PathBuf>,
-    /// The same, as in kubectl
+    /// Same as FILE, as in kubectl
     #[arg(
         short = 'f',
         long = "filename",
@@ -60,7 +60,7 @@ pub struct ApplyArgs {
         hide = true
     )]
     flagged_file: Option<PathBuf>,
-    /// Delete the users and roles that FILE lacks, except root
+    /// Delete users and roles not in FILE, except root
     ///
     /// FILE must have both `roles` and `users`; {} means none.
     #[arg(long)]
@@ -137,7 +137,7 @@ fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {
     let file = AuthFile::parse(&saved.text()?).map_err(invalid)?;
     if let Some(section) = file.missing_section.filter(|_| args.prune) {
         let reason = format!("the file has no {section}, so --prune would delete all of them");
-        return Err(invalid(reason).hint(format!("if that is meant, write '{section}: {{}}'")));
+        return Err(invalid(reason).hint(format!("if that is intended, write '{section}: {{}}'")));
     }
     Ok(file.definitions)
 }
@@ -198,7 +198,7 @@ async fn check_result(wanted: &Definitions, prunes: bool, connection: &Connectio
         return Ok(());
     }
     Err(Error::failed(
-        "the users and roles do not match the file: another client has changed them meanwhile",
+        "the users and roles do not match the file: another client changed them in the meantime",
     ))
 }
 

@@ -46,7 +46,7 @@ impl Passwords<'_> {
                 PasswordStep::Set(source) | PasswordStep::Update(source) => source,
                 PasswordStep::Missing => return Err(no_source().about(&location)),
                 PasswordStep::StaysRandom => {
-                    let reason = "an interrupted run has left it with a random password: name its password in the file";
+                    let reason = "an interrupted run left it with a random password: set its password in the file";
                     reporter.warn(&format!("{location}: {reason}"));
                     continue;
                 }
@@ -107,8 +107,8 @@ impl Passwords<'_> {
                 // Keep the path out of the error, because it may be a password in the wrong field.
                 if !path.exists() {
                     return Err(
-                        Error::usage("the file of password_file does not exist").hint(
-                            "a relative path begins at the directory of the file with the users",
+                        Error::usage("the file named by password_file does not exist").hint(
+                            "relative paths are resolved from the directory of the auth file",
                         ),
                     );
                 }
@@ -118,7 +118,7 @@ impl Passwords<'_> {
                 Some(value) => SecretString::from(value),
                 None => {
                     return Err(Error::usage(
-                        "the variable of password_env is empty or not set",
+                        "the variable named by password_env is empty or not set",
                     ));
                 }
             },

@@ -80,6 +80,6 @@ async fn send(request: Request, connection: &Connection) -> Result<()> {
 pub(super) fn random_password() -> Result<SecretString> {
     let mut bytes = [0; 32];
     getrandom::fill(&mut bytes)
-        .map_err(|error| Error::failed(format!("cannot make a random password: {error}")))?;
+        .map_err(|error| Error::failed(format!("cannot generate a random password: {error}")))?;
     Ok(STANDARD.encode(bytes).into())
 }

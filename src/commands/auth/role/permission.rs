@@ -22,7 +22,7 @@ const NUL: &[u8] = b"\0";
 
 /// Grant a role read or write access to a key or a range of keys
 ///
-/// Asks for confirmation on a terminal if other keys are probably meant, as with a wildcard, which etcd does not have.
+/// Asks for confirmation on a terminal if the keys look like a mistake, such as a wildcard, which etcd does not support.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -208,10 +208,12 @@ impl PermissionOptions {
             Some(_) if self.from_key => {
                 Err(Error::usage("RANGE_END cannot be used with --from-key"))
             }
-            Some(_) if key.is_empty() => {
-                Err(Error::usage("a range cannot begin with the empty key")
-                    .hint("all keys are '' --from-key; all keys before one begin with '\\x00'"))
-            }
+            Some(_) if key.is_empty() => Err(Error::usage(
+                "a range cannot begin with the empty key",
+            )
+            .hint(
+                "for all keys, use '' --from-key; for all keys before RANGE_END, start at '\\x00'",
+            )),
             _ if key.is_empty() => self.of_empty(),
             Some(end) => Ok((key, end)),
             None => self.of_one(key),
@@ -241,7 +243,7 @@ impl PermissionOptions {
             let start = shell_bytes(key.get(..length).unwrap_or_default());
             let part = if self.prefix { "prefix" } else { "key" };
             return Some(format!(
-                "the * in '{shown}' is part of the {part}, not a wildcard: for all keys with this beginning, use {start} --prefix"
+                "the * in '{shown}' is part of the {part}, not a wildcard: for all keys with this prefix, use {start} --prefix"
             ));
         }
         if let Some(word) = [&key, &end].into_iter().find(|it| it.contains(&b'*')) {

@@ -75,7 +75,7 @@ pub(super) async fn check_effect(
     const IGNORED: &str = "etcd ignores the password of a user that was added with --no-password";
     let reason = match connection.try_log_in(name, password).await {
         Ok(false) if name == ROOT => format!(
-            "authentication is off, and {IGNORED}; if root was added so, delete it and add it again before `auth enable`"
+            "authentication is off, and {IGNORED}; if root was added that way, delete it and add it again before `auth enable`"
         ),
         Ok(_) => return Ok(()),
         Err(error) if error.is(ServerError::NoPassword) => {

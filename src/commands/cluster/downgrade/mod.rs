@@ -51,7 +51,7 @@ Examples:
   etcdtool downgrade enable 3.6 --dry-run    # as 'downgrade validate'
 
 It waits until all members have converted their data for the target version. Then replace the etcd
-program of one member after the other. 'downgrade cancel' cancels it. Save a snapshot first. Needs
+binary on one member at a time. 'downgrade cancel' cancels it. Save a snapshot first. Needs
 etcd 3.6 or later. Exit code 5 if a member has not converted its data within a minute.";
 
 /// Start a downgrade, so that members of the previous minor version can join
@@ -127,7 +127,7 @@ impl DowngradeCommand {
             let target = target.parse().map_err(Error::usage)?;
             wait_for_conversion(target, cx).await?;
             let message = message!(
-                "now replace the etcd program of each member, one after the other: `{}` names the next one",
+                "now replace the etcd binary on each member, one at a time: `{}` names the next one",
                 Suggestion::on_cluster("downgrade status")
             );
             cx.reporter().status(&message);
@@ -156,9 +156,9 @@ fn refuse_repeated(survey: &Survey, target: &str) -> Result<()> {
     if !downgrades.any(|it| it.enabled && is_same(&it.target_version)) {
         return Ok(());
     }
-    let message = format!("the downgrade to {target} is enabled already");
+    let message = format!("the downgrade to {target} is already enabled");
     Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-        "replace the etcd program of each member, one after the other; `{}` ends it",
+        "replace the etcd binary on each member, one at a time; `{}` cancels the downgrade",
         Suggestion::on_cluster("downgrade cancel")
     )))
 }
@@ -176,7 +176,7 @@ fn refuse_without_conversion(survey: &Survey) -> Result<()> {
         old.version
     );
     Err(Error::new(Kind::ConditionNotMet, message)
-        .hint("to go back, restore a snapshot that the earlier version has made"))
+        .hint("to go back, restore a snapshot taken with the earlier version"))
 }
 
 /// Fails if a member does not respond, because members convert their data only once all of them have agreed.
@@ -187,7 +187,7 @@ fn refuse_missing_members(survey: &Survey) -> Result<()> {
         return Ok(());
     }
     let message = format!("no response from {}", missing.join(", "));
-    let hint = "a downgrade needs all members: start those that are down, or add the addresses of those that are not reached to --endpoints";
+    let hint = "a downgrade needs all members: start those that are down, or add the addresses of the unreachable ones to --endpoints";
     Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
 }
 
@@ -217,7 +217,7 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
         if start.elapsed() >= CONVERSION_TIME {
             let message = format!("the downgrade is enabled, but {problem}");
             let hint = message!(
-                "replace the etcd program of a member only when `{}` shows storage version {target}",
+                "replace a member's etcd binary only when `{}` shows storage version {target}",
                 Suggestion::on_cluster("downgrade status")
             );
             return Err(Error::new(Kind::ConditionNotMet, message).hint(hint));

@@ -20,7 +20,7 @@ Examples:
 
 Run it again after each step. Exit code 6 if a member does not respond or has no leader.";
 
-/// Show how far a downgrade has come, and the next step
+/// Show a downgrade's progress and the next step
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct StatusArgs {}

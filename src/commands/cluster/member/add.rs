@@ -55,7 +55,7 @@ pub struct AddArgs {
     /// Add it as a learner, which has no vote until it is promoted
     #[arg(long)]
     pub(crate) learner: bool,
-    /// If a member has these peer URLs already, only print its variables
+    /// If a member already has these peer URLs, only print its variables
     ///
     /// If a member has this name and other peer URLs, exit with code 5.
     #[arg(long)]
@@ -115,7 +115,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
 /// nor with URLs that the cluster does not list.
 fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
     let (name, urls) = (naming::name(member), member.peer_ur_ls.join(","));
-    let message = format!("member {name} exists already, at {urls}: nothing was changed");
+    let message = format!("member {name} already exists at {urls}: nothing was changed");
     let [update, replace] = ["member update", "member replace"].map(|command| {
         let command = Suggestion::on_cluster(command).operand(&args.name);
         command
@@ -189,7 +189,7 @@ fn show_existing(
         return Err(error.hint("use that name, or other peer URLs"));
     }
     cx.reporter().status(&format!(
-        "member {name} exists already: nothing was changed"
+        "member {name} already exists: nothing was changed"
     ));
     if has_started {
         cx.reporter().status("it has started before, and needs its data directory; without one, use 'member replace'");
@@ -235,7 +235,7 @@ pub(super) async fn add(
 pub struct MemberAddOutput {
     /// Response header.
     header: Header,
-    /// Whether the member was added; false if `--if-absent` has found it.
+    /// Whether the member was added; false if `--if-absent` found an existing one.
     added: bool,
     /// The new member; its name is empty until it starts.
     member: Option<Member>,

@@ -27,7 +27,7 @@ Examples:
 /// List the members
 ///
 /// On a terminal, the table also shows the leader, and the members that do not respond within a moment.
-/// Without a quorum, it shows the list of one member, and the exit code is 3.
+/// Without a quorum, it shows a single member's view, and the exit code is 3.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ListArgs {
@@ -51,8 +51,9 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
         let (connection, start) = (cx.connection_after_question(), Instant::now());
         if let Ok(listed) = cluster::list_members(&connection, false).await {
             show(listed, &connection, start, cx, printer).await?;
-            cx.reporter()
-                .status("note: this is the list of one member, which no quorum has confirmed");
+            cx.reporter().status(
+                "note: this list comes from a single member, and no quorum has confirmed it",
+            );
         }
     }
     let list = Suggestion::on_cluster("member list --consistency s");

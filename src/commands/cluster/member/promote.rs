@@ -25,7 +25,7 @@ Examples:
   etcdtool member promote m4 --wait          # until it has caught up
   etcdtool member promote m4 --wait 2m
 
-Exit code 0 if the member is a voter already, 5 if the learner has not caught up or if the cluster
+Exit code 0 if the member is already a voter, 5 if the learner has not caught up or if the cluster
 could lose its quorum.";
 
 /// How long an etcd 3.4 member may still return the old member list after a change.
@@ -133,7 +133,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         ""
     };
     let advice = message!(
-        "{reload}start etcd on the learner's machine. If etcd runs already, check that it listens at its peer URLs, and give its log output to `{}`",
+        "{reload}start etcd on the learner's machine. If etcd is already running, check that it listens at its peer URLs, and pass its log output to `{}`",
         Suggestion::on_cluster("diagnose --log").arg("FILE")
     );
     loop {
@@ -162,7 +162,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         {
             // A learner that never started cannot be found by name. In that case, leave the error to the caller.
             return if waiting.is_on() && survey.find(&args.member).is_ok() {
-                let message = "the learner has not started in time";
+                let message = "the learner did not start in time";
                 Err(Error::new(Kind::ConditionNotMet, message).hint(
                     "does its etcd listen at its peer URLs? By default it listens only on localhost: see --listen-peer-urls",
                 ))

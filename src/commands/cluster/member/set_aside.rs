@@ -31,8 +31,8 @@ it --initial-cluster-state existing and all members in --initial-cluster: otherw
 empty cluster.
 
 Exit code 5 if DIR belongs to another member, if etcd runs on it, if the other members have no
-quorum, or if they lack its writes or seem to have another history. Writes that only cannot be
-compared, or whose success the files do not show, are a warning.";
+quorum, or if they lack its writes or seem to have another history. Writes that cannot be
+compared, or whose success the files do not show, only cause a warning.";
 
 /// Move the data of a stopped member aside, if the others have it
 #[derive(Args, Clone, Debug)]
@@ -77,7 +77,7 @@ struct Moved {
 /// Parses a member ID, and normalizes it to the form that etcd prints.
 fn parse_id(text: &str) -> Result<String> {
     let id = u64::from_str_radix(hex_digits(text), 16).map_err(|_| {
-        Error::usage(format!("{} is no member ID", printable(text.as_bytes()))).hint(message!(
+        Error::usage(format!("{} is not a member ID", printable(text.as_bytes()))).hint(message!(
             "`{}` shows the IDs",
             Suggestion::on_cluster("member list")
         ))
@@ -136,7 +136,7 @@ pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Resu
     if MappedFile::open(files.database()).is_ok_and(|database| database.is_in_use()) {
         let message = format!("etcd has started on {}", shown(&files.data_dir));
         let error = Error::new(Kind::ConditionNotMet, message);
-        return Err(error.hint("stop it, so that nothing restarts it"));
+        return Err(error.hint("stop it, and make sure that nothing restarts it"));
     }
     // Print the undo command before the first rename, because a run after an interruption knows only the remaining moves.
     // Restoring only the old WAL would break the member.

@@ -33,7 +33,7 @@ addresses of API servers that never expire, deletions that cannot begin or have 
 or if objects cannot be checked. An object whose owner is gone gets only a warning.
 
 --wait first waits until the controller manager, the scheduler and all nodes have renewed their
-leases. Exit code 5 if DURATION is over before.";
+leases. Exit code 5 if that takes longer than DURATION.";
 
 /// How many orphaned objects are listed on stderr.
 const MAX_WARNINGS: usize = 100;
@@ -46,7 +46,7 @@ pub struct KubeCheckArgs {
     source: FromOptions,
     #[command(flatten)]
     reader: ReaderOptions,
-    /// Don't fail for objects that cannot be checked, as without their key
+    /// Don't fail for objects that cannot be checked, e.g. without a key
     #[arg(long)]
     allow_unchecked: bool,
     /// First wait until the control plane works, for at most DURATION if given

@@ -174,7 +174,7 @@ fn add_indexes(logged: &mut [LoggedChange], entries: &Entries, has_base: bool, c
         let remedy = if has_base {
             ""
         } else {
-            ": --base FILE decides more with a snapshot"
+            ": --base FILE resolves more of them with a snapshot"
         };
         cx.reporter().warn_always(&format!(
             "etcd may have refused {changes}, the first in entry {first}{remedy}"

@@ -82,7 +82,7 @@ pub(super) async fn earlier(
     if derived > 0 {
         let objects = counted(derived, "object", "objects");
         reporter.warn_always(&format!(
-            "leaving out {objects} without a value in the write-ahead log: the cluster usually makes endpoints, endpoint slices, replica sets and controller revisions itself"
+            "leaving out {objects} without a value in the write-ahead log: the cluster usually recreates endpoints, endpoint slices, replica sets and controller revisions itself"
         ));
     }
     let mut contents = Vec::new();
@@ -109,7 +109,7 @@ pub(super) async fn earlier(
     }
     if doubts.may_lack && !objects.are_all_named() {
         reporter.warn_always(&format!(
-            "{}; objects that were last written before can be missing",
+            "{}; objects last written before that may be missing",
             log.log().describe()
         ));
     }
@@ -166,7 +166,7 @@ fn remedy(args: &KubeRestoreArgs) -> &'static str {
     } else if args.wal.certain {
         "without --certain, the manifest has the most likely versions"
     } else {
-        "a snapshot of another time, or the write-ahead log of another member, can have more objects"
+        "a snapshot from another time, or another member's write-ahead log, may have more objects"
     }
 }
 
@@ -177,7 +177,7 @@ fn warn_of_earlier_deletions(deleted: &[(u64, ObjectName)], cx: &Context) {
     for (index, name) in deleted.iter().take(MAX_NAMED) {
         let (name, before) = (arguments(name), index.saturating_sub(1));
         warn(format!(
-            "{name} is left out: entry {index} has deleted it earlier; --until-index {before} includes it"
+            "{name} is left out: entry {index} deleted it earlier; --until-index {before} includes it"
         ));
     }
     if let more @ 1.. = deleted.len().saturating_sub(MAX_NAMED) {

@@ -72,7 +72,7 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     if args.when.given().is_none() {
-        let error = Error::usage("the place of the earlier objects is missing");
+        let error = Error::usage("no source for the earlier objects was given");
         return Err(error.hint("--from FILE names a snapshot, --rev REVISION an earlier revision"));
     }
     let mut show = ShowObjects::documents(printer)?;
@@ -201,7 +201,7 @@ async fn conflicts(
             let status = Box::pin(maintenance::status(&connection)).await;
             if status.is_ok_and(|it| it.raft_index > end) {
                 conflicts.warnings.push(format!(
-                    "the cluster has entries after {end}, where the write-ahead log ends: later deletions and changes are not in it, so that the manifest can be outdated"
+                    "the cluster has entries after {end}, where the write-ahead log ends: later deletions and changes are not in it, so the manifest may be outdated"
                 ));
             }
         }

@@ -164,7 +164,7 @@ impl Report<'_> {
         }
         if plan.all_exist {
             print_first();
-            self.status("the cluster's objects can be newer: the next command overwrites their later changes");
+            self.status("the cluster's objects may be newer: the next command overwrites their later changes");
             let effect = match verb {
                 Verb::Overwrite => ", and keep the fields that were added",
                 _ => "",

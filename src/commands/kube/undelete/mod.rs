@@ -36,7 +36,7 @@ reclaim policy Delete gets Retain first. Warnings name the other PVs in
 danger, and the workloads that have lost pods. Pods are refused. It does not
 undo the cleanup that the controller of a finalizer has already done.
 
-A request that is under way can still delete an object after the write, so the
+A request in flight can still delete an object after the write, so the
 objects are read again. Exit code 5 if one is not kept or has lost a finalizer,
 and 4 if nothing was found.";
 
@@ -168,7 +168,7 @@ async fn write(
     let reported = Vec::from_iter(plan.entries.keys().cloned());
     let read = async { Reading::read(&mut open(args, cx).await?, named, &reported).await };
     let after = Box::pin(read).await.map_err(|error| {
-        let message = "the writes are made, but it is unknown whether the objects still exist";
+        let message = "the writes were made, but it is unknown whether the objects still exist";
         let unknown = Error::new(Kind::OutcomeUnknown, message).because(&error);
         unknown.hint("run the command again")
     })?;

@@ -37,10 +37,10 @@ Exit code 5 if etcd runs on the directory, if another member responds, if the
 endpoints show a quorum, or if another survivor has more writes or another
 history; 6 if a file is damaged.";
 
-/// Continue a cluster that has lost its majority from a stopped member
+/// Rebuild a cluster that lost its majority from a surviving member
 ///
-/// It makes a cluster of one voter with each write in the member's database and write-ahead log. The cluster has a new ID, so
-/// that no old member can join, and a raised revision, so that each watch fails instead of missing a write.
+/// It creates a single-voter cluster with every write in the member's database and write-ahead log. The cluster has a new ID, so
+/// that no old member can join, and a raised revision, so that watches fail instead of missing a write.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RecoverArgs {
@@ -55,7 +55,7 @@ pub struct RecoverArgs {
     wal_dir: Option<PathBuf>,
     /// Drop the entries after INDEX [default: keep all]
     ///
-    /// The dry run names the last entry that is known to be committed. A client can have received the confirmation of a later one.
+    /// The dry run names the last entry that is known to be committed. A later write may already have been confirmed to a client.
     #[arg(long, value_name = "INDEX")]
     until_index: Option<u64>,
     /// Path of etcd, which applies the write-ahead log [default: the one in PATH]
@@ -80,12 +80,12 @@ pub struct RecoverArgs {
     /// Peer URLs of the member, separated by commas [default: the old ones]
     #[arg(long, value_name = "URLS")]
     peer_urls: Option<String>,
-    /// Continue although servers respond at URLS, separated by commas
+    /// Continue even if servers respond at URLS, separated by commas
     ///
     /// Use it for a server of another cluster, or to make a copy that no client will use. Give each URL as the error shows it.
     #[arg(long, value_name = "URLS", value_delimiter = ',')]
     ignore_endpoints: Vec<String>,
-    /// Replace the data even if the member is the only one of its cluster
+    /// Replace the data even if this is the cluster's only member
     #[arg(long)]
     force: bool,
     #[command(flatten)]
@@ -151,7 +151,7 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
         )));
     }
     if files.survivor.is_corrupt(&output.survivors) {
-        reporter.warn_always("etcd has raised the alarm CORRUPT for this member, so its values can be wrong: prefer another survivor, or a backup");
+        reporter.warn_always("etcd has raised the alarm CORRUPT for this member, so its values may be wrong: prefer another survivor, or a backup");
     }
     warn_of_v2_keys(old, reporter);
     if let Some(doubt) = in_place.as_ref().and_then(|it| it.doubt.as_ref()) {
@@ -197,9 +197,9 @@ fn read_other(path: &Path, reporter: &Reporter) -> Result<Vec<Survivor>> {
     let report =
         text.and_then(|text| serde_json::from_str::<Report>(&text).map_err(|it| it.to_string()));
     report.map(|report| report.survivors).map_err(|reason| {
-        let error = Error::usage(format!("{} is no report of a survivor", path.display()));
+        let error = Error::usage(format!("{} is not a survivor report", path.display()));
         error.local_cause(reason).hint(message!(
-            "`{}` with a data directory makes one",
+            "`{}` with a data directory creates one",
             Suggestion::local("member recover --dry-run -o json")
         ))
     })
@@ -207,7 +207,7 @@ fn read_other(path: &Path, reporter: &Reporter) -> Result<Vec<Survivor>> {
 
 fn warn_of_v2_keys(old: Directories<'_>, reporter: &Reporter) {
     if V2Data::find(old.data_dir, old.wal_dir).is_ok_and(|it| it.in_snapshot || it.in_log) {
-        reporter.warn_always("the member has data of the v2 API, which the new cluster lacks: only etcd's own --force-new-cluster keeps it");
+        reporter.warn_always("the member has v2 API data, which the new cluster lacks: only etcd's own --force-new-cluster keeps it");
     }
 }
 
@@ -242,7 +242,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
             Sighting::Quorum(endpoint) if !args.ignore_endpoints.contains(&endpoint) => {
                 let message = format!("the cluster at {endpoint} has a quorum; nothing was changed");
                 return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-                    "a recovery would make a second cluster. If that cluster has your keys, start this member again. If its members have bootstrapped it again without their data, stop them first. `{}` compares the keys; --ignore-endpoints with that URL is for another cluster, or for a copy that no client will use",
+                    "a recovery would create a second cluster. If that cluster has your keys, start this member again. If its members have bootstrapped it again without their data, stop them first. `{}` compares the keys; --ignore-endpoints with that URL is for another cluster, or for a copy that no client will use",
                     Suggestion::on_cluster("diff").bytes(args.survivor.as_os_str().as_encoded_bytes())
                 )));
             }
@@ -254,7 +254,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
                 let message = format!("the member at {endpoint} is running; nothing was changed");
                 let error = Error::new(Kind::ConditionNotMet, message).local_cause(reason);
                 return Err(error.hint(
-                    "with the flags for TLS and log-in, the command checks whether it has a quorum. If it has none, stop it, and compare it as a survivor; --ignore-endpoints with that URL is for a server that is no old member",
+                    "with the flags for TLS and log-in, the command checks whether it has a quorum. If it has none, stop it, and compare it as a survivor; --ignore-endpoints with that URL is for a server that is not an old member",
                 ));
             }
             Sighting::Silent(name, reason) => cx.reporter().warn_always(&format!(
@@ -279,7 +279,7 @@ fn new_cluster(args: &RecoverArgs, files: &SurvivorFiles) -> Result<NewCluster> 
     let Some(member) = name.filter(|name| !name.is_empty()).zip(urls) else {
         let message = format!("the files do not list the member {}", files.survivor.id);
         return Err(Error::usage(message).hint(
-            "the member was removed, or had not caught up, so that it can lack many writes; --name and --peer-urls continue from it anyway",
+            "the member was removed, or had not caught up, so it may be missing many writes; use --name and --peer-urls to recover from it anyway",
         ));
     };
     // Use a random token, so that two clusters recovered from the same survivor cannot join each other.

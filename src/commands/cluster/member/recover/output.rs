@@ -52,11 +52,11 @@ pub(super) struct Recovered {
     pub revision: i64,
     /// The data that was replaced; null without `--in-place`.
     pub old_data: Option<OldDataView>,
-    /// What to know before the members are started.
+    /// Notes to read before starting the members.
     pub notes: Vec<String>,
     /// The commands to run, in their order. They start etcd by hand.
     pub steps: Vec<Step>,
-    /// The same with the usual settings of each member, and `member replace`. A terminal shows these.
+    /// Like `steps`, but using each member's usual settings and `member replace`. A terminal shows these.
     pub service_steps: Vec<Step>,
     /// The notes that only `steps` need.
     #[serde(skip)]

@@ -25,7 +25,7 @@ use super::{CONTINUE, ReplaceArgs, replace, start};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-const EARLIER_CLUSTER: &str = "the files are of the cluster before a recovery or a restore, and were not compared: they can have writes that this cluster lacks";
+const EARLIER_CLUSTER: &str = "the files date from before a recovery or a restore, and were not compared: they may have writes that this cluster lacks";
 
 pub(super) async fn run(
     args: &ReplaceArgs,
@@ -80,7 +80,7 @@ pub(super) async fn run(
     {
         check_running(new, &survey, data_dir)?;
         cx.reporter().status(&format!(
-            "etcd runs on {} already: nothing is replaced",
+            "etcd is already running on {}: nothing is replaced",
             shown(data_dir)
         ));
         return args.promote(new, Some(&file.settings), cx, printer).await;
@@ -99,7 +99,7 @@ pub(super) async fn run(
     }
     if files.is_none() && new.is_none() {
         cx.reporter().warn_always(&format!(
-            "{} has no data: check that etcd has it as its data directory",
+            "{} has no data: check that etcd uses it as its data directory",
             shown(data_dir)
         ));
     }
@@ -268,7 +268,7 @@ fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFi
     }
     let files = MemberFiles::read(data_dir, wal_dir).map_err(|error| {
         error.hint(
-            "check the path and its mount, and run the command as root or as the user of etcd",
+            "check the path and its mount, and run the command as root or as the user that runs etcd",
         )
     })?;
     let is_empty = files.ids.is_none()

@@ -79,7 +79,7 @@ pub struct ReplaceArgs {
     #[arg(long, value_name = "DIR", requires = "data_dir", value_hint = clap::ValueHint::DirPath)]
     wal_dir: Option<PathBuf>,
 
-    /// File with its settings, in which those for joining are changed
+    /// Its settings file, which is edited for the join
     ///
     /// A copy of the file is kept. If the file has flags, as a manifest does, the command shows the lines to change first.
     #[arg(long, value_name = "FILE", requires = "data_dir")]
@@ -201,7 +201,7 @@ pub(super) async fn run(
     let earlier = earlier.transpose()?.flatten();
     if earlier.is_none() && path.exists() {
         let message = format!(
-            "{} exists, and has no variables of a member",
+            "{} exists, but is not a member's environment file",
             path.display()
         );
         return Err(Error::usage(message).hint("--env FILE names another file"));
@@ -223,14 +223,14 @@ pub(super) async fn run(
         Some(urls) if error.kind() == Kind::NotFound => {
             let path = path.display();
             error.hint(format!(
-                "{path} is of an earlier run with --peer-urls {urls}: use them to continue"
+                "{path} is from an earlier run with --peer-urls {urls}: use them to continue"
             ))
         }
         _ => error,
     })?;
     if new.as_ref().is_some_and(|new| new.name.is_empty()) && earlier.is_none() {
         cx.reporter().status(&format!(
-            "note: {} of the earlier run was not found: check the client URLs in the new one",
+            "note: {} from the earlier run was not found: check the client URLs in the new one",
             path.display()
         ));
     }
@@ -295,7 +295,7 @@ fn member_in(
         return Some(file.member);
     }
     cx.reporter().warn(&format!(
-        "{} is for another cluster or other members: it is not continued, and a replacement overwrites it",
+        "{} is for another cluster or other members: that run is not resumed, and a replacement overwrites the file",
         path.display()
     ));
     None

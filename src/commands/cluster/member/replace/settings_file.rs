@@ -61,7 +61,7 @@ impl SettingsFile {
         };
         if !SavedFile::open(path).is_ok_and(|now| now.bytes() == old.as_bytes()) {
             return Err(
-                Error::failed(format!("{} has changed meanwhile", shown(path)))
+                Error::failed(format!("{} has changed in the meantime", shown(path)))
                     .hint(super::CONTINUE),
             );
         }
@@ -85,7 +85,7 @@ impl SettingsFile {
                 )
             };
             cx.reporter()
-                .status("to take back this change of the settings, run:");
+                .status("to undo this change to the settings, run:");
             cx.reporter()
                 .status_verbatim(&format!("  cp -p {} {}", word(&copy), word(path)));
         }
@@ -107,7 +107,7 @@ impl SettingsFile {
         };
         self.instruct(changes, "", cx);
         let message = format!(
-            "{} is no plain file of variables, and needs these changes first; nothing was changed",
+            "{} is not a plain environment file, and needs these changes first; nothing was changed",
             shown(path)
         );
         Err(Error::new(Kind::ConditionNotMet, message).hint(format!(

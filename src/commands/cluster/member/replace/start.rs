@@ -43,15 +43,15 @@ pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context)
         Ok(status) if status.success() => {
             sleep(USUAL_START).await;
             if peer_port(new, cx).await == PeerPort::Closed {
-                cx.reporter().warn_always("the start command has succeeded, but etcd is not running, or does not listen at its peer URL: read its log output, and start it again");
+                cx.reporter().warn_always("the start command succeeded, but etcd is not running, or does not listen at its peer URL: read its log output, and start it again");
             }
             return pending().await;
         }
         Ok(status) => format!("exit code {}", process::exit_code(status)),
         Err(error) => system_reason(&error),
     };
-    Error::failed(format!("the start command has failed: {reason}")).hint(message!(
-        "`{}` explains the log output of etcd; after the correction, {CONTINUE}",
+    Error::failed(format!("the start command failed: {reason}")).hint(message!(
+        "`{}` explains the log output of etcd; after fixing the problem, {CONTINUE}",
         Suggestion::on_cluster("diagnose --log").arg("FILE")
     ))
 }
@@ -76,7 +76,7 @@ pub(super) async fn other_member(new: &PbMember, wal: &Path, cx: &Context) -> Er
         shown(wal)
     );
     Error::new(Kind::ConditionNotMet, message).hint(
-        "stop etcd now, because it can serve an old or an empty cluster. Then repeat the command with the --data-dir, --wal-dir and --settings that etcd really uses",
+        "stop etcd now, because it may be serving an old or an empty cluster. Then repeat the command with the --data-dir, --wal-dir and --settings that etcd really uses",
     )
 }
 

@@ -170,8 +170,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
 /// `-h` of a command. `lists` are its subcommands and arguments.
 fn short_help(command: &Command, path: &str, lists: &str) -> StyledStr {
     let render = |examples: &str| {
-        let last = format!("All options and details: etcdtool {path} --help");
-        let text = format!("{lists}\n\nExamples:\n{examples}\n{last}");
+        let text = format!("{lists}\n\nExamples:\n{examples}{}", footer(path));
         with_text(command.clone(), text.trim_start().to_owned()).render_help()
     };
     let room = HEIGHT.saturating_sub(render("").to_string().lines().count());
@@ -191,6 +190,19 @@ fn short_help(command: &Command, path: &str, lists: &str) -> StyledStr {
         chosen += &std::mem::take(&mut example);
     }
     render(&chosen)
+}
+
+/// The two last lines of `-h`. Tips share these lines, because the help of the most used commands already fills the screen.
+fn footer(path: &str) -> String {
+    let related = match path {
+        "watch" => "To wait until a key exists or has a value: etcdtool wait -h",
+        _ => "",
+    };
+    let global_flags = match path {
+        "get" | "put" | "del" | "watch" => "Also -o json and --endpoints. ",
+        _ => "",
+    };
+    format!("{related}\n{global_flags}All options and details: etcdtool {path} --help")
 }
 
 fn is_end_of_example(line: &str) -> bool {

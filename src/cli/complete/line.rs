@@ -12,6 +12,7 @@ use super::formats::with_formats;
 use super::source::UnfinishedLine;
 use crate::cli::grammar::grammar_for;
 use crate::cli::placement::{command_first, subcommand};
+use crate::commands::local::help::topics::PAGES;
 use crate::settings::options::Candidates;
 
 /// The candidates for the last word. The first word is the program.
@@ -21,11 +22,16 @@ pub(super) fn complete(
     mode: Mode,
 ) -> Vec<CompletionCandidate> {
     let current = words.pop().unwrap_or_default();
-    if words.get(1).is_some_and(|word| word == "help") {
+    let is_help = words.get(1).is_some_and(|word| word == "help");
+    if is_help {
         // `help` takes command names, so complete the line as if `help` were not there.
         words.remove(1);
     }
-    let (grammar, mut words) = command_in(&words, mode);
+    let takes_topic = is_help && words.len() == 1 && mode.is_native();
+    let (mut grammar, mut words) = command_in(&words, mode);
+    if takes_topic {
+        grammar = with_pages(grammar);
+    }
     let source = Arc::new(UnfinishedLine {
         grammar: grammar.clone(),
         words: words.clone(),
@@ -82,6 +88,16 @@ fn command_in(words: &[OsString], mode: Mode) -> (Grammar, Vec<OsString>) {
         .disable_help_subcommand(true);
     let words = [&[mode.program().into()], rest].concat();
     (grammar, words)
+}
+
+/// Offers the pages of the manual like commands. A page with the name of a command is skipped, because clap forbids duplicates.
+fn with_pages(mut grammar: Grammar) -> Grammar {
+    for page in PAGES {
+        if grammar.find_subcommand(page.name).is_none() {
+            grammar = grammar.subcommand(Grammar::new(page.name).about(page.summary));
+        }
+    }
+    grammar
 }
 
 fn without_arguments(command: &Grammar) -> Grammar {

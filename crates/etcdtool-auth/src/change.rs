@@ -9,7 +9,7 @@ use crate::{Access, Keys, Permissions, keeping_role, pending_role};
 pub enum Change {
     AddRole(String),
     DeleteRole(String),
-    /// `result` is the access of the role to the keys afterwards.
+    /// Grants `access`. `result` is the role's access to the keys afterwards.
     Grant {
         role: String,
         keys: Keys,
@@ -84,7 +84,8 @@ impl Change {
             Self::AddUser(user, Some(Password::Plain(password))) => {
                 Request::AddUser(user.clone(), Some(password.clone()))
             }
-            // etcd ignores the hash of a new user, and would set the empty password.
+            // etcd ignores a new user's password hash and would set an empty password, so add the user with a random password
+            // first.
             Self::AddUser(user, Some(hash @ Password::Hash(_))) => {
                 return vec![
                     Request::EnsureRole(pending_role(user)),
@@ -109,7 +110,7 @@ impl Change {
         vec![request]
     }
 
-    /// The request that cleans up if another client has added the user meanwhile. The next run must keep that password.
+    /// The cleanup request for when another client has added the user meanwhile, so that the next run keeps that user's password.
     pub fn cleanup_if_user_exists(&self) -> Option<Request> {
         match self {
             Self::AddUser(user, Some(Password::Hash(_))) => {
@@ -129,8 +130,8 @@ impl Change {
     }
 }
 
-/// A change from readwrite to `access`. Its grant replaces only the first permission with the same start key, and otherwise
-/// adds a duplicate. So the role must be read afterwards.
+/// A reduction from readwrite to `access`. etcd's grant replaces only the first permission with the same start key and otherwise
+/// adds a duplicate, so the role must be read back afterwards.
 pub struct Reduction<'a> {
     pub role: &'a str,
     keys: &'a Keys,
@@ -138,7 +139,7 @@ pub struct Reduction<'a> {
 }
 
 impl Reduction<'_> {
-    /// Whether the role, which now has these permissions, needs no [`Reduction::regrant`].
+    /// Whether the role's `stored` permissions show the reduced access, so that no [`Reduction::regrant`] is needed.
     pub fn is_complete(&self, stored: &Permissions) -> bool {
         stored.get(self.keys) == Some(&self.access)
     }

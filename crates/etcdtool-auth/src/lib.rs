@@ -49,7 +49,7 @@ fn keeping_role(role: &str) -> String {
 
 #[derive(Debug, Default)]
 pub struct Definitions {
-    /// The role root has no permissions here: etcd ignores them.
+    /// The permissions by role name. The root role has none here, because etcd ignores them.
     pub roles: BTreeMap<String, Permissions>,
     pub users: BTreeMap<String, User>,
 }
@@ -66,7 +66,7 @@ pub type Permissions = BTreeMap<Keys, Access>;
 #[derive(Debug, Default)]
 pub struct User {
     pub roles: BTreeSet<String>,
-    /// None if it is not known.
+    /// Where the password comes from; `None` if unknown.
     pub password: Option<PasswordSource>,
     /// The line in the file, if there is one.
     pub line: u64,
@@ -84,7 +84,7 @@ pub enum PasswordSource {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Keys {
     pub key: Vec<u8>,
-    /// Empty for one key.
+    /// The range end; empty for a single key.
     pub end: Vec<u8>,
 }
 
@@ -141,7 +141,7 @@ impl Access {
     }
 }
 
-/// Permissions for the same keys count together.
+/// Adds a permission, merging it with an existing one for the same keys.
 fn add_permission(permissions: &mut Permissions, keys: Keys, access: Access) {
     let access = access.with(permissions.get(&keys).copied());
     permissions.insert(keys, access);

@@ -1,5 +1,5 @@
-//! The order of the changes. In each state between them, a user keeps the access that it has both before and afterwards, and
-//! gets no access that it has neither before nor afterwards.
+//! Orders the changes so that, at every step, a user keeps any access that it has both before and after the run, and gains no
+//! access that it has neither before nor after.
 
 use std::collections::VecDeque;
 
@@ -13,8 +13,8 @@ pub(super) struct Order<'a> {
 }
 
 impl Order<'_> {
-    /// Delays each change that waits for another one. If changes wait for each other, a grant comes first: it takes no access.
-    /// Also returns whether there was such a cycle.
+    /// Sorts the changes so that each follows the ones it waits for. A cycle is broken at a grant, because a grant removes no
+    /// access. Also returns whether there was a cycle.
     pub(super) fn sort(&self, changes: Vec<Change>) -> (Vec<Change>, bool) {
         let (mut rest, mut sorted) = (VecDeque::from(changes), Vec::new());
         let (mut delayed, mut has_cycle) = (0, false);
@@ -34,7 +34,7 @@ impl Order<'_> {
         (sorted, has_cycle)
     }
 
-    /// Each cycle of this relation includes a grant.
+    /// Whether `change` must come after `other`. Every cycle in this relation includes a grant.
     fn waits_for(&self, change: &Change, other: &Change) -> bool {
         use Change::{DeleteRole, DeleteUser, Grant, GrantRole, Revoke, RevokeRole};
         match (change, other) {
@@ -42,11 +42,11 @@ impl Order<'_> {
             (Grant { role, .. } | DeleteRole(role), RevokeRole { role: same, .. })
             | (GrantRole { role, .. }, Revoke { role: same, .. }) => role == same,
             (Grant { role, .. }, DeleteUser(user)) => self.current.has_role(user, role),
-            // The result of a revocation includes that of the grant for the same keys.
+            // Grant first, because a revocation's result already includes the grant for the same keys.
             (Revoke { role, .. }, Grant { role: same, .. }) if role == same => true,
-            // A revocation may need the name of the temporary role.
+            // Delete a leftover temporary role first, because the revocation may need its name.
             (Revoke { role, .. }, DeleteRole(left)) => *left == keeping_role(role),
-            // Only its pending role shows that a user has a random password.
+            // Delete the user first, because only the pending role shows that it has a random password.
             (DeleteRole(role), DeleteUser(user)) => *role == pending_role(user),
             (RevokeRole { user, .. }, _) => self.gives_access(other, user),
             (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => {

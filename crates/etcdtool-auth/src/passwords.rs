@@ -6,16 +6,16 @@ use crate::{Definitions, PasswordSource, User, pending_role};
 #[derive(Debug)]
 pub enum PasswordStep<'a> {
     Set(&'a PasswordSource),
-    /// Set it unless a log-in shows that the user has it already.
+    /// Set the password unless a test login shows that the user already has it.
     Update(&'a PasswordSource),
     Keep,
     /// The user is new, and the file has no source of its password.
     Missing,
-    /// An interrupted run has left the user with a random password, and the file has no other one.
+    /// An interrupted run left the user with a random password, and the file provides no replacement.
     StaysRandom,
 }
 
-/// `updates` is whether existing users get the password of the file.
+/// Decides what to do with a user's password. With `updates`, existing users also get the file's password.
 pub fn password_step<'a>(
     name: &str,
     user: &'a User,

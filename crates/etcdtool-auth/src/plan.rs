@@ -20,13 +20,13 @@ pub struct Options {
     pub passwords: BTreeMap<String, Password>,
 }
 
-/// The user of the command.
+/// The user that runs the command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Caller {
     #[default]
     Anonymous,
     User(String),
-    /// A token does not show its user, which can be any user with the role root.
+    /// Logged in with a token. It does not reveal its user, which can be any user with the root role.
     Token,
 }
 
@@ -45,7 +45,7 @@ pub enum Warning {
         reason: String,
     },
     RootKeepsRole,
-    /// No order of the changes prevents access that a user has neither before nor afterwards.
+    /// In every order of the changes, some user may temporarily get access that it has neither before nor afterwards.
     MixedPermissions,
 }
 
@@ -90,7 +90,8 @@ impl Planner<'_> {
         let mut needed = self.add_users(&mut passwords, &mut changes);
         self.grant_roles(&mut changes);
         self.revoke_roles(&mut changes, &mut warnings);
-        // Only a file with the role can restore the permission that an interrupted run has left in a temporary role.
+        // Keep the temporary roles of roles that are not in the file: an interrupted run may have left a permission there, and
+        // only a file with that role can restore it.
         let roles = self.current.roles.keys();
         let others = roles.filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
         needed.extend(others.map(|role| keeping_role(role)));
@@ -107,7 +108,7 @@ impl Planner<'_> {
         };
         let (mut changes, has_cycle) = order.sort(changes);
         warnings.extend(has_cycle.then_some(Warning::MixedPermissions));
-        // The command cannot continue after its own password has changed.
+        // Change the caller's password last, because the command cannot continue after that.
         let mut passwords = Vec::from_iter(passwords);
         passwords
             .sort_by_key(|(user, _)| (self.is_caller(user), self.current.has_role(user, ROOT)));
@@ -151,7 +152,8 @@ impl Planner<'_> {
         }
     }
 
-    /// Also completes the users of an interrupted run. Returns the roles of [`pending_role`] that are no leftovers to delete.
+    /// Adds new users, and completes those of an interrupted run. Returns the [`pending_role`] names that must not be deleted as
+    /// leftovers.
     fn add_users(
         &self,
         passwords: &mut BTreeMap<String, Password>,

@@ -54,7 +54,7 @@ impl Scope {
     }
 }
 
-/// The warning for keys in a file that are probably fewer or more than was meant.
+/// A warning if a permission in the file probably covers fewer or more keys than intended.
 pub(super) fn likely_mistake(Keys { key, end }: &Keys) -> Option<String> {
     let shown = printable(key);
     match Scope::of(key, end) {

@@ -33,9 +33,9 @@ impl Definitions {
         Ok(definitions)
     }
 
-    /// Drops what a file cannot have: temporary roles, and roles of users that were deleted meanwhile.
+    /// Drops what a file cannot express: temporary roles, and users' references to roles that were deleted meanwhile.
     pub fn for_file(mut self) -> Self {
-        // After an interrupted run, a permission of a role may be only in its temporary role.
+        // Merge each temporary role into its role, because after an interrupted run it may hold the only copy of a permission.
         for name in Vec::from_iter(self.roles.keys().cloned()) {
             let kept = self.roles.get(&keeping_role(&name)).cloned();
             let permissions = self.roles.entry(name).or_default();

@@ -1,4 +1,4 @@
-//! Where a snapshot is, or a location of backups.
+//! The address of a snapshot or of a backup location.
 
 use std::ffi::OsString;
 use std::fmt;
@@ -9,7 +9,7 @@ use etcdtool_client::base::files::Form;
 use crate::catalog::BackupName;
 use crate::store;
 
-/// The meaning of an argument. It depends on the text alone.
+/// What a command-line argument refers to. Only its text decides; the file system is not consulted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Address {
     /// `-`, which is standard output for a command that writes.
@@ -28,7 +28,7 @@ impl Address {
         }
     }
 
-    /// For etcdutl, which has no object stores: there `s3://` begins the name of a file.
+    /// Parses an argument as etcdutl does: it has no object stores, so `s3://` is just the start of a file name.
     pub fn local(argument: impl Into<PathBuf>) -> Self {
         match argument.into() {
             path if path == Path::new("-") => Self::Stdin,
@@ -45,7 +45,7 @@ impl Address {
         }
     }
 
-    /// None for standard input and objects.
+    /// The local path; `None` for standard input and objects.
     pub fn file(&self) -> Option<&Path> {
         match self {
             Self::File(path) => Some(path),
@@ -57,7 +57,7 @@ impl Address {
         matches!(self, Self::Object(_))
     }
 
-    /// How to write the address, if it is a local path that begins like the URL of an object, such as `s3:/bucket`.
+    /// The correct URL syntax, if this is a local path that looks like a mistyped object URL, such as `s3:/bucket`.
     pub fn intended_url(&self) -> Option<&'static str> {
         let path = self.file()?.to_string_lossy().to_lowercase();
         match path.split_once(':').or(path.split_once("//"))?.0 {
@@ -72,7 +72,7 @@ impl Address {
         self.split()?.1.parse().ok()
     }
 
-    /// The database, if this is the data directory of a member or the name of a backup in a directory.
+    /// Resolves a member's data directory or a backup name to its database file. Other addresses stay unchanged.
     #[must_use]
     pub fn database(&self) -> Self {
         match self {
@@ -99,7 +99,7 @@ impl Address {
     }
 }
 
-/// For clap.
+/// Lets clap parse an argument into an address.
 impl From<OsString> for Address {
     fn from(argument: OsString) -> Self {
         Self::new(argument)

@@ -13,12 +13,12 @@ use crate::store::{Bucket, StoreSettings, settings_warning};
 
 #[derive(Debug, Default)]
 pub struct StorageSettings {
-    /// None where only files are read.
+    /// The object store settings; `None` if only local files are read.
     stores: Option<StoreSettings>,
     identity_file: Option<PathBuf>,
-    /// The file is read once, since it may be a pipe.
+    /// The private keys, cached because the identity file may be a pipe.
     identities: OnceLock<Result<Identities>>,
-    /// Set after the first warning of each kind: a command opens many addresses below the one of its argument.
+    /// Set after the first warning of each kind, so that it is not repeated for every address that a command opens.
     checked_settings: OnceLock<()>,
     mistyped_address: OnceLock<()>,
 }
@@ -48,7 +48,7 @@ impl Storage {
         }
     }
 
-    /// Without object stores and keys.
+    /// Storage for local files only, without object stores or decryption keys.
     pub fn files_only(reporter: &Reporter) -> Self {
         Self {
             settings: Arc::default(),
@@ -60,7 +60,7 @@ impl Storage {
         &self.reporter
     }
 
-    /// The place in an object store; none for other addresses. Nothing is sent yet.
+    /// The object or prefix at an object store address; `None` for other addresses. Sends no request.
     pub fn bucket(&self, address: &Address) -> Result<Option<Bucket>> {
         let Address::Object(url) = address else {
             self.warn_if_mistyped(address);
@@ -76,8 +76,8 @@ impl Storage {
         Bucket::new(url, stores).map(Some)
     }
 
-    /// A job with such a path keeps its backups on the machine whose loss they should outlast. The warning does not repeat the
-    /// path, which can have credentials.
+    /// Warns if a local path looks like a mistyped object URL, because the backups would then stay on the machine whose loss they
+    /// should survive. The path is not printed, since it may contain credentials.
     pub fn warn_if_mistyped(&self, address: &Address) {
         if let Some(url) = address.intended_url()
             && self.settings.stores.is_some()

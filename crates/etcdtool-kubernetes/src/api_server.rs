@@ -16,7 +16,7 @@ pub(crate) struct ApiServer {
 }
 
 impl ApiServer {
-    /// Finds the processes in `proc` below `root` that this user can see. Some systems have none.
+    /// Finds the API server processes in `proc` below `root` that this user can see. Some systems have no `/proc`.
     pub(crate) fn running(root: &Path) -> impl Iterator<Item = Self> + use<> {
         let processes = fs::read_dir(root.join("proc")).into_iter().flatten();
         let processes = processes.flatten();
@@ -30,7 +30,7 @@ impl ApiServer {
         })
     }
 
-    /// None for the command line of another program.
+    /// Parses a command line; `None` if it belongs to another program.
     pub(crate) fn of<'a>(
         mut words: impl Iterator<Item = &'a str>,
         process: PathBuf,
@@ -63,7 +63,7 @@ impl ApiServer {
         format!("/{}", prefix.trim_matches('/'))
     }
 
-    /// The file that a flag names. The server may run in a container.
+    /// The file that a flag names, resolved through `/proc` because the server may run in a container.
     pub(crate) fn file(&self, name: &str) -> Option<PathBuf> {
         let file = self.flag(name)?;
         Some(match file.strip_prefix('/') {

@@ -42,7 +42,7 @@ pub struct Conflicts {
     pub needs_merge: bool,
     /// Whether an existing object cannot get its earlier state.
     pub is_immutable: bool,
-    /// Whether one of the objects is an account `default` that the cluster has made anew.
+    /// Whether one of the objects is a `default` service account that the cluster has recreated.
     pub has_new_account: bool,
     /// The objects whose deletion `kube undelete` can cancel.
     pub cancellable: BTreeSet<ObjectName>,
@@ -52,11 +52,12 @@ pub struct Conflicts {
     pub(super) missing_volumes: BTreeSet<String>,
     /// The cluster's definitions of the custom resources, by key.
     pub(super) definitions: BTreeMap<String, Value>,
-    /// The keys of the controllers of left-out objects that the cluster has, and is not deleting.
+    /// The keys of the left-out objects' controllers that exist in the cluster and are not being deleted.
     pub(super) controllers: BTreeSet<String>,
-    /// The workloads that were restarted since, each with whether its manifest has the time of an earlier restart.
+    /// The workloads that were restarted since the restored state, each with whether its manifest has the time of an earlier
+    /// restart.
     pub(super) restarted: Vec<(ObjectName, bool)>,
-    /// Whether an object exists that the cluster could not make again.
+    /// Whether any existing object holds data that the cluster could not recreate.
     has_current_data: bool,
 }
 
@@ -87,7 +88,8 @@ pub(super) fn new_definitions(objects: &[Planned]) -> Vec<String> {
     new.map(|it| it.manifest.name().name).collect()
 }
 
-/// Compares objects with the cluster, and removes requests that it would refuse. `frees_volumes` prefers manifests to commands.
+/// Compares the objects with the cluster, and removes requested addresses and volumes that it would refuse. With `frees_volumes`,
+/// reserved volumes are freed by manifests instead of commands where possible.
 pub async fn resolve(
     cluster: &ObjectReader,
     objects: &mut [Planned],
@@ -97,7 +99,7 @@ pub async fn resolve(
     let mut conflicts = Conflicts::default();
     let terminating = conflicts.find_existing(cluster, objects).await?;
     let read = cluster.each_of(controllers, |_, controller| {
-        // The deletion of a namespace reaches its controllers later.
+        // A controller in a terminating namespace counts as missing, because the deletion will reach it later.
         let namespace = controller.name.namespace.as_ref();
         let is_ending = |name| terminating.contains_key(&format!("/namespaces/{name}"));
         if !is_terminating(&controller) && !namespace.is_some_and(is_ending) {
@@ -107,7 +109,7 @@ pub async fn resolve(
     read.await?;
     conflicts.check_nodes(cluster, objects).await?;
     conflicts.check_addresses(cluster, objects).await?;
-    // Before any advice to wait for the end of a deletion.
+    // Protect the disks first, so that the Retain commands come before any command that waits for a deletion.
     conflicts
         .protect_disks(cluster, objects, &terminating)
         .await?;
@@ -120,7 +122,8 @@ pub async fn resolve(
             .commands
             .push(format!("kubectl wait --for delete {name} --timeout 10m"));
     }
-    // Such a manifest needs --force-conflicts, which overwrites objects, and it can be applied only once.
+    // Free volumes by manifest only if that is safe: it needs --force-conflicts, which overwrites existing objects, and it can be
+    // applied only once.
     let frees_volumes =
         frees_volumes && !conflicts.has_current_data && new_definitions(objects).is_empty();
     for volume in reserved {
@@ -183,8 +186,8 @@ impl Conflicts {
                 "{name} is needed, and is missing or being deleted: restore it, too"
             ));
         }
-        let read = cluster.each_of(&keys, |place, current| {
-            let Some(object) = objects.get_mut(place) else {
+        let read = cluster.each_of(&keys, |index, current| {
+            let Some(object) = objects.get_mut(index) else {
                 return;
             };
             if object.parents().any(|key| terminating.contains_key(&key)) {
@@ -241,8 +244,8 @@ impl Conflicts {
         }
     }
 
-    /// Looks at a claim and its volume together, whichever of them is restored, at the claims of the namespaces whose deletion
-    /// must end first, and at the claims that end with a deleted owner.
+    /// Warns about disks that a deletion threatens, and adds commands that set Retain. Covers each restored claim or volume with
+    /// its partner, the claims in terminating namespaces, and the claims of deleted owners.
     async fn protect_disks(
         &mut self,
         cluster: &ObjectReader,
@@ -288,7 +291,7 @@ impl Conflicts {
             }
             let has_claim = objects.iter().any(|it| it.key == ending.claim);
             match objects.iter_mut().find(|it| it.key == volume.key) {
-                // The manifest would undo the Retain.
+                // Set Retain in the manifest too, because applying it would otherwise undo the Retain.
                 Some(restored) if destructive_policy(restored.manifest.json()).is_some() => {
                     restored.manifest.retain_volume();
                     self.notes.push(format!(

@@ -11,8 +11,8 @@ use crate::undelete::Outlook;
 use crate::wording::policy_command;
 
 impl Conflicts {
-    /// Adds the warnings and commands that the state after the restore needs. `earlier_volumes` has the volume's name for the key
-    /// of each claim that the objects had.
+    /// Adds the warnings and commands for the state after the restore. `earlier_volumes` maps the key of each earlier claim to
+    /// its volume's name.
     pub async fn add_consequences(
         &mut self,
         cluster: &ObjectReader,
@@ -48,8 +48,8 @@ impl Conflicts {
         self.commands.splice(..0, commands);
     }
 
-    /// Warns of each `kubectl rollout restart` that the next command undoes. The earlier template selects the earlier ReplicaSet,
-    /// which makes no pods if a namespace in Terminating has refused them.
+    /// Warns about each `kubectl rollout restart` that the suggested command would undo. The earlier template selects the earlier
+    /// ReplicaSet, which creates no pods if a terminating namespace has refused them.
     fn warn_of_restarts(&mut self, verb: Option<Verb>) {
         for (name, has_earlier_restart) in &self.restarted {
             // An apply keeps a field that the manifest lacks, so it undoes a restart only with an earlier one.

@@ -1,4 +1,5 @@
-//! The revision before a deletion. `kube log` shows the revision of the deletion itself, which lacks the object.
+//! Finds the revision before a deletion. `kube log` shows the revision of the deletion itself, at which the object is already
+//! gone.
 
 use std::collections::BTreeMap;
 
@@ -16,8 +17,8 @@ pub struct Part {
     pub revision: i64,
 }
 
-/// Moves each part to the revision before its own deletion began, if the reader's revision has deleted a selected object, or if a
-/// named namespace or definition was being deleted. A part stays where it is if the earlier revision is compacted.
+/// Moves each part back to the revision before its deletion began, if the reader's revision deleted a selected object or a named
+/// namespace or definition was being deleted. A part is not moved if the earlier revision is compacted.
 pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<()> {
     let asked = reader.revision();
     for Part { selected, revision } in &mut *parts {
@@ -26,7 +27,8 @@ pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<
         let start = if is_deleted { asked - 1 } else { asked };
         *revision = before_termination(reader, range, start, is_deleted).await?;
     }
-    // One command of kubectl deletes its objects in several revisions, and so does the deletion of a namespace.
+    // Move the other parts back too, because one kubectl command or namespace deletion removes its objects over several
+    // revisions.
     if parts.iter().any(|part| part.revision != asked) {
         for Part { selected, revision } in parts.iter_mut().filter(|it| it.revision == asked) {
             let range = &selected.range;
@@ -137,7 +139,7 @@ pub(super) async fn earlier_deletions(
 }
 
 impl Part {
-    /// Whether the change is of one of its objects, and not later than its revision.
+    /// Whether the change affects one of this part's objects and is not after the part's revision.
     fn includes(&self, change: &ObjectWrite) -> bool {
         let range = &self.selected.range;
         let object = change.new.as_ref().or(change.old.as_ref());
@@ -148,7 +150,7 @@ impl Part {
     }
 }
 
-/// Whether it is a namespace or a definition whose objects are being deleted. It is deleted after them.
+/// Whether the object is a terminating namespace or definition, whose contents are deleted before it is.
 pub fn is_losing_objects(object: &StoredObject) -> bool {
     let kinds = ["namespace", "customresourcedefinition.apiextensions.k8s.io"];
     kinds.contains(&object.name.kind.as_str()) && is_terminating(object)

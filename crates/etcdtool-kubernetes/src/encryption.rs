@@ -50,7 +50,7 @@ impl KeyRing {
         }
     }
 
-    /// The keys to try. Those that were found can belong to another cluster.
+    /// The keys to try. Keys that were found on this machine may belong to another cluster.
     pub fn keys(&self) -> &EncryptionKeys {
         let warn = |error: Error| {
             self.reporter
@@ -99,12 +99,12 @@ fn in_use(root: &Path, endpoints: &[Endpoint], prefix: &str) -> Result<Option<En
     let installed = INSTALLATIONS.iter().filter(|it| is_cluster(it.endpoint));
     let files = installed.filter_map(|it| it.encryption_config);
     let files = files.flat_map(|file| existing(root, file));
-    // OpenShift has a numbered folder for each revision.
+    // Take the highest number, because OpenShift has a numbered folder for each revision.
     let newest = files.max_by_key(|file| (file.as_os_str().len(), file.clone()));
     newest.map(|file| read(&file)).transpose()
 }
 
-/// Whether a list of URLs with commas has one of the endpoints.
+/// Whether a comma-separated list of URLs contains one of the endpoints.
 fn has_one_of(list: &str, endpoints: &[Endpoint]) -> bool {
     let address = |text: &str| {
         let endpoint = Endpoint::parse(&text.replace("localhost:", "127.0.0.1:"), false);
@@ -120,7 +120,7 @@ fn read(file: &Path) -> Result<EncryptionKeys> {
     parse(file, &SavedFile::open(file)?)
 }
 
-/// Values are decoded in code that cannot wait, so the file is read in a runtime of its own.
+/// Reads the configuration from the SSH host. It runs in its own runtime, because values are decoded in synchronous code.
 fn read_on_host(tunnel: &Tunnel, path: &str) -> Result<EncryptionKeys> {
     let read = || {
         let runtime = tokio::runtime::Builder::new_current_thread()

@@ -14,7 +14,7 @@ use crate::installations::{INSTALLATIONS, Installation, existing};
 pub struct EtcdAccess {
     /// Where the values were found.
     pub origin: String,
-    /// Whether they are the flags of an API server, so that each named file must exist.
+    /// Whether the values come from an API server's flags, in which case each named file must exist.
     pub is_of_server: bool,
     /// Separated by commas.
     pub endpoints: String,
@@ -33,7 +33,7 @@ pub fn find(root: &Path) -> Vec<EtcdAccess> {
     find_among(ApiServer::running(root), |pattern| existing(root, pattern))
 }
 
-/// The clusters on the SSH host. It needs no permissions: a file below a folder that the user cannot enter counts as present.
+/// Finds the clusters on the SSH host. Needs no privileges: a file below a folder that the user cannot enter is assumed to exist.
 pub async fn find_on_host(tunnel: &Tunnel) -> Result<Vec<EtcdAccess>> {
     let patterns = INSTALLATIONS.iter().flat_map(|it| {
         let others = [it.cert, it.key].into_iter().chain(it.encryption_config);
@@ -64,7 +64,7 @@ pub async fn find_on_host(tunnel: &Tunnel) -> Result<Vec<EtcdAccess>> {
     }))
 }
 
-/// The file with the settings of etcd on a node that has its CA certificate at this path.
+/// The path of etcd's settings file in the installation that has its CA certificate at `cacert`.
 pub fn settings_of_etcd(cacert: &str) -> Option<&'static str> {
     INSTALLATIONS
         .iter()
@@ -122,7 +122,7 @@ fn of_files(
         cacert: Some(installation.cacerts.iter().copied().find_map(first)?),
         cert: Some(first(installation.cert)?),
         key: Some(first(installation.key)?),
-        // OpenShift has a numbered folder for each revision.
+        // Take the highest number, because OpenShift has a numbered folder for each revision.
         encryption_config: installation.encryption_config.and_then(|pattern| {
             existing(pattern)
                 .into_iter()

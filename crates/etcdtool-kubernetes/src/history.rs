@@ -19,7 +19,7 @@ pub const UNKNOWN_REVISION: i64 = i64::MAX;
 /// The versions of an object by revision; none for its deletion.
 pub type History = BTreeMap<i64, Option<Value>>;
 
-/// Adds a version, unless the object cannot be decoded.
+/// Adds a version to the history. Fails if the object cannot be decoded.
 pub fn add(history: &mut History, object: StoredObject) -> Result<()> {
     let name = object.name.to_string();
     let content = object.content.map_err(|error| {
@@ -98,7 +98,7 @@ pub async fn each_saved_change(
 ) -> Result<()> {
     let revision = |event: &Event| event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
     let keys = reader.key_range(range);
-    // Saved events lack the previous version, so the latest one of each object is kept.
+    // Track each object's latest version, because saved events do not include the previous one.
     let mut latest = HashMap::new();
     let read = start.scan(keys.clone(), |pair| {
         if range.may_contain(pair.key) {
@@ -123,7 +123,8 @@ pub async fn each_saved_change(
         } else {
             latest.insert(kv.key.clone(), kv.clone())
         };
-        // The snapshot can be later than the first changes, and a deletion can be in a gap.
+        // Ignore a tracked version that is not the predecessor: the snapshot can be newer than the first changes, and a deletion
+        // can be in a gap.
         let previous = previous.filter(|it| it.mod_revision < kv.mod_revision && kv.version != 1);
         event.prev_kv = event.prev_kv.take().or(previous);
         if receipt.is_some_and(|it| Some(it.time / 1000) < since) {
@@ -139,7 +140,7 @@ pub async fn each_saved_change(
     unsaved.into_iter().try_for_each(|it| add(it, None))
 }
 
-/// None if the range does not have the object.
+/// Converts an event to a write; `None` if the object is outside the range.
 fn write_of(event: Event, reader: &ObjectReader, range: &ObjectRange) -> Option<ObjectWrite> {
     let kv = event.kv.filter(|kv| range.may_contain(&kv.key))?;
     let pair = Pair::from(&kv);

@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Paths can have a `*` in each name, for example for the name of the node.
+/// The file layout of one Kubernetes distribution. Each path segment can contain a `*`, for example for the node name.
 pub(super) struct Installation {
     pub(super) name: &'static str,
     pub(super) endpoint: &'static str,
-    /// The first existing one counts: newer versions have another one.
+    /// Candidate paths of the CA certificate, which differs between versions. The first existing one is used.
     pub(super) cacerts: &'static [&'static str],
     pub(super) cert: &'static str,
     pub(super) key: &'static str,

@@ -15,8 +15,8 @@ pub struct KeyNames {
 }
 
 impl KeyNames {
-    /// Returns none if no key with the prefix `listed` belongs to an API server. An error also counts as none: the names are only
-    /// an addition.
+    /// Detects an API server's prefix among the keys that start with `listed`. Returns `None` if there is none, and also on an
+    /// error, because the names are optional.
     pub async fn find(source: &KeySource, timeout: Duration, listed: &[u8]) -> Option<Self> {
         for prefix in PREFIXES {
             let is_listed = listed.starts_with(prefix.as_bytes());

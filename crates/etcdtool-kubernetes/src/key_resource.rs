@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use kube_objects::Resource;
 
-/// A resource as its keys show it, without any value.
+/// A resource as derived from a key alone, without reading the value.
 #[derive(Clone, Debug)]
 pub struct KeyResource {
     /// The plural with the group, as in an `EncryptionConfiguration`: `secrets`, `deployments.apps`.
@@ -39,8 +39,8 @@ impl KeyResource {
         }
     }
 
-    /// False for the API server's own records, such as allocated ports, and for kinds of a newer Kubernetes. Their name is a
-    /// guess.
+    /// Whether it is a built-in or custom resource. False for the API server's own records, such as allocated ports, and for
+    /// kinds from a newer Kubernetes; their name is a guess.
     pub fn is_known(&self) -> bool {
         self.built_in.is_some() || self.is_custom
     }

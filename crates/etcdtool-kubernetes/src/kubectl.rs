@@ -19,7 +19,7 @@ pub enum Verb {
 
 #[derive(Debug)]
 pub struct KubectlPlan {
-    /// None if all objects exist, and one of them cannot get its earlier state.
+    /// The command to suggest; `None` if all objects exist and one of them cannot be reverted to its earlier state.
     pub verb: Option<Verb>,
     /// The objects that the cluster has.
     pub existing: Vec<ObjectName>,
@@ -34,7 +34,7 @@ pub struct KubectlPlan {
 #[derive(Debug)]
 pub struct Refused {
     pub name: ObjectName,
-    /// The item that a list of the object has twice.
+    /// The list item that occurs twice in the object.
     pub duplicate: String,
     /// Whether `create` or `replace` would rewrite its annotation of `kubectl apply`.
     pub is_applied: bool,
@@ -48,7 +48,7 @@ impl KubectlPlan {
         let verb = if all_exist {
             verb_for_existing(objects, conflicts)
         } else if !conflicts.volumes.is_empty() {
-            // The manifests that free volumes change fields of another manager.
+            // Force the apply, because the manifests that free volumes change fields of another manager.
             Some(Verb::Overwrite)
         } else if conflicts.has_new_account
             || !new_definitions.is_empty()
@@ -95,7 +95,7 @@ fn verb_for_existing(objects: &[Planned], conflicts: &Conflicts) -> Option<Verb>
 
 /// Whether the object is missing, and `kubectl create` is wrong for it.
 fn needs_apply(object: &Planned) -> bool {
-    // The cluster makes this account at once, so that `kubectl create` would come too late.
+    // The cluster creates this account immediately, so `kubectl create` would find that it already exists.
     let is_default_account =
         object.key.starts_with("/serviceaccounts/") && object.key.ends_with("/default");
     !object.exists && (is_default_account || is_applied(object))

@@ -9,7 +9,7 @@ use crate::ObjectReader;
 pub(crate) async fn keys(reader: &ObjectReader, namespaces: &[String]) -> Result<Vec<String>> {
     let (mut keys, mut clusters) = (Vec::new(), Vec::new());
     let is_selected = |name: &str| namespaces.iter().any(|it| it == name);
-    // `0` follows `/`.
+    // Scan the keys before and after the API server's prefix. `0` is the character after `/`.
     let before = KeyRange::between("/", reader.full_key("/"));
     let after = KeyRange::between(reader.full_key("0"), "0");
     for range in [before, after] {
@@ -29,7 +29,7 @@ pub(crate) async fn keys(reader: &ObjectReader, namespaces: &[String]) -> Result
         });
         read.await?;
     }
-    // A prefix with a namespace of its own belongs to another cluster.
+    // Drop keys below a prefix that has its own namespace object, because they belong to another cluster.
     keys.retain(|key| !clusters.iter().any(|prefix| key.starts_with(prefix)));
     Ok(keys)
 }

@@ -9,7 +9,7 @@ pub struct StoredObject {
     /// The key below the API server's prefix.
     pub key: String,
     pub name: ObjectName,
-    /// The last modification.
+    /// The revision of the last modification.
     pub revision: i64,
     /// Size of the value, in bytes.
     pub size: usize,
@@ -88,7 +88,8 @@ impl ObjectRange {
         is_next(&self.name) && is_next(&self.namespace)
     }
 
-    /// The labels of an object that cannot be decoded are unknown: it counts as selected, so that it is reported.
+    /// Whether the object matches the namespace and the labels. An undecodable object matches any labels, so that it gets
+    /// reported.
     pub(super) fn contains(&self, object: &StoredObject) -> bool {
         let matches = |labels: &LabelSelector| {
             let content = object.content.as_ref();

@@ -14,15 +14,15 @@ use crate::{KeyRing, ObjectRange, StoredObject};
 
 /// The prefixes of Kubernetes and of `OpenShift`.
 pub(super) const PREFIXES: &[&str] = &["/registry", "/kubernetes.io"];
-/// Every cluster has this object: the API server makes it again.
+/// An object that every cluster has, because the API server recreates it.
 pub(super) const ALWAYS_THERE: &str = "/namespaces/default";
-/// kine writes this key, which is no object.
+/// kine's health check key, which is not an object.
 const KINE_HEALTH: &[u8] = b"/registry/health";
 
 pub struct ObjectReader {
     source: KeySource,
     serializable: bool,
-    /// 0 for the current one.
+    /// The revision to read at; 0 for the current one.
     revision: i64,
     timeout: Duration,
     /// The API server's `--etcd-prefix`.
@@ -39,8 +39,8 @@ const WHOLE: &[&str] = &[""];
 const IDENTITY: [&str; 3] = ["/metadata/name", "/metadata/namespace", "/metadata/labels"];
 
 impl ObjectReader {
-    /// Finds the prefix of the API server's keys, unless it is given. `wanted` is the key of the only object that will be read:
-    /// each new key costs a search through a whole file.
+    /// Opens a reader, and detects the API server's prefix unless it is given. `wanted` is the key of the only object that will
+    /// be read; it is probed first, because each new key costs a scan of the whole file.
     pub async fn open(
         source: KeySource,
         serializable: bool,
@@ -80,12 +80,12 @@ impl ObjectReader {
         Self { revision, ..self }
     }
 
-    /// The same for a borrowed reader.
+    /// Like [`Self::at`], for a borrowed reader.
     pub(super) fn move_to(&mut self, revision: i64) {
         self.revision = revision;
     }
 
-    /// Reads a cluster as of its current revision from now on, so that several reads have the same objects.
+    /// Pins the reader to the cluster's current revision, so that all later reads see the same objects.
     pub async fn at_current_revision(self) -> Result<Self> {
         let KeySource::Cluster(_) = self.source else {
             return Ok(self);
@@ -127,7 +127,7 @@ impl ObjectReader {
         Ok(found)
     }
 
-    /// Calls `handle` with each of these objects that the cluster has, and with the place of its key.
+    /// Calls `handle` for each of `keys` that exists in the cluster, with the key's index and the object.
     pub(crate) async fn each_of(
         &self,
         keys: &[String],
@@ -143,9 +143,9 @@ impl ObjectReader {
             ScanOptions::new(self.timeout),
             &keys,
             |(_, key)| key,
-            |(place, _), current| {
+            |(index, _), current| {
                 if let Some(pair) = current? {
-                    handle(*place, self.object(&pair));
+                    handle(*index, self.object(&pair));
                 }
                 Ok(())
             },
@@ -153,7 +153,7 @@ impl ObjectReader {
         .await
     }
 
-    /// The number of keys that the range has at a revision, whatever its filter.
+    /// The number of keys in the range at a revision, ignoring the range's filter.
     pub(super) async fn count(&self, range: &ObjectRange, revision: i64) -> Result<u64> {
         let request = GetRequest {
             revision,
@@ -179,7 +179,7 @@ impl ObjectReader {
         self.each_in_parts(range, WHOLE, handle).await
     }
 
-    /// Like [`Self::each`], with the objects of [`Self::parts`].
+    /// Like [`Self::each`], but decodes only the fields at these JSON pointers, the name and the labels.
     pub async fn each_in_parts(
         &self,
         range: &ObjectRange,
@@ -308,7 +308,7 @@ impl ObjectReader {
         let key = self.key_of(pair);
         StoredObject {
             name: match content.as_ref().map(ObjectName::of) {
-                // The allocated ports and addresses have a key, but no name.
+                // Fall back to the key, because the records of allocated ports and addresses have no name.
                 Ok(name) if !name.name.is_empty() => name,
                 _ => ObjectName::of_key(&key),
             },

@@ -14,7 +14,7 @@ const DEFAULT_NAMESPACE: &str = "default";
 pub struct Selection {
     /// Kinds, and names if there are any.
     words: Vec<(String, Option<String>)>,
-    /// None for all namespaces.
+    /// The selected namespace; `None` for all.
     namespace: Option<String>,
     labels: Option<LabelSelector>,
 }
@@ -116,7 +116,7 @@ impl Selection {
         if !self.words.iter().all(is_built_in) {
             resources.extend(definitions(reader).await?);
         }
-        // Most clusters do not serve them, and `workloads` or `podgroups` then means a custom kind.
+        // Try preview kinds last: most clusters do not serve them, so `workloads` or `podgroups` usually means a custom kind.
         resources.extend(previews);
         let selected = self.words.iter().map(|(kind, name)| {
             let Some(resource) = resources.iter().find(|it| it.is_named(kind)) else {

@@ -57,7 +57,7 @@ impl Reserved {
         )
     }
 
-    /// The manifest that frees it; none if it is still bound, and will therefore change.
+    /// The manifest that frees the volume. `None` while it is still bound, because it is then about to change.
     pub(super) fn free_manifest(&self) -> Option<Manifest> {
         (text(&self.0, "/status/phase") == "Released").then(|| Manifest::freeing(&self.0))
     }
@@ -113,7 +113,7 @@ pub(super) fn destructive_policy(volume: &Value) -> Option<&str> {
         .filter(|it| ["Delete", "Recycle"].contains(it))
 }
 
-/// Whether the disk of a volume that the cluster lacks can still exist, by an earlier version of the volume.
+/// Describes whether the disk of a missing volume can still exist, judging by an earlier version of the volume.
 pub(super) fn fate_of_disk(name: &str, volume: Option<&Value>) -> String {
     let fate = match volume.map(destructive_policy) {
         Some(Some(policy)) => {
@@ -138,8 +138,8 @@ pub(super) struct EndingVolume {
     pub(super) terminating: Option<StoredObject>,
 }
 
-/// The ending volumes that have one of these keys, or whose claim or its namespace has one. The `doomed` claims end with
-/// their owners, also if their deletion has not begun.
+/// The ending volumes whose own key, claim key or namespace key is in `keys`. The `doomed` claims count as ending even before
+/// their deletion begins, because their owners are being deleted.
 pub(super) async fn ending_volumes(
     cluster: &ObjectReader,
     keys: &BTreeSet<&str>,

@@ -22,7 +22,8 @@ fn find_entry_hint() -> Message {
     )
 }
 
-/// The usual prefix with the most writes in the log. The objects by which a backup shows its prefix are older than a log.
+/// The standard prefix with the most writes in the log. The objects that identify the prefix in a backup cannot be used, because
+/// they are older than the log.
 pub fn prefix(log: &LoggedHistory) -> Result<Option<&'static str>> {
     let mut writes = Vec::from_iter(PREFIXES.iter().map(|prefix| (0_u64, *prefix)));
     log.each_write(&KeyRange::prefix("/"), u64::MAX, |write| {
@@ -46,16 +47,16 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
         times.extend(time.map(|time| (write.index, time)));
         Ok(())
     })?;
-    // Clocks differ, so that the best place is the one with the fewest times on its wrong side.
+    // Clocks differ, so choose the cut that leaves the fewest times on the wrong side.
     let balances = times
         .iter()
         .enumerate()
-        .scan(0_i64, |balance, (place, (_, time))| {
+        .scan(0_i64, |balance, (position, (_, time))| {
             *balance += if *time < at { 1 } else { -1 };
-            Some((*balance, Reverse(place)))
+            Some((*balance, Reverse(position)))
         });
     let best = balances.max().filter(|(balance, _)| *balance > 0);
-    let later = best.and_then(|(_, place)| times.get(place.0..));
+    let later = best.and_then(|(_, position)| times.get(position.0..));
     let Some([(index, time), later @ ..]) = later else {
         let message = match times.first() {
             Some((_, first)) => format!(
@@ -92,7 +93,7 @@ fn renew_time(value: &[u8]) -> Option<i64> {
     Some(time.parse::<jiff::Timestamp>().ok()?.as_second())
 }
 
-/// The index before the last deletion of an object began, which is when it got its `deletionTimestamp`, if it got one.
+/// The log index just before an object's last deletion began. A deletion begins with the `deletionTimestamp`, if one was set.
 pub fn before_deletion(
     log: &LoggedHistory,
     reader: &ObjectReader,
@@ -144,7 +145,7 @@ pub fn removal(
     Ok(removal)
 }
 
-/// Whether the cluster makes nearly all objects of this kind. Only the value of an object can prove that.
+/// Whether the cluster generates nearly all objects of this kind. Only an object's value can confirm it for that object.
 pub fn is_usually_derived(name: &ObjectName) -> bool {
     let kinds = [
         "controllerrevision.apps",
@@ -163,13 +164,13 @@ fn decode(reader: &ObjectReader, key: &[u8], value: &[u8]) -> StoredObject {
     })
 }
 
-/// The selected objects, each with its own entry.
+/// The selected objects, each with the log entry at which it is read.
 pub struct LoggedObjects {
-    /// Only decodes values.
+    /// Used only to decode values.
     reader: ObjectReader,
-    /// Named objects precede the contents of others.
+    /// The key ranges with their log indexes. Named objects precede the contents of namespaces and definitions.
     ranges: Vec<(ObjectRange, u64)>,
-    /// Whether the user has chosen the entry, so that a later version can be the mistake.
+    /// Whether the user chose the log entry. A later version may then be the very mistake that is being undone.
     is_entry_chosen: bool,
     is_certain_only: bool,
 }
@@ -255,7 +256,7 @@ impl LoggedObjects {
     fn name_of(&self, key: &[u8], value: Option<&[u8]>) -> Option<ObjectName> {
         let object = decode(&self.reader, key, value.unwrap_or_default());
         let name = object.name;
-        // Users can have given settings to the account `default`.
+        // Do not judge a service account by its name alone, because users may have customized the `default` account.
         let metadata = json!({"name": name.name, "namespace": name.namespace});
         let without_content = (name.kind != "serviceaccount")
             .then(|| json!({"kind": name.kind, "metadata": metadata}));
@@ -283,7 +284,8 @@ impl KeyRules for LoggedObjects {
         found.map(|(_, index)| *index)
     }
 
-    /// An object that is older than the log often has a later version, since Kubernetes writes it while it deletes it.
+    /// Chooses a version for an undecided key. An object that is older than the log often has a later version, because Kubernetes
+    /// writes it during its deletion.
     fn choose(&self, key: &[u8], undecided: &Undecided) -> Chosen {
         if self.is_certain_only && undecided.chosen != Chosen::Absent {
             return Chosen::Lacking;
@@ -291,7 +293,7 @@ impl KeyRules for LoggedObjects {
         let Some((_, later)) = &undecided.later else {
             return undecided.chosen;
         };
-        // An update keeps the UID, so that a creation with another one was refused.
+        // An update keeps the UID, so a creation with a different UID must have been rejected.
         let likely = undecided
             .candidates
             .first()

@@ -7,7 +7,7 @@ use kube_objects::ObjectName;
 /// the default manager write the whole object into it, so that the next `kubectl apply` deletes the fields that its file lacks.
 pub const APPLY: &str = "apply --server-side --field-manager etcdtool";
 
-/// The maximum number of names that are kept of objects with the same finding.
+/// How many object names to keep per finding.
 const MAX_NAMES: usize = 100;
 /// The maximum number of names in a line of text.
 const MAX_LISTED: usize = 10;
@@ -70,7 +70,7 @@ pub fn policy_command_if_bound(volume: &str, policy: &str) -> String {
     format!("kubectl patch pv {volume} --type json -p {patch}")
 }
 
-/// A name as an argument of a command, not yet quoted. A line break in it could look like a further command.
+/// A name as an unquoted command argument. Control characters are escaped, because a line break could look like another command.
 pub fn shown(name: &str) -> String {
     printable(name.as_bytes()).into_owned()
 }

@@ -1,4 +1,4 @@
-//! Counts the writes of each program. An object has only the number of its writes, so their authors come from the history.
+//! Counts the writes of each program. An object stores only its number of writes, so the authors are taken from the history.
 
 use std::collections::HashMap;
 
@@ -32,12 +32,12 @@ impl Writers {
         Ok(writers)
     }
 
-    /// The revision at which the objects fit the history; 0 for the current one.
+    /// The revision at which to read the objects so that they match the history; 0 for the current one.
     pub fn revision(&self) -> i64 {
         self.revisions.map_or(0, |(_, last)| last)
     }
 
-    /// Counts the writes of an object unless the history has them.
+    /// Counts an object's writes, unless they were already counted from the history.
     pub fn add_object(&mut self, object: &StoredObject) {
         if self
             .revisions

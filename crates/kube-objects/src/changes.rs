@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use serde_json::{Map, Value, json};
 
-/// Fields that change with every write, or that belong to one life of an object.
+/// Fields that change with every write, or whenever an object is recreated.
 const IGNORED: &[&str] = &[
     "creationTimestamp",
     "generation",
@@ -49,7 +49,7 @@ pub fn changes(old: &Value, new: &Value, with_status: bool) -> Vec<FieldChange> 
                 if let Some(Value::Object(annotations)) = metadata.get_mut("annotations") {
                     annotations.remove(LAST_APPLIED);
                 }
-                // Without annotations the field is left out.
+                // Drop empty maps, because an object without annotations has no such field.
                 metadata.retain(|_, value| value.as_object().is_none_or(|it| !it.is_empty()));
             }
         }
@@ -126,8 +126,8 @@ pub(crate) fn field(path: &str, name: &str) -> String {
     }
 }
 
-/// The names of the items of both lists, if those that are in both have another order. Init containers run in their order, and
-/// a variable of `env` can use only earlier ones.
+/// A change with both lists' item names, if the common items were reordered. Order matters: init containers run in order, and an
+/// `env` variable can use only earlier ones.
 fn reordering(path: &str, old: &[(String, Value)], new: &[(String, Value)]) -> Option<FieldChange> {
     let [old, new] =
         [old, new].map(|items| Vec::from_iter(items.iter().map(|(name, _)| name.as_str())));

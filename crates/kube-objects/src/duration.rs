@@ -1,6 +1,6 @@
 //! Durations as Go prints them.
 
-/// 1h0m0s, 1.5s, 20ms.
+/// Formats nanoseconds like `1h0m0s`, `1.5s` or `20ms`.
 pub(crate) fn format(nanos: i64) -> String {
     let sign = if nanos < 0 { "-" } else { "" };
     let nanos = nanos.unsigned_abs();

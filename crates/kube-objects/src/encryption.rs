@@ -32,9 +32,9 @@ pub struct Envelope<'a> {
 }
 
 impl<'a> Envelope<'a> {
-    /// Returns none for values that are not encrypted. The name of the key ends at the first colon outside of a time: k3s
-    /// names its keys after their creation. Only [`EncryptionKeys::envelope`](crate::EncryptionKeys::envelope) finds other
-    /// names with colons.
+    /// Parses an encrypted value; `None` if it is not encrypted. The key name ends at the first colon outside a timestamp,
+    /// because k3s names keys after their creation time. Only [`EncryptionKeys::envelope`](crate::EncryptionKeys::envelope) finds
+    /// other names with colons.
     #[must_use]
     pub fn of(value: &'a [u8]) -> Option<Self> {
         let mut parts = value
@@ -66,12 +66,12 @@ impl<'a> Envelope<'a> {
         if (self.provider, self.version) != ("kms", "v2") {
             return None;
         }
-        // A damaged value must not look like one of a provider without IDs.
+        // Return an empty ID for a damaged value, because `None` would mean a provider without IDs.
         let id = bytes_field(self.data(), 2).unwrap_or_default();
         Some(str::from_utf8(id).unwrap_or_default())
     }
 
-    /// The same value, if the name of its key can be this one.
+    /// This envelope with `name` as its key name, if the value starts with that name.
     pub(crate) fn named(self, name: &str) -> Option<Self> {
         let (key, rest) = self.rest.split_at_checked(name.len())?;
         let key = str::from_utf8(key).ok()?;
@@ -105,7 +105,7 @@ impl Key {
         let name = name_in(key).ok_or_else(|| format!("a key of {provider} has no name"))?;
         let secret = key.get("secret").and_then(Value::as_str);
         let secret = secret.ok_or_else(|| format!("the key {name} has no secret"))?;
-        // Go's decoder skips line breaks, which a block scalar has.
+        // Strip the line breaks of a YAML block scalar, because Go's decoder skips them too.
         let secret = secret.replace(['\r', '\n'], "");
         let secret = base64_simd::STANDARD.decode_to_vec(secret);
         let secret = secret.map_err(|_| format!("the secret of the key {name} is not base64"))?;
@@ -137,7 +137,7 @@ impl Key {
             ("aesgcm", _) => aes_gcm::<Aes256>(secret, etcd_key, data),
             _ => secretbox(secret, data),
         };
-        // AES-CBC cannot detect a wrong key.
+        // Check that the result looks like an object, because AES-CBC cannot detect a wrong key.
         value.filter(|value| value.starts_with(b"{") || is_stored(value))
     }
 

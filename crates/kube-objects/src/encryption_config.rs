@@ -9,7 +9,7 @@ use crate::{Envelope, Error};
 
 /// The providers whose keys are in the configuration.
 const PROVIDERS: &[&str] = &["aescbc", "aesgcm", "secretbox"];
-/// Talos writes the second, older name.
+/// The accepted values of `kind`. Talos writes the second, older one.
 const KINDS: &[&str] = &["EncryptionConfiguration", "EncryptionConfig"];
 
 /// The entries of an `EncryptionConfiguration`. Resources are named as there: `secrets`, `deployments.apps`.
@@ -42,7 +42,7 @@ pub enum Refusal {
     WrongKey,
 }
 
-/// Without the secrets.
+/// Prints only provider and key names, never the secrets.
 impl fmt::Debug for EncryptionKeys {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = self.all().filter_map(Provider::name);
@@ -108,7 +108,7 @@ impl EncryptionKeys {
         }
     }
 
-    /// Why the API server cannot read a value of this resource; none if it can. Of a KMS plugin, only the name is checked.
+    /// Why the API server cannot read a value of this resource; `None` if it can. For a KMS plugin, only the name is checked.
     #[must_use]
     pub fn refusal(&self, resource: &str, etcd_key: &[u8], value: &[u8]) -> Option<Refusal> {
         let providers = self.providers(resource);
@@ -140,8 +140,8 @@ impl EncryptionKeys {
         }
     }
 
-    /// The API server takes the entries with the resource's own name, otherwise those with `*.GROUP`, otherwise those with
-    /// `*.*`. It joins the providers of several entries with the same name.
+    /// The providers for a resource. Like the API server, it takes the entries with the resource's own name, otherwise `*.GROUP`,
+    /// otherwise `*.*`, and joins the providers of entries with the same name.
     fn providers(&self, resource: &str) -> Vec<&Provider> {
         let (plural, group) = split(resource);
         let of_name = |name| {

@@ -26,7 +26,7 @@ impl<'de> Visitor<'de> for Checked {
     }
 
     fn visit_str<E: Error>(self, text: &str) -> Result<Self, E> {
-        // `Value` gives a few such keys a meaning of their own.
+        // Reject these keys, because `Value` gives some of them a special meaning.
         if text.starts_with("$serde_json") {
             return Err(E::custom("a reserved key"));
         }

@@ -11,7 +11,7 @@ pub struct LabelSelector(Vec<Condition>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Condition {
     label: String,
-    /// The label must have one of them. None if only its presence counts.
+    /// The allowed values; `None` if only the label's presence counts.
     values: Option<Vec<String>>,
     is_negated: bool,
 }

@@ -13,7 +13,7 @@ pub struct Manager {
     pub name: String,
     /// The time of its last write, as in the object. None for writes through subresources, such as `kubectl scale`.
     pub time: Option<String>,
-    /// The fields that it has set last.
+    /// The fields that it currently owns.
     pub fields: Vec<String>,
 }
 
@@ -50,7 +50,7 @@ pub fn managers(object: &Value) -> Vec<Manager> {
 #[must_use]
 pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manager> {
     let (known, mut managers) = (managers(old), managers(new));
-    // An entry also changes if it loses a field to another program.
+    // Count only a new time or new fields as a write, because an entry also changes when it loses a field to another program.
     let has_written = |manager: &Manager| {
         !known.iter().any(|before| {
             let (fields, known) = (&manager.fields, &before.fields);
@@ -58,7 +58,7 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
                 && fields.iter().all(|field| known.contains(field))
         })
     };
-    // The entry stays if the same program writes the same fields again in the same second.
+    // Fall back to field ownership, because an entry does not change if a program rewrites the same fields within one second.
     let owns_all = |manager: &Manager| {
         let mut changed = changes
             .iter()
@@ -70,18 +70,19 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
         };
         changed.peek().is_some() && changed.all(owns)
     };
-    let place = managers.iter().rposition(has_written);
+    let index = managers.iter().rposition(has_written);
     let guess = || {
         managers
             .iter()
             .rposition(owns_all)
             .filter(|_| !is_rescue(old, new))
     };
-    let place = place.or_else(guess)?;
-    Some(managers.swap_remove(place))
+    let index = index.or_else(guess)?;
+    Some(managers.swap_remove(index))
 }
 
-/// Whether the write cancels a deletion, or sets the policy Retain. Edits in etcd do that, and change no entry of a manager.
+/// Whether the write cancels a deletion or sets the policy Retain. Direct edits in etcd do that without updating any manager's
+/// entry.
 fn is_rescue(old: &Value, new: &Value) -> bool {
     let (mark, policy) = (
         "/metadata/deletionTimestamp",
@@ -92,7 +93,7 @@ fn is_rescue(old: &Value, new: &Value) -> bool {
         || is_retained(new) && !is_retained(old)
 }
 
-/// Adds the paths of `fieldsV1`: `f:` stands before names, `k:` before the identity of an item.
+/// Adds the field paths in `fieldsV1`, where `f:` prefixes a field name and `k:` a list item's key.
 fn add_owned(owned: &Map<String, Value>, path: &str, fields: &mut Vec<String>) {
     for (name, inner) in owned {
         let path = if let Some(name) = name.strip_prefix("f:") {

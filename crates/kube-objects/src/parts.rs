@@ -8,7 +8,7 @@ use crate::types::{TYPES, ValueType};
 use crate::validation::check;
 use crate::wire::{Fields, Wire, bytes_field};
 
-/// The fields at these JSON pointers. Returns none if another field is not certainly valid.
+/// Decodes the fields at these JSON pointers. Returns `None` unless all other fields are certainly valid.
 pub(crate) fn message(
     decoder: &mut Decoder,
     name: &str,
@@ -28,7 +28,7 @@ pub(crate) fn message(
         };
         let inner = Vec::from_iter(pointers.iter().filter_map(|it| below(it, field.name)));
         match &field.value {
-            // The fields of an inline message are among those of its parent.
+            // Always decode an inline message, because its fields appear directly in its parent.
             _ if field.is_inline || inner.contains(&"") => wanted.extend_from_slice(encoded),
             kind if inner.is_empty() => skip(decoder, kind, wire, 1)?,
             ValueType::Message(name) => {

@@ -11,7 +11,7 @@ const BUILT_IN: &str = concat!(
     "customresourcedefinitions customresourcedefinition apiextensions.k8s.io cluster stable\n",
 );
 
-/// `SHORT-NAME=PLURAL`. Only the code of the API server has them.
+/// Short names as `SHORT-NAME=PLURAL`. They are listed here because they exist only in the API server's code.
 const SHORT_NAMES: &str = "\
 csr=certificatesigningrequests cm=configmaps cj=cronjobs crd=customresourcedefinitions \
 crds=customresourcedefinitions ds=daemonsets deploy=deployments ep=endpoints ev=events \
@@ -20,7 +20,7 @@ netpol=networkpolicies no=nodes pvc=persistentvolumeclaims pv=persistentvolumes 
 po=pods pc=priorityclasses rs=replicasets rc=replicationcontrollers quota=resourcequotas sa=serviceaccounts \
 svc=services sts=statefulsets sc=storageclasses vac=volumeattributesclasses";
 
-/// The resources whose keys have another name.
+/// The resources whose key path differs from their plural.
 const PATHS: &[(&str, &str)] = &[
     ("endpoints", "services/endpoints"),
     ("ingresses", "ingress"),
@@ -39,7 +39,7 @@ pub struct Resource {
     pub plural: String,
     /// The kind in lower case.
     pub singular: String,
-    /// Empty for the core group.
+    /// The API group; empty for the core group.
     pub group: String,
     /// Whether its objects belong to namespaces.
     pub is_namespaced: bool,
@@ -154,7 +154,7 @@ fn after_version(text: &str) -> Option<&str> {
 pub struct ObjectName {
     /// The kind in lower case with its group, as in `kubectl get -o name`: `deployment.apps`.
     pub kind: String,
-    /// None for objects of the whole cluster.
+    /// The namespace; `None` for cluster-scoped objects.
     pub namespace: Option<String>,
     /// The name.
     pub name: String,

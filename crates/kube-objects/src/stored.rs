@@ -78,7 +78,7 @@ pub(crate) fn type_of(message: &[u8]) -> Result<(String, String, &'static str), 
 /// Decodes a `runtime.Unknown`: the type and the object.
 fn protobuf(message: &[u8], pointers: &[&str]) -> Result<Object, Error> {
     let raw = bytes_field(message, 2)?;
-    // The API server does not use the encoding and the content type, but decodes them.
+    // Decode the encoding and the content type only to find errors, because the API server decodes them too without using them.
     bytes_field(message, 3)?;
     bytes_field(message, 4)?;
     let (api_version, kind, type_name) = type_of(message)?;

@@ -8,7 +8,8 @@ fn split_digits(text: &str) -> (&str, &str) {
     (text.strip_suffix(rest).unwrap_or_default(), rest)
 }
 
-/// `250m`, `1.5Gi`, `1e3`. Kubernetes reads most quantities without a digit as 0, but never writes one.
+/// Whether the text is a quantity such as `250m`, `1.5Gi` or `1e3`. A digit is required: Kubernetes reads most quantities without
+/// one as 0, but never writes them.
 pub(crate) fn is_quantity(text: &str) -> bool {
     const SUFFIXES: &[&str] = &[
         "", "n", "u", "m", "k", "M", "G", "T", "P", "E", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei",
@@ -53,7 +54,7 @@ fn numbers<const N: usize>(text: &str, separator: char, widths: [usize; N]) -> O
     parts.next().is_none().then_some(numbers)
 }
 
-/// `v1`, `v2beta1`: the versions of built-in kinds.
+/// Whether the text is a built-in kind's version, such as `v1` or `v2beta1`.
 pub(crate) fn is_version(text: &str) -> bool {
     let (major, rest) = split_digits(text.strip_prefix('v').unwrap_or_default());
     let minor = rest.strip_prefix("alpha").or(rest.strip_prefix("beta"));

@@ -6,7 +6,7 @@ use foldhash::HashMap;
 
 const COMPRESSED: &[u8] = include_bytes!("../types/types.zst");
 const JSON_ONLY: &str = include_str!("../types/json-only.txt");
-/// More than the size of the table.
+/// The decompression buffer size, which must exceed the size of the table.
 const CAPACITY: usize = 1 << 20;
 
 pub(crate) static TYPES: LazyLock<Types> = LazyLock::new(|| {

@@ -1,5 +1,5 @@
-//! Checks an object against the table of types, as the API server does when it reads the object. It reads JSON for every kind,
-//! and people write that by hand.
+//! Checks an object against the table of types, as the API server does when it reads the object. This matters because the server
+//! accepts JSON for every kind, and people write JSON by hand.
 
 use serde_json::Value;
 

@@ -23,9 +23,9 @@ pub fn to_yaml(value: &Value) -> String {
 fn block(value: &Value, indent: usize, text: &mut String) {
     match value {
         Value::Object(items) => {
-            for (place, (name, item)) in items.iter().enumerate() {
-                // The first name of a list's item stands behind its dash.
-                if place > 0 || !text.ends_with("- ") {
+            for (index, (name, item)) in items.iter().enumerate() {
+                // Do not indent a list item's first name, because it follows the dash on the same line.
+                if index > 0 || !text.ends_with("- ") {
                     text.extend(std::iter::repeat_n(' ', indent));
                 }
                 scalar(name, text);
@@ -34,8 +34,8 @@ fn block(value: &Value, indent: usize, text: &mut String) {
             }
         }
         Value::Array(items) => {
-            for (place, item) in items.iter().enumerate() {
-                if place > 0 || !text.ends_with("- ") {
+            for (index, item) in items.iter().enumerate() {
+                if index > 0 || !text.ends_with("- ") {
                     text.extend(std::iter::repeat_n(' ', indent));
                 }
                 text.push_str("- ");
@@ -148,7 +148,7 @@ fn scalar(value: &str, text: &mut String) {
     text.push('"');
 }
 
-/// Whether the text needs no quotes. Quotes do no harm, so the rules are strict.
+/// Whether the text can be written without quotes. The rules are strict, because extra quotes do no harm.
 fn is_plain(value: &str) -> bool {
     const OTHER_VALUES: &[&str] = &[
         "y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf",

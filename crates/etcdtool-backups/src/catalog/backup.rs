@@ -19,7 +19,7 @@ use crate::save::Stored;
 use crate::snapshot::Snapshot;
 use crate::store::is_archived;
 
-/// An unfinished file or backup that is this old was left by a job that has ended.
+/// The age after which an unfinished file or backup counts as abandoned by its job.
 pub(super) const ABANDONED: Duration = Duration::from_secs(24 * 3600);
 pub(super) const NO_RECORD: &str = "the JSON file is missing";
 
@@ -47,26 +47,27 @@ pub struct Backup {
     pub raft: Option<RaftPosition>,
     pub last_writes: Option<LastWrites>,
     pub predecessor: Option<Predecessor>,
-    /// The previous backup, if only other files show that this one has the same history.
+    /// The previous backup, if only other files, such as change files, prove that both have the same history.
     pub confirmed_predecessor: Option<BackupName>,
-    /// Whether it continues the previous backup's history only probably: a rollback of a restore would look the same.
+    /// Whether it probably continues the previous backup's history, but a rollback to the data from before a restore would look
+    /// the same.
     pub may_follow_rollback: bool,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
     /// Number of the cluster's history.
     pub history: u32,
-    /// The number in its JSON file, which is lower if only its neighbours show a restore.
+    /// The history number in its JSON file. Lower than `history` if only the neighbouring backups reveal a restore.
     pub recorded_history: u32,
-    /// Whether that number is from a comparison with the backup before.
+    /// Whether `recorded_history` was determined by a comparison with the previous backup.
     pub is_compared: bool,
-    /// Why the backup does not count as a good one: the JSON file is the proof that it was complete and checked.
+    /// Why the backup does not count as good. A good backup needs its JSON file, which proves that it was complete and checked.
     pub problem: Option<String>,
     /// Set if retention can remove it in spite of its problem.
     pub remnant: Option<Remnant>,
     /// The damage that its JSON file records.
     pub damage: Option<String>,
-    /// The error of the store, if that is the problem. The backup itself may be good then.
+    /// The store's error, if reading the backup failed. The backup itself may still be good.
     pub failure: Option<Error>,
     /// The Unix time of the last check of all pages; none if only the checksum was verified.
     pub checked: Option<i64>,
@@ -80,21 +81,22 @@ impl Backup {
         self.name.snapshot(self.form)
     }
 
-    /// Where the cluster was, as far as that is recorded.
+    /// The cluster's position at the time of the backup, as far as it was recorded.
     pub(crate) fn position(&self) -> Position {
         let revision = self.revision.unwrap_or_default();
         let mut position = self
             .raft
             .unwrap_or_default()
             .at(self.name.cluster, revision);
-        // No index is below 0, so a raised revision also shows after a backup of an earlier release.
+        // Without a recorded raft index, assume the lowest one, 0, so that a raised revision is also detected after a backup from
+        // an earlier release.
         position.min_surplus = position
             .min_surplus
             .or(self.revision.map(i64::saturating_neg));
         position
     }
 
-    /// The predecessor for its JSON file, with the evidence of the other files.
+    /// The predecessor to record in its JSON file. `confirmed_predecessor` takes precedence over the recorded one.
     pub(crate) fn known_predecessor(&self) -> Option<Predecessor> {
         let Some(name) = self.confirmed_predecessor else {
             return self.predecessor.clone();
@@ -107,20 +109,21 @@ impl Backup {
         })
     }
 
-    /// Its snapshot. A download with another size is then an error of the store, such as a maintenance page, and no damage.
+    /// Its snapshot, with the expected size. A download of another size, such as a maintenance page, then counts as a store error
+    /// and not as damage.
     pub fn snapshot(&self, location: &Location, storage: &Storage) -> Snapshot {
         let size = self.size.filter(|_| self.problem == self.damage);
         Snapshot::new(&location.address_of(&self.file()), storage).with_size(size)
     }
 
-    /// The failure of the store, unless it is a refusal. That lasts, as for an object in an archive, and takes no retries.
+    /// The store's error, unless it is a refusal. A refusal, as for an archived object, is permanent and is not retried.
     pub fn outage(&self) -> Option<&Error> {
         self.failure
             .as_ref()
             .filter(|it| it.kind() != Kind::Refused)
     }
 
-    /// Whether it is good, or the store does not return it.
+    /// Whether it is good, or its state is unknown because the store failed to return it.
     pub fn may_be_good(&self) -> bool {
         self.problem.is_none() || self.failure.is_some()
     }
@@ -134,15 +137,15 @@ impl Backup {
         self.remnant == Some(Remnant::Archived)
     }
 
-    /// Whether it shows the cluster's revision at its time, in any state of its snapshot. The label of the snapshot replaces an
-    /// archived JSON file.
+    /// Whether it is evidence of the cluster's revision at its time, even if its snapshot is unusable. If the JSON file is
+    /// archived, the snapshot's label provides the revision.
     pub(crate) fn shows_history(&self) -> bool {
         let has_label = self.failure.is_some() && self.revision.is_some();
         (self.has_record || has_label) && !self.name.is_in_future()
     }
 
-    /// Whether it is half of a backup, as an interrupted job or a lifecycle rule leaves it, and a good one among `all` follows.
-    /// A lifecycle rule removes the oldest snapshots, so one that is missing among others is a loss.
+    /// Whether it is half a backup, left by an interrupted job or a lifecycle rule, and `all` has a newer good one. Lifecycle
+    /// rules remove the oldest snapshots first, so a snapshot that is missing between others counts as lost instead.
     pub fn is_leftover(&self, all: &[Self]) -> bool {
         let own = all
             .iter()
@@ -156,15 +159,15 @@ impl Backup {
     }
 
     /// Why it cannot be restored from here.
-    pub(super) fn obstacle(&self) -> Option<&str> {
+    pub(super) fn unusable_reason(&self) -> Option<&str> {
         let piped = self.is_piped.then_some("it was piped to a command");
         self.problem.as_deref().or(piped)
     }
 
-    /// Trouble with one backup is no error, since the others may be good.
+    /// Reads one backup. An error is stored as the backup's problem and not returned, because the other backups may be good.
     pub(super) fn read(location: &Location, name: BackupName, files: &Files) -> Self {
         Self::try_read(location, name, files).unwrap_or_else(|error| {
-            // A store returns the metadata of archived objects.
+            // The metadata of an archived object is still readable, so take the history and the revision from the label.
             let file = is_archived(&error).then(|| name.snapshot(form_in(files, name)));
             let label = file.and_then(|file| location.uploaded_history(&file));
             let history = label.map_or(0, |(history, _)| history);
@@ -209,14 +212,14 @@ impl Backup {
         Ok(backup)
     }
 
-    /// `end` is the result of reading the end of its snapshot.
+    /// Builds a backup from its JSON file. `end` is the result of reading the snapshot's size and last bytes.
     pub(super) fn with_record(
         name: BackupName,
         files: &Files,
         record: BackupRecord,
         end: Result<Found<Stored>>,
     ) -> Self {
-        // It would hide for a long time that there is no newer one.
+        // A backup dated in the future is a problem, because it would hide for a long time that no new backups are made.
         let is_in_future = name.is_in_future();
         let listed_size = files.get(&name.snapshot(record.form())).copied().flatten();
         let is_unchanged = record.damage.is_none() && listed_size == Some(record.file_size());
@@ -260,7 +263,8 @@ impl Backup {
         }
     }
 
-    /// `uploaded_history` is from the metadata of its snapshot: the number, and a lower bound of the revision.
+    /// Builds a backup that has no usable JSON file. `uploaded_history` comes from the snapshot's metadata: the history number
+    /// and a lower bound of the revision.
     pub(super) fn without_record(
         name: BackupName,
         files: &Files,
@@ -268,7 +272,7 @@ impl Backup {
         uploaded_history: Option<(u32, i64)>,
     ) -> Self {
         let form = form_in(files, name);
-        // A JSON file that cannot be used may be that of a later release.
+        // Use the label only if the JSON file is missing, because an unusable JSON file may come from a later release.
         let history = uploaded_history.filter(|_| problem == NO_RECORD);
         Self {
             name,
@@ -302,7 +306,7 @@ fn read_snapshot(path: &Path) -> Option<(Option<i64>, Option<String>)> {
 }
 
 impl Location {
-    /// The last name of a cluster's backups, except for names that are far in the future.
+    /// The newest backup name of a cluster, ignoring names that are far in the future.
     pub fn last_name(&self, cluster: u64) -> Result<Option<BackupName>> {
         let files = self.files()?.into_keys();
         let names = files.filter_map(|file| BackupName::of_file(&file));
@@ -310,7 +314,7 @@ impl Location {
         Ok(names.max())
     }
 
-    /// Writes the JSON file, with which the backup counts as a good one.
+    /// Writes the JSON file, which makes the backup count as good.
     pub fn write_record(&self, name: BackupName, record: &BackupRecord) -> Result<()> {
         self.write(&name.record(), record.to_json()?)
     }
@@ -340,7 +344,7 @@ impl Location {
         self.write_record(backup.name, &record)
     }
 
-    /// Removes the files of a backup. After an interruption, the JSON file is the proof that the rest can be removed.
+    /// Removes a backup's files. The JSON file goes last, because after an interruption it proves that the rest can be removed.
     pub fn remove(&self, backup: &Backup) -> Result<()> {
         self.remove_file(&backup.file())?;
         self.remove_file(&backup.name.record())
@@ -366,7 +370,7 @@ impl Location {
         Ok(names)
     }
 
-    /// The JSON file, or its problem.
+    /// Reads the JSON file. The inner error says why it is missing or unusable.
     fn read_record(&self, name: BackupName) -> Result<std::result::Result<BackupRecord, String>> {
         let record = match self.read(&name.record())? {
             Found::Missing => return Ok(Err(NO_RECORD.to_owned())),

@@ -7,15 +7,18 @@ use etcdtool_client::base::error::{Error, Result, Stage};
 use super::{Backup, BackupName, Catalog, Timeline};
 
 impl Catalog {
-    /// The backups that the store refuses and that are older than all good ones, as in an archive. Those of another cluster
-    /// are of a predecessor then, not of a cluster that uses the location at the same time.
+    /// The backups that the store refuses to return and that are older than all good ones, as in an archive. If they belong to
+    /// another cluster, that cluster was a predecessor and does not share the location with the current one.
     fn archived(&self) -> impl Iterator<Item = &Backup> {
-        let oldest = self.backups.iter().position(|it| it.obstacle().is_none());
+        let oldest = self
+            .backups
+            .iter()
+            .position(|it| it.unusable_reason().is_none());
         let older = self.backups.iter().take(oldest.unwrap_or_default());
         older.filter(|it| it.failure.is_some() && it.outage().is_none())
     }
 
-    /// A warning if [`Catalog::restorable`] has left out another cluster than the chosen one.
+    /// A warning if [`Catalog::restorable`] has ignored the archived backups of another cluster.
     pub(crate) fn archived_cluster(&self, chosen: u64) -> Option<String> {
         let others = self.archived().filter(|it| it.name.cluster != chosen);
         let last = others.last()?;
@@ -54,14 +57,14 @@ impl Catalog {
         Timeline::new(backups, &self.location)
     }
 
-    /// The good backups up to a time whose snapshots are here. Fails if they are of several clusters: the newest of all may be
-    /// that of another cluster than the lost one.
+    /// The good backups up to a time whose snapshots are in this location. Fails if they belong to several clusters, because the
+    /// newest backup might then not be from the cluster that was lost.
     pub fn restorable(&self, until: Option<i64>) -> Result<Timeline> {
         let archived = self.archived().last().map(|it| it.name);
         let backups = self.backups.iter().filter(|it| {
             let may_be_good =
                 it.outage().is_some() || it.failure.is_some() && Some(it.name) > archived;
-            it.name.is_until(until) && (it.obstacle().is_none() || may_be_good)
+            it.name.is_until(until) && (it.unusable_reason().is_none() || may_be_good)
         });
         let newest = BTreeMap::from_iter(backups.clone().map(|it| (it.name.cluster, it.name)));
         if newest.len() < 2 {
@@ -76,8 +79,8 @@ impl Catalog {
         Err(error.hint("select one with --cluster-id; a cluster gets a new ID when it is restored"))
     }
 
-    /// Fails if the store has failed for a backup up to a time that is newer than the chosen one. That backup may be good, so
-    /// an older one would lose data on a guess.
+    /// Fails if the store failed to return a backup that is newer than `chosen` and not after `until`. That backup may be good,
+    /// so falling back to an older one could lose data.
     pub fn check_newer(&self, chosen: Option<BackupName>, until: Option<i64>) -> Result<()> {
         let mut newer = self.backups.iter().rev();
         let failed = newer

@@ -1,5 +1,5 @@
-//! Numbers the histories of each cluster: one that was restored or has started empty can have the ID of the old one. The recorded
-//! numbers are not enough, since early releases have none, and a job reads only the previous backup, or fails to.
+//! Numbers the histories of each cluster, because a cluster that was restored or restarted empty can keep its ID. The recorded
+//! numbers are not enough: early releases wrote none, and a job reads only the previous backup, which can fail.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use etcdtool_client::cluster::Continuity;
 
 use super::{Backup, BackupName, OVERLAP};
 
-/// The backups of one cluster so far.
+/// What is known about one cluster while its backups are visited in order.
 #[derive(Default)]
 struct Past {
     number: u32,
@@ -17,7 +17,7 @@ struct Past {
     ends: Vec<Backup>,
 }
 
-/// The backups are sorted by name.
+/// Sets the history number of each backup. `backups` must be sorted by name.
 pub(super) fn number_histories(backups: &mut [Backup]) {
     number_histories_with(backups, |_| None);
 }
@@ -39,7 +39,7 @@ pub(crate) fn number_histories_with(
             let is_suspect = looks_rolled_back(backup, last, &past.ends);
             let is_in_doubt = is_suspect && !is_recorded_as_next(backup, last, &past.ends);
             let confirmed = confirmed_predecessor(backup.name).filter(|name| *name == last.name);
-            // Retention records this evidence, so it is kept only where it decides.
+            // Retention writes this evidence to the JSON file, so keep it only if it resolves a doubt.
             backup.confirmed_predecessor = confirmed.filter(|_| is_in_doubt);
             let is_new = begins_history(backup, last) || is_in_doubt && confirmed.is_none();
             // A client can make the same writes in two histories, so a recorded predecessor is no proof.
@@ -57,23 +57,24 @@ pub(crate) fn number_histories_with(
 fn begins_history(backup: &Backup, last: &Backup) -> bool {
     let (now, before) = (backup.position(), last.position());
     let distance = backup.name.time.as_second() - last.name.time.as_second();
-    // Of two jobs that ran together in one history, one position continues the other.
+    // Concurrent jobs can be named in the wrong order. They share a history if the earlier name's position continues the later
+    // one's.
     let ran_together = backup.is_compared && distance <= OVERLAP && !before.has_left(&now);
     // If the clock of `backup follow` is N minutes ahead, retention keeps each backup of the N minutes after a restore, as it
     // keeps the backups of another cluster.
     backup.recorded_history > last.recorded_history || now.has_left(&before) && !ran_together
 }
 
-/// Whether the cluster has passed the end of an earlier history since the `last` backup. The data from before a restore is usually
-/// ahead of the restored cluster in all numbers, and its start needs an election.
+/// Whether the cluster has overtaken the end of an earlier history since the `last` backup, which suggests a rollback. The data
+/// from before a restore is usually ahead in all counters, and starting from it raises the raft term.
 fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
     let (now, before) = (backup.position(), last.position());
-    // The old data would still have the writes of the backup that ended its history.
+    // After a rollback, the cluster would still have the last writes of the old history, so different writes rule one out.
     let has_other_writes = |end: &Backup| {
         let compared = backup.last_writes.as_ref().zip(end.last_writes.as_ref());
         compared.is_some_and(|(own, old)| own.contradicts(old))
     };
-    // Builds before 1.0.0 did not record the raft log.
+    // Skip ends without a raft position, which builds before 1.0.0 did not record.
     let mut ends = ends
         .iter()
         .filter(|end| !has_other_writes(end))

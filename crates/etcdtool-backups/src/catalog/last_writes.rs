@@ -1,16 +1,16 @@
-//! Short hashes of the last writes in a snapshot. A later snapshot with another write under one of these revisions has another
-//! history, even if none of the cluster's numbers has fallen, as after the way back from a restore.
+//! Short hashes of the last writes in a snapshot. If a later snapshot has a different write at one of these revisions, it belongs
+//! to another history, even if no counter has decreased, as after the rollback of a restore.
 
 use etcd_files::{Record, Revision};
 use ring::digest::{Context, SHA256};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The number of revisions. After a compaction, only the writes of keys that have not changed since are left to compare.
+/// How many revisions are hashed. After a compaction, only the writes of keys that have not changed since are left to compare.
 const REVISIONS: usize = 64;
-/// The number of writes of one transaction.
+/// How many writes are hashed per revision.
 const WRITES: usize = 8;
-/// The digits of a write that the snapshot lacks.
+/// The placeholder for a write that is not in the snapshot.
 const ABSENT: &str = "--";
 /// The number of equal hashes that show the same history. A single hash has only 8 bits, so it can be equal by chance.
 const MIN_MATCHES: usize = 2;
@@ -32,7 +32,7 @@ pub struct LastWrites {
 }
 
 impl LastWrites {
-    /// So far without any write.
+    /// An empty sample of the revisions up to `revision`.
     pub fn up_to(revision: i64, with_values: bool) -> Self {
         Self {
             revision,
@@ -42,17 +42,17 @@ impl LastWrites {
         }
     }
 
-    /// For the same revisions of another snapshot.
+    /// An empty sample of the same revisions, to be filled from another snapshot.
     #[must_use]
     pub fn emptied(&self) -> Self {
         Self::up_to(self.revision, self.with_values)
     }
 
-    /// Takes the records of a snapshot in any order.
+    /// Adds a record of the snapshot. Records may come in any order.
     pub fn add(&mut self, record: &Record<'_>) {
         let Revision { main, sub } = record.revision;
-        let place = [self.revision.saturating_sub(main), sub].map(usize::try_from);
-        let [Ok(age @ ..REVISIONS), Ok(write @ ..WRITES)] = place else {
+        let index = [self.revision.saturating_sub(main), sub].map(usize::try_from);
+        let [Ok(age @ ..REVISIONS), Ok(write @ ..WRITES)] = index else {
             return;
         };
         let mut hash = Context::new(&SHA256);
@@ -77,7 +77,7 @@ impl LastWrites {
         self.short_hashes = words.join(" ");
     }
 
-    /// The last revision under which both have a write, and not the same one. `other` is an [`Self::emptied`] one.
+    /// The last revision at which the two samples have different writes. `other` must have been created with [`Self::emptied`].
     pub(crate) fn last_difference(&self, other: &Self) -> Option<i64> {
         let [own, others] = [self, other].map(|it| it.short_hashes.split(' '));
         let age = own.zip(others).position(|(own, other)| {
@@ -87,8 +87,8 @@ impl LastWrites {
         Some(self.revision.saturating_sub(age as i64))
     }
 
-    /// Whether several writes after a revision are in both. Hashes without the value do not count, because a client can write the
-    /// same keys in another history.
+    /// Whether both samples have several identical writes after `revision`. Hashes without the value do not count, because a
+    /// client can write the same keys in another history.
     pub(crate) fn shares_writes_after(&self, revision: i64, other: &Self) -> bool {
         let others = Vec::from_iter(other.first_writes());
         let shared = self
@@ -124,12 +124,12 @@ impl LastWrites {
     }
 }
 
-/// What a backup reads from its snapshot.
+/// The samples of last writes that a new backup takes from its snapshot.
 #[derive(Clone, Debug)]
 pub struct Samples {
-    /// For its JSON file.
+    /// The sample to store in the new backup's JSON file.
     pub own: LastWrites,
-    /// For the revision in the JSON file of an earlier backup.
+    /// The sample of the revisions that an earlier backup has recorded, for comparison with that backup.
     pub earlier: Option<LastWrites>,
 }
 
@@ -153,8 +153,8 @@ mod tests {
 
     fn writes(records: &[(i64, &str, &str)]) -> LastWrites {
         let mut writes = LastWrites::up_to(100, false);
-        for (place, (main, key, value)) in records.iter().enumerate() {
-            let earlier = records[..place].iter().filter(|record| record.0 == *main);
+        for (index, (main, key, value)) in records.iter().enumerate() {
+            let earlier = records[..index].iter().filter(|record| record.0 == *main);
             writes.add(&Record {
                 revision: Revision {
                     main: *main,

@@ -17,8 +17,8 @@ use crate::snapshot::open::{Content, check_size};
 use crate::store::{Bucket, Upload};
 use crate::{Address, Storage};
 
-/// With the history and the revision, it marks the snapshots of `backup create`. A name is no proof: `snapshot save` and the command
-/// of `--pipe` can use the same one.
+/// The prefix of the label that identifies snapshots uploaded by `backup create`; the history and the revision follow it. The
+/// file name is no proof, because `snapshot save` and the command of `--pipe` can use the same name.
 const LABEL: &str = "backup-";
 
 /// The names of files, with their sizes if the listing has them.
@@ -57,7 +57,7 @@ impl Location {
         }
     }
 
-    /// What a file is by its first bytes, whatever its name is. The result is an error if those cannot be read.
+    /// Detects a file's type from its first bytes, ignoring its name. Fails if they cannot be read.
     pub(super) fn content_of(&self, file: &str) -> Result<Content> {
         match self {
             Self::Directory(directory) => Content::of_file(&directory.join(file)),
@@ -91,7 +91,7 @@ impl Location {
         Ok(names.flatten().map(|name| (name, None)).collect())
     }
 
-    /// Whether `backup create` has written here. A failure counts as no.
+    /// Whether `backup create` has written here. False if the listing fails.
     pub fn has_backups(&self) -> bool {
         let files = self.files().unwrap_or_default();
         files.keys().any(|file| BackupName::of_file(file).is_some())
@@ -138,7 +138,7 @@ impl Location {
                     })
                 })))
             }
-            // An empty range is an error.
+            // Do not read an empty object, because a request for an empty range fails.
             (Self::Bucket(_), Some(Some(0))) => Ok(Found::Content(Stored::default())),
             (Self::Bucket(bucket), Some(&Some(size))) => {
                 let end = bucket.join(file).read_range(start(size)..size);
@@ -154,7 +154,7 @@ impl Location {
         }
     }
 
-    /// The SHA-256 in hex of a file with this size, without its end.
+    /// The SHA-256, in hex, of a file of `size` bytes, excluding its last 32 bytes.
     pub(super) fn sha256(&self, file: &str, size: u64) -> Result<String> {
         let length = size.saturating_sub(Stored::END as u64);
         let hashed = match self {
@@ -174,7 +174,7 @@ impl Location {
         })
     }
 
-    /// Writes a small file, which appears at once and complete.
+    /// Writes a small file atomically.
     pub(crate) fn write(&self, file: &str, bytes: Vec<u8>) -> Result<()> {
         match self {
             Self::Directory(directory) => {
@@ -189,7 +189,7 @@ impl Location {
         }
     }
 
-    /// Starts the snapshot of a backup. An object does not replace another one.
+    /// Starts writing a backup's snapshot. In a bucket, the upload does not overwrite an existing object.
     pub async fn create(&self, file: &str, history: u32, revision: i64) -> Result<Destination> {
         Ok(match self {
             Self::Directory(directory) => {
@@ -203,7 +203,7 @@ impl Location {
         })
     }
 
-    /// A missing file is no error.
+    /// Removes a file. Succeeds if it is already missing.
     pub(crate) fn remove_file(&self, file: &str) -> Result<()> {
         let path = match self {
             Self::Directory(directory) => directory.join(file),
@@ -228,11 +228,11 @@ impl fmt::Display for Location {
     }
 }
 
-/// What a read shows about a file. The failure of a store shows nothing about it, and is an error instead.
+/// The result of reading a file. A store failure reveals nothing about the file, so it is returned as an error instead.
 pub(super) enum Found<T> {
     Content(T),
     Missing,
-    /// With the reason.
+    /// The file cannot be read, for this reason.
     Unreadable(String),
 }
 

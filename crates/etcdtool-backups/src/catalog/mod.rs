@@ -35,15 +35,15 @@ use crate::{Address, Storage};
 
 /// The number of backups that are read at the same time: in a bucket, each needs two requests.
 const READERS: usize = 8;
-/// The number of failed reads after which the remaining backups are not tried, since each failure takes all its retries.
+/// After this many failed reads, the remaining backups are skipped, because each failure runs through all retries.
 const MAX_FAILURES: usize = 8;
 /// The number of foreign files that are opened to find snapshots among them.
 const MAX_OPENED: usize = 100;
-/// The largest difference in seconds between the names of two jobs that ran together, including that of their clocks. Such jobs
-/// do not see each other's backups, and the later name can have the lower revision.
+/// The maximum difference, in seconds, between the backup names of two concurrent jobs, including clock skew. Concurrent jobs do
+/// not see each other's backups, so the later name can have the lower revision.
 const OVERLAP: i64 = 600;
 
-/// Answers the questions about the backups of a location. It prints nothing.
+/// The backups of a location, and queries about them. It prints nothing.
 #[derive(Clone)]
 pub struct Catalog {
     location: Location,
@@ -53,7 +53,7 @@ pub struct Catalog {
 }
 
 impl Catalog {
-    /// Only the listing can fail. A backup that cannot be read has a problem.
+    /// Reads all backups. Fails only if the listing fails; an unreadable backup is returned with its `problem` set.
     pub fn read(location: &Location) -> Result<Self> {
         Self::read_first(location, |_| true)
     }
@@ -61,7 +61,7 @@ impl Catalog {
     /// Like [`Catalog::read`]. The needed backups are tried first, so that failures for others cannot use up the attempts.
     pub fn read_first(location: &Location, is_needed: impl Fn(BackupName) -> bool) -> Result<Self> {
         let files = location.files()?;
-        // The last name is read first.
+        // Names are popped from the end, so sort the needed ones last.
         let mut names = names(location, &files);
         names.sort_by_key(|name| is_needed(*name));
         let work = Mutex::new((names, Vec::<Backup>::new()));
@@ -85,7 +85,7 @@ impl Catalog {
         Ok(Self::new(location, backups, files))
     }
 
-    /// Reads the backups of a cluster only back to the newest good one, or to one for which the store fails.
+    /// Reads a cluster's backups from the newest backwards, and stops at the first good one or at a store outage.
     pub fn recent(location: &Location, cluster: u64) -> Result<Self> {
         let files = location.files()?;
         let names = names(location, &files).into_iter().rev();
@@ -116,7 +116,7 @@ impl Catalog {
         self.backups.iter().rfind(|it| it.problem.is_none())
     }
 
-    /// The backup with this snapshot or this name, if it has a JSON file. Others are not read.
+    /// Reads only the backup with this snapshot file name or backup name. `None` if it has no JSON file or was piped.
     pub fn backup_of(location: &Location, snapshot: &str) -> Result<Option<Backup>> {
         let Some(name) = BackupName::of_argument(snapshot) else {
             return Ok(None);
@@ -136,7 +136,7 @@ impl Catalog {
         &self.location
     }
 
-    /// The oldest first.
+    /// All backups, the oldest first.
     pub fn backups(&self) -> &[Backup] {
         &self.backups
     }
@@ -149,7 +149,7 @@ impl Catalog {
         self.files.contains_key(file)
     }
 
-    /// Leaves out the later backups.
+    /// Drops the backups after `last` from the catalog.
     pub fn end_with(&mut self, last: BackupName) {
         self.backups.retain(|it| it.name <= last);
         self.files
@@ -166,8 +166,8 @@ impl Catalog {
         self
     }
 
-    /// Those of the backups that the retention of another job has removed since the listing: the snapshot or the JSON file has
-    /// vanished, no snapshot is left, and a newer backup exists.
+    /// Which of `backups` another job's retention has removed since the listing: the snapshot or the JSON file has vanished, no
+    /// snapshot is left, and a newer backup exists.
     pub fn removed_since<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Vec<BackupName> {
         let mut backups = backups.peekable();
         let Some(Ok(now)) = backups.peek().map(|_| self.location.files()) else {
@@ -184,7 +184,7 @@ impl Catalog {
         backups.filter(is_removed).map(|it| it.name).collect()
     }
 
-    /// Fails if the store has failed for a backup in another way than by a refusal.
+    /// Fails if reading any backup hit a store error other than a refusal.
     pub fn check_answered(&self) -> Result<()> {
         let outage = self.backups.iter().rev().find_map(Backup::outage);
         outage.cloned().map_or(Ok(()), Err)
@@ -193,24 +193,25 @@ impl Catalog {
     /// The last good snapshot of any cluster up to a time.
     pub fn last_snapshot(&self, until: i64) -> Option<Address> {
         let mut backups = self.backups.iter();
-        let last = backups.rfind(|it| it.name.is_until(Some(until)) && it.obstacle().is_none());
+        let last =
+            backups.rfind(|it| it.name.is_until(Some(until)) && it.unusable_reason().is_none());
         Some(self.location.address_of(&last?.file()))
     }
 
-    /// The clusters that have a good backup, or one that the store does not return.
+    /// The clusters that have a good backup, or a backup that the store failed to return.
     pub fn clusters(&self) -> BTreeSet<u64> {
         let backups = self.backups.iter();
         let good = backups.filter(|backup| backup.may_be_good());
         good.map(|it| it.name.cluster).collect()
     }
 
-    /// A warning of the backups that do not count as good ones, if there are any.
+    /// A warning about the backups that have a problem, if there are any.
     pub fn problems(&self) -> Option<String> {
         self.problems_of(self.backups.iter())
     }
 
-    /// Archived backups are left out, and so is a snapshot of the last hour without a JSON file: another job may be about to
-    /// write that.
+    /// A warning about the problems of `backups`. Ignores archived backups, and snapshots from the last hour without a JSON file,
+    /// because another job may be about to write it.
     fn problems_of<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Option<String> {
         let is_unfinished =
             |it: &Backup| !self.has_file(&it.name.record()) && it.name.age().as_secs() < 3600;
@@ -231,11 +232,11 @@ impl Catalog {
 
     /// A warning for each backup up to a time that is newer than the chosen one, and cannot be used.
     pub fn skipped(&self, chosen: BackupName, until: Option<i64>) -> Vec<String> {
-        // A timeline leaves out a good backup only for this reason.
+        // A good backup of the same cluster is skipped only if its revision is lower, so give that as the reason.
         let reason = |cluster| (cluster == chosen.cluster).then_some("it has a lower revision");
         let listed = self.backups.iter();
-        let listed =
-            listed.filter_map(|it| Some((it.name, it.obstacle().or(reason(it.name.cluster))?)));
+        let listed = listed
+            .filter_map(|it| Some((it.name, it.unusable_reason().or(reason(it.name.cluster))?)));
         let unlisted = self.unlisted().into_iter().filter_map(BackupName::of_file);
         let all = listed.chain(unlisted.map(|name| (name, NO_RECORD)));
         let newer = all.filter(|(name, _)| *name > chosen && name.is_until(until));
@@ -281,7 +282,7 @@ impl Catalog {
         last.filter(is_snapshot).collect()
     }
 
-    /// The snapshots that can be of a cluster since its last restore: all except those whose JSON file shows otherwise.
+    /// The snapshots that may belong to the cluster's current history: all except those whose JSON file shows otherwise.
     pub fn snapshots(&self, cluster: u64, storage: &Storage) -> Snapshots {
         let history = self.timeline(cluster).history();
         let mut found = Snapshots::default();
@@ -322,13 +323,14 @@ pub struct Snapshots {
     pub addresses: Vec<Address>,
     /// Files that may be snapshots, and cannot be read as such.
     pub unreadable: Vec<Address>,
-    /// The number of the backups that were left out for this reason.
+    /// How many backups were left out because they predate the cluster's last restore.
     pub before_restore: usize,
 }
 
 /// The names of the backups, the oldest first.
 fn names(location: &Location, files: &Files) -> Vec<BackupName> {
-    // In a directory, a compressed or encrypted file without a JSON file can be one of --pipe or of another program.
+    // In a directory, ignore a compressed or encrypted file without a JSON file, because `--pipe` or another program may have
+    // written it.
     let is_ours = |file: &&String| {
         location.is_bucket() || [".db", ".json"].iter().any(|end| file.ends_with(end))
     };

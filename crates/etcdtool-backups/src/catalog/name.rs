@@ -1,4 +1,4 @@
-//! The name of a backup has its time and its cluster, so both are known without reading a file.
+//! Backup names. A name contains the time and the cluster ID, so both are known without reading a file.
 
 use std::fmt;
 use std::str::FromStr;
@@ -18,7 +18,7 @@ pub struct BackupName {
     pub cluster: u64,
 }
 
-/// In seconds, between the machines that make and read backups.
+/// The tolerated clock skew, in seconds, between the machines that write and read backups.
 const MAX_CLOCK_DIFFERENCE: i64 = 600;
 
 impl BackupName {
@@ -28,30 +28,30 @@ impl BackupName {
         Self { time, cluster }
     }
 
-    /// The name of one second later.
+    /// The same name with a time one second later.
     #[must_use]
     pub fn next(self) -> Self {
         let time = Timestamp::from_second(self.time.as_second() + 1).unwrap_or(self.time);
         Self { time, ..self }
     }
 
-    /// Whether the clock was wrong when the backup was made, or is wrong now.
+    /// Whether its time is further ahead than clock skew explains: the clock was wrong then, or is wrong now.
     pub(super) fn is_in_future(self) -> bool {
         self.time.as_second() > time::now() + MAX_CLOCK_DIFFERENCE
     }
 
-    /// Whether the backup was made up to this Unix time, if there is one.
+    /// Whether the backup was made at or before this Unix time. True if there is no limit.
     pub fn is_until(self, time: Option<i64>) -> bool {
         time.is_none_or(|time| self.time.as_second() <= time)
     }
 
-    /// Zero if the time is in the future.
+    /// The time since the backup; zero if its time is in the future.
     pub fn age(self) -> Duration {
         let age = Timestamp::now().duration_since(self.time);
         age.try_into().unwrap_or_default()
     }
 
-    /// The name of its snapshot, if that has this form.
+    /// The file name of its snapshot in the given form.
     pub fn snapshot(self, form: Form) -> String {
         format!("{self}.db{}", form.suffix())
     }
@@ -73,7 +73,7 @@ impl BackupName {
         text.parse().ok().or_else(|| Self::of_file(text))
     }
 
-    /// The backup that a time on the command line names.
+    /// The backup name that was given in place of a time on the command line, if any.
     pub fn of_time(time: &TypedTime) -> Option<Self> {
         Self::of_argument(time.name.as_ref()?)
     }
@@ -96,7 +96,7 @@ impl FromStr for BackupName {
 
     fn from_str(text: &str) -> Result<Self, ()> {
         let name = parse(text).ok_or(())?;
-        // Other spellings are not names of backups.
+        // Accept only the canonical spelling.
         (name.to_string() == text).then_some(name).ok_or(())
     }
 }

@@ -11,7 +11,7 @@ use crate::changes::{ChangeFile, ChangeListing, Changes};
 use crate::store::is_archived;
 
 pub enum PruneStep {
-    /// The plan depends on this backup, which may have decayed since it was made.
+    /// Verify this backup first: the plan depends on it, and it may have been damaged since it was made.
     Verify(BackupName),
     Remove(PrunePlan),
 }
@@ -25,8 +25,8 @@ pub struct PrunePlan {
 }
 
 impl RetentionPolicy {
-    /// The next step of `backup prune`. The caller repeats it with the result of each verification in `backups`, until all
-    /// that is removed has a newer backup that is intact.
+    /// The next step of `backup prune`. The caller applies each verification result to `backups` and calls again, until
+    /// everything to be removed has a newer intact backup.
     pub fn prune(
         &self,
         backups: &[Backup],
@@ -35,7 +35,8 @@ impl RetentionPolicy {
     ) -> PruneStep {
         let mut backups = backups.to_vec();
         listing.number_histories(&mut backups);
-        // The verification also checks the pages of the backups of earlier releases.
+        // Verification also checks the pages of unchecked backups from earlier releases, which can make more backups removable.
+        // So also plan as if all were checked.
         let as_checked = |backup: &Backup| Backup {
             checked: Some(0),
             ..backup.clone()
@@ -44,14 +45,14 @@ impl RetentionPolicy {
         let kept = self.apply(backups);
         let mut needed = Vec::from_iter(successors(&if_checked).chain(successors(&kept)));
         let plan = self.with_changes(kept, listing);
-        // Without its changes, a revision is only in the next snapshot.
+        // Once a change file is removed, its revisions exist only in the next snapshot, so verify that snapshot too.
         let files = plan.changes.iter().filter(|file| file.last > file.after);
         needed.extend(files.filter_map(|file| {
             let mut good = plan
                 .kept()
                 .filter(|it| it.problem.is_none() && !it.is_piped);
             let next = good.find(|it| {
-                // An earlier history has the same revisions.
+                // Compare the times as well, because an earlier history reuses the same revisions.
                 let is_later = it.name.time.as_second() + OVERLAP >= file.until / 1000;
                 it.name.cluster == file.cluster && is_later && it.revision >= Some(file.last)
             });
@@ -70,7 +71,8 @@ impl RetentionPolicy {
         catalog: &Catalog,
         listing: &ChangeListing,
     ) -> Result<PrunePlan> {
-        // A store can lose or replace the new backup. The policy of another job with a newer one can have removed it, too.
+        // Remove nothing if the store has lost or replaced the new backup. A newer backup is accepted instead, because its job's
+        // retention may have removed ours.
         if catalog.newest().is_none_or(|newest| newest.name < new) {
             let message = "no old backup was removed, because the new one cannot be read back";
             let list = Suggestion::local("backup list").operand(catalog.location().to_string());
@@ -79,7 +81,7 @@ impl RetentionPolicy {
         let mut backups = catalog.backups().to_vec();
         listing.number_histories(&mut backups);
         let mut plan = self.with_changes(self.apply(backups), listing);
-        // The new one is not the newest if the clock was set back.
+        // Always keep the new backup, because it is not the newest by name if the clock was set back.
         for kept in plan
             .backups
             .iter_mut()
@@ -150,14 +152,14 @@ impl PrunePlan {
         kept.map(|kept| &kept.backup)
     }
 
-    /// A warning of the lost backups among the kept ones. The loss of one that the policy removes is none.
+    /// A warning about kept backups that have a problem. Problems of backups that the policy removes anyway are ignored.
     pub fn problems(&self, catalog: &Catalog) -> Option<String> {
         catalog.problems_of(self.kept())
     }
 
-    /// Fails if the store does not return a backup: the policy cannot remove that one, and perhaps no older one.
+    /// Fails if the store failed to return a backup, because the policy then cannot remove it, and perhaps no older one either.
     pub fn check_judged(&self) -> Result<()> {
-        // Azure's lifecycle rules cannot leave out the JSON files.
+        // Tolerate archived files, because Azure's lifecycle rules cannot exclude the JSON files.
         let failures = self.kept().filter_map(|backup| backup.failure.clone());
         match failures.filter(|error| !is_archived(error)).last() {
             Some(error) => Err(error.about("the policy was not applied to all backups")),

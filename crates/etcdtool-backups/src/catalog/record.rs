@@ -10,7 +10,7 @@ use super::{BackupName, LastWrites};
 use crate::save::{Fetched, Stored};
 
 const FORMAT: &str = "etcdtool-backup";
-/// Increased when an older version would misread a file.
+/// The format version. Increase it when an older release would misread the file.
 const FORMAT_VERSION: u32 = 2;
 
 /// The JSON file of a backup.
@@ -215,7 +215,7 @@ impl BackupRecord {
         file.size == self.file_size() && to_hex(&file.end) == *end
     }
 
-    /// Returns the reason if the file cannot be used.
+    /// Parses a JSON file. The error says why it cannot be used.
     pub(super) fn parse(bytes: &[u8]) -> Result<Self, String> {
         let damaged = |error: serde_json::Error| format!("damaged: {error}");
         let head: Head = serde_json::from_slice(bytes).map_err(damaged)?;

@@ -14,14 +14,14 @@ use crate::Address;
 pub struct KnownTime {
     pub name: BackupName,
     pub revision: i64,
-    /// Grows with each restore.
+    /// The history number, which grows with each restore.
     history: u32,
     position: Position,
-    /// None if another program has stored the snapshot.
+    /// The snapshot's address; `None` if it was piped to another program.
     pub snapshot: Option<Address>,
 }
 
-/// The oldest backup first.
+/// The good backups of one cluster, the oldest first.
 #[derive(Debug)]
 pub struct Timeline(Vec<KnownTime>);
 
@@ -42,7 +42,7 @@ pub struct ClusterSpan {
 }
 
 impl Catalog {
-    /// The clusters that have a good backup, or one that the store does not return, in the order of their first ones.
+    /// The time span of each cluster that has a backup that may be good, ordered by the cluster's first backup.
     pub fn spans(&self) -> Vec<ClusterSpan> {
         let good = self.backups().iter().filter(|it| it.may_be_good());
         ClusterSpan::of(good.map(|it| (it.name.cluster, it.name.time.as_second())))
@@ -50,7 +50,7 @@ impl Catalog {
 }
 
 impl ClusterSpan {
-    /// The spans of files, each given as its cluster and its Unix second, the oldest first.
+    /// Computes each cluster's span from pairs of cluster ID and Unix second, sorted oldest first.
     pub fn of(files: impl Iterator<Item = (u64, i64)>) -> Vec<Self> {
         let mut spans = Vec::<Self>::new();
         for (cluster, time) in files {
@@ -67,8 +67,8 @@ impl ClusterSpan {
     }
 }
 
-/// The cluster whose backups have a time, or the latest state: the connected one, or else the one that had the location to itself
-/// then, as the cluster before a restore has. None if the location is shared.
+/// Chooses the cluster whose backups to use for time `at`, or for the latest state: the connected cluster, or else the only one
+/// that used the location then, such as the cluster before a restore. `None` if the location was shared.
 pub fn cluster_at(spans: &[ClusterSpan], connected: Option<u64>, at: Option<i64>) -> Option<u64> {
     let has_begun = |it: &&ClusterSpan| at.is_none_or(|at| it.first <= at);
     let is_alone = |span: &&ClusterSpan| {
@@ -93,7 +93,8 @@ impl Timeline {
             })
         });
         let mut times = Vec::from_iter(times);
-        // Of two jobs that ran together, the one with the later name can have the older state.
+        // Drop a backup whose revision is below the previous one's: of two concurrent jobs, the later name can have the older
+        // state.
         times.dedup_by(|later, earlier| {
             later.history == earlier.history && later.revision < earlier.revision
         });
@@ -121,7 +122,8 @@ impl Timeline {
         })
     }
 
-    /// Whether the revisions of a backup mean other changes in the cluster, which now has this position if that is known.
+    /// Whether the cluster was restored after `backup`, so that the same revision numbers now mean other changes. `now` is the
+    /// cluster's current position, if known.
     pub fn is_before_restore(&self, backup: &KnownTime, now: Option<&Position>) -> bool {
         self.0.last().is_some_and(|newest| {
             newest.history != backup.history
@@ -129,7 +131,7 @@ impl Timeline {
         })
     }
 
-    /// The backups up to a Unix second, and up to a history: the next one can begin in the same second.
+    /// The backups up to a Unix second. `history` limits them too, because the next history can begin in the same second.
     #[must_use]
     pub fn until(&self, second: i64, history: Option<u32>) -> Self {
         let times = self.0.iter().filter(|it| {
@@ -138,7 +140,7 @@ impl Timeline {
         Self(times.cloned().collect())
     }
 
-    /// The Unix second of the last backup in the history of this one.
+    /// The Unix second of the last backup in the same history as `backup`.
     pub fn end_of(&self, backup: &KnownTime) -> Option<i64> {
         let last = self.0.iter().rfind(|it| it.history == backup.history)?;
         Some(last.name.time.as_second())
@@ -151,7 +153,7 @@ impl Timeline {
         Some(first.name)
     }
 
-    /// Of each history the first snapshot that has reached a revision. It has that unless it is compacted.
+    /// For each history, the first snapshot at or after `revision`. It contains that revision unless it was compacted.
     pub fn reaching(&self, revision: i64) -> Vec<&KnownTime> {
         let times = self.0.iter();
         let mut found =
@@ -160,8 +162,8 @@ impl Timeline {
         found
     }
 
-    /// Leaves out the backups from before the last restore. `is_continued` is called for the others, the newest one first, and
-    /// can find more of them.
+    /// The backups since the last restore. `is_continued` is called for each of them, newest first, and returns false for a
+    /// backup that turns out to predate a restore too.
     pub fn since_last_restore(
         &self,
         mut is_continued: impl FnMut(&KnownTime) -> Result<bool>,

@@ -16,7 +16,7 @@ const WRONG_CHECKSUM: &str = "the checksum is wrong";
 /// What a check has found.
 #[derive(Debug)]
 pub enum Verdict {
-    /// All pages are right.
+    /// All pages are intact.
     Good,
     /// The file is unchanged, but its pages were not read.
     Unchanged,
@@ -24,8 +24,8 @@ pub enum Verdict {
 }
 
 impl Backup {
-    /// Reads the whole snapshot: its pages if those were never checked and can be read, and else only its checksum, which needs
-    /// neither a key nor a temporary file.
+    /// Verifies the whole snapshot. Checks its pages if they were never checked and are readable; otherwise checks only the
+    /// checksum, which needs neither a key nor a temporary file.
     pub fn verify(&self, location: &Location, storage: &Storage) -> Result<Verdict> {
         if self.checked.is_none() {
             let snapshot = self.snapshot(location, storage);
@@ -52,7 +52,7 @@ impl Backup {
         })
     }
 
-    /// Finds the true reason if no key fits the snapshot: the header of the file may be damaged, which the checksum shows.
+    /// Refines a decryption error. A damaged header looks like a wrong key, so this verifies the checksum to distinguish the two.
     pub fn explain(&self, error: Error, location: &Location) -> Error {
         if !lacks_key(&error) || !self.has_record {
             return error;
@@ -63,7 +63,7 @@ impl Backup {
                 damaged(address.as_written(), WRONG_CHECKSUM).hint("use another backup")
             }
             Ok(true) => {
-                // A post-quantum key has 2,000 characters.
+                // Shorten the keys, because a post-quantum key has 2,000 characters.
                 let keys = self.recipients.iter();
                 let keys = Vec::from_iter(keys.map(|key| String::from_iter(key.chars().take(62))));
                 let keys = match keys.as_slice() {
@@ -78,7 +78,7 @@ impl Backup {
         }
     }
 
-    /// Takes the verdict into account from now on.
+    /// Updates this backup in memory with the verdict.
     pub fn apply(&mut self, verdict: &Verdict) {
         match verdict {
             Verdict::Good => {
@@ -92,7 +92,7 @@ impl Backup {
         }
     }
 
-    /// Stores the verdict for later commands. A failed write, as without the permission, causes only a message.
+    /// Stores the verdict for later commands. A failed write, for example without write permission, only prints a message.
     pub fn record(&self, verdict: &Verdict, location: &Location, reporter: &Reporter) {
         let recorded = match verdict {
             Verdict::Good => location.record_check(self.name, None),
@@ -100,7 +100,7 @@ impl Backup {
             Verdict::Damaged(damage) => location.record_check(self.name, Some(damage)),
         };
         if let Err(error) = recorded {
-            // Some stores remove the old object when a write fails.
+            // Some stores remove the old object when a write fails, so check that the JSON file still exists.
             let record = self.name.record();
             if self.has_record
                 && location

@@ -15,12 +15,12 @@ use crate::catalog::Verdict;
 use crate::snapshot::error::damaged;
 use crate::snapshot::{Snapshot, Verify, check_complete};
 
-/// In seconds, for a lease that had ended before the follower asked for its time to live.
+/// The TTL, in seconds, for a lease that ended before the follower could look up its TTL.
 const UNKNOWN_TTL: i64 = 60;
 
 type Built = (MappedFile, i64, Option<ReceivedRevision>);
 
-/// What happens to the JSON file of a damaged snapshot. Commands that only show keys write nothing.
+/// Whether to record a snapshot's damage in its JSON file, or only report it. Commands that only show keys write nothing.
 #[derive(Clone, Copy)]
 pub enum Damage {
     Record,
@@ -39,7 +39,7 @@ impl Route {
                 ));
                 return detour.open(max_size, damage, storage);
             }
-            // The retention of another job has removed the snapshot.
+            // Another job's retention has removed the snapshot, so fall back to the previous one.
             (Err(_), Some(detour))
                 if storage.is_gone(&self.folder.backups().address_of(&self.base.file())) =>
             {
@@ -68,7 +68,7 @@ impl Route {
         Ok(Snapshot::of_file(name.as_ref(), file, reporter))
     }
 
-    /// The database, its revision, and the next revision if the files have that.
+    /// Builds the database. Also returns its revision, and the first revision beyond the target if the files contain it.
     pub(super) fn build(&self, storage: &Storage) -> Result<Built> {
         self.extend(&self.read_base(Damage::Record, storage)?, storage)
     }
@@ -120,7 +120,7 @@ impl Route {
                 }
                 append(&revision, &mut extension).map_err(|it| self.failed(it.into()))?;
             }
-            // Only now, since they can have lived at a target within the file.
+            // Drop ended leases only after the whole file, because they may still have been alive at a target within it.
             for (lease, _) in ended {
                 extension.keep_lease(lease, false);
             }
@@ -154,7 +154,7 @@ impl Route {
 }
 
 fn append(revision: &ReceivedRevision, extension: &mut Extension) -> std::io::Result<()> {
-    // A watch of all keys has the events of a revision in the order of the database.
+    // A watch of all keys delivers a revision's events in database order, so the index is the sub-revision.
     for (sub, event) in (0..).zip(&revision.events) {
         let Some(kv) = &event.kv else { continue };
         extension.add(&Record {

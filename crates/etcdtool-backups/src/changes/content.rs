@@ -1,4 +1,4 @@
-//! The content of a file of changes: a line with the version, and a protobuf message.
+//! The content of a change file: a version line followed by a protobuf message.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,10 @@ use ring::digest::{self, SHA256};
 use super::name::ChangeFile;
 
 const FORMAT: &[u8] = b"etcdtool-changes ";
-/// With the end of the line. It is increased when an older version would misread a file.
+/// The format version, with its newline. Increase it when an older release would misread the file.
 const VERSION: &[u8] = b"1\n";
 
-/// The first fields repeat the name, which encryption does not protect.
+/// The message in a change file. The first fields repeat the file name, because encryption does not protect the name.
 #[derive(Clone, PartialEq, Message)]
 pub struct Content {
     #[prost(uint64, tag = "1")]
@@ -27,13 +27,13 @@ pub struct Content {
     after: i64,
     #[prost(int64, tag = "4")]
     until: i64,
-    /// Unix seconds; 0 for none.
+    /// The time of the snapshot that the file names, in Unix seconds; 0 for none.
     #[prost(int64, tag = "5")]
     snapshot: i64,
     /// Each is a [`ReceivedRevision`]. Decoded ones need ten times the memory, so only one is decoded at a time.
     #[prost(bytes = "bytes", repeated, tag = "6")]
     revisions: Vec<Bytes>,
-    /// The granted time to live of the leases in the events, as far as they still existed.
+    /// The granted TTLs of the leases in the events, for the leases that still existed at the lookup.
     #[prost(btree_map = "int64, int64", tag = "7")]
     pub ttls: BTreeMap<i64, i64>,
     /// The changes in the cluster's list of leases: the time to live of a new one, and 0 for one that has ended.
@@ -41,7 +41,7 @@ pub struct Content {
     pub listed: BTreeMap<i64, i64>,
 }
 
-/// These fields of a [`Content`].
+/// The lease fields of a [`Content`].
 #[derive(Default)]
 pub(super) struct SavedLeases {
     pub ttls: BTreeMap<i64, i64>,
@@ -53,10 +53,10 @@ pub(super) struct SavedLeases {
 pub struct ReceivedRevision {
     #[prost(int64, tag = "1")]
     pub revision: i64,
-    /// The time of receipt, or an earlier one at which the cluster had the revision.
+    /// When the revision was received, or an earlier time at which the cluster is known to have had it.
     #[prost(int64, tag = "2")]
     pub time: i64,
-    /// The earliest time at which it can have been made, if it was received late; 0 otherwise.
+    /// For a revision that was received late, the earliest time at which it can have been written; 0 otherwise.
     #[prost(int64, tag = "3")]
     pub late_since: i64,
     #[prost(message, repeated, tag = "4")]
@@ -75,7 +75,7 @@ impl Content {
         }
     }
 
-    /// None if a later version has written the file, and the reason if it is damaged.
+    /// Decodes a change file. Returns `None` if it has a newer format, and an error with the reason if it is damaged.
     pub fn parse(
         file: &ChangeFile,
         bytes: Bytes,
@@ -92,7 +92,7 @@ impl Content {
     }
 
     pub fn revisions(&self) -> impl Iterator<Item = ReceivedRevision> {
-        // `fits` has shown that all can be decoded.
+        // `fits` has already decoded every revision, so `map_while` drops none.
         let encoded = self.revisions.iter().cloned();
         encoded.map_while(|bytes| ReceivedRevision::decode(bytes).ok())
     }
@@ -115,7 +115,7 @@ impl Content {
     }
 }
 
-/// The events of a revision as they are stored. Decoded ones need ten times the memory, and keep the buffers of the connection.
+/// A revision's events in encoded form. Decoded events need ten times the memory and keep the connection's buffers alive.
 #[derive(Default)]
 pub struct EncodedEvents(Vec<u8>);
 
@@ -124,8 +124,9 @@ impl EncodedEvents {
         prost::encoding::message::encode(4, event, &mut self.0);
     }
 
-    /// The [`ChangeFile::mark`]. The name of an encrypted file is readable, so it must not confirm a guess of a value.
-    pub fn mark(&self, hides_values: bool) -> u32 {
+    /// Computes the [`ChangeFile::mark`]. `hides_values` is for encrypted files: their names are readable, so the hash
+    /// must not confirm a guessed value.
+    pub fn fingerprint(&self, hides_values: bool) -> u32 {
         let (mut rest, mut hash) = (self.0.as_slice(), digest::Context::new(&SHA256));
         while rest.split_off_first().is_some()
             && let Ok(mut event) = Event::decode_length_delimited(&mut rest)
@@ -145,7 +146,7 @@ impl EncodedEvents {
 pub(super) struct Batch(Vec<u8>);
 
 impl Batch {
-    /// `head` has no events.
+    /// Appends a revision. `head` holds its number and times, and must have no events.
     pub(super) fn add(&mut self, head: &ReceivedRevision, events: &EncodedEvents) {
         let length = head.encoded_len() + events.0.len();
         encode_key(6, WireType::LengthDelimited, &mut self.0);
@@ -158,7 +159,7 @@ impl Batch {
         self.0.len()
     }
 
-    /// Returns the bytes to store, and completes the name.
+    /// Encodes the batch, sets the ID and the form in `file`, and returns the bytes to store.
     pub(crate) fn seal(
         self,
         file: &mut ChangeFile,

@@ -1,4 +1,4 @@
-//! Records the damage that a check has found in a file of changes, so that readers of the names know of it.
+//! Records that a check found a change file damaged, so that code that reads only file names can see the damage.
 //!
 //! The record is an empty file beside the damaged one, whose revisions then count as a gap.
 
@@ -12,7 +12,7 @@ pub(super) fn record_of(file: &ChangeFile) -> String {
     format!("{file}{SUFFIX}")
 }
 
-/// The files of changes among the names of their folder.
+/// Parses the names in the changes folder, and flags each file that has a damage record.
 pub(super) fn files_with_damage(names: impl Iterator<Item = String>) -> Vec<ChangeFile> {
     let (mut files, mut damaged) = (Vec::new(), HashSet::new());
     for name in names {

@@ -1,4 +1,4 @@
-//! Lists, reads and writes the files of changes. They have a folder of their own, which earlier releases do not read.
+//! Lists, reads and writes change files. They are in a separate folder, which earlier releases do not read.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
@@ -17,11 +17,11 @@ use crate::catalog::Location;
 use crate::snapshot::error::cannot_read;
 
 pub(super) const FOLDER: &str = "changes";
-/// Shows in the listing of a bucket that the folder exists.
-pub(super) const SIGN: &str = "changes.json";
+/// A marker file that shows in a bucket's listing that the changes folder exists.
+pub(super) const MARKER_FILE: &str = "changes.json";
 /// The number of files that are read or removed at the same time.
 const AT_ONCE: usize = 8;
-/// More than a protobuf message can have.
+/// The read limit for a change file, just above the maximum size of a protobuf message.
 const MAX_SIZE: u64 = 2 << 30;
 
 #[derive(Clone)]
@@ -46,7 +46,7 @@ impl ChangeFolder {
 
     /// Prepares the folder for a follower.
     pub fn create(&self) -> Result<()> {
-        if self.backups.files()?.contains_key(SIGN) && !self.is_missing() {
+        if self.backups.files()?.contains_key(MARKER_FILE) && !self.is_missing() {
             return Ok(());
         }
         if let Location::Directory(directory) = &self.changes
@@ -56,8 +56,8 @@ impl ChangeFolder {
             let message = format!("cannot create the directory {}", directory.display());
             return Err(Error::usage(message).local_cause(system_reason(&error)));
         }
-        let sign = b"{\"format\": \"etcdtool-changes\"}\n";
-        self.backups.write(SIGN, sign.to_vec())
+        let marker = b"{\"format\": \"etcdtool-changes\"}\n";
+        self.backups.write(MARKER_FILE, marker.to_vec())
     }
 
     fn is_missing(&self) -> bool {
@@ -78,7 +78,7 @@ impl ChangeFolder {
         Ok(files_with_damage(names))
     }
 
-    /// The files whose names begin with one of these texts, which are sorted.
+    /// Lists the files whose names begin with one of the sorted prefixes `starts`. In a directory, it lists all files.
     pub(super) fn list_some(&self, starts: &[String]) -> Result<Vec<ChangeFile>> {
         let Location::Bucket(bucket) = &self.changes else {
             return self.list();
@@ -94,7 +94,7 @@ impl ChangeFolder {
         storage.is_gone(&self.changes.address_of(&file.to_string()))
     }
 
-    /// The name has the checksum, so a repeated write changes nothing.
+    /// Stores a change file. Its name contains its checksum, so writing it again is harmless.
     pub fn write(&self, file: &ChangeFile, bytes: Vec<u8>) -> Result<()> {
         self.changes.write(&file.to_string(), bytes)
     }
@@ -107,7 +107,8 @@ impl ChangeFolder {
         }
     }
 
-    /// Removes the oldest file first: a lock of the store ends first for that one, and an interruption leaves no hole.
+    /// Removes files, oldest first, because the store's object lock expires in that order and an interruption then leaves no
+    /// hole.
     pub fn remove(&self, files: &[ChangeFile]) -> Result<()> {
         files.chunks(AT_ONCE).try_for_each(|files| {
             let removed = at_once(files, |file| {
@@ -167,7 +168,7 @@ impl ChangeFolder {
         Ok(damaged)
     }
 
-    /// The kind of the error is `Unhealthy` for damage.
+    /// Reads, verifies and decodes a change file. Damage is an error of kind `Unhealthy`.
     pub(super) fn read(&self, file: &ChangeFile, storage: &Storage) -> Result<Content> {
         let address = self.changes.address_of(&file.to_string());
         let damaged = |reason: &str| {

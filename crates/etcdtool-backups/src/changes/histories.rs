@@ -1,4 +1,4 @@
-//! Which files are of one history, as far as their names show. A restored cluster can keep its ID, and reuses revisions.
+//! Groups change files into histories, using only their names. A restored cluster can keep its ID, and reuses revisions.
 
 use std::collections::HashSet;
 
@@ -14,7 +14,7 @@ impl ChangeListing {
         Some(self.files.iter().find(|it| it.id == id)?.cluster)
     }
 
-    /// Leaves out the files from the second of a backup on.
+    /// Drops the files written in or after the second of the backup `last`.
     pub fn end_with(&mut self, last: BackupName) {
         self.files
             .retain(|it| it.until < last.time.as_millisecond());
@@ -27,7 +27,7 @@ impl ChangeListing {
 }
 
 impl ChangeFile {
-    /// Names the flag that selects the history up to this file.
+    /// A hint with the `--last-file` flag that selects the history up to this file.
     pub fn choice(&self) -> String {
         let time = date_and_time(self.until / 1000);
         format!(
@@ -38,12 +38,12 @@ impl ChangeFile {
 }
 
 impl Changes {
-    fn place_of(&self, id: u64) -> Option<usize> {
+    fn index_of(&self, id: u64) -> Option<usize> {
         self.nodes.iter().position(|it| it.file.id == id)
     }
 
     pub fn file(&self, id: u64) -> Option<ChangeFile> {
-        Some(self.node(self.place_of(id)?)?.file)
+        Some(self.node(self.index_of(id)?)?.file)
     }
 
     /// Whether the files lead to a revision, in any history.
@@ -65,15 +65,16 @@ impl Changes {
         }
     }
 
-    /// The file at whose very revision a follower has begun anew. It cannot verify a revision that has only deletions and is
-    /// compacted. Such files are shown together, with a warning, but never restored together.
+    /// The preceding file, if a follower started a new chain at exactly its last revision. That happens when the revision has
+    /// only deletions and is compacted, so it cannot be verified. Both chains are shown together, with a warning, but never
+    /// restored together.
     fn before_resumption(&self, node: &Node) -> Option<&Node> {
-        let before = self.node(self.place_of(node.file.id)?.checked_sub(1)?)?;
+        let before = self.node(self.index_of(node.file.id)?.checked_sub(1)?)?;
         (node.file.resumes(&before.file) && !self.is_restored_between(before, node))
             .then_some(before)
     }
 
-    /// Whether the names show a restore before `first`, which continues no file.
+    /// Whether the file names or the backups show a restore between `last` and `first`, which has no parent.
     fn is_restored_between(&self, last: &Node, first: &Node) -> bool {
         first.file.start().has_left(&last.file.position()) || self.backups_show_restore(last, first)
     }
@@ -87,7 +88,7 @@ impl Changes {
 
     /// Whether the backups put two files into different histories.
     fn backups_show_restore(&self, last: &Node, first: &Node) -> bool {
-        // The snapshot that shows a restore follows the first file of the new history.
+        // The snapshot that reveals a restore is named only after the new history's first file, so search forwards.
         let mut later = self
             .nodes
             .iter()
@@ -109,7 +110,7 @@ impl Changes {
 
     /// The history up to a file; empty without one.
     pub fn lineage(&self, last: Option<ChangeFile>) -> Lineage {
-        let last = last.and_then(|it| self.node(self.place_of(it.id)?));
+        let last = last.and_then(|it| self.node(self.index_of(it.id)?));
         let mut nodes = Vec::from_iter(
             std::iter::successors(last, |it| self.before(it)).take(self.nodes.len()),
         );
@@ -149,13 +150,13 @@ impl Changes {
         }
     }
 
-    /// The last file in the history of a route, if the cluster was restored after it.
+    /// The last file of the route's history, if the cluster was restored after that file.
     pub fn last_before_restore(
         &self,
         route: &Route,
         position: Option<&Position>,
     ) -> Option<ChangeFile> {
-        // Of two followers, the newest file can be of the other one.
+        // With two followers, the newest file may belong to the other follower, so compare times and not links.
         let present = self.present_lineage(position);
         if present
             .files
@@ -164,15 +165,15 @@ impl Changes {
         {
             return None;
         }
-        let start = self.place_of(route.end.id)?;
+        let start = self.index_of(route.end.id)?;
         let (mut ids, mut last) = (HashSet::from([route.end.id]), start);
-        for (place, node) in self.nodes.iter().enumerate().skip(start + 1) {
+        for (index, node) in self.nodes.iter().enumerate().skip(start + 1) {
             if self
                 .before(node)
                 .is_some_and(|it| ids.contains(&it.file.id))
             {
                 ids.insert(node.file.id);
-                last = place;
+                last = index;
             }
         }
         let (node, next) = (self.node(last)?, self.node(last + 1));
@@ -188,10 +189,10 @@ impl Changes {
         position: Option<&Position>,
     ) -> Option<ChangeFile> {
         let (end, _) = self.present_lineage(position).left_out?;
-        let end = self.place_of(end.id)?;
-        let (place, _) = self.spans().rfind(|(place, it)| {
-            *place <= end && (it.first_revision..=it.last_revision).contains(&revision)
+        let end = self.index_of(end.id)?;
+        let (index, _) = self.spans().rfind(|(index, it)| {
+            *index <= end && (it.first_revision..=it.last_revision).contains(&revision)
         })?;
-        Some(self.node(place)?.file)
+        Some(self.node(index)?.file)
     }
 }

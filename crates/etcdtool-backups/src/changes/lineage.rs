@@ -35,7 +35,7 @@ pub struct Lineage {
     pub(super) files: Vec<ChangeFile>,
     /// The snapshots that the files continue, with their revisions.
     pub(super) snapshots: Vec<(i64, Address)>,
-    /// The number of the history of the last one.
+    /// The history number of the last snapshot.
     pub history: Option<u32>,
     /// The last file before `files`, and whether the names show a restore after it.
     pub(super) left_out: Option<(ChangeFile, bool)>,
@@ -71,7 +71,8 @@ fn warn_of_gap(after: i64, last: i64, reason: &str, reporter: &Reporter) {
 }
 
 impl Lineage {
-    /// Warns of the gaps and unverified links after a revision. Without `has_start`, it also names the files before this history.
+    /// Warns about gaps and unverified links after revision `after`. Unless `has_start` is set, also warns about the files that
+    /// were left out before this history.
     pub fn warn(&self, after: i64, has_start: bool, reporter: &Reporter) {
         if let Some((file, is_restored)) = self.left_out.filter(|_| !has_start) {
             let verb = if is_restored { "was" } else { "may have been" };
@@ -94,7 +95,7 @@ impl Lineage {
         }
     }
 
-    /// The same, without reading the files up to a revision.
+    /// A copy that skips the files up to revision `skipped` when reading.
     #[must_use]
     pub fn after(&self, skipped: i64) -> Self {
         Self {
@@ -110,11 +111,12 @@ impl Lineage {
     /// The Unix second of the last file before a restore that precedes these files.
     pub fn restored_after(&self) -> Option<i64> {
         let (file, _) = self.left_out.filter(|(_, is_restored)| *is_restored)?;
-        // The first snapshot of the new history can be of the same second.
+        // Subtract a second, because the new history's first snapshot can be from the same second.
         Some(file.until / 1000 - 1)
     }
 
-    /// The last snapshot up to a revision and the files after it, or else the first snapshot and all files.
+    /// Where to start reading for `revision`: the last snapshot up to it with the files after that snapshot, or else the first
+    /// snapshot with all files.
     pub fn start_for(&self, revision: i64) -> Option<(&Address, Self)> {
         match self.snapshots.iter().rfind(|(own, _)| *own <= revision) {
             Some((revision, address)) => Some((address, self.after(*revision))),
@@ -122,8 +124,8 @@ impl Lineage {
         }
     }
 
-    /// A revision that was received before a Unix second, to which `route` leads. A file can have revisions from after its time,
-    /// but the files before two confirmed times cannot.
+    /// A revision that was certainly received before Unix second `at`, to which `route` leads. A file can contain revisions newer
+    /// than its own time, so this goes back two confirmed files.
     pub fn revision_before(&self, at: i64, route: &Route) -> i64 {
         let pairs = self.files.iter().zip(self.files.iter().skip(1));
         let mut confirmed = pairs.rev().filter(|(before, file)| {
@@ -138,7 +140,7 @@ impl Lineage {
         file.map_or(0, |it| it.after)
     }
 
-    /// Whether the files have all revisions after the first one, at least up to the second one.
+    /// Whether the files contain every revision after `after`, at least up to `last`.
     pub fn covers(&self, after: i64, last: i64) -> bool {
         let mut pairs = self.files.iter().zip(self.files.iter().skip(1));
         let ends = self.files.first().zip(self.files.last());
@@ -153,8 +155,8 @@ impl Lineage {
     }
 
     pub fn file_with(&self, revision: i64) -> Option<&ChangeFile> {
-        let place = self.files.partition_point(|it| it.last < revision);
-        self.files.get(place).filter(|it| it.after < revision)
+        let index = self.files.partition_point(|it| it.last < revision);
+        self.files.get(index).filter(|it| it.after < revision)
     }
 
     pub fn has(&self, revision: i64) -> bool {
@@ -185,7 +187,7 @@ impl Lineage {
                     };
                     for mut event in revision.events {
                         if let Some(kv) = event.kv.take().filter(|it| range.contains(&it.key)) {
-                            // A copy does not keep the whole file in memory.
+                            // Copy the key and the value, because a slice would keep the whole file in memory.
                             event.kv = Some(KeyValue::from(Pair::from(&kv)));
                             handle(event, receipt)?;
                         }

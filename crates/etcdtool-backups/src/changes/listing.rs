@@ -1,4 +1,4 @@
-//! Reads the names of the files of changes, from which the other files of this folder decide.
+//! Lists the names of the change files. The rules in the sibling modules decide from these names.
 
 use std::collections::BTreeSet;
 
@@ -6,24 +6,25 @@ use etcdtool_client::base::error::Result;
 use etcdtool_client::base::time;
 use jiff::Timestamp;
 
-use super::folder::{ChangeFolder, FOLDER, SIGN};
+use super::folder::{ChangeFolder, FOLDER, MARKER_FILE};
 use super::{ChangeListing, Changes, MAX_CLOCK_DIFFERENCE, Target};
 use crate::catalog::Catalog;
 
 /// In seconds.
 const HOUR: i64 = 3600;
 const DAY: i64 = 24 * HOUR;
-/// The number of requests from which on all names are listed.
+/// If a time range needs more prefix requests than this, a coarser prefix is used, or else all names are listed.
 const MAX_REQUESTS: i64 = 24;
 
 impl ChangeListing {
-    /// Nothing is requested from a location that was never followed.
+    /// Lists all change files. Sends no request if no follower has ever used the location.
     pub fn of(catalog: &Catalog) -> Result<Self> {
         Self::read(ChangeFolder::of(catalog.location()), is_followed(catalog))
     }
 
-    /// Enough for the state of a Unix second: a store needs about a second for 10,000 names. All names are listed unless the
-    /// location has one history, and those around the time are a single chain that leads there.
+    /// Lists only the files needed for the state at Unix second `at`, because a store takes about a second per 10,000 names.
+    /// Falls back to a full listing unless the location has one history and the nearby files form a single chain that reaches
+    /// `at`.
     pub fn around(catalog: &Catalog, at: i64) -> Result<Self> {
         let histories = catalog
             .backups()
@@ -59,13 +60,13 @@ impl ChangeListing {
 }
 
 fn is_followed(catalog: &Catalog) -> bool {
-    // A lifecycle rule removes the sign first, since that is the oldest object.
-    let names = [SIGN, FOLDER, &format!("{FOLDER}/")];
+    // Also look for the folder, because a lifecycle rule removes the marker file first, as the oldest object.
+    let names = [MARKER_FILE, FOLDER, &format!("{FOLDER}/")];
     names.iter().any(|name| catalog.has_file(name))
 }
 
-/// The hours or days with which the names around a Unix second begin. A file can name a snapshot long after its start, and a
-/// damaged snapshot needs the one before it, so the time begins three snapshots earlier.
+/// The name prefixes (hours or days) of the files around Unix second `at`. The range starts three snapshots earlier, because a
+/// file can name a snapshot long after it began, and a damaged snapshot needs the previous one.
 fn starts_around(catalog: &Catalog, at: i64) -> Option<Vec<String>> {
     let good = catalog
         .backups()

@@ -39,49 +39,50 @@ use etcdtool_client::base::time::date_and_time;
 
 use crate::catalog::Backup;
 
-/// In seconds, between the machines that write and read the files.
+/// The tolerated clock skew, in seconds, between the machines that write and read the files.
 const MAX_CLOCK_DIFFERENCE: i64 = 600;
 
-/// The names of the files of changes in a location.
+/// The names of the change files in a location.
 #[derive(Clone)]
 pub struct ChangeListing {
     folder: ChangeFolder,
     /// Whether a follower has used the location.
     is_followed: bool,
-    /// Of all clusters, in the order of their names.
+    /// The files of all clusters, sorted by name.
     files: Vec<ChangeFile>,
     /// The Unix second of the listing.
     time: i64,
 }
 
-/// The files of changes of one cluster, with their links.
+/// The change files of one cluster, with their links.
 pub struct Changes {
     folder: ChangeFolder,
     /// In the order of their times, but each one after its parent.
     nodes: Vec<Node>,
     is_followed: bool,
-    /// The IDs of the files that are left out.
+    /// The IDs of the files that are ignored because their time is in the future.
     future: HashSet<u64>,
     /// The cluster's backups, the oldest first.
     backups: Vec<Backup>,
 }
 
-/// A file. The numbers are places in [`Changes`].
+/// A change file with its links. The `usize` fields are indexes into the vectors of [`Changes`].
 struct Node {
     file: ChangeFile,
-    /// Its `until`, but later than the `time` of its parent, also if the clock was set back. It orders files and snapshots.
+    /// The sort key for files and snapshots: the file's `until`, raised above its parent's `time` if the clock was set back.
     time: i64,
-    /// The file before it, if that exists.
+    /// The parent file, if it is in the listing.
     parent: Option<usize>,
-    /// The same, unless revisions are missing between the two.
+    /// Like `parent`, but `None` if revisions are missing between the two files.
     previous: Option<usize>,
-    /// The backup that it names, if that is good and all changes since then exist.
+    /// The backup that the file names, if that backup is good and all changes since it exist.
     snapshot: Option<usize>,
-    /// The nearest file with a `snapshot`: itself or one of the `previous` ones. Without one, it cannot be restored.
+    /// The nearest file with a `snapshot`, starting at this one and following `previous`. Without it, the file cannot be
+    /// restored.
     base: Option<usize>,
 }
 
-/// A time without a gap, in Unix milliseconds.
+/// A time range without a gap, in Unix milliseconds.
 #[derive(Clone, Copy, Debug)]
 pub struct Period {
     pub from: i64,
@@ -91,7 +92,7 @@ pub struct Period {
 }
 
 impl Period {
-    /// Its first and its last whole second. The first one is later if it has none.
+    /// The first and the last whole second. If the period contains no whole second, the first is after the last.
     pub fn seconds(&self) -> (i64, i64) {
         ((self.from + 999) / 1000, self.to / 1000)
     }
@@ -114,17 +115,17 @@ impl Changes {
             backups: backups.cloned().collect(),
         };
         let ids = HashSet::<u64>::from_iter(files.iter().map(|file| file.id));
-        // A file waits for its parent if the clock was set back.
-        let (mut places, mut waiting) = (HashMap::new(), HashMap::<u64, Vec<_>>::new());
+        // After the clock was set back, a file can sort before its parent, so hold it back until the parent is linked.
+        let (mut indexes, mut waiting) = (HashMap::new(), HashMap::<u64, Vec<_>>::new());
         for file in files {
-            if ids.contains(&file.parent) && !places.contains_key(&file.parent) {
+            if ids.contains(&file.parent) && !indexes.contains_key(&file.parent) {
                 waiting.entry(file.parent).or_default().push(file);
                 continue;
             }
             let mut ready = vec![file];
             while let Some(file) = ready.pop() {
-                let node = changes.link(file, places.get(&file.parent).copied());
-                places.insert(file.id, changes.nodes.len());
+                let node = changes.link(file, indexes.get(&file.parent).copied());
+                indexes.insert(file.id, changes.nodes.len());
                 changes.nodes.push(node);
                 ready.extend(waiting.remove(&file.id).into_iter().flatten().rev());
             }
@@ -162,14 +163,14 @@ impl Changes {
         }
     }
 
-    fn node(&self, place: usize) -> Option<&Node> {
-        self.nodes.get(place)
+    fn node(&self, index: usize) -> Option<&Node> {
+        self.nodes.get(index)
     }
 
     /// A file and the ones before it, back to a gap.
-    fn back_from(&self, place: Option<usize>) -> impl Iterator<Item = (usize, &Node)> {
-        let at = |place: Option<usize>| Some((place?, self.node(place?)?));
-        std::iter::successors(at(place), move |(_, node)| at(node.previous))
+    fn back_from(&self, index: Option<usize>) -> impl Iterator<Item = (usize, &Node)> {
+        let at = |index: Option<usize>| Some((index?, self.node(index?)?));
+        std::iter::successors(at(index), move |(_, node)| at(node.previous))
     }
 
     fn snapshot_of(&self, node: &Node) -> Option<&Backup> {
@@ -184,7 +185,7 @@ impl Changes {
 
     /// The files that can be restored, each with the time and the revisions that it adds.
     fn spans(&self) -> impl DoubleEndedIterator<Item = (usize, Period)> {
-        self.nodes.iter().enumerate().filter_map(|(place, node)| {
+        self.nodes.iter().enumerate().filter_map(|(index, node)| {
             node.base?;
             let previous = node.previous.and_then(|previous| self.node(previous));
             let (from, first_revision) = match previous.filter(|previous| previous.base.is_some()) {
@@ -198,11 +199,11 @@ impl Changes {
                 first_revision,
                 last_revision: node.file.last,
             };
-            Some((place, span))
+            Some((index, span))
         })
     }
 
-    /// The time that the clock showed before, if it was set back for this file.
+    /// If the clock was set back just before this file, the time that it showed before the jump.
     fn set_back_from(&self, node: &Node) -> Option<i64> {
         Some(self.node(node.parent?)?.file.until).filter(|before| *before > node.file.until)
     }
@@ -219,11 +220,11 @@ impl Changes {
     /// The times that can be restored, the oldest first. A clock that was set back begins a new period.
     pub fn periods(&self) -> Vec<Period> {
         let jumps = self.nodes.iter().enumerate();
-        let jumps = jumps.filter_map(|(place, node)| self.set_back_from(node).and(Some(place)));
+        let jumps = jumps.filter_map(|(index, node)| self.set_back_from(node).and(Some(index)));
         let jumps = Vec::from_iter(jumps);
         let spans = self
             .spans()
-            .map(|(place, span)| (jumps.partition_point(|jump| *jump <= place), span));
+            .map(|(index, span)| (jumps.partition_point(|jump| *jump <= index), span));
         let mut spans = Vec::from_iter(spans);
         spans.sort_by_key(|(clock, span)| (*clock, span.from));
         spans.dedup_by(|(next_clock, next), (clock, period)| {
@@ -236,7 +237,8 @@ impl Changes {
             }
             is_joined
         });
-        // A restore needs a backup from before its time, and the name of one can be ahead of the clock.
+        // Start no earlier than the first backup, because a restore needs a backup from before its target, and a backup's name
+        // can be ahead of the clock.
         let first = self
             .snapshots()
             .next()
@@ -258,16 +260,17 @@ impl Changes {
         ))
     }
 
-    /// Whether a stored file has no snapshot and files that lead to it. False if the store does not show that.
+    /// Whether a stored file cannot be restored, because it, its snapshot or an earlier file is missing or damaged. False if the
+    /// listing is inconclusive.
     pub fn is_broken_at(&self, id: u64) -> bool {
-        let Some(place) = self.nodes.iter().rposition(|node| node.file.id == id) else {
+        let Some(index) = self.nodes.iter().rposition(|node| node.file.id == id) else {
             return !self.future.contains(&id);
         };
         let named = self
-            .back_from(Some(place))
+            .back_from(Some(index))
             .find_map(|(_, node)| node.file.snapshot);
         let is_unread = |backup: &Backup| Some(backup.name) == named && backup.failure.is_some();
-        self.node(place).is_some_and(|node| node.base.is_none())
+        self.node(index).is_some_and(|node| node.base.is_none())
             && !self.backups.iter().any(is_unread)
     }
 

@@ -1,4 +1,4 @@
-//! The name of a file of changes. It has all that is needed to choose files and to resume, so that neither needs a private key.
+//! The name of a change file. It holds everything needed to choose files and to resume, so neither needs a private key.
 
 use std::fmt;
 
@@ -10,9 +10,10 @@ use crate::catalog::BackupName;
 
 const EXTENSION: &str = ".changes";
 const NO_SNAPSHOT: &str = "none";
-/// The `until` of a file is its parent's plus this number if no later time was confirmed.
+/// Added to the parent's `until` to give a file's `until` if no later time was confirmed.
 pub(super) const UNCONFIRMED: i64 = 1;
-/// The same for a file with revisions that were received late. Readers without a private key see an outage only by that.
+/// Like [`UNCONFIRMED`], for a file with revisions that were received late. This offset is the only way for readers without a
+/// private key to detect an outage.
 pub(super) const RECEIVED_LATE: i64 = 2;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -21,23 +22,24 @@ pub struct ChangeFile {
     /// parent's only if the clock was set back.
     pub until: i64,
     pub cluster: u64,
-    /// The file has the revisions after `after` up to `last`. The two are equal in a sign of life.
+    /// The file contains the revisions after `after` up to `last`. The two are equal in a heartbeat file, which has no revisions.
     pub after: i64,
     pub last: i64,
     /// The `id` of the file before it; 0 at the start of a history.
     pub parent: u64,
     /// The start of the SHA-256 of the stored bytes.
     pub id: u64,
-    /// A short hash of the revision `last`; 0 if that is unknown.
+    /// A short hash of the events of revision `last`; 0 if they are unknown.
     pub mark: u32,
     /// A lower bound of the raft index minus the revision.
     pub surplus: i64,
     /// A snapshot of the same history that was complete before `until`.
     pub snapshot: Option<BackupName>,
-    /// Changes with the users and roles: those of that snapshot, and else the cluster's. 0 if they are unknown.
+    /// The auth marker, a number that changes whenever users or roles change: the snapshot's if the file names one, otherwise the
+    /// cluster's. 0 if unknown.
     pub users: u64,
     pub form: Form,
-    /// Whether a check has found damage. Another file shows that; see `damage.rs`.
+    /// Whether a check has found damage. This is stored in a separate file; see `damage.rs`.
     pub is_damaged: bool,
 }
 
@@ -51,7 +53,7 @@ impl ChangeFile {
         }
     }
 
-    /// The cluster was at least this far when the file was written.
+    /// A lower bound of the cluster's position when the file was written.
     pub(super) fn position(&self) -> Position {
         Position {
             cluster: self.cluster,
@@ -61,8 +63,8 @@ impl ChangeFile {
         }
     }
 
-    /// Where the first file of a history begins. The follower has not verified a link to an earlier file, so the lower bound of
-    /// the surplus can serve as the upper one.
+    /// The position at which a history's first file begins. The follower has verified no link to an earlier file, so the lower
+    /// bound of the surplus can also serve as the upper bound.
     pub(super) fn start(&self) -> Position {
         Position {
             revision: self.after,
@@ -71,14 +73,14 @@ impl ChangeFile {
         }
     }
 
-    /// Whether a follower has begun anew at the last revision of another file, and has not seen other events there.
+    /// Whether this file starts a new chain at the last revision of `before`, with no evidence of different events there.
     pub(super) fn resumes(&self, before: &Self) -> bool {
         let are_marked = ![before.mark, self.mark].contains(&0);
         let has_other_events = self.last == self.after && are_marked && before.mark != self.mark;
         self.parent == 0 && self.after == before.last && !has_other_events
     }
 
-    /// None for all other names, also for other spellings.
+    /// Parses a file name. Only the canonical spelling is accepted.
     pub fn parse(name: &str) -> Option<Self> {
         let (fields, suffix) = name.split_once(EXTENSION)?;
         let fields = Vec::from_iter(fields.split('_'));

@@ -1,4 +1,4 @@
-//! The restores that separate backups, as far as the cluster's position and the files of a follower show them.
+//! Detects restores between backups, from the cluster's position and from a follower's files.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -21,12 +21,12 @@ pub struct NextHistory {
 }
 
 impl Catalog {
-    /// The last backup that shows where the cluster was.
+    /// The last backup that shows the cluster's position.
     pub fn last_known(&self) -> Option<&Backup> {
         self.backups().iter().rfind(|it| is_known(it))
     }
 
-    /// The last writes that are known of the newest history, and their backup.
+    /// The newest recorded sample of last writes in the current history, and the backup that has it.
     pub fn last_writes(&self) -> Option<(BackupName, &LastWrites)> {
         let history = self.last_known()?.history;
         let backups = self.backups().iter().rev();
@@ -34,8 +34,9 @@ impl Catalog {
         backups.find_map(|backup| Some((backup.name, backup.last_writes.as_ref()?)))
     }
 
-    /// The catalog has the recent backups of one cluster. Both it and the changes were read before the position. `writes`
-    /// are those of the new snapshot under the revisions of [`Catalog::last_writes`].
+    /// Decides whether a new backup continues the current history or starts a new one. The catalog must hold one cluster's recent
+    /// backups, and both it and `changes` must have been read before `now`. `writes` is the new snapshot's sample of the
+    /// revisions in [`Catalog::last_writes`].
     pub fn next_history(
         &self,
         changes: Option<&Changes>,
@@ -48,7 +49,7 @@ impl Catalog {
         let mut known = known.filter(|it| is_known(it) && it.history == number);
         let by_backups = known.find_map(|backup| {
             let (name, continuity) = (backup.name, now.continues(&backup.position()));
-            let sign = match continuity {
+            let evidence = match continuity {
                 Continuity::No(Break::Revision) => {
                     format!("the revision is {revision}, lower than in {name}")
                 }
@@ -56,16 +57,17 @@ impl Catalog {
                 Continuity::Yes | Continuity::Unknown => return None,
             };
             Some(format!(
-                "{sign}: {QUESTION}, or has another one the same ID? {CONSEQUENCE}"
+                "{evidence}: {QUESTION}, or has another one the same ID? {CONSEQUENCE}"
             ))
         });
-        // A cluster that was restored from the last snapshot is behind only the changes after it.
+        // A cluster that was restored from the last snapshot is not behind that snapshot, so compare it with the later changes
+        // too.
         let by_changes = || {
             let since = last.or(self.backups().last())?.name;
             let left = changes?
                 .files_since(since)
                 .filter(|file| now.has_left(&file.position()));
-            let sign = match left.map(|file| file.last).max()? {
+            let evidence = match left.map(|file| file.last).max()? {
                 saved if revision < saved => {
                     format!("the revision is {revision}, and the saved changes reach {saved}")
                 }
@@ -73,7 +75,7 @@ impl Catalog {
                     "the raft log has begun again since revision {saved} of the saved changes"
                 ),
             };
-            Some(format!("{sign}: {QUESTION}? {CONSEQUENCE}"))
+            Some(format!("{evidence}: {QUESTION}? {CONSEQUENCE}"))
         };
         let by_keys = || {
             let (name, saved) = self.last_writes()?;
@@ -91,7 +93,7 @@ impl Catalog {
         }
     }
 
-    /// Also counts the restores that only a follower has noticed.
+    /// Renumbers the histories to include the restores that only a follower has detected.
     #[must_use]
     pub fn with_restores_in(mut self, listing: &ChangeListing) -> Self {
         listing.number_histories(self.backups_mut());
@@ -123,7 +125,7 @@ impl Changes {
         breaks(&files).map(|(last, _)| last.position()).collect()
     }
 
-    /// The files after a backup. Those of its own second can be from before it.
+    /// The files after a backup. Files from the same second are excluded, because they may predate it.
     fn files_since(&self, backup: BackupName) -> impl Iterator<Item = ChangeFile> {
         let files = self.nodes.iter().map(|node| node.file);
         files.filter(move |file| file.until / 1000 > backup.time.as_second())
@@ -153,7 +155,7 @@ impl ChangeListing {
 
     /// For each snapshot that a file names, the previous snapshot in the same chain of files, if no revision is missing between them.
     fn chained_snapshots(&self) -> BTreeMap<BackupName, BackupName> {
-        // By the ID and the last revision of a file.
+        // The latest snapshot in each chain, keyed by a file's ID and last revision.
         let mut latest = HashMap::<(u64, i64), BackupName>::new();
         let mut chained = BTreeMap::new();
         for file in &self.files {
@@ -171,20 +173,21 @@ impl ChangeListing {
 fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFile)> {
     let parents = HashSet::<u64>::from_iter(files.iter().map(|file| file.parent));
     let pairs = files.iter().zip(files.iter().skip(1));
-    // Two followers that begin together have no common file either, but both continue.
+    // Two followers that start together also share no file. That is no break, because both chains continue.
     pairs.filter(move |(last, first)| {
         first.parent == 0 && !parents.contains(&last.id) && !first.resumes(last)
     })
 }
 
-/// Gives the backups after the `first` file of a history another number than those before the `last` one of the old history. The
-/// backups between the two can be of either, and get a number of their own.
+/// Renumbers the backups so that those after `first`, the new history's first file, differ from those before `last`, the old
+/// history's last file. Backups in between could belong to either history, so they get their own number.
 fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) {
     let before = |second| backups.partition_point(|it| it.name.time.as_second() < second);
     let new = before(first.until / 1000);
     let unclear = before(last.until / 1000 + 1).min(new);
-    let old = unclear.checked_sub(1).and_then(|place| backups.get(place));
-    // Followers of earlier releases also began anew if they could not verify a revision.
+    let old = unclear.checked_sub(1).and_then(|index| backups.get(index));
+    // Require a raft position, because followers of earlier releases also started a new chain when they could not verify a
+    // revision.
     let is_missed = old
         .zip(backups.get(new))
         .is_some_and(|(old, new)| old.history == new.history && new.raft.is_some());

@@ -1,4 +1,4 @@
-//! Checks files of changes: each one by itself, and all between two snapshots against the later one.
+//! Checks change files: each file by itself, and the files between two snapshots against the later snapshot.
 
 use std::collections::HashSet;
 
@@ -11,7 +11,7 @@ use crate::Storage;
 use crate::catalog::{Backup, Catalog};
 use crate::snapshot::Verify;
 
-/// How often a check begins again because another job has removed files.
+/// How many times a check is restarted because another job has removed files.
 const MAX_REPEATS: usize = 10;
 
 /// What a check has found so far. The numbers are IDs of files.
@@ -67,7 +67,7 @@ impl Changes {
         backups: &[Backup],
         storage: &Storage,
     ) -> Result<Vec<String>> {
-        // A file can have been repaired.
+        // Ignore the recorded damage and check again, because a file may have been repaired.
         let files = listing.files.iter_mut();
         let recorded =
             files.filter_map(|file| std::mem::take(&mut file.is_damaged).then_some(file.id));
@@ -95,9 +95,9 @@ impl Changes {
             let mut checked = backups.iter();
             checked.any(|it| it.name == backup.name && it.problem.is_none())
         };
-        for (place, node) in self.nodes.iter().enumerate() {
+        for (index, node) in self.nodes.iter().enumerate() {
             if let Some(next) = self.snapshot_of(node).filter(|it| is_good(it)) {
-                match self.prove(place, next, &mut found, storage) {
+                match self.prove(index, next, &mut found, storage) {
                     Err(error) if error.kind() == Kind::Unhealthy => {
                         found.problems.push(error.to_string())
                     }
@@ -129,7 +129,7 @@ impl Changes {
         Ok(found)
     }
 
-    /// The files from the last named snapshot before these backups on; none if they end before the backups.
+    /// The files starting at the last named snapshot before `backups`. Empty if all files are older than the backups.
     fn nodes_since(&self, backups: &[Backup]) -> Vec<&Node> {
         let oldest = backups.iter().map(|it| it.name).min().unwrap_or_default();
         let newest = self.nodes.last();
@@ -142,7 +142,7 @@ impl Changes {
         Vec::from_iter(self.nodes.iter().filter(|it| it.time >= start))
     }
 
-    /// Compares a snapshot with the one before it and the changes between them, if those exist.
+    /// Checks that the previous snapshot plus the saved changes equals the snapshot `next`. Skipped if no changes lead to it.
     fn prove(
         &self,
         end: usize,
@@ -195,8 +195,8 @@ impl Changes {
             return None;
         }
         let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
-        let is_cut_off = |(place, it): &(usize, &Node)| {
-            !parents.contains(place)
+        let is_cut_off = |(index, it): &(usize, &Node)| {
+            !parents.contains(index)
                 && it.time < node.time
                 && it.file.last <= node.file.after
                 && self.history_of(it) == self.history_of(node)

@@ -17,14 +17,14 @@ pub struct ChosenBackup<'a> {
 }
 
 pub struct RestorePlan {
-    /// None if the chosen backup alone is the best answer.
+    /// The snapshot and the changes to apply; `None` if the chosen backup alone is the best result.
     pub route: Option<Route>,
-    /// The newer data that the plan leaves out.
+    /// Warnings, mostly about newer data that the plan leaves out.
     pub warnings: Vec<String>,
 }
 
 impl<'a> ChosenBackup<'a> {
-    /// None without a good backup. Fails if a better one may exist, or if the cluster is uncertain.
+    /// Chooses the backup; `None` if there is no good one. Fails if a better one may exist, or if the cluster is ambiguous.
     pub fn of(catalog: &'a Catalog, at: Option<i64>) -> Result<Option<Self>> {
         let timeline = catalog.restorable(at)?;
         let choice = timeline.last_before(None);
@@ -40,7 +40,7 @@ impl<'a> ChosenBackup<'a> {
         }))
     }
 
-    /// `changes` are those of the backup's cluster. Fails for a target in a gap.
+    /// Plans the restore of `target`. `changes` must belong to the backup's cluster. Fails if the target is in a gap.
     pub fn plan(&self, changes: &Changes, target: Target) -> Result<RestorePlan> {
         let (name, revision) = (self.backup.name, self.backup.revision.unwrap_or_default());
         let route = changes.route(target)?;
@@ -84,7 +84,8 @@ impl<'a> ChosenBackup<'a> {
                 last.choice()
             ));
         }
-        // The names do not show whether the snapshot is older than the last changes, or of a restored cluster.
+        // Only warn, because the names do not show whether the snapshot is older than the last changes or comes from a restored
+        // cluster.
         if let Some(file) = changes.last_file_after(name)
             && route.is_none()
             && is_latest
@@ -95,7 +96,7 @@ impl<'a> ChosenBackup<'a> {
                 file.last, file.id
             ));
         }
-        // A follower that has missed a restore and the way back continues its old files.
+        // A follower that missed both a restore and its rollback continues its old chain, so point to those files.
         if let Some(file) = self
             .before_restore
             .and_then(|before| changes.last_file_after(before))

@@ -1,4 +1,4 @@
-//! Which files of changes to keep, and which snapshots they need.
+//! Which change files to keep, and which snapshots they need.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::time::Duration;
@@ -12,10 +12,10 @@ const KEY: &str = "the encryption key has changed";
 const USERS: &str = "users or roles have changed";
 /// In milliseconds.
 const HOUR: i64 = 3_600_000;
-/// In milliseconds. The last file of a follower stays longer, since the next one needs it.
+/// Extra time, in milliseconds, to keep a follower's last file, because the next file needs it as its parent.
 const GRACE: i64 = 600_000;
-/// The period of a limit has a snapshot in each of this many parts. Otherwise its changes would always begin with the same
-/// snapshot, and none could be removed.
+/// The `--keep-changes` period is split into this many parts, each of which keeps a snapshot. Otherwise the kept changes would
+/// always start at the same snapshot, and none could be removed.
 const PARTS: i64 = 7;
 
 impl Changes {
@@ -26,7 +26,7 @@ impl Changes {
         plan: &mut [Kept],
         limit: Option<Duration>,
     ) -> Vec<ChangeFile> {
-        // The plan has the results of verifications.
+        // Take the backups from the plan, because it includes the verification results.
         let backups = Vec::from_iter(plan.iter().map(|kept| kept.backup.clone()));
         let good = backups.iter().filter(|backup| backup.may_be_good());
         let mut old = Vec::new();
@@ -52,62 +52,62 @@ impl Changes {
             plan.iter_mut()
                 .filter(|it| it.backup.name.cluster == cluster),
         );
-        // A snapshot that the store does not return may be the only start of some changes.
+        // Keep all files if the store failed to return a backup, because that snapshot may be the only base for some changes.
         let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
         let starts = self.starts(&plan);
         let period = limit.map(|limit| i64::try_from(limit.as_millis()).unwrap_or(i64::MAX));
         let limit = period.map(|period| newest.time.saturating_sub(period));
         let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
-        // The seconds of a file begin at the end of the one before it.
+        // A file covers the time since the previous file's end, so keep the previous file of each recent one too.
         let recent = self.nodes.iter().filter(|node| Some(node.time) > limit);
         let before_recent = HashSet::<usize>::from_iter(recent.filter_map(|node| node.previous));
-        let is_wanted = |place: usize, node: &Node| {
-            let grace = if parents.contains(&place) { 0 } else { GRACE };
+        let is_wanted = |index: usize, node: &Node| {
+            let grace = if parents.contains(&index) { 0 } else { GRACE };
             let start = self.history_of(node).and_then(|it| starts.get(&it));
             let start = start.or(starts.values().min()).copied();
-            let is_needed = limit.is_some() && before_recent.contains(&place);
+            let is_needed = limit.is_some() && before_recent.contains(&index);
             is_unclear || is_needed || Some(node.time + grace) >= limit.or(start)
         };
         let (mut kept, mut restorable) = (HashSet::new(), HashSet::new());
-        // The reasons to keep snapshots, by the places of the files that name them.
+        // The reasons to keep snapshots, keyed by the index of the file that names the snapshot.
         let mut needed = HashMap::new();
-        for (place, node) in self
+        for (index, node) in self
             .nodes
             .iter()
             .enumerate()
-            .filter(|(place, it)| is_wanted(*place, it))
+            .filter(|(index, it)| is_wanted(*index, it))
         {
-            kept.insert(place);
+            kept.insert(index);
             let Some(base) = node.base else { continue };
-            restorable.insert(place);
+            restorable.insert(index);
             if let Some(previous) = node.previous.filter(|it| restorable.contains(it)) {
                 let before = self.node(previous).and_then(|it| it.base);
-                if let Some(before) = before.filter(|_| base == place) {
-                    self.keep_further_start((before, place), period, &mut needed);
+                if let Some(before) = before.filter(|_| base == index) {
+                    self.keep_further_start((before, index), period, &mut needed);
                 }
                 continue;
             }
             let Some(snapshot) = self.node(base).and_then(|it| self.snapshot_of(it)) else {
                 continue;
             };
-            let path = self.back_from(Some(place));
+            let path = self.back_from(Some(index));
             let path =
                 path.take_while(|(at, it)| *at >= base || Some(it.file.last) > snapshot.revision);
             kept.extend(path.map(|(at, _)| at));
             needed.insert(base, NEEDED);
         }
-        for (place, reason) in needed {
-            let name = self.node(place).and_then(|it| it.file.snapshot);
+        for (index, reason) in needed {
+            let name = self.node(index).and_then(|it| it.file.snapshot);
             let mut entries = plan.iter_mut().filter(|it| it.reasons.is_empty());
             if let Some(entry) = entries.find(|it| Some(it.backup.name) == name) {
                 entry.reasons.push(reason.to_owned());
             }
         }
-        // Only the oldest files of a history are removed: readers take a hole for a loss.
+        // Remove only the oldest files of a history, because readers would report a hole as a loss.
         let mut begun = HashSet::new();
-        let old = self.nodes.iter().enumerate().filter(|(place, node)| {
+        let old = self.nodes.iter().enumerate().filter(|(index, node)| {
             let history = self.history_of(node);
-            if kept.contains(place) {
+            if kept.contains(index) {
                 begun.insert(history);
             }
             !begun.contains(&history)
@@ -115,32 +115,33 @@ impl Changes {
         Vec::from_iter(old.map(|(_, it)| it.file))
     }
 
-    /// Adds the reasons to keep two snapshots in a row, which kept changes connect. The numbers are the places of the files
-    /// that name them.
+    /// Decides whether to keep either of two consecutive snapshots that kept changes connect. `indexes` are the files that name
+    /// them.
     fn keep_further_start(
         &self,
-        places: (usize, usize),
+        indexes: (usize, usize),
         period: Option<i64>,
         needed: &mut HashMap<usize, &str>,
     ) {
-        let (Some(before), Some(node)) = (self.node(places.0), self.node(places.1)) else {
+        let (Some(before), Some(node)) = (self.node(indexes.0), self.node(indexes.1)) else {
             return;
         };
         let is_in_one = |part: i64| before.file.until / part == node.file.until / part;
-        // Events lack users and roles. One snapshot an hour limits the space if those change all the time.
+        // Change files do not contain users and roles, so keep a snapshot when they change, but at most one per hour to limit
+        // space.
         if before.file.users != node.file.users {
-            if is_in_one(HOUR) && needed.get(&places.0) == Some(&USERS) {
-                needed.remove(&places.0);
+            if is_in_one(HOUR) && needed.get(&indexes.0) == Some(&USERS) {
+                needed.remove(&indexes.0);
             }
-            needed.insert(places.1, USERS);
+            needed.insert(indexes.1, USERS);
         }
-        // The later changes must not depend on a key that is given up.
+        // Keep the first snapshot with a new encryption key, so that later changes do not depend on the retired key.
         let recipients = |node| self.snapshot_of(node).map(|it| &it.recipients);
         if recipients(before) != recipients(node) {
-            needed.insert(places.1, KEY);
+            needed.insert(indexes.1, KEY);
         }
         if period.is_some_and(|period| !is_in_one((period / PARTS).max(1))) {
-            needed.entry(places.0).or_insert(LATER);
+            needed.entry(indexes.0).or_insert(LATER);
         }
     }
 

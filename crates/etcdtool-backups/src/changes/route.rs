@@ -9,7 +9,8 @@ use super::{ChangeFile, ChangeFolder, Changes, Node, Period};
 use crate::catalog::{Backup, BackupName};
 
 const NEWER_USERS: &str = "the users and roles are those of that snapshot, and have changed since";
-/// In seconds. A follower writes a file long before that, also if it is killed right after its snapshot.
+/// A follower counts as stopped if a snapshot is this many seconds newer than its last file. A follower writes a file much
+/// sooner, even if it is killed right after its snapshot.
 const ABANDONED_AFTER: i64 = 600;
 
 /// The state that is asked for; the latest one by default.
@@ -17,7 +18,7 @@ const ABANDONED_AFTER: i64 = 600;
 pub struct Target {
     /// The state at the start of this Unix second.
     pub at: Option<i64>,
-    /// The backup whose name has that second. If it is a good one, it is the state.
+    /// The backup whose name was given as `at`. If it is good, it is restored without changes.
     pub backup: Option<BackupName>,
     pub revision: Option<i64>,
     /// The database must have all changes after this revision, with their previous values.
@@ -33,11 +34,12 @@ pub struct Route {
     pub(super) files: Vec<ChangeFile>,
     pub end: ChangeFile,
     target: Target,
-    /// The last revision from before the clock was set back. Its time is of another clock than the target.
+    /// The last revision before the clock was set back. Times up to this revision cannot be compared with the target's time.
     untimed: i64,
-    /// The way from the snapshot before `base`, in case that one is damaged.
+    /// A fallback route from the snapshot before `base`, used if `base` is damaged or has been removed.
     pub(super) detour: Option<Box<Route>>,
-    /// The snapshots after `base` up to the target's time. In an outage, one of them is nearer than the changes.
+    /// The snapshots after `base` up to the target's time. During a follower outage, one of them may be closer to the target than
+    /// the changes.
     later: Vec<Backup>,
     /// The ways in which the state can differ from the cluster's.
     pub(super) warnings: Vec<String>,
@@ -51,7 +53,8 @@ pub(super) struct Outage {
 }
 
 impl Changes {
-    /// None if the changes are not needed: a snapshot alone is the best answer. Fails for a target in a gap.
+    /// Finds the snapshot and the files that lead to `target`. Returns `None` if a snapshot alone is the best result. Fails if
+    /// the target is in a gap.
     pub fn route(&self, target: Target) -> Result<Option<Route>> {
         if self
             .snapshots()
@@ -74,15 +77,15 @@ impl Changes {
         }
     }
 
-    /// Begins with the last snapshot that is not beyond the target.
+    /// The route to file `end`, starting at the last snapshot that is not beyond the target.
     fn route_to(&self, end: usize, target: Target) -> Option<Route> {
         let time = target.at.map(|at| at.saturating_mul(1000));
         if time > Some(self.node(end)?.file.until) {
             return None;
         }
-        let jump = self.last_jump(end, target).map(|(place, _)| place);
-        let bases = self.back_from(Some(end)).filter_map(|(place, node)| {
-            let is_early = Some(place) < jump || time.is_none_or(|time| node.file.until <= time);
+        let jump = self.last_jump(end, target).map(|(index, _)| index);
+        let bases = self.back_from(Some(end)).filter_map(|(index, node)| {
+            let is_early = Some(index) < jump || time.is_none_or(|time| node.file.until <= time);
             let is_before = |it: &&Backup| {
                 target
                     .since
@@ -98,7 +101,7 @@ impl Changes {
         Some(route)
     }
 
-    /// The last file up to `end` and the target's time for which the clock was set back.
+    /// The last file, up to `end` and the target's time, just before which the clock was set back.
     fn last_jump(&self, end: usize, target: Target) -> Option<(usize, &Node)> {
         let time = target.at?.saturating_mul(1000);
         let mut nodes = self.back_from(Some(end));
@@ -113,10 +116,10 @@ impl Changes {
             .iter()
             .enumerate()
             .rev()
-            .find_map(|(place, node)| {
+            .find_map(|(index, node)| {
                 let before = self.set_back_from(node)?;
                 (node.file.until..=before).contains(&time).then_some((
-                    place,
+                    index,
                     before,
                     node.file.until,
                 ))
@@ -127,10 +130,10 @@ impl Changes {
             "the clock of `backup follow` was set back from {from} to {to}, so this time can mean two states: this is the {occurrence} one"
         );
         let mut spans = self.spans();
-        let other = spans.rfind(|(place, span)| {
-            (*place < jump) != (end < jump) && (span.from..=span.to).contains(&time)
+        let other = spans.rfind(|(index, span)| {
+            (*index < jump) != (end < jump) && (span.from..=span.to).contains(&time)
         });
-        if let Some(other) = other.and_then(|(place, _)| self.node(place)) {
+        if let Some(other) = other.and_then(|(index, _)| self.node(index)) {
             warning += &format!("; --last-file {:016x} gives the other one", other.file.id);
         }
         Some(warning)
@@ -169,21 +172,21 @@ impl Changes {
         })
     }
 
-    /// The file with the highest revision that continues the newest named snapshot up to this history, and that snapshot. The
-    /// order of the names is not enough: the last file of a follower has revisions from after its `until`.
+    /// Finds the newest named snapshot in this or an earlier history, and the file with the highest revision that continues it.
+    /// Name order is not enough, because a follower's last file has revisions from after its `until`.
     fn furthest(&self, history: u32) -> Option<(usize, &Node, &Backup)> {
         let restorable = || {
             let nodes = self.nodes.iter().enumerate();
-            nodes.filter_map(|(place, node)| {
+            nodes.filter_map(|(index, node)| {
                 let base = self.node(node.base?)?;
                 let snapshot = self.snapshot_of(base).filter(|it| it.history <= history)?;
-                Some((base, (place, node, snapshot)))
+                Some((base, (index, node, snapshot)))
             })
         };
         let (since, (_, _, newest)) =
             restorable().max_by_key(|(_, (_, _, snapshot))| snapshot.name)?;
         let files = restorable().map(|(_, file)| file);
-        // After a clock was set back, the times do not order the files of two followers.
+        // After the clock was set back, times no longer order the files of two followers, so do not filter by time.
         let is_set_back = since.time > since.file.until;
         let files = files.filter(|(_, node, snapshot)| {
             snapshot.history == newest.history && (node.time >= since.time || is_set_back)
@@ -191,12 +194,13 @@ impl Changes {
         files.max_by_key(|(_, node, _)| node.file.last)
     }
 
-    /// None if a snapshot is newer. One with the same revision can have newer users.
+    /// The file with the latest state; `None` if a snapshot is newer. A snapshot with the same revision counts as newer, because
+    /// it can have newer users.
     fn newest_file(&self) -> Option<usize> {
         let (second, snapshot) = self.snapshots().next_back()?;
-        let (place, node, base) = self.furthest(snapshot.history)?;
+        let (index, node, base) = self.furthest(snapshot.history)?;
         let is_newer = second * 1000 > node.time || snapshot.revision >= Some(node.file.last);
-        (!is_newer || snapshot.name == base.name).then_some(place)
+        (!is_newer || snapshot.name == base.name).then_some(index)
     }
 
     /// The last file of a snapshot's history, unless the snapshot has further revisions.
@@ -233,9 +237,9 @@ impl Changes {
         let spans = self
             .spans()
             .filter(|(_, it)| (it.from..=it.to).contains(&time));
-        // Of two followers, one may have had an outage.
-        if let Some((place, _)) = spans.min_by_key(|(_, it)| it.to - it.from) {
-            return Ok(Some(place));
+        // If two followers cover the time, prefer the shorter span, because the other follower may have had an outage.
+        if let Some((index, _)) = spans.min_by_key(|(_, it)| it.to - it.from) {
+            return Ok(Some(index));
         }
         let (Some(oldest), Some(newest)) = (self.nodes.first(), self.nodes.last()) else {
             return Ok(None);
@@ -246,7 +250,7 @@ impl Changes {
         if time < oldest.file.until || snapshot.is_some_and(is_outside) {
             return Ok(None);
         }
-        // A backup that the store does not return is no proof of a gap.
+        // If the store failed to return the last backup, report that error, because it is no proof of a gap.
         let last = self.backups.iter().rfind(|it| it.name.is_until(Some(at)));
         if let Some(error) = last.and_then(|it| it.failure.clone()) {
             return Err(error);
@@ -274,7 +278,7 @@ impl Changes {
     fn file_with_revision(&self, revision: i64) -> Result<usize> {
         let has_it = |it: &Period| (it.first_revision..=it.last_revision).contains(&revision);
         let found = Vec::from_iter(self.spans().filter(|(_, it)| has_it(it)));
-        let Some(&(place, last)) = found.last() else {
+        let Some(&(index, last)) = found.last() else {
             let ends = self
                 .spans()
                 .filter(|(_, it)| it.first_revision <= it.last_revision);
@@ -289,14 +293,14 @@ impl Changes {
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
             return Err(self.gap(message, flags));
         };
-        // Followers of one history have a common file, or receive a revision at the same time.
-        let root = |place| std::iter::successors(Some(place), |it| self.node(*it)?.parent).last();
-        let is_other = |(at, it): &&(usize, Period)| it.to < last.from && root(*at) != root(place);
+        // Followers of one history share a file or receive the revision at the same time. Otherwise the revision is ambiguous.
+        let root = |index| std::iter::successors(Some(index), |it| self.node(*it)?.parent).last();
+        let is_other = |(at, it): &&(usize, Period)| it.to < last.from && root(*at) != root(index);
         let Some(other) = found.iter().find(is_other) else {
-            return Ok(place);
+            return Ok(index);
         };
-        let choices = [other, &(place, last)].map(|(place, span)| {
-            let id = self.node(*place).map_or(0, |it| it.file.id);
+        let choices = [other, &(index, last)].map(|(index, span)| {
+            let id = self.node(*index).map_or(0, |it| it.file.id);
             format!(
                 "--last-file {id:016x} selects that of {}",
                 date_and_time(span.to / 1000)
@@ -322,14 +326,14 @@ impl Changes {
     }
 }
 
-/// Whether a snapshot has a late revision, and was started in a whole second of its outage.
+/// Whether a snapshot contains the late revision, and was started in a second that lies entirely within the outage.
 fn is_in_outage(snapshot: &Backup, late: &ReceivedRevision) -> bool {
     let start = snapshot.name.time.as_millisecond();
     snapshot.revision >= Some(late.revision) && late.late_since < start && start + 1000 <= late.time
 }
 
 impl Route {
-    /// `next` is the first revision that [`Route::is_beyond`] the target.
+    /// The follower outage that contains the target's time, if any. `next` is the first revision beyond the target.
     pub(super) fn outage(&self, next: &ReceivedRevision) -> Option<Outage> {
         let at = self.target.at?;
         if !(1..at.saturating_mul(1000)).contains(&next.late_since) {
@@ -371,7 +375,7 @@ impl Route {
         )
     }
 
-    /// Adds to the error of a damaged file how to get `revision`, the last one before it.
+    /// Adds a hint to a damaged file's error: how to restore `revision`, the last one before that file.
     pub(super) fn name_last_state(&self, error: Error, revision: i64) -> Error {
         if error.kind() != Kind::Unhealthy {
             return error;

@@ -10,7 +10,7 @@ use super::name::{RECEIVED_LATE, UNCONFIRMED};
 use super::{Changes, Period};
 
 const DEFAULT_LAG: Duration = Duration::from_secs(600);
-/// In seconds. Clocks that differ by less are right.
+/// Clock skew up to this many seconds is not reported.
 const CLOCK_TOLERANCE: u64 = 5;
 
 /// Why the state of a time is not exact.
@@ -29,7 +29,7 @@ pub struct ChangeStatus {
     pub periods: Vec<Period>,
     /// The times whose states are not exact: the first and the last Unix second, and the cause.
     pub inexact: Vec<(i64, i64, Doubt)>,
-    /// The time until the end of the last period, if that is in the future. A stopped follower is not noticed until then.
+    /// How far the end of the last period is in the future, if it is. A stopped follower goes unnoticed for that long.
     pub ahead: Option<Duration>,
     /// Seconds since the end of the last period.
     pub lag: Option<u64>,
@@ -41,7 +41,7 @@ pub struct ChangeStatus {
 }
 
 impl Changes {
-    /// None without changes, unless `max_lag` demands them. `now` is a Unix second.
+    /// Evaluates the changes at Unix second `now`. Returns `None` if there are none and `max_lag` does not require any.
     pub fn status(&self, now: i64, max_lag: Option<Duration>) -> Option<ChangeStatus> {
         if self.is_empty() && max_lag.is_none() {
             return None;

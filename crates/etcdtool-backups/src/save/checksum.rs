@@ -67,9 +67,9 @@ impl Checksum {
 mod tests {
     use super::*;
 
-    fn verify(bytes: &[u8], piece: usize) -> Result<[u8; LENGTH], Damage> {
+    fn verify(bytes: &[u8], chunk: usize) -> Result<[u8; LENGTH], Damage> {
         let mut checksum = Checksum::default();
-        bytes.chunks(piece).for_each(|piece| checksum.add(piece));
+        bytes.chunks(chunk).for_each(|chunk| checksum.add(chunk));
         checksum.verify()
     }
 
@@ -78,14 +78,14 @@ mod tests {
         let mut bytes: Vec<u8> = (0..4096).map(|place| (place % 251) as u8).collect();
         let sum = digest::digest(&SHA256, &bytes);
         bytes.extend_from_slice(sum.as_ref());
-        for piece in [1, 7, 31, 32, 33, 4096, 4127, 4128, 10_000] {
-            assert!(verify(&bytes, piece).is_ok_and(|sum| bytes.ends_with(&sum)));
+        for chunk in [1, 7, 31, 32, 33, 4096, 4127, 4128, 10_000] {
+            assert!(verify(&bytes, chunk).is_ok_and(|sum| bytes.ends_with(&sum)));
             for size in [0, 31, 32, 512, 4096, 4127] {
-                assert_eq!(verify(&bytes[..size], piece), Err(Damage::NoChecksum));
+                assert_eq!(verify(&bytes[..size], chunk), Err(Damage::NoChecksum));
             }
             // The size of a complete snapshot.
             let cut = &bytes[..512 * 3 + 32];
-            assert_eq!(verify(cut, piece), Err(Damage::WrongChecksum));
+            assert_eq!(verify(cut, chunk), Err(Damage::WrongChecksum));
         }
     }
 }

@@ -37,12 +37,13 @@ impl Destination {
     }
 }
 
-/// The size and the last bytes of what was written. In every form, the last bytes include a checksum.
+/// The size and the last bytes of the written file. The last bytes include a checksum, whether it is plain, compressed or
+/// encrypted.
 #[derive(Clone, Debug, Default)]
 pub struct Stored {
     pub size: u64,
     pub end: Vec<u8>,
-    /// Of the bytes before `end`. Only the writer of a compressed or encrypted file knows it.
+    /// The SHA-256 of the bytes before `end`. Set only when a compressed or encrypted file was just written.
     pub sha256: Vec<u8>,
 }
 
@@ -60,7 +61,7 @@ impl Stored {
 /// The checks of a snapshot while it is transferred.
 #[derive(Clone, Copy, Debug)]
 pub enum Check<'a> {
-    /// That shows only that the snapshot is the member's database, which can be damaged itself.
+    /// Verifies only the checksum. That proves an intact transfer, but the member's database may itself be damaged.
     Checksum,
     /// Checks every page, too, and fills a copy of the samples. An error names the endpoint.
     Pages(&'a Endpoint, &'a Samples),
@@ -75,12 +76,12 @@ pub struct Encoded {
     pub content: Option<(i64, Samples)>,
 }
 
-/// All that each byte passes through.
+/// The processing stages that each byte of the snapshot passes through.
 struct Stages {
     checksum: Checksum,
     pages: Option<(StreamCheck, Samples)>,
     encoder: Encoder,
-    /// None for a plain file, whose checksum is that of the snapshot.
+    /// The checksum of the encoded file; `None` for a plain file, because that is the snapshot's own checksum.
     of_file: Option<Checksum>,
 }
 
@@ -156,7 +157,7 @@ pub async fn encode(
     })
 }
 
-/// The error for a snapshot that has arrived unchanged, and has damaged pages.
+/// The error for a snapshot that was transferred intact but has damaged pages.
 pub fn damaged_database(member: &Endpoint, damage: &Damage) -> Error {
     let message = format!("the database of {} is damaged", member.as_str());
     Error::new(Kind::Unhealthy, message)
@@ -167,14 +168,14 @@ pub fn damaged_database(member: &Endpoint, damage: &Damage) -> Error {
         ))
 }
 
-/// Empty after the end.
+/// Collects the next batch of chunks; empty at the end of the stream.
 async fn next_batch(stream: &mut Stream) -> Result<Vec<Bytes>> {
     let (mut batch, mut size) = (Vec::new(), 0);
     while size < BATCH
-        && let Some((piece, _)) = stream.next().await?
+        && let Some((chunk, _)) = stream.next().await?
     {
-        size += piece.len();
-        batch.push(piece);
+        size += chunk.len();
+        batch.push(chunk);
     }
     Ok(batch)
 }

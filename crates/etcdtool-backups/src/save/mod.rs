@@ -30,7 +30,7 @@ pub struct Fetched {
     pub version: String,
 }
 
-/// Fetches a snapshot and passes each piece to `write`, with the checksum at the end.
+/// Fetches a snapshot and passes each chunk to `write`, with the checksum at the end.
 pub async fn copy(
     connection: &Connection,
     reporter: &Reporter,
@@ -38,9 +38,9 @@ pub async fn copy(
 ) -> Result<Fetched> {
     let mut stream = Stream::open(connection, reporter).await?;
     let mut checksum = Checksum::default();
-    while let Some((piece, _)) = stream.next().await? {
-        write(&piece).await?;
-        checksum.add(&piece);
+    while let Some((chunk, _)) = stream.next().await? {
+        write(&chunk).await?;
+        checksum.add(&chunk);
     }
     stream.finish(checksum)
 }
@@ -50,12 +50,12 @@ pub async fn save(connection: &Connection, reporter: &Reporter, draft: &Draft) -
     let mut stream = Stream::open(connection, reporter).await?;
     let mut writer = Writer::start(draft)?;
     let mut is_reserved = false;
-    while let Some((piece, total)) = stream.next().await? {
+    while let Some((chunk, total)) = stream.next().await? {
         if !is_reserved {
             draft.reserve(total)?;
             is_reserved = true;
         }
-        if !writer.add(piece).await {
+        if !writer.add(chunk).await {
             break;
         }
     }
@@ -63,7 +63,7 @@ pub async fn save(connection: &Connection, reporter: &Reporter, draft: &Draft) -
 }
 
 struct Stream {
-    pieces: Streaming<SnapshotPiece>,
+    chunks: Streaming<SnapshotPiece>,
     reporter: Reporter,
     progress: Option<Progress>,
     version: String,
@@ -72,26 +72,26 @@ struct Stream {
 impl Stream {
     async fn open(connection: &Connection, reporter: &Reporter) -> Result<Self> {
         Ok(Self {
-            pieces: maintenance::snapshot(connection).await?,
+            chunks: maintenance::snapshot(connection).await?,
             reporter: reporter.clone(),
             progress: None,
             version: String::new(),
         })
     }
 
-    /// Returns the next piece, and the number of bytes from its start to the end of the snapshot.
+    /// Returns the next chunk, and the number of bytes from its start to the end of the snapshot.
     async fn next(&mut self) -> Result<Option<(Bytes, u64)>> {
-        let Some(piece) = self.pieces.message().await? else {
+        let Some(chunk) = self.chunks.message().await? else {
             return Ok(None);
         };
-        let length = piece.blob.len() as u64;
-        let total = piece.remaining_bytes.saturating_add(length);
+        let length = chunk.blob.len() as u64;
+        let total = chunk.remaining_bytes.saturating_add(length);
         let reporter = &self.reporter;
         self.progress
             .get_or_insert_with(|| reporter.progress("saving", Some(total), Unit::Bytes))
             .advance(length);
-        self.version = piece.version;
-        Ok(Some((piece.blob, total)))
+        self.version = chunk.version;
+        Ok(Some((chunk.blob, total)))
     }
 
     fn finish(self, checksum: Checksum) -> Result<Fetched> {
@@ -122,8 +122,7 @@ fn damaged(damage: Damage, size: u64) -> Error {
         .etcdctl_message(etcdctl_message)
 }
 
-/// A member may be this many log entries behind the others and still count as up to date: they are not queried at the
-/// same moment.
+/// How many log entries a member may lag and still count as up to date, because members are not queried at the same moment.
 const NEAR: u64 = 1000;
 
 /// Chooses the member to take a snapshot from: one with a leader that is up to date, preferably a follower, which the

@@ -1,7 +1,7 @@
 //! Lets a member send its snapshot at its own speed to a slower receiver.
 //!
-//! An open snapshot delays a defragmentation of the member, and all requests wait for that. So bytes that the receiver has not
-//! taken yet wait in a temporary file. They are encrypted there, with a key that only this process has.
+//! An open snapshot blocks a defragmentation of the member, which in turn blocks all requests. So bytes that the receiver has not
+//! read yet are buffered in a temporary file, encrypted with a key that only this process has.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
@@ -12,10 +12,10 @@ use etcdtool_client::base::error::{Error, Result, system_reason};
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 
-/// The number of pieces that wait in memory. Each has about half a MiB.
+/// The number of chunks that wait in memory. Each has about half a MiB.
 const IN_MEMORY: usize = 16;
 
-/// Takes the pieces of a snapshot.
+/// Buffers the chunks of a snapshot in memory, and then in a temporary file.
 pub struct Spool {
     queue: mpsc::UnboundedSender<Waiting>,
     memory: Arc<Semaphore>,
@@ -31,7 +31,7 @@ enum Waiting {
     InFile(Arc<SpoolFile>, u64, usize),
 }
 
-/// Runs `fetch`, and passes its pieces to `write` in their order. The failure of either one ends both.
+/// Runs `fetch`, and passes its chunks to `write` in their order. The failure of either one ends both.
 pub async fn spooled<T>(
     reporter: &Reporter,
     fetch: impl AsyncFnOnce(&mut Spool) -> Result<T>,
@@ -48,14 +48,14 @@ pub async fn spooled<T>(
     // The end of `fetch` drops the spool, which ends the queue.
     let fetching = Box::pin(async move { fetch(&mut spool).await });
     let writing = Box::pin(async {
-        while let Some(piece) = waiting.recv().await {
-            match piece {
+        while let Some(chunk) = waiting.recv().await {
+            match chunk {
                 Waiting::InMemory(bytes, _permit) => write(&bytes).await?,
                 Waiting::InFile(file, position, length) => {
                     write(&file.read(position, length).map_err(unreadable)?).await?;
                 }
             }
-            // A fast receiver never waits, and would keep the member waiting.
+            // Yield, because a receiver that never blocks would otherwise starve `fetch` and keep the member waiting.
             tokio::task::yield_now().await;
         }
         Ok(())
@@ -64,11 +64,11 @@ pub async fn spooled<T>(
 }
 
 impl Spool {
-    /// Waits only if both the memory and the temporary file are full.
+    /// Queues a chunk. Waits only if both the memory and the temporary file are full.
     pub async fn add(&mut self, bytes: &[u8]) -> Result<()> {
         let is_full = self.memory.available_permits() == 0;
-        let piece = match (is_full && self.has_room).then(|| self.put_in_file(bytes)) {
-            Some(Ok(piece)) => piece,
+        let chunk = match (is_full && self.has_room).then(|| self.put_in_file(bytes)) {
+            Some(Ok(chunk)) => chunk,
             failed => {
                 if let Some(Err(error)) = failed {
                     self.give_up_file(&error);
@@ -77,8 +77,8 @@ impl Spool {
                 Waiting::InMemory(bytes.to_vec(), permit.map_err(anyhow::Error::from)?)
             }
         };
-        // If the receiver has failed, its error is the result.
-        let _ = self.queue.send(piece);
+        // Sending fails only if the receiver has failed, and `spooled` returns that error.
+        let _ = self.queue.send(chunk);
         Ok(())
     }
 
@@ -92,7 +92,7 @@ impl Spool {
     }
 
     fn give_up_file(&mut self, error: &io::Error) {
-        // The file is freed as soon as its pieces have been taken.
+        // The file is freed as soon as its chunks have been taken.
         (self.has_room, self.file) = (false, None);
         self.reporter.warn(&format!(
             "cannot keep the snapshot in {}: {}; so the member sends at the speed of the receiver, and a defragmentation meanwhile would block the member; TMPDIR names another directory",
@@ -145,7 +145,7 @@ impl SpoolFile {
     }
 }
 
-/// No two pieces have the same position.
+/// Derives a nonce from a chunk's file position, which is unique.
 fn nonce(position: u64) -> Nonce {
     let mut nonce = [0; NONCE_LEN];
     nonce
@@ -155,7 +155,8 @@ fn nonce(position: u64) -> Nonce {
     Nonce::assume_unique_for_key(nonce)
 }
 
-/// Leaves a tenth of the file system free, or 1 GiB if that is less: the member may have its data there, too.
+/// Fails if the free space is below a tenth of the file system or 1 GiB, whichever is less, because the member's data may be on
+/// the same disk.
 #[cfg(unix)]
 pub fn check_room(file: &File) -> io::Result<()> {
     let disk = rustix::fs::fstatvfs(file)?;

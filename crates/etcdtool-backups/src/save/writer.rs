@@ -11,7 +11,7 @@ use tokio::sync::mpsc;
 
 use super::checksum::Checksum;
 
-/// Bytes that are passed to the thread at once: etcd's pieces are small, and switching threads for each is slow.
+/// Bytes that are passed to the thread at once: etcd's chunks are small, and switching threads for each is slow.
 pub(super) const BATCH: usize = 512 << 10;
 /// Batches that wait to be written.
 const WAITING: usize = 2;
@@ -39,10 +39,10 @@ impl<'a> Writer<'a> {
         })
     }
 
-    /// Returns false if the thread has failed; `finish` returns its error.
-    pub(super) async fn add(&mut self, piece: Bytes) -> bool {
-        self.size += piece.len();
-        self.batch.push(piece);
+    /// Queues a chunk. Returns false if the writer thread has failed; `finish` then returns its error.
+    pub(super) async fn add(&mut self, chunk: Bytes) -> bool {
+        self.size += chunk.len();
+        self.batch.push(chunk);
         if self.size < BATCH {
             return true;
         }
@@ -54,7 +54,7 @@ impl<'a> Writer<'a> {
     }
 
     pub(super) async fn finish(self) -> Result<Checksum> {
-        // If the thread has failed, it returns the error.
+        // Sending fails only if the thread has failed, and its error is returned below.
         let _ = self.batches.send(self.batch).await;
         drop(self.batches);
         match self.thread.await {
@@ -71,9 +71,9 @@ fn write(mut file: File, mut batches: mpsc::Receiver<Vec<Bytes>>) -> io::Result<
     let mut synced = 0;
     let mut syncing = None;
     while let Some(batch) = batches.blocking_recv() {
-        for piece in batch {
-            file.write_all(&piece)?;
-            checksum.add(&piece);
+        for chunk in batch {
+            file.write_all(&chunk)?;
+            checksum.add(&chunk);
         }
         if checksum.size() - synced >= SYNC {
             synced = checksum.size();
@@ -86,7 +86,7 @@ fn write(mut file: File, mut batches: mpsc::Receiver<Vec<Bytes>>) -> io::Result<
     Ok(checksum)
 }
 
-/// Each error of a sync is reported only once, so it must not be lost.
+/// Waits for a background sync and returns its error, because a later sync would not report that error again.
 fn wait(syncing: Option<JoinHandle<io::Result<()>>>) -> io::Result<()> {
     let synced = syncing.map_or(Ok(Ok(())), JoinHandle::join);
     synced.unwrap_or_else(|_| Err(io::Error::other("the thread has panicked")))

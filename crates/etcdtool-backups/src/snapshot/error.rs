@@ -21,7 +21,7 @@ pub fn cannot_read(path: &Path, error: &io::Error) -> Error {
     }
 }
 
-/// The last snapshot by name in a directory without the missing `database` of a member: perhaps one with backups.
+/// Suggests the last `.db` file by name when a directory has no member `database`, because it may be a backup directory.
 fn newest_snapshot(database: &Path) -> Option<PathBuf> {
     let directory = database.ancestors().nth(3)?;
     if !database.ends_with("member/snap/db") || database.exists() {

@@ -5,10 +5,10 @@ use base64::engine::general_purpose::STANDARD;
 use etcdtool_client::base::files::{Compression, EXPORT_START, is_encrypted};
 use etcdtool_client::base::{Message, Suggestion, message, printable, shell_word};
 
-/// bbolt's number in the first page.
+/// bbolt's magic number, in the first page.
 const MAGIC: u32 = 0xED0C_DAED;
 
-/// How files begin that can contain a snapshot, what they are, and what to do with them.
+/// File formats that can contain a snapshot: their first bytes, a description, and how to get at the snapshot.
 const CONTAINERS: &[(&[u8], &str, Remedy)] = &[
     (
         b"SQLite format 3\0",
@@ -53,7 +53,7 @@ pub(super) enum Remedy {
 }
 
 impl Remedy {
-    /// `file` is `None` for standard input.
+    /// The hint for this remedy. `file` is `None` for standard input.
     pub(super) fn hint(self, file: Option<&str>) -> Message {
         match self {
             Self::Text(text) => text.into(),
@@ -124,7 +124,7 @@ pub(super) fn kind_of(start: &[u8]) -> Option<(String, Remedy)> {
     if start.starts_with(EXPORT_START) {
         return Some(("an export of keys".to_owned(), Remedy::Import));
     }
-    // The last character can be incomplete.
+    // Accept invalid UTF-8 at the very end, because the sample can stop in the middle of a character.
     let chunk = start.utf8_chunks().next()?;
     let is_text = chunk.valid().len() + chunk.invalid().len() == start.len();
     let text = chunk.valid().trim_start_matches('\u{feff}').trim_start();

@@ -20,25 +20,25 @@ use etcdtool_client::base::{Reporter, Suggestion, Unit, message};
 
 use crate::{Address, Storage};
 
-/// How often a file that changes is read.
+/// How many times to try reading a file that keeps changing.
 const ATTEMPTS: usize = 5;
 
-/// A snapshot, or the database of a member. It is opened at the first use, and only once: a pipe has its content only once,
-/// and unpacking takes long.
+/// A snapshot, or a member's database. It is opened lazily and only once, because a pipe can be read only once and unpacking is
+/// slow.
 pub struct Snapshot {
     address: Address,
     /// The size that an object is known to have.
     size: Option<u64>,
     storage: Storage,
     opened: OnceLock<Result<Arc<MappedFile>>>,
-    /// The first result, and the time of the file's last change before it.
+    /// The cached checksum result, with the file's change time when it was computed.
     checksum: OnceLock<(SystemTime, Checksum)>,
 }
 
 /// Which damage a read finds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verify {
-    /// Also a changed value, if the file has a checksum. That reads the whole file.
+    /// Also verifies the checksum if the file has one, which detects changed values but reads the whole file.
     Checksum,
     /// Only damage in the structure of the pages that are read.
     PagesRead,
@@ -55,7 +55,7 @@ pub struct Inspected<T> {
     /// The name of the file, for messages.
     pub path: PathBuf,
     pub file: Arc<MappedFile>,
-    /// Missing if it was not verified.
+    /// `Checksum::Missing` if the checksum was not verified.
     pub checksum: Checksum,
     /// The first damage, if there is any. Damage inside of values is detected only by the checksum.
     pub content: std::result::Result<T, Damage>,
@@ -66,7 +66,7 @@ impl<T> Inspected<T> {
         self.content.is_ok() && self.checksum != Checksum::Wrong
     }
 
-    /// Fails for damage.
+    /// Returns the file and the content, or an error if there is any damage.
     pub fn sound(self) -> Result<(Arc<MappedFile>, T)> {
         match (self.content, self.checksum) {
             (Err(damage), _) => Err(damaged(&self.path, &damage.to_string())),
@@ -77,7 +77,7 @@ impl<T> Inspected<T> {
 }
 
 impl Snapshot {
-    /// Nothing is read yet. The address can be a member's data directory.
+    /// Creates a handle without reading anything. The address can be a member's data directory.
     pub fn new(address: &Address, storage: &Storage) -> Self {
         Self {
             address: address.database(),
@@ -129,7 +129,8 @@ impl Snapshot {
         }
     }
 
-    /// A command can read several ranges, and the checksum takes longer than each of these reads.
+    /// Verifies the checksum, and caches the result while the file is unchanged: a command can read several ranges, and the
+    /// checksum takes longer than each read.
     fn checksum(&self, file: &MappedFile) -> Checksum {
         if let Some(now) = file.changed_at().ok().filter(|_| !file.is_in_use()) {
             let (then, checksum) = *self.checksum.get_or_init(|| (now, Checksum::verify(file)));
@@ -140,7 +141,7 @@ impl Snapshot {
         Checksum::verify(file)
     }
 
-    /// Fails for damage, and if a running etcd changes the file faster than it can be read.
+    /// Runs `read` on the database. Fails if the file is damaged, or if a running etcd changes it faster than it can be read.
     pub fn read<T: Send>(&self, verify: Verify, read: impl ReadBackend<T>) -> Result<T> {
         Ok(self.inspect(verify, read)?.sound()?.1)
     }
@@ -225,7 +226,7 @@ pub fn summarize(
     summarize_with(backend, reporter, |_| ())
 }
 
-/// The same, and calls `on_record` with each change of a key.
+/// Like [`summarize`], and calls `on_record` with each change of a key.
 pub fn summarize_with(
     backend: &Backend<'_>,
     reporter: &Reporter,

@@ -1,4 +1,4 @@
-//! Opens snapshots as people have them: also compressed or encrypted, from a pipe, or from an object store.
+//! Opens a snapshot from a file, a pipe or an object store, and decrypts and decompresses it if needed.
 
 use std::borrow::Cow;
 use std::fs::File;
@@ -17,14 +17,14 @@ use super::kind::{can_be_database, container_of, is_database, kind_of};
 use crate::store::{Bucket, Download};
 use crate::{Address, Storage};
 
-/// The number of bytes by which other kinds of files are detected.
+/// How many leading bytes are read to detect the file type.
 const SAMPLE: usize = 512;
 const BUFFER: usize = 1 << 20;
 const CANNOT_DECRYPT: &str = "cannot decrypt";
 
 type Input<'r> = Box<dyn BufRead + Send + 'r>;
 
-/// What a file is by its first bytes.
+/// A file's type, detected from its first bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Content {
     /// A database, perhaps a compressed one.
@@ -54,7 +54,7 @@ impl Content {
     }
 
     pub fn of_file(path: &Path) -> Result<Self> {
-        // Reading a pipe would lose its start.
+        // Do not sample a pipe, because that would consume its first bytes.
         if !path.is_file() {
             return Ok(Self::Other);
         }
@@ -62,13 +62,14 @@ impl Content {
         Ok(Self::of(file))
     }
 
-    /// Encrypted content counts as a snapshot if there is a key.
+    /// Whether this is a snapshot. Encrypted content counts as one if an identity file was given.
     pub fn is_snapshot(self, storage: &Storage) -> bool {
         self == Self::Snapshot || self == Self::Encrypted && storage.identity_file().is_some()
     }
 }
 
-/// Whether a command that also reads text has to read this as a snapshot. Objects can be nothing else.
+/// Whether a command that accepts both text and snapshots should read this address as a snapshot. Objects always count as
+/// snapshots.
 pub fn is_snapshot(address: &Address, storage: &Storage) -> bool {
     match address.database() {
         Address::Object(_) => true,
@@ -88,7 +89,7 @@ pub fn open(address: &Address, size: Option<u64>, storage: &Storage) -> Result<M
 /// Like [`open`], but accepts the first part of a compressed file that is incomplete.
 pub fn open_damaged(address: &Address, storage: &Storage) -> Result<MappedFile> {
     let (file, error) = open_start(address, None, storage).map_err(|error| match error.kind() {
-        // The usual hint leads here.
+        // Replace the usual hint, because it suggests the salvage command that is already running.
         Kind::Unhealthy => error.hint("use another snapshot"),
         _ => error,
     })?;
@@ -100,7 +101,7 @@ pub fn open_damaged(address: &Address, storage: &Storage) -> Result<MappedFile> 
     Ok(file)
 }
 
-/// Returns the error after which nothing more can be decompressed, if there is one.
+/// Opens as much of the file as can be decoded. Also returns the error that stopped the decoding, if any.
 fn open_start(
     address: &Address,
     size: Option<u64>,
@@ -117,7 +118,8 @@ fn open_start(
         return unpack(path, stdin, None, storage);
     }
     if let Some(object) = storage.bucket(address)? {
-        // As for a file. Exit code 4 would mean that the snapshot lacks a key.
+        // Report a missing object as a usage error, like a missing file, because exit code 4 means that a key is not in the
+        // snapshot.
         let download = download(&object, address, storage);
         let mut download = download.map_err(|error| match error.kind() {
             Kind::NotFound => Error::usage(error.message()).because(&error),
@@ -144,7 +146,7 @@ fn open_start(
     Ok((MappedFile::of(file).map_err(unreadable)?, None))
 }
 
-/// The object, or else the snapshot of the backup with its name.
+/// Downloads the object. If it is missing and the address is a backup name, downloads that backup's snapshot.
 fn download(object: &Bucket, address: &Address, storage: &Storage) -> Result<Download> {
     let is_missing =
         |it: &Result<Download>| it.as_ref().is_err_and(|it| it.kind() == Kind::NotFound);
@@ -160,7 +162,7 @@ fn download(object: &Bucket, address: &Address, storage: &Storage) -> Result<Dow
     exact
 }
 
-/// Fails if the store sends something else than the object that it has listed.
+/// Fails if the download's size differs from the listed size, which means that the store is sending something else.
 pub fn check_size(address: &Address, sent: u64, listed: u64) -> Result<()> {
     if sent == listed {
         return Ok(());
@@ -224,13 +226,13 @@ fn unpack(
 fn start_of<'r>(input: impl BufRead + Send + 'r) -> io::Result<(Vec<u8>, Input<'r>)> {
     let (start, mut input) = peek(input, SAMPLE)?;
     if start.is_empty() {
-        // Fails unless the content is really empty.
+        // Read again to surface a read error, because an empty sample does not prove that the content is empty.
         input.fill_buf()?;
     }
     Ok((start, Box::new(input)))
 }
 
-/// Whether no key was given, or none that fits. A changed header of the file has the same effect.
+/// Whether the error means that no key was given or none matches. A damaged file header causes the same error.
 pub(crate) fn lacks_key(error: &Error) -> bool {
     error.message().starts_with(CANNOT_DECRYPT)
 }
@@ -263,7 +265,7 @@ fn undecodable(path: &Path, error: &io::Error) -> Error {
     }
 }
 
-/// The error for a file that can contain an intact snapshot.
+/// The error for a file in an unsupported format, which may still contain an intact snapshot.
 fn unsupported(path: &Path) -> Error {
     Error::failed(format!("{} has an unsupported format", name_of(path)))
 }

@@ -47,7 +47,8 @@ pub(super) fn has_credentials(settings: &StoreSettings) -> Result<bool> {
         || is_metadata_service_on(settings)?)
 }
 
-/// Without a complete source of credentials, the builder would ask the metadata service.
+/// A builder with the first configured source of credentials. Fails if there is no complete source, because the builder would
+/// otherwise silently query the metadata service.
 pub(super) fn with_credentials(
     settings: &StoreSettings,
     region: &str,

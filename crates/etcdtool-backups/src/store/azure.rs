@@ -63,7 +63,7 @@ const CLIENT_ID: &str = "AZURE_CLIENT_ID";
 const TENANT_ID: &str = "AZURE_TENANT_ID";
 const AUTHORITY: &str = "AZURE_AUTHORITY_HOST";
 
-/// `object_store` panics if a SAS makes the URL too long.
+/// The maximum length of a SAS, because `object_store` panics if the URL gets too long.
 const MAX_SAS: usize = 8192;
 
 struct Azure {
@@ -93,7 +93,7 @@ impl Azure {
         let credential = self.store.credentials().get_credential().await?;
         AzureAuthorizer::new(&credential, &self.account).try_authorize(&mut request)?;
         let response = self.http.call(request).await.map_err(wrap)?;
-        // Another status of success is that of a proxy, such as its page for a log-in.
+        // Azure confirms a write with 201, so any other success status comes from a proxy, such as its login page.
         if is_write && response.status() != StatusCode::CREATED {
             let error = unusable("it does not confirm the write");
             return Err(wrap(error.hint(DIALECT.address_hint)));
@@ -125,7 +125,8 @@ impl Client for Azure {
         number: usize,
         bytes: Vec<u8>,
     ) -> object_store::Result<PartId> {
-        // All blocks of a blob need IDs of one length, also those that an earlier release has left: 32.
+        // Keep block IDs 32 characters long, because all blocks of a blob need the same ID length, including blocks left by an
+        // earlier release.
         let content_id = format!("{id}{number:08x}");
         let query = form_urlencoded::Serializer::new(String::new())
             .extend_pairs([
@@ -138,12 +139,12 @@ impl Client for Azure {
         Ok(PartId { content_id })
     }
 
-    /// Blocks need no upload to belong to. The ID only keeps those of two jobs apart.
+    /// Sends no request, because Azure blocks belong to no upload. The ID only keeps the blocks of two jobs apart.
     async fn start_upload(&self, _: &Key, mark: &str) -> object_store::Result<String> {
         Ok(mark.chars().rev().take(24).collect())
     }
 
-    /// The call of `object_store` has no condition, and the signature must include it.
+    /// Builds the request by hand, because `object_store` cannot add the condition, which must be part of the signature.
     async fn complete_upload(&self, key: &Key, upload: Completion) -> object_store::Result<()> {
         let mut request = self.request(Method::PUT, key, Some("comp=blocklist"));
         request = request.header(format!("x-ms-meta-{MARK}"), upload.mark);
@@ -159,7 +160,7 @@ impl Client for Azure {
             .await
     }
 
-    /// `object_store` sends a batch, whose response hides the reason of a failure.
+    /// Sends a plain DELETE, because `object_store` would send a batch, whose response hides the reason for a failure.
     async fn remove(&self, key: &Key) -> object_store::Result<()> {
         let request = self.request(Method::DELETE, key, None);
         self.send(request, Vec::new()).await
@@ -178,7 +179,7 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
     };
     let has_key = KEY.iter().any(|name| settings.get(name).is_some());
     let endpoint = match (settings.url(&ENDPOINT)?, &account) {
-        // A signature with a key includes the account.
+        // A key needs the account name even with an endpoint, because the signature includes it.
         (Some(_), None) if has_key => return Err(no_account()),
         (Some(endpoint), _) => endpoint,
         (None, Some(account)) => {
@@ -212,7 +213,7 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
     }))
 }
 
-/// Each field of a connection string takes precedence over the variables for its setting.
+/// Applies the connection string to the settings. Its fields take precedence over the corresponding variables.
 fn with_connection_string(original: &StoreSettings) -> Result<StoreSettings> {
     let mut settings = original.clone();
     let Some(text) = original.get(CONNECTION_STRING) else {
@@ -231,7 +232,7 @@ fn with_connection_string(original: &StoreSettings) -> Result<StoreSettings> {
         };
         has_field = true;
         let source = format!("{field} in {CONNECTION_STRING}");
-        // A key in a variable would be chosen before this SAS.
+        // Clear the key variables, because a key would otherwise take precedence over this SAS.
         if variables == SAS {
             for key in KEY {
                 settings.set(key, "", &source);
@@ -254,13 +255,14 @@ fn connection_field<'a>(text: &'a str, field: &str) -> Option<&'a str> {
     Some(value.trim()).filter(|it| !it.is_empty())
 }
 
-/// The Azure CLI prints values in quotes.
+/// Strips surrounding quotes, because the Azure CLI prints values in quotes.
 fn unquoted(text: &str) -> &str {
     let inside = |quote: char| text.strip_prefix(quote)?.strip_suffix(quote);
     inside('"').or_else(|| inside('\'')).unwrap_or(text)
 }
 
-/// Without a complete source of credentials, the builder would ask the metadata service.
+/// A builder with the first configured source of credentials. Fails if there is no complete source, because the builder would
+/// otherwise silently query the metadata service.
 fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
     let builder = Builder::new();
     let key = |text: &str| BASE64_STANDARD.decode(text).ok().map(|_| text.to_owned());
@@ -329,7 +331,7 @@ fn page_problem(page: &str) -> Option<&'static str> {
     if xml::root(page) != "EnumerationResults" {
         return Some("the response is not a listing of a container");
     }
-    // The last page has an empty marker.
+    // Even the last page has an empty `NextMarker`, so a page without one is incomplete.
     xml::element(page, "NextMarker")
         .is_none()
         .then_some("the listing is incomplete: the store sent no token for the next page")

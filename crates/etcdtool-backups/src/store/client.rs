@@ -11,13 +11,14 @@ use object_store::path::Path as Key;
 
 use super::http::Http;
 
-/// The metadata of an object that has the random mark of its upload. Azure allows no '-', and proxies drop names with '_'.
+/// The name of the metadata entry that identifies an object's upload. It has no separator, because Azure forbids '-' and proxies
+/// drop names with '_'.
 pub(super) const MARK: &str = "etcdtoolupload";
-/// Separates the label in a mark from its random part.
+/// Separates the label from the random part in that metadata value.
 pub(super) const LABEL_END: char = '.';
 
-/// The header of each write of data. The store compares it with the bytes that arrive. Azure has no other checksum by
-/// default, and rclone ignores the SHA-256 in the signature.
+/// The checksum header that is sent with every write, for the store to verify. It is needed because Azure has no other checksum
+/// by default, and rclone ignores the SHA-256 in the signature.
 pub(super) const CONTENT_MD5: &str = "content-md5";
 
 pub(super) fn content_md5(bytes: &[u8]) -> String {

@@ -21,9 +21,9 @@ type Sender = SendRequest<HttpRequestBody>;
 /// The failure of one attempt.
 pub(super) struct Failure {
     pub(super) error: Error,
-    /// Repeating is safe for all our requests: at worst, an empty upload is left.
+    /// Whether to retry. All our requests are safe to repeat: at worst, an empty upload is left behind.
     pub(super) is_transient: bool,
-    /// None without a response.
+    /// The HTTP status; `None` if there was no response.
     pub(super) status: Option<StatusCode>,
 }
 
@@ -54,13 +54,13 @@ pub(super) struct Connections {
     pub(super) dialect: &'static Dialect,
     pub(super) tls: Tls,
     pub(super) proxy: Option<Proxy>,
-    /// The limit for connecting, and for silence afterwards.
+    /// The timeout for connecting, and for inactivity afterwards.
     pub(super) timeout: Duration,
     /// The open connections with their origins.
     pub(super) pool: Mutex<Vec<(String, Sender)>>,
 }
 
-/// The part of a URL that errors name. The query can have a token.
+/// The scheme and host of a URL, for error messages. The rest is left out because the query can contain a token.
 pub(super) fn origin(uri: &Uri) -> String {
     let host = uri.authority().map_or("", |it| it.as_str());
     format!("{}://{host}", uri.scheme_str().unwrap_or_default())
@@ -99,8 +99,8 @@ impl Connections {
         let mut pool = self.pool();
         pool.retain(|(_, sender)| !sender.is_closed());
         let is_idle = |(own, sender): &(String, Sender)| own == origin && sender.is_ready();
-        let place = pool.iter().position(is_idle)?;
-        Some(pool.swap_remove(place).1)
+        let index = pool.iter().position(is_idle)?;
+        Some(pool.swap_remove(index).1)
     }
 
     fn pool(&self) -> MutexGuard<'_, Vec<(String, Sender)>> {
@@ -111,7 +111,7 @@ impl Connections {
         let socket = open_http_socket(uri, &self.tls, self.proxy.as_ref(), self.timeout).await;
         let socket = socket.map_err(|error| self.not_connected(origin, error))?;
         let mut builder = http1::Builder::new();
-        // Otherwise each connection copies a whole part into its buffer.
+        // Use vectored writes, because otherwise each connection copies a whole part into its buffer.
         builder.writev(true);
         let handshake = builder.handshake(TokioIo::new(socket)).await;
         let (sender, connection) = handshake.map_err(|error| Failure::lost(origin, &error))?;

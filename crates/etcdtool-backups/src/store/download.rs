@@ -15,14 +15,14 @@ use super::error::{explain, unusable, wrap};
 use super::http::Purpose;
 use super::retry::{LONG, Retries};
 
-type Pieces = BoxStream<'static, object_store::Result<Bytes>>;
+type Chunks = BoxStream<'static, object_store::Result<Bytes>>;
 
 pub struct Download {
     url: String,
     size: u64,
-    /// None after the end.
-    rest: Option<Pieces>,
-    piece: Bytes,
+    /// The remaining chunks; `None` after the end.
+    rest: Option<Chunks>,
+    chunk: Bytes,
     failure: Option<Error>,
 }
 
@@ -35,13 +35,13 @@ impl Download {
             object: object.meta.clone(),
             missing: object.range.clone(),
             retries: bucket.client.http().retries(LONG),
-            pieces: object.into_stream(),
+            chunks: object.into_stream(),
         };
         Ok(Self {
             url: bucket.url(),
             size,
             rest: Some(stream::try_unfold(transfer, Transfer::next).boxed()),
-            piece: Bytes::new(),
+            chunk: Bytes::new(),
             failure: None,
         })
     }
@@ -50,7 +50,8 @@ impl Download {
         self.size
     }
 
-    /// Fails if the transfer has failed. A decoder of the content would report that as damage.
+    /// Returns the transfer's error, if any. Call it after decoding, because a decoder would misreport a failed transfer as
+    /// damage.
     pub fn check(&self) -> Result<()> {
         self.failure.clone().map_or(Ok(()), Err)
     }
@@ -59,17 +60,17 @@ impl Download {
         let mut bytes = Vec::new();
         while self.rest.is_some() {
             self.fill()?;
-            bytes.extend_from_slice(&std::mem::take(&mut self.piece));
+            bytes.extend_from_slice(&std::mem::take(&mut self.chunk));
         }
         Ok(bytes)
     }
 
     fn fill(&mut self) -> Result<()> {
-        while self.piece.is_empty()
+        while self.chunk.is_empty()
             && let Some(mut rest) = self.rest.take()
         {
-            if let (Some(piece), rest) = wait(async move { (rest.next().await, rest) })? {
-                self.piece = piece.map_err(|error| explain("read", &self.url, &error))?;
+            if let (Some(chunk), rest) = wait(async move { (rest.next().await, rest) })? {
+                self.chunk = chunk.map_err(|error| explain("read", &self.url, &error))?;
                 self.rest = Some(rest);
             }
         }
@@ -83,7 +84,7 @@ impl Read for Download {
             self.failure = Some(error);
         }
         self.check().map_err(io::Error::other)?;
-        (&mut self.piece).reader().read(buffer)
+        (&mut self.chunk).reader().read(buffer)
     }
 }
 
@@ -92,23 +93,23 @@ struct Transfer {
     object: ObjectMeta,
     missing: Range<u64>,
     retries: Retries,
-    pieces: Pieces,
+    chunks: Chunks,
 }
 
 impl Transfer {
     async fn next(mut self) -> object_store::Result<Option<(Bytes, Self)>> {
         loop {
-            let error = match self.pieces.next().await {
+            let error = match self.chunks.next().await {
                 _ if self.missing.is_empty() => return Ok(None),
-                Some(Ok(piece)) => {
-                    self.missing.start = self.missing.start.saturating_add(piece.len() as u64);
+                Some(Ok(chunk)) => {
+                    self.missing.start = self.missing.start.saturating_add(chunk.len() as u64);
                     self.retries.reset();
-                    return Ok(Some((piece, self)));
+                    return Ok(Some((chunk, self)));
                 }
                 Some(Err(error)) => error,
                 None => wrap(unusable("the response ends before the object")),
             };
-            // Without an ETag, the rest could be that of another object.
+            // Resume only with an ETag, because otherwise the rest could come from a different object.
             let Some(delay) = self.object.e_tag.as_ref().and(self.retries.next_delay()) else {
                 return Err(error);
             };
@@ -119,7 +120,7 @@ impl Transfer {
                 let reason = "the object was replaced during the download";
                 return Err(wrap(unusable(reason)));
             }
-            self.pieces = rest.into_stream();
+            self.chunks = rest.into_stream();
         }
     }
 }

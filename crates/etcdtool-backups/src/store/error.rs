@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use super::xml;
 
-/// The error of an `action` such as "read".
+/// Converts an `object_store` error into ours. `action` is a verb such as "read".
 pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> Error {
     let chain = || {
         successors(Some(error as &(dyn StdError + 'static)), |it| {
@@ -19,7 +19,7 @@ pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> E
         })
     };
     let ours = chain().find_map(|it| it.downcast_ref::<Error>()).cloned();
-    // The outer errors of `object_store` have the URL, which can have a token.
+    // Use only the innermost error, because the outer ones contain the URL, which can contain a token.
     let ours = ours
         .unwrap_or_else(|| unusable(&chain().last().map_or(String::new(), |it| it.to_string())));
     let error = Error::new(ours.kind(), format!("cannot {action} {url}")).because(&ours);
@@ -36,7 +36,7 @@ pub fn is_archived(error: &Error) -> bool {
     reasons.any(|reason| codes.iter().any(|code| reason.starts_with(code)))
 }
 
-/// The error for a response that has no error itself.
+/// The error for a response that reports success but cannot be used.
 pub(super) fn unusable(reason: &str) -> Error {
     let error = Error::failed("the response of the object store is unusable");
     error.cause(Stage::ServerRefusal, None, first_words(reason))
@@ -89,7 +89,7 @@ impl Refusal {
             "BadDigest", "Md5Mismatch", "XAmzContentSHA256Mismatch",
         ];
         match self.status.as_u16() {
-            // Not implemented, and full.
+            // 501 (not implemented) and 507 (storage full) are permanent.
             501 | 507 => false,
             408 | 409 | 429 | 500.. => true,
             _ => codes.contains(&self.code.as_str()) || self.code.contains("Throttl"),

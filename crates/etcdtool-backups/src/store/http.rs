@@ -1,4 +1,4 @@
-//! Sends the requests of `object_store`: checks each response, and retries. Every failure leaves as an [`Error`] of ours.
+//! Sends the requests of `object_store`, checks each response, and retries. Every failure is returned as our own [`Error`].
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -53,7 +53,7 @@ impl From<Purpose> for Extensions {
     }
 }
 
-/// Turns off the retries of `object_store`, which count neither progress nor the codes in a response.
+/// Turns off the retries of `object_store`, because they consider neither progress nor the error code in a response.
 pub(super) fn no_retries() -> RetryConfig {
     RetryConfig {
         max_retries: 0,
@@ -85,7 +85,7 @@ impl HttpService for Http {
             let any = HeaderValue::from_static("*");
             conditional.headers_mut().insert(IF_NONE_MATCH, any);
             match self.send(&conditional).await {
-                // Some stores have no conditional writes.
+                // Some stores do not support conditional writes, so retry without the condition.
                 Err(Failure {
                     status: Some(StatusCode::BAD_REQUEST | StatusCode::NOT_IMPLEMENTED),
                     is_transient: false,
@@ -127,7 +127,7 @@ impl Http {
         loop {
             let failure = match self.attempt(request.clone(), purpose).await {
                 Err(failure) if failure.is_transient => failure,
-                // The store may discard an upload after a conflict.
+                // The store may discard an upload after a conflict, so report the earlier conflict instead of the 404.
                 Err(failure) if failure.status == Some(StatusCode::NOT_FOUND) => {
                     return Err(conflict.map_or(failure, Failure::permanent));
                 }
@@ -149,7 +149,7 @@ impl Http {
         let origin = origin(request.uri());
         let (mut head, body) = self.connections.send(request).await?.into_parts();
         if head.status.is_success() && matches!(purpose, Purpose::Download | Purpose::Resumption) {
-            // `rclone serve s3` sends a range with status 200.
+            // `rclone serve s3` sends a range with status 200, so correct the status.
             if head.headers.contains_key(CONTENT_RANGE) {
                 head.status = StatusCode::PARTIAL_CONTENT;
             }
@@ -160,7 +160,7 @@ impl Http {
         let body = body.map_err(|error| Failure::lost(&origin, &*error))?;
         let body = body.to_bytes();
         let text = String::from_utf8_lossy(&body);
-        // S3 sends the status of a completion before it has the result.
+        // Check the body too, because S3 sends a success status for a completion before it has the result.
         if !head.status.is_success() || xml::root(&text) == "Error" {
             let refusal = Refusal::new(&head, &text, purpose.is_write());
             return Err(self.refused(&refusal, purpose, origin));
@@ -186,7 +186,7 @@ impl Http {
     fn refused(&self, refusal: &Refusal, purpose: Purpose, origin: String) -> Failure {
         let advice = (self.connections.dialect.advice)(refusal);
         let is_transient = advice.is_none() && refusal.is_transient();
-        // Amazon then demands a new upload. Other stores accept a retry.
+        // After this conflict Amazon requires a new upload, but other stores accept a retry, so it stays transient.
         let is_conflict =
             purpose == Purpose::Completion && refusal.code == "ConditionalRequestConflict";
         let advice = advice
@@ -198,7 +198,7 @@ impl Http {
             (None, 412) => Kind::ConditionNotMet,
             (None, _) => Kind::Failed,
         };
-        // Callers take this kind for proof that an object is missing.
+        // Callers take `NotFound` as proof that an object is missing, so do not return it for other requests.
         let kind = match (kind, purpose) {
             (
                 Kind::NotFound,
@@ -220,7 +220,8 @@ impl Http {
     }
 }
 
-/// `object_store` panics on a token that cannot be a header, and on an expiry beyond the range of the clock.
+/// Whether a token response is safe to pass to `object_store`, which panics on a token that is no valid header value and on an
+/// expiry beyond the clock's range.
 fn is_usable_token(response: &str) -> bool {
     let json: Value = serde_json::from_str(response).unwrap_or_default();
     json.as_object().into_iter().flatten().all(|(name, value)| {

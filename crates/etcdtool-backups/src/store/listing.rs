@@ -10,9 +10,9 @@ use super::client::Client;
 use super::error::{unusable, wrap};
 use super::http::Purpose;
 
-/// Ends a listing whose tokens are always new. Pages usually have 1,000 objects.
+/// The page limit, which stops a listing that never ends. A page usually has 1,000 objects.
 const MAX_PAGES: usize = 10_000;
-/// `object_store` panics if a token makes the URL too long.
+/// The maximum length of a page token, because `object_store` panics if the URL gets too long.
 const MAX_TOKEN: usize = 8192;
 
 /// The names and sizes of the objects directly below the key that begin with `start`, sorted by name. The name of a folder ends with a slash.
@@ -33,7 +33,7 @@ pub(super) async fn list(
         };
         let page = client.store().list_paginated(prefix.as_deref(), options);
         let page = page.await?;
-        // Some programs mark a folder with an empty object.
+        // Skip the prefix itself, because some programs represent a folder as an empty object.
         let listed = page.result.objects.iter().filter(|it| it.location != key);
         objects.extend(listed.filter_map(|it| Some((it.location.filename()?.to_owned(), it.size))));
         let folders = page.result.common_prefixes.iter().filter_map(Key::filename);

@@ -38,7 +38,7 @@ pub use self::settings::StoreSettings;
 pub use self::upload::Upload;
 use etcdtool_client::base::error::{Error, Kind, Result, Stage};
 
-/// Whether the path names a place in an object store.
+/// Whether the path is an object store URL.
 pub fn is_url(path: &Path) -> bool {
     Provider::of(&path.to_string_lossy()).is_some()
 }
@@ -51,7 +51,7 @@ pub(crate) fn settings_warning(url: &str, settings: &StoreSettings) -> Option<St
     }
 }
 
-/// Whether a URL has the query of a signed URL. A user is refused as part of the bucket's name.
+/// Whether a URL's query contains a signature or a token. A user name needs no check, because it makes the bucket name invalid.
 fn has_credentials(url: &str) -> bool {
     let parameters = url.split(['?', '&']).skip(1);
     parameters
@@ -63,8 +63,7 @@ fn has_credentials(url: &str) -> bool {
         })
 }
 
-/// A place in a bucket: an object, or the prefix of several. Except for uploads, the calls block the thread, like those for
-/// files.
+/// An object or a prefix in a bucket. Except for uploads, the calls block the thread, like file I/O.
 #[derive(Clone)]
 pub struct Bucket {
     client: Arc<dyn Client>,
@@ -82,7 +81,7 @@ impl Bucket {
         let (provider, scheme, path) =
             Provider::of(url).ok_or_else(|| invalid("the scheme is unknown"))?;
         let invalid = |reason: &str| invalid(reason).hint(provider.url_hint());
-        // Messages repeat the URL.
+        // Reject credentials in the URL, because messages print it.
         if has_credentials(path) {
             return Err(invalid("the URL must not have a signature or a token"));
         }
@@ -122,7 +121,7 @@ impl Bucket {
         self.list_from("")
     }
 
-    /// The same for the names that begin with `start`.
+    /// Like [`Bucket::list`], but only for names that begin with `start`.
     pub(crate) fn list_from(&self, start: &str) -> Result<Vec<(String, u64)>> {
         let start = start.to_owned();
         self.call("list", move |client, key| listing::list(client, key, start))
@@ -140,7 +139,8 @@ impl Bucket {
         }
     }
 
-    /// The text of [`Upload::start_with_label`]; none for an object of another program or an earlier release.
+    /// The label that was passed to [`Upload::start_with_label`]; `None` for an object from another program or an earlier
+    /// release.
     pub fn label(&self) -> Result<Option<String>> {
         let object = self.call("read", |client, key| async move {
             let options = GetOptions {
@@ -170,7 +170,7 @@ impl Bucket {
         })
     }
 
-    /// A missing object is no error.
+    /// Removes the object. Succeeds if it is already missing.
     pub fn remove(&self) -> Result<()> {
         self.check_is_object()?;
         let remove = |client: Arc<dyn Client>, key| async move { client.remove(&key).await };
@@ -199,7 +199,7 @@ impl Bucket {
     }
 }
 
-/// The client has credentials.
+/// Prints only the URL, because the client holds credentials.
 impl fmt::Debug for Bucket {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.url())

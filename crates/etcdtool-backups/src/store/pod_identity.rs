@@ -1,4 +1,5 @@
-//! Keys from the agent of EKS Pod Identity. The client of `object_store` panics if the token file ends with a line break.
+//! Gets keys from the EKS Pod Identity agent. The client in `object_store` is not used, because it panics if the token file ends
+//! with a newline.
 
 use std::fmt;
 use std::sync::Arc;
@@ -36,7 +37,7 @@ pub(super) enum Token {
 }
 
 impl Token {
-    /// The file takes precedence, as in Amazon's tools. `source` is the variable that needs a token.
+    /// Finds the token; the file takes precedence, as in Amazon's tools. `source` is the variable that requires a token.
     pub(super) fn new(settings: &StoreSettings, source: &str) -> Result<Self> {
         if settings.get(TOKEN_FILE).is_some() {
             return TokenFile::new(settings, TOKEN_FILE).map(Self::File);

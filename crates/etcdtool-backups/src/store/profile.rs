@@ -19,7 +19,7 @@ const BEFORE_KEYS: [(&str, &str); 3] = [
     ("sso_session", "SSO"),
     ("sso_start_url", "SSO"),
 ];
-/// The same for the sources that come between the credentials file and the config file.
+/// Settings for key sources that the AWS CLI tries after the credentials file but before the config file.
 const AFTER_KEYS: [(&str, &str); 2] = [
     ("login_session", "a login"),
     ("credential_process", "a process"),
@@ -59,7 +59,7 @@ fn value<'a>(section: &'a Section, key: &str) -> &'a str {
 /// The profile that the variables name.
 fn chosen(settings: &StoreSettings) -> Result<Option<String>> {
     match ["AWS_PROFILE", "AWS_DEFAULT_PROFILE"].map(|it| settings.get(it)) {
-        // Amazon's own tools differ in which variable takes precedence.
+        // Reject a conflict, because Amazon's own tools disagree on which variable takes precedence.
         [Some(one), Some(other)] if one != other => {
             let error = Error::usage("AWS_PROFILE and AWS_DEFAULT_PROFILE name different profiles");
             Err(error.hint("unset one of them"))
@@ -103,7 +103,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         }
         settings.set(&key.to_uppercase(), value, &source(key));
     }
-    // Variables take precedence. Each of these is the last choice for its setting.
+    // Set only unset variables, so that the environment wins. Each of these has the lowest precedence for its setting.
     for (variable, key, value) in profile.other_settings() {
         if settings.get(variable).is_none() {
             settings.set(variable, value, &source(key));
@@ -112,7 +112,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
     Ok(())
 }
 
-/// A warning if [`apply`] would take a setting from the profile that a variable names, other than its keys.
+/// A warning if the ignored profile has settings other than keys that [`apply`] would have used.
 pub(super) fn ignored(settings: &StoreSettings) -> Option<String> {
     let name = chosen(settings).ok()??;
     let profile = read(settings, &name).ok()??;
@@ -137,7 +137,8 @@ pub(super) fn ignored(settings: &StoreSettings) -> Option<String> {
 fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
     let file = |variable: &str, default: &str| match path(settings, variable, default) {
         Some(path) if path.exists() => sections(&path),
-        // Without the endpoint in that file, the backup would go to Amazon. The value may be the file's content.
+        // Fail, because without this file's endpoint the backup would go to Amazon. Do not print the value, since it may be the
+        // file's content.
         _ if settings.get(variable).is_some() => {
             let error = Error::usage(format!("the file in {variable} does not exist"));
             Err(error.hint("correct the path, or set it to /dev/null to read no file"))
@@ -160,7 +161,7 @@ fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
     let keys = parts.iter().copied().rfind(has_keys).cloned();
     let mut merged: Section = parts.into_iter().flat_map(Section::clone).collect();
     if let Some(services) = merged.get("services").filter(|it| !it.is_empty()) {
-        // Without the endpoint in that section, the backup would go to Amazon.
+        // A missing section is an error, because without its endpoint the backup would go to Amazon.
         let section = format!("services {services}");
         let missing = || Error::usage(format!("the AWS profile {name} needs [{section}]"));
         let services = config.get(&section).ok_or_else(missing)?.clone();
@@ -181,7 +182,7 @@ fn path(settings: &StoreSettings, variable: &str, default: &str) -> Option<PathB
     }
 }
 
-/// Errors do not repeat a line, which may have a secret.
+/// Parses an AWS config file into sections. Errors do not quote the line, because it may contain a secret.
 fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
     let invalid = |line: u64, reason: &str| {
         Error::usage(format!("line {line} of {} {reason}", path.display()))
@@ -225,11 +226,11 @@ fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
     Ok(sections)
 }
 
-/// A comment begins a line, or follows a space.
+/// Strips a comment, which starts at the beginning of the line or after whitespace.
 fn without_comment(line: &str) -> &str {
     let mut starts = line.match_indices(['#', ';']);
-    let before = starts.find_map(|(place, _)| {
-        let before = line.get(..place)?;
+    let before = starts.find_map(|(index, _)| {
+        let before = line.get(..index)?;
         (before.is_empty() || before.ends_with([' ', '\t'])).then_some(before)
     });
     before.unwrap_or(line)

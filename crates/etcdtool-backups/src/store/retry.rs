@@ -2,9 +2,9 @@
 
 use std::time::{Duration, Instant};
 
-/// The limit for most requests. It is short, since the store may be absent, or an old object lost for good.
+/// The retry time for most requests. It is short because the store may be down, or an old object lost for good.
 pub(super) const SHORT: Duration = Duration::from_secs(10);
-/// The limit for uploads, and for downloads that have begun.
+/// The retry time for uploads, and for downloads that have begun.
 pub(super) const LONG: Duration = Duration::from_secs(60);
 
 const FIRST_DELAY: Duration = Duration::from_millis(100);
@@ -12,7 +12,7 @@ const MAX_DELAY: Duration = Duration::from_secs(4);
 
 /// The failures since the last progress.
 pub(super) struct Retries {
-    /// The user's limit, which replaces the time.
+    /// The user's attempt limit. If set, it applies instead of `time`.
     max_attempts: Option<u64>,
     time: Duration,
     failures: u32,

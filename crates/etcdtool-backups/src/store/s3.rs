@@ -45,9 +45,9 @@ const BUCKET_KEY: &str = "AWS_SSE_BUCKET_KEY_ENABLED";
 
 struct S3 {
     store: AmazonS3,
-    /// The same with [`Http::adds_condition`].
+    /// Like `store`, with [`Http::adds_condition`] set.
     conditional: AmazonS3,
-    /// Makes further ones with the same credentials and connections.
+    /// Builds more clients with the same credentials and connections.
     builder: Builder,
     http: Http,
     /// Why no upload can work with these variables. Reading still does.
@@ -55,7 +55,8 @@ struct S3 {
 }
 
 impl S3 {
-    /// The store for one write of these bytes. `object_store` has no other way to add a signed header.
+    /// A client for one write of these bytes, with their MD5 header, because `object_store` has no other way to add a signed
+    /// header.
     fn for_writing(&self, bytes: &[u8]) -> object_store::Result<AmazonS3> {
         let mut headers = HeaderMap::new();
         headers.insert(
@@ -120,7 +121,8 @@ impl Client for S3 {
 
 pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn Client>> {
     let mut settings = settings.clone();
-    // A job with credentials in its variables must not get the endpoint of a file.
+    // Read the profile only without credentials in the environment, so that a job that has them never picks up an endpoint from a
+    // file.
     if !has_credentials(&settings)? {
         profile::apply(&mut settings)?;
     }
@@ -133,9 +135,9 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
         .with_bucket_name(bucket)
         .with_region(region)
         .with_endpoint(&http.address)
-        // The address has the bucket already.
+        // The address already contains the bucket, so do not let the builder append it.
         .with_virtual_hosted_style_request(true)
-        // Not all stores have it.
+        // Not all stores support bulk deletion.
         .with_disable_bulk_delete(true)
         .with_retry(no_retries());
     let build = |builder: Builder, http: Http| builder.with_http_connector(http).build();
@@ -154,7 +156,7 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
     }))
 }
 
-/// A warning if credentials in variables keep the profile that a variable names from applying.
+/// A warning if the selected profile is ignored because the environment has credentials.
 pub(super) fn ignored_profile(settings: &StoreSettings) -> Option<String> {
     has_credentials(settings)
         .ok()?
@@ -166,13 +168,13 @@ fn upload_conflict(settings: &StoreSettings) -> Result<Option<Error>> {
     let method = settings.get(ENCRYPTION).unwrap_or_default().to_lowercase();
     let has_kms = method.starts_with("aws:kms") || has(KMS_KEY);
     let (reason, hint) = if has(CUSTOMER_KEY) && has(CHECKSUM) {
-        // The completion then needs the customer key, which `object_store` does not send.
+        // With a checksum, completing the upload needs the customer key, which `object_store` does not send.
         (
             format!("uploads do not support {CUSTOMER_KEY} with {CHECKSUM}"),
             format!("unset {CHECKSUM}, or encrypt with {KMS_KEY} or --encrypt-to"),
         )
     } else if settings.switch(BUCKET_KEY)? == Some(true) && !has_kms {
-        // Implying KMS would replace the bucket's default key with Amazon's.
+        // Do not switch on KMS implicitly, because that would replace the bucket's default key with Amazon's.
         (
             format!("{BUCKET_KEY} needs encryption with KMS"),
             format!("set {KMS_KEY}, or unset {BUCKET_KEY} to use the settings of the bucket"),
@@ -192,7 +194,7 @@ fn invalid(error: object_store::Error) -> Error {
 /// The URL below which the objects are.
 fn bucket_address(settings: &StoreSettings, bucket: &str, region: &str) -> Result<Url> {
     let own = settings.url(&["AWS_ENDPOINT_URL_S3", ENDPOINT])?;
-    // Amazon's certificates are not valid for buckets with dots in the host name.
+    // Default to path style for a bucket name with dots, because Amazon's certificates do not cover such host names.
     let is_path_style = settings.switch("AWS_S3_FORCE_PATH_STYLE")?;
     let is_path_style = is_path_style.unwrap_or(own.is_some() || bucket.contains('.'));
     let amazon = || amazon_url("s3", region);
@@ -242,7 +244,7 @@ fn with_encryption(mut builder: Builder, settings: &StoreSettings, url: &Url) ->
 }
 
 fn page_problem(page: &str) -> Option<&'static str> {
-    // The name is `ListBucketResult` at Amazon.
+    // Match loosely, because only Amazon's root element is certain to be `ListBucketResult`.
     let root = xml::root(page);
     if !root.contains("ListBucket") && !root.contains("ListObjects") {
         return Some("the response is not a listing of a bucket");
@@ -270,7 +272,7 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
         && (refusal.code.starts_with("KMS.") || refusal.message.to_lowercase().contains("encrypt"));
     #[rustfmt::skip]
     let advice = match refusal.code.as_str() {
-        // A policy that demands encryption gives no other reason.
+        // Mention encryption too, because a bucket policy that requires it also returns just `AccessDenied`.
         "AccessDenied" if refusal.is_of_write => (Kind::Refused, message!("`{}` lists the permissions; if the bucket demands encryption, set AWS_SERVER_SIDE_ENCRYPTION", &help)),
         "AccessDenied" => (Kind::Refused, message!("`{}` lists the permissions", &help)),
         "AuthorizationHeaderMalformed" => (Kind::Usage, REGION.into()),

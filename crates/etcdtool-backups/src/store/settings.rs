@@ -1,4 +1,4 @@
-//! Reads and checks the variables of stores. The file of each kind of store has their names.
+//! Reads and validates the environment variables of object stores. Each provider's module defines their names.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -18,7 +18,8 @@ use super::http::Http;
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The variables are checked when a store is used: other commands must work with any values.
+/// The environment variables of object stores. They are validated only when a store is used, so that invalid values do not break
+/// other commands.
 #[derive(Clone, Debug)]
 pub struct StoreSettings {
     /// The values that are not empty, each with its source for errors.
@@ -48,7 +49,7 @@ impl StoreSettings {
 
     /// Gives a variable the value of a source, such as a line of a profile. An empty value unsets the variable.
     pub(super) fn set(&mut self, name: &str, value: &str, source: &str) {
-        // Secrets of Kubernetes often end with a line break.
+        // Trim the value, because Kubernetes secrets often end with a newline.
         match value.trim() {
             "" => self.variables.remove(name),
             value => (self.variables).insert(name.to_owned(), (source.to_owned(), value.into())),
@@ -154,7 +155,7 @@ pub(super) fn require_tls(url: &Url, secret: &str, variable: &str) -> Result<()>
     Err(error.hint(format!("set {variable} to an address with https://")))
 }
 
-/// `object_store` parses an address with both libraries, and panics if one of them fails.
+/// Parses a plain HTTP(S) URL. Both `url` and `http` must accept it, because `object_store` uses both and panics if either fails.
 fn parse_url(text: &str) -> Option<Url> {
     let url = Url::parse(text).ok()?;
     let is_plain = !text.contains(['@', '?', '#']) && ["http", "https"].contains(&url.scheme());

@@ -8,7 +8,7 @@ use etcdtool_client::base::files::{SMALL, SavedFile};
 
 use super::settings::StoreSettings;
 
-/// The limit of Amazon's token service. `object_store` panics if a token makes the URL too long.
+/// The token size limit of Amazon's token service. It is checked here because `object_store` panics if the URL gets too long.
 const MAX_SIZE: usize = 20_000;
 
 pub(super) struct TokenFile {
@@ -20,7 +20,7 @@ impl TokenFile {
     /// Checks the file that the variable names.
     pub(super) fn new(settings: &StoreSettings, variable: &'static str) -> Result<Self> {
         let path = PathBuf::from(settings.get(variable).unwrap_or_default());
-        // A pipe can be read only once.
+        // Do not test-read a pipe, because it can be read only once.
         let is_pipe = path
             .metadata()
             .is_ok_and(|it| !it.is_file() && !it.is_dir());

@@ -16,16 +16,16 @@ use super::background::{spawn, wait};
 use super::client::{Client, Completion, LABEL_END, MARK};
 use super::error::explain;
 
-/// Some stores need the same size for all parts but the last. An object has at most 10,000 parts: 78 GiB.
+/// The part size. It is fixed because some stores require equal parts; with at most 10,000 parts, the limit is 78 GiB.
 const PART: usize = 8 << 20;
 /// Parts that are sent at the same time.
 const SENDING: usize = 3;
-/// The time to remove the parts after a failure or a signal.
+/// The timeout for removing the parts after a failure or a signal.
 const ABORT: Duration = Duration::from_secs(3);
 
 type Request<T> = JoinHandle<object_store::Result<T>>;
 
-/// The object that has the name of an upload.
+/// Whose object, if any, currently exists under the upload's name.
 enum Occupant {
     None,
     Own,
@@ -36,7 +36,7 @@ enum Occupant {
 pub struct Upload {
     bucket: Bucket,
     id: String,
-    /// The label and a random text in the metadata, by which the upload recognizes its object.
+    /// The label plus a random text. It is stored in the metadata, so that the upload can recognize its own object.
     mark: String,
     may_replace: bool,
     size: u64,
@@ -47,12 +47,13 @@ pub struct Upload {
 }
 
 impl Upload {
-    /// Unless it `may_replace` an object, [`Upload::finish`] fails with `Kind::ConditionNotMet` if there is one by then.
+    /// Starts an upload. Unless `may_replace` is set, [`Upload::finish`] fails with `Kind::ConditionNotMet` if the object exists
+    /// by then.
     pub async fn start(bucket: &Bucket, may_replace: bool) -> Result<Self> {
         Self::start_with_label(bucket, may_replace, "").await
     }
 
-    /// The same for an object whose metadata has a text for [`Bucket::label`].
+    /// Like [`Upload::start`], and stores `label` in the metadata for [`Bucket::label`].
     pub async fn start_with_label(bucket: &Bucket, may_replace: bool, label: &str) -> Result<Self> {
         bucket.check_is_object()?;
         let mut random = [0; 16];
@@ -93,7 +94,8 @@ impl Upload {
             self.send_part().await?;
         }
         self.wait_for_parts(0).await?;
-        // Some stores ignore the condition of the completion. The user may be allowed only to write.
+        // Check first, because some stores ignore the completion's condition. Ignore a failed check, because the user may have
+        // only write permission.
         if !self.may_replace && matches!(self.occupant().await, Ok(Occupant::Foreign)) {
             return Err(self.exists());
         }
@@ -181,7 +183,7 @@ impl Drop for Upload {
         }
         self.sending.iter().for_each(JoinHandle::abort);
         let (client, key, id) = self.address();
-        // Parts that are left are not listed, and only take space.
+        // Ignore a failure, because leftover parts are not listed and only take up space.
         let _ = wait(async move {
             tokio::time::timeout(ABORT, client.store().abort_multipart(&key, &id)).await
         });

@@ -74,8 +74,8 @@ pub(super) fn may_be_old(item: &Item<'_>, facts: &Facts) -> bool {
         .is_some_and(|it| version != Some(&it.storage))
 }
 
-/// The API server refuses to remove a version that is in `status.storedVersions`, also if no object has it any more.
-/// `with_old_objects` are the definitions that still need their old versions.
+/// Notes on old versions that are still in `status.storedVersions`, because the API server refuses to remove such a version even
+/// if no object uses it. `with_old_objects` are the definitions that still need their old versions.
 pub(super) fn stored_version_notes(
     facts: &Facts,
     with_old_objects: &BTreeSet<String>,
@@ -92,8 +92,8 @@ pub(super) fn stored_version_notes(
     Vec::from_iter(BTreeSet::from_iter(notes))
 }
 
-/// Kubernetes keeps decoding beta versions that it no longer serves, but removes alpha versions completely. Only the API server
-/// can distinguish these from versions that are merely disabled.
+/// Reports a built-in object in an unserved alpha version as unchecked. Kubernetes still decodes unserved beta versions but
+/// removes alpha versions completely, and only the API server can distinguish a removed version from a disabled one.
 fn check_built_in(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     let stored = text(item.json(), "/apiVersion");
     if stored

@@ -11,7 +11,7 @@ use super::item::Item;
 use crate::fields::{list, text};
 use crate::volumes::destructive_policy;
 
-/// Pairs of strings are a namespace and a name, unless noted.
+/// A fact about the cluster. A pair of strings is a namespace and a name, unless noted.
 #[derive(Clone, Copy, Hash)]
 pub(super) enum Fact<'a> {
     Uid(&'a str),
@@ -26,7 +26,7 @@ pub(super) enum Fact<'a> {
         key: &'a str,
         resource: &'a str,
     },
-    /// Another server has the API of this group.
+    /// An aggregated API server serves this group.
     Aggregated(&'a str),
     /// An APIService has this name: `VERSION.GROUP`.
     Served(&'a str),
@@ -44,7 +44,7 @@ pub(super) enum Fact<'a> {
 
 /// The definition of a custom resource.
 pub(super) struct Definition {
-    /// None if the definition contradicts itself: a damaged one must not make its intact objects look damaged.
+    /// `None` if the definition is inconsistent, so that a damaged definition does not make its intact objects look damaged.
     pub(super) resource: Option<Resource>,
     pub(super) kind: String,
     pub(super) versions: Vec<String>,
@@ -55,7 +55,7 @@ pub(super) struct Definition {
 
 #[derive(Default)]
 pub(super) struct Facts {
-    /// Only hashes are kept: a large cluster has millions of facts.
+    /// The hashes of all facts. Only hashes are kept, because a large cluster has millions of facts.
     hashes: HashSet<u64>,
     hasher: RandomState,
     /// The definitions by name; none for one that cannot be decoded.
@@ -64,12 +64,11 @@ pub(super) struct Facts {
     deleted_claims: HashMap<(String, String), Option<String>>,
     /// The namespaces that are being deleted, each with one of its pods.
     deleted_namespaces: HashMap<String, Option<String>>,
-    /// The hashes of an object's UID or a namespace's name, each paired with that of an object that its end can take along.
+    /// Pairs of hashes: an object's UID or a namespace's name, and an object that can be deleted along with it.
     dependents: BTreeSet<(u64, u64)>,
     /// The name of the volume of each claim, by the hash of the claim.
     volumes: HashMap<u64, String>,
-    /// The end of the last grace period among the pods that a deletion waits for, by the hash of a pod's UID, of its namespace or
-    /// of a claim that it uses.
+    /// When the last relevant pod's grace period ends, keyed by the hash of a pod's UID, its namespace or a claim that it uses.
     grace_ends: HashMap<u64, i64>,
     /// The latest time that the control plane has written.
     pub(super) last_write: i64,
@@ -85,7 +84,7 @@ impl Facts {
         self.hashes.insert(self.hasher.hash_one(fact));
     }
 
-    /// Records that the end of `first` can lead to the end of `second`.
+    /// Records that deleting `first` can delete `second`.
     fn link(&mut self, first: Fact<'_>, second: Fact<'_>) {
         if !matches!(first, Fact::Uid("")) {
             let pair = (self.hasher.hash_one(first), self.hasher.hash_one(second));
@@ -93,12 +92,13 @@ impl Facts {
         }
     }
 
-    /// The volumes whose data the end of this object can destroy: it is their claim, or it owns, contains or holds that claim.
+    /// The volumes whose data can be destroyed by deleting this object: it is their claim, or it owns, contains or holds that
+    /// claim.
     pub(super) fn volumes_at_risk<'a>(&'a self, item: &'a Item<'_>) -> BTreeSet<&'a str> {
         let (namespace, name) = (item.namespace(), item.name.name.as_str());
         let start = match item.plural() {
             "persistentvolumeclaims" => Fact::Claim(namespace, name),
-            // The other objects of a namespace are deleted after its pods.
+            // Start at the whole namespace, because its other objects are deleted once its pods are gone.
             "pods" if self.deleted_namespaces.contains_key(namespace) => Fact::Namespace(namespace),
             _ => Fact::Uid(text(item.json(), "/metadata/uid")),
         };
@@ -110,7 +110,7 @@ impl Facts {
         volumes
     }
 
-    /// The hashes of an object, and of all objects that its end can take along.
+    /// The hashes of an object and of all objects that can be deleted along with it.
     fn with_dependents(&self, start: Fact<'_>) -> HashSet<u64> {
         let (mut waiting, mut seen) = (vec![self.hasher.hash_one(start)], HashSet::new());
         while let Some(hash) = waiting.pop() {
@@ -167,7 +167,7 @@ impl Facts {
         self.definitions.get(&item.resource.name)?.as_ref()
     }
 
-    /// The built-in or defined resource among whose keys the item is.
+    /// The built-in or custom resource that the item's key belongs to.
     pub(super) fn resource_of(&self, item: &Item<'_>) -> Option<&Resource> {
         let defined = || self.definition_of(item)?.resource.as_ref();
         item.resource.built_in.or_else(defined)
@@ -192,12 +192,12 @@ impl Facts {
             let definition = item.content.as_ref().ok().map(definition);
             self.definitions.insert(key_name.to_owned(), definition);
         }
-        // The keys show these facts also if the values cannot be decoded.
+        // Record these facts from the key alone, so that they are known even if the value cannot be decoded.
         self.insert(Fact::Stored(item.plural()));
         match item.plural() {
             "apiservices" => self.insert(Fact::Served(key_name)),
             "namespaces" => self.insert(Fact::Namespace(key_name)),
-            // The keys of pods follow those of namespaces.
+            // Pod keys sort after namespace keys, so the deleted namespaces are already known.
             "pods" => {
                 if let Some(pod) = self.deleted_namespaces.get_mut(item.namespace()) {
                     pod.get_or_insert_with(|| name.to_owned());
@@ -264,7 +264,7 @@ impl Facts {
                     self.insert(Fact::ReachableService(namespace, service));
                 }
             }
-            // The leases of nodes have the time of other clocks.
+            // Use only control plane leases, because node leases carry the time of other clocks.
             "leases" if namespace == "kube-system" => {
                 let renewed = time::parse(text(json, "/spec/renewTime"));
                 self.last_write = self.last_write.max(renewed.unwrap_or_default());
@@ -286,7 +286,7 @@ impl Facts {
                 let claim = (namespace.to_owned(), name.to_owned());
                 self.deleted_claims.insert(claim, None);
             }
-            // The keys of pods follow those of claims. A pod without a node uses no claim yet.
+            // Pod keys sort after claim keys, so the deleted claims are already known. A pod without a node uses no claim yet.
             "pods" if !text(json, "/spec/nodeName").is_empty() => {
                 self.note_grace(Fact::Uid(text(json, "/metadata/uid")), json);
                 self.note_grace(Fact::Namespace(namespace), json);

@@ -10,9 +10,9 @@ use serde::Serialize;
 use super::item::Item;
 use crate::wording::{Sample, word};
 
-/// Further findings of a kind are only counted.
+/// How many findings of each kind to keep; further ones are only counted.
 const MAX_FINDINGS: usize = 10_000;
-/// The maximum number of suggestions of `kube undelete`.
+/// How many objects to suggest `kube undelete` for.
 const MAX_CANCELLABLE: usize = 10;
 
 /// The kind of a problem.
@@ -80,7 +80,7 @@ pub struct Report {
     pub leftovers: BTreeMap<String, u64>,
     /// The first objects with a stuck deletion that `kube undelete` can cancel.
     pub cancellable: Vec<ObjectName>,
-    /// Steps that remain, but are no problems.
+    /// Remaining steps that are not problems.
     pub notes: Vec<String>,
 }
 
@@ -153,7 +153,7 @@ impl Findings {
         self.groups.entry(group).or_insert(new).0.add(&item.name);
     }
 
-    /// Returns the new finding, unless it is only counted.
+    /// Adds a finding and returns it. Above the limit, only counts it and returns `None`.
     fn push(
         &mut self,
         problem: Problem,
@@ -167,7 +167,7 @@ impl Findings {
             return None;
         }
         let command = command.render(&self.flags);
-        // The commands change the running cluster, where the same object can be intact.
+        // For a backup, comment the command out, because it would change the running cluster, where the object may be intact.
         let is_postponed = self.is_backup && !command.starts_with('#');
         let condition = is_postponed.then_some("# after a restore of this backup: ");
         found.push(ObjectProblem {
@@ -185,7 +185,7 @@ impl Findings {
         for ((problem, resource, state), (sample, command)) in std::mem::take(&mut self.groups) {
             let objects = counted(sample.count, "object", "objects");
             let reason = match problem {
-                // These concern all objects of the resource.
+                // List no names, because all objects of the resource are affected.
                 Problem::NoDefinition => format!("{objects} {state}"),
                 _ => format!("{objects} {state}: {}", sample.listed()),
             };
@@ -204,7 +204,7 @@ impl Findings {
     }
 }
 
-/// Findings have text from objects, which must not begin a line of its own.
+/// Escapes control characters, so that text from an object cannot start a new output line.
 fn line(text: &str) -> String {
     printable(text.as_bytes()).into_owned()
 }

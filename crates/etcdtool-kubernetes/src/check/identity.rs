@@ -55,8 +55,8 @@ fn is_label(text: &str) -> bool {
     !text.is_empty() && text.chars().all(is_allowed)
 }
 
-/// Whether no object of the resource can have this key, because it has too few or too many parts. No other object can depend on
-/// such a key.
+/// Whether the key has too few or too many segments to belong to an object of its resource. No other object can depend on such a
+/// key.
 pub(super) fn is_stray(item: &Item<'_>, facts: &Facts) -> bool {
     facts.resource_of(item).is_some_and(|resource| {
         let rest = item.key.strip_prefix(&resource.key(None, None));

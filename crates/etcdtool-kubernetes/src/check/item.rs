@@ -37,12 +37,12 @@ pub(super) struct Item<'a> {
 }
 
 impl Item<'_> {
-    /// Null if the object cannot be decoded.
+    /// The decoded object; null if it cannot be decoded.
     pub(super) fn json(&self) -> &Value {
         self.content.as_ref().unwrap_or(&Value::Null)
     }
 
-    /// Empty for objects of the whole cluster.
+    /// The namespace; empty for cluster-scoped objects.
     pub(super) fn namespace(&self) -> &str {
         self.name.namespace.as_deref().unwrap_or_default()
     }
@@ -88,7 +88,8 @@ pub(super) async fn each_item(
             key,
             name: object.name,
             envelope: config.map_or(Envelope::of(pair.value), |it| it.envelope(pair.value)),
-            // The entry of an unknown resource is a guess.
+            // For an unknown resource, the matching configuration entry is a guess, so report a refusal only if decoding failed
+            // too.
             refusal: refusal.filter(|_| resource.is_known() || object.content.is_err()),
             content: object.content,
             key_size: pair.key.len(),
@@ -101,7 +102,8 @@ pub(super) async fn each_item(
     reader.each_value(&ObjectRange::all(), handle).await
 }
 
-/// Most of a large cluster is pods. Unless a pod is being deleted, the checks read only a few of its fields.
+/// Decodes an object. For a pod that is not being deleted, decodes only the few fields that the checks need, because pods make up
+/// most of a large cluster.
 fn decode(reader: &ObjectReader, pair: &Pair<'_>, resource: &KeyResource) -> StoredObject {
     if resource.name == "pods" {
         let pod = reader.parts(pair, POD_FIELDS);

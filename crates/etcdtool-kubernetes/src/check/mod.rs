@@ -71,7 +71,7 @@ pub async fn check(
             *leftovers.entry(item.resource.name.clone()).or_default() += 1;
             return;
         }
-        // The other remedies would name an object that kubectl cannot find.
+        // Skip the other checks, because their remedies would name an object that kubectl cannot find.
         if let Some(error) = identity::damage(item, &facts) {
             return values.report_damage(item, &error, &facts, &mut findings);
         }
@@ -84,7 +84,7 @@ pub async fn check(
         references::check_services(item, &facts, &mut findings);
     })
     .await?;
-    // The running cluster can have other objects than its backup.
+    // Give no such notes for a backup, because the running cluster may have different objects.
     let notes = (!is_backup).then(|| definitions::stored_version_notes(&facts, &with_old_objects));
     Ok(Report {
         notes: notes.unwrap_or_default(),

@@ -10,10 +10,11 @@ use super::item::Item;
 use crate::fields::{list, text};
 use crate::wording::{after_retain, arguments, word};
 
-/// Objects stay behind if the finalizer of their namespace is removed by force. The API server then refuses to change them.
+/// Reports an object whose namespace is gone, as after its finalizer was removed by force. The API server refuses to change such
+/// objects.
 pub(super) fn check_namespace(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     let is_namespaced = facts.resource_of(item).is_some_and(|it| it.is_namespaced);
-    // An event can arrive after its namespace was emptied, and expires by itself.
+    // Ignore events, because one can arrive after its namespace was emptied, and expires by itself.
     if !is_namespaced || item.plural() == "events" || is_stray(item, facts) {
         return;
     }
@@ -47,7 +48,7 @@ pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findin
     findings.add(Problem::NoOwner, &object, &reason, &command);
 }
 
-/// The owners of an aggregated API are stored elsewhere.
+/// Whether the owner is certainly gone. An owner from an aggregated API never counts as gone, because it is stored elsewhere.
 fn is_gone(owner: &Value, facts: &Facts) -> bool {
     let version = text(owner, "/apiVersion");
     let (group, _) = version.split_once('/').unwrap_or_default();
@@ -117,7 +118,7 @@ fn unreachable(service: &Value, facts: &Facts) -> Option<String> {
     let is_unknown = resources
         .iter()
         .any(|it| facts.has(Fact::UnreadResource(it)));
-    // The API server calls itself directly.
+    // The `kubernetes` service is always reachable, because the API server calls itself directly.
     if is_unknown || name.is_empty() || (namespace, name) == ("default", "kubernetes") {
         return None;
     }

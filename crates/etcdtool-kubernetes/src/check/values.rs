@@ -13,8 +13,8 @@ use crate::wording::{arguments, shown};
 pub(super) const NAME_CONFIG: &str =
     "# name the API server's EncryptionConfiguration with --encryption-config";
 
-/// Resources whose objects can vanish without Kubernetes deleting anything else, unless they are owners. Without its claim,
-/// for example, a volume is deleted.
+/// Resources whose keys can be removed without Kubernetes deleting anything else, unless the object is an owner. Removing a
+/// claim, by contrast, would delete its volume.
 const REMOVABLE: &[&str] = &["configmaps", "events", "leases", "secrets"];
 
 pub(super) struct ValueCheck<'a> {
@@ -57,7 +57,7 @@ impl ValueCheck<'_> {
         findings.add_to_group(problem, item, state, command);
     }
 
-    /// The finding for an encrypted value. It never removes one: the right key may still exist.
+    /// The finding for an encrypted value. It never suggests removing the value, because the right key may still exist.
     fn encrypted(
         &self,
         item: &Item<'_>,
@@ -75,7 +75,8 @@ impl ValueCheck<'_> {
         });
         let (reason, advice) = match (item.refusal, &item.content) {
             (None, Ok(_)) if self.has_config || self.is_backup => return None,
-            // Only its plugin can decrypt it, so that no run could check more. The summary counts these values.
+            // Report nothing, because only the KMS plugin can decrypt the value and no run could check more. The summary counts
+            // these values.
             (None, _) if envelope.provider == "kms" => return None,
             (None, _) if !self.has_config => {
                 return unchecked("the configuration is unknown", NAME_CONFIG);
@@ -101,7 +102,7 @@ impl ValueCheck<'_> {
         Some((Problem::NoKey, (state, edit(&advice, item))))
     }
 
-    /// Reports a damaged value. Each remedy keeps the value.
+    /// Reports a damaged value. Every suggested command keeps a copy of it.
     pub(super) fn report_damage(
         &self,
         item: &Item<'_>,
@@ -112,7 +113,7 @@ impl ValueCheck<'_> {
         let key = format!("{}{}", self.prefix, item.key);
         let rename = Suggestion::on_cluster("rename --exact").arg(&key);
         let rename = rename.arg(format!("/damaged{key}"));
-        // The name in the value can be the damaged part.
+        // Take the name from the key, because the name in the value may be the damaged part.
         let name = ObjectName::of_key(item.key);
         let (object, reason) = (arguments(&name), error.to_string());
         let kind = item.resource.built_in.map_or("", |it| &it.singular);
@@ -122,7 +123,7 @@ impl ValueCheck<'_> {
             return findings.add(Problem::Unreadable, &object, &reason, rename);
         }
         let file = shown(&format!("damaged{}.jsonl", item.key.replace('/', "_")));
-        // `revert` would delete a key that the backup lacks.
+        // Check first that the backup has the key, because `revert` would otherwise delete it.
         let exists = Suggestion::local("get").arg(&key);
         let exists = exists.words("--from BACKUP --keys-only --exit-code");
         let revert = Suggestion::on_cluster("revert").arg(&key);

@@ -18,11 +18,11 @@ const MAX_OWNERS: usize = 3;
 
 #[derive(Default)]
 pub struct Plan {
-    /// In the order of their creation.
+    /// The objects to restore, in creation order.
     pub objects: Vec<Planned>,
-    /// By key.
+    /// The objects that are left out, by key, each with the reason.
     pub left_out: BTreeMap<String, (ObjectName, LeftOut)>,
-    /// The keys of objects of the namespaces that are below other prefixes.
+    /// The keys of the namespaces' objects that are stored below other prefixes.
     pub elsewhere: Vec<String>,
     /// Reasons why objects may be missing, or may be refused.
     pub warnings: Vec<String>,
@@ -95,7 +95,7 @@ impl Plan {
         for (key, (name, reason)) in &self.left_out {
             let mut owner = reason.controller(name.namespace.as_deref());
             for _ in 0..MAX_OWNERS {
-                // A node registers itself.
+                // Ignore cluster-scoped owners, because a node registers itself.
                 let missing = owner
                     .filter(|(resource, key)| resource.is_namespaced && !objects.contains_key(key));
                 let Some((resource, owner_key)) = missing else {
@@ -174,7 +174,7 @@ impl Plan {
     }
 }
 
-/// The order of creation. An object precedes its owner, whose controller would otherwise make it anew.
+/// Sorts the objects into creation order. An object precedes its owner, whose controller would otherwise recreate it.
 fn in_order(objects: BTreeMap<String, Planned>) -> Vec<Planned> {
     let mut objects = Vec::from_iter(objects.into_values());
     objects.sort_by_cached_key(|object| (object.manifest.rank(), object.owners.is_empty()));

@@ -15,8 +15,8 @@ use crate::wording::naming;
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
 
 impl Plan {
-    /// Calls `inspect` with each selected object, also if the object cannot be decoded. The versions of the `later`
-    /// objects are newer than the others, so that their `deletionTimestamp` shows no loss.
+    /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one. The `later` objects are read in a
+    /// newer version than the rest, so their `deletionTimestamp` does not mean that contents are missing.
     pub async fn read(
         earlier: &mut ObjectReader,
         mut parts: Vec<Part>,
@@ -74,7 +74,7 @@ impl Plan {
             earlier.move_to(revision);
             match other_prefixes::keys(earlier, &names).await {
                 Ok(keys) => plan.elsewhere.extend(keys),
-                // A user of etcd may be limited to the prefix.
+                // Only warn, because the etcd user may be limited to the API server's prefix.
                 Err(error) => plan.warnings.push(format!(
                     "objects below other prefixes are unknown: {}",
                     error.reason()
@@ -117,7 +117,7 @@ impl Plan {
         objects: &BTreeMap<String, Planned>,
     ) -> Result<()> {
         let mut owners = Owners::of(self);
-        // A whole kind is read at once: each key would cost a search through a whole file.
+        // Read a whole kind at once, because each single key would cost a scan of the whole file.
         while let Err(resource) = self.follow_owners(objects, &owners) {
             let range = ObjectRange::of(resource);
             let read = earlier.each(&range, |object| {

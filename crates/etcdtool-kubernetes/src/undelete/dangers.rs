@@ -18,7 +18,7 @@ impl Facts {
             .is_some_and(|volume| self.is_released(volume))
     }
 
-    /// The one rule for disks: why a deletion can reach the data of this volume.
+    /// Why a deletion can destroy this volume's data, if it can. This is the only rule for disks.
     pub(super) fn danger(&self, volume: &Object) -> Option<String> {
         volume.destructive_policy.as_ref()?;
         let of_claim = volume.partner.as_ref().and_then(|claim| {
@@ -77,8 +77,8 @@ impl Facts {
         lost.collect()
     }
 
-    /// A warning for each workload of the namespace that lacks pods, by its key. A ReplicaSet counts a replacement as made
-    /// if a namespace in Terminating has refused it, and does not try again.
+    /// A warning for each workload in the namespace that is missing pods, by its key. A ReplicaSet does not retry a replacement
+    /// that a terminating namespace has refused.
     pub(super) fn pod_warnings(&self, namespace: &str) -> BTreeMap<&str, String> {
         let mut running = BTreeMap::<&str, i64>::new();
         let pods = self.contents(namespace);

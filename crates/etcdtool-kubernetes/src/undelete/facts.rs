@@ -13,7 +13,7 @@ pub(super) const DEFINITIONS: &str = "/apiextensions.k8s.io/customresourcedefini
 const KEEP_CLAIMS: &str =
     "change persistentVolumeClaimRetentionPolicy to Retain, and run the command again";
 
-/// Longer chains of owners are not followed: they can form a loop.
+/// How many levels of owners to follow. The limit is needed because owners can form a cycle.
 const MAX_OWNERS: usize = 10;
 
 /// Objects by their keys below the API server's prefix. A key that a relevant object refers to is missing only if it is gone.
@@ -22,11 +22,12 @@ pub struct Facts(pub(super) BTreeMap<String, Object>);
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Object {
-    /// None if the value cannot be decoded, or is not in etcd. The key then gives the name and the parents, and all other facts are unknown.
+    /// `None` if the value cannot be decoded or is not in etcd. The name and the parents then come from the key, and all other
+    /// facts are unknown.
     pub(super) name: Option<ObjectName>,
     pub(super) uid: String,
     pub(super) is_deleting: bool,
-    /// Also those in the `spec` of a namespace.
+    /// The finalizers, including those in a namespace's `spec`.
     pub(super) finalizers: Vec<String>,
     /// The keys of its namespace and its definition.
     pub(super) parents: Vec<String>,
@@ -43,7 +44,8 @@ pub(super) struct Object {
     pub(super) is_derived: bool,
     /// Why the value cannot be decoded, or cannot be written.
     pub(super) problem: Option<String>,
-    /// Whether a value that cannot be decoded is older than the deletion of its parent, which therefore has not marked it.
+    /// For an undecodable value, whether it is known to have no `deletionTimestamp`, for example because it predates its parent's
+    /// deletion.
     pub(super) is_untouched: bool,
     /// Whether it is a namespace without the finalizer `kubernetes`. Its deletion would leave its objects behind.
     pub(super) lacks_finalizer: bool,
@@ -56,10 +58,10 @@ pub(super) struct Object {
     pub(super) has_no_retry: bool,
 }
 
-/// What a StatefulSet keeps.
+/// The StatefulSet settings that decide which pods and claims it keeps.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Scale {
-    /// The numbers of its pods.
+    /// The ordinals of its pods.
     pub(super) ordinals: Range<i64>,
     /// The names of its claim templates.
     pub(super) templates: Vec<String>,
@@ -67,8 +69,8 @@ pub(super) struct Scale {
     pub(super) deletes_claims: bool,
 }
 
-/// The place of a pod or a claim in a StatefulSet.
-pub(super) struct SetPlace<'a> {
+/// The position of a pod or a claim in a StatefulSet.
+pub(super) struct SetPosition<'a> {
     /// The key of the StatefulSet.
     pub(super) set: &'a str,
     pub(super) scale: &'a Scale,
@@ -80,7 +82,7 @@ pub(super) struct SetPlace<'a> {
 }
 
 impl Object {
-    /// Whether it is unknown if a deletion has marked it.
+    /// Whether it is unknown if the object is being deleted.
     pub(super) fn is_doubtful(&self) -> bool {
         self.name.is_none() && !self.is_untouched
     }
@@ -89,7 +91,7 @@ impl Object {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Reference {
     pub(super) key: String,
-    /// Empty for any object with this key.
+    /// The object's UID; empty to match any object with this key.
     pub(super) uid: String,
 }
 
@@ -126,7 +128,7 @@ impl Facts {
         name.unwrap_or_else(|| ObjectName::of_key(key))
     }
 
-    /// An object that cannot be decoded can have any UID.
+    /// The object that a reference points to. An undecodable object matches any UID.
     pub(super) fn find(&self, reference: &Reference) -> Option<&Object> {
         let Reference { key, uid } = reference;
         let is_same = |it: &&Object| uid.is_empty() || it.name.is_none() || it.uid == *uid;
@@ -151,8 +153,8 @@ impl Facts {
         is_bound.then_some(&partner.key)
     }
 
-    /// The StatefulSets in whose naming scheme this pod or claim is, each with the ordinal in the name.
-    fn places_in_sets<'a>(&'a self, key: &str) -> impl Iterator<Item = SetPlace<'a>> {
+    /// The StatefulSets whose naming scheme matches this pod or claim, each with the ordinal from the name.
+    fn positions_in_sets<'a>(&'a self, key: &str) -> impl Iterator<Item = SetPosition<'a>> {
         let parts = || {
             let (resource, rest) = key.strip_prefix('/')?.split_once('/')?;
             let (namespace, name) = rest.split_once('/')?;
@@ -173,7 +175,7 @@ impl Facts {
                         "pods" => stem == name,
                         _ => is_claim(key) && scale.templates.iter().any(is_template),
                     };
-                    is_own.then(|| SetPlace {
+                    is_own.then(|| SetPosition {
                         set,
                         scale,
                         ordinal,
@@ -187,20 +189,21 @@ impl Facts {
     /// The keys of the StatefulSet whose scale-down includes this pod or claim, and of that pod. The pod can be gone.
     pub(super) fn surplus_pod(&self, key: &str) -> Option<(&str, String)> {
         let is_deleted =
-            |it: &SetPlace<'_>| !it.is_wanted && (it.scale.deletes_claims || !is_claim(key));
-        let place = self.places_in_sets(key).find(is_deleted)?;
-        Some((place.set, place.pod))
+            |it: &SetPosition<'_>| !it.is_wanted && (it.scale.deletes_claims || !is_claim(key));
+        let position = self.positions_in_sets(key).find(is_deleted)?;
+        Some((position.set, position.pod))
     }
 
     /// Whether this pod or claim has the name that one of these StatefulSets would give it.
     pub(super) fn is_named_after_set(&self, key: &str, is_set: impl Fn(&str) -> bool) -> bool {
-        self.places_in_sets(key).any(|place| is_set(place.set))
+        self.positions_in_sets(key)
+            .any(|position| is_set(position.set))
     }
 
     /// The StatefulSet that creates this claim if it is missing.
-    pub(super) fn set_that_needs(&self, claim: &str) -> Option<SetPlace<'_>> {
-        let mut places = self.places_in_sets(claim);
-        places.find(|it| it.is_wanted && !self.is_ending(it.set))
+    pub(super) fn set_that_needs(&self, claim: &str) -> Option<SetPosition<'_>> {
+        let mut positions = self.positions_in_sets(claim);
+        positions.find(|it| it.is_wanted && !self.is_ending(it.set))
     }
 
     /// The key of the StatefulSet that is about to delete this pod or claim. A StatefulSet stops its pods one by one, and keeps
@@ -214,7 +217,7 @@ impl Facts {
     }
 
     /// Why a controller will delete this object, also without its own `deletionTimestamp`.
-    pub(super) fn obstacle(&self, key: &str, cancelled: &Cancelled<'_>) -> Option<String> {
+    pub(super) fn blocker(&self, key: &str, cancelled: &Cancelled<'_>) -> Option<String> {
         let other = self.deleted_with(key, cancelled, MAX_OWNERS)?;
         let (object, name) = (arguments(&self.name(key)), arguments(&self.name(other)));
         if self.0.get(key)?.parents.iter().any(|it| it == other) {
@@ -244,8 +247,8 @@ impl Facts {
             ));
         }
         let remedy = if other.starts_with("/pods/") {
-            // Outside a scale-down, nothing adds this reference again. Nothing removes it either while the pod stops, even after
-            // a scale-up or a change of the retention policy.
+            // Removing the reference is safe here, because only a scale-down adds it again. It is also necessary, because nothing
+            // else removes it while the pod stops, even after a scale-up or a change of the retention policy.
             &format!("a pod cannot be kept, so run `{disown}`, and then this command again")
         } else {
             // A patch would not last, because the controller of an existing owner adds the reference again.
@@ -267,7 +270,8 @@ impl Facts {
         found
     }
 
-    /// Why it is unknown whether the object stays. The second read does not show that: the garbage collector can act much later.
+    /// Why it is unknown whether the object will survive. Reading it again cannot settle that, because the garbage collector can
+    /// act much later.
     pub(super) fn doubt(&self, key: &str) -> Option<String> {
         let owners = self.ancestors(key).into_iter().map(|it| it.key.as_str());
         let objects = owners
@@ -288,7 +292,8 @@ impl Facts {
         !self.stays(key, &Cancelled::new(), MAX_OWNERS)
     }
 
-    /// The key of the parent, the StatefulSet or the owner that takes this object along. One remaining owner keeps it.
+    /// The key of the parent, StatefulSet or owner whose deletion also deletes this object. One surviving owner is enough to keep
+    /// it.
     fn deleted_with(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> Option<&str> {
         let (object, depth) = (self.0.get(key)?, depth.checked_sub(1)?);
         let is_ending = |key: &str| self.0.contains_key(key) && !self.stays(key, cancelled, depth);

@@ -1,4 +1,4 @@
-//! Finds the objects whose deletion has ended, and the `kube restore` that brings each back.
+//! Finds the objects whose deletion has completed, and the `kube restore` command that brings each back.
 
 use std::collections::BTreeMap;
 
@@ -40,7 +40,7 @@ pub async fn list_gone(
         warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
         let start = before.deletions.get(key).copied().flatten();
         let mut pods = before.facts.lost_pods(key);
-        // The plan has the pods without an owner that are gone already.
+        // Keep only the pods of Jobs, because ownerless pods that are already gone are listed in the plan.
         pods.retain(|_, job| job.is_some());
         pods.extend(now.lost_pods(key));
         warnings.extend(pods.into_iter().map(|(pod, job)| {
@@ -225,7 +225,7 @@ async fn add_contents(
     Ok(())
 }
 
-/// Adds the claims that the history shows to have ended with a StatefulSet, or with one of its pods.
+/// Adds the claims that, according to the history, were deleted with a StatefulSet or with one of its pods.
 async fn add_claims(
     reader: &mut ObjectReader,
     plan: &mut Plan,
@@ -260,7 +260,7 @@ async fn add_claims(
         Ok(())
     });
     read.await?;
-    // A claim that has ended twice comes back as it was last.
+    // Go newest first, so that a claim that was deleted twice is restored in its last version.
     for (key, volume, revision) in lost.into_iter().rev() {
         if !before.facts.0.contains_key(&key) {
             let mut entry = Entry::new(before.facts.name(&key), State::Gone);
@@ -274,7 +274,7 @@ async fn add_claims(
     Ok(())
 }
 
-/// Adds the volume of a lost claim if it is gone, too. It has existed at the revision.
+/// Adds a lost claim's volume if that is gone too. `revision` is one at which the volume still existed.
 async fn add_volume(
     reader: &mut ObjectReader,
     plan: &mut Plan,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use super::facts::{Facts, SetPlace, is_volume};
+use super::facts::{Facts, SetPosition, is_volume};
 use crate::wording::{arguments, free_command, policy_command_if_bound, word};
 
 impl Facts {
@@ -60,7 +60,7 @@ impl Facts {
         })
     }
 
-    /// The steps that put the claim of a manifest in the place of the current one. None unless its `old` volume is released.
+    /// The steps that replace the current claim with the manifest's claim. `None` unless its `old` volume is released.
     pub(super) fn steps_to_old_disk(&self, claim: &str, old: &str) -> Option<String> {
         let old_volume = self.0.get(old).filter(|it| self.is_released(it))?;
         let reference = old_volume.partner.as_ref().filter(|it| it.key == claim)?;
@@ -70,7 +70,7 @@ impl Facts {
         // The deletion comes last: it waits for the pod, so it is the command that gets interrupted, and it finishes anyway.
         let replace = format!("{free} && kubectl delete {}", arguments(&self.name(claim)));
         let create = "pass this manifest to `kubectl create -f`";
-        let Some(SetPlace {
+        let Some(SetPosition {
             set,
             scale,
             ordinal,

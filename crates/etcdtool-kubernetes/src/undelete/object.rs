@@ -20,7 +20,7 @@ pub(super) struct Kinds {
 }
 
 impl Kinds {
-    /// Adds the owners that cannot be read to the facts.
+    /// Extracts the facts of a stored object, and adds placeholders to `facts` for owners that cannot be read.
     pub(super) fn object(&self, stored: &StoredObject, facts: &mut Facts) -> Object {
         let (key, namespace) = (stored.key.as_str(), stored.name.namespace.as_deref());
         let parents = parents_of(key);
@@ -72,7 +72,7 @@ impl Kinds {
                     .iter()
                     .any(|name| name == "kubernetes"),
             wanted_pods: wanted_pods(key, json),
-            // A DaemonSet keeps waiting for its refused pods.
+            // DaemonSets are excluded, because a restarted one keeps waiting for its refused pods.
             can_restart: (key.starts_with("/deployments/") || key.starts_with("/statefulsets/"))
                 && json.pointer("/spec/paused") != Some(&Value::Bool(true)),
             scale: key.starts_with("/statefulsets/").then(|| scale(json)),
@@ -80,8 +80,8 @@ impl Kinds {
         }
     }
 
-    /// An owner of an unknown kind gets a key that etcd lacks. It is gone with its definition, unless its group can have
-    /// kinds that are not known here.
+    /// Resolves an owner reference to a key. An owner of an unknown kind gets a key that is not in etcd, so it counts as gone
+    /// along with its definition, unless its group may have kinds that are unknown here.
     fn owner(&self, reference: &Value, namespace: Option<&str>, facts: &mut Facts) -> Reference {
         let kind = ObjectName::of(reference).kind;
         let (kind, group) = kind.split_once('.').unwrap_or((&kind, ""));

@@ -6,7 +6,7 @@ use kube_objects::ObjectName;
 
 use super::facts::{Facts, Reference, is_claim, is_volume, parents_of};
 
-/// The namespaces in which some objects can own claims. None stands for all.
+/// The namespaces in which the given objects can own claims. `None` stands for all namespaces.
 pub(super) struct Scope(BTreeSet<Option<String>>);
 
 impl Scope {
@@ -32,7 +32,7 @@ impl Scope {
         self.0.is_empty()
     }
 
-    /// Whether a root can also own namespaces.
+    /// Whether the scope is the whole cluster. A cluster-scoped object can also own namespaces.
     pub(super) fn is_whole_cluster(&self) -> bool {
         self.0.contains(&None)
     }
@@ -46,9 +46,10 @@ impl Scope {
 /// The keys of claims that a deletion has reached, or will reach.
 #[derive(Default)]
 pub(super) struct OwnedClaims<'a> {
-    /// Their chain of owners, or that of their namespace, reaches a root or one of its contents, which can be gone.
+    /// Claims whose owner chain, or whose namespace's owner chain, reaches one of the `roots` or an object in it, even a deleted
+    /// one.
     pub(super) certain: Vec<&'a str>,
-    /// Their chain ends at another owner that is gone or cannot be read, and that may have belonged to a root.
+    /// Claims whose owner chain ends at another deleted or unreadable owner, which may have belonged to one of the `roots`.
     pub(super) possible: Vec<&'a str>,
 }
 

@@ -97,7 +97,8 @@ impl Entry {
 }
 
 impl Plan {
-    /// An object that cannot be kept gets an error, and does not stop the others: each second can cost data.
+    /// Plans the writes for the named objects. An object that cannot be kept gets an error but does not stop the others, because
+    /// any delay can cost data.
     pub fn new(facts: &Facts, named: &[String]) -> Self {
         let mut plan = Self {
             named: named.to_vec(),
@@ -111,7 +112,7 @@ impl Plan {
         for claim in claims.possible.iter().filter(|it| !selected.contains(*it)) {
             plan.add_possible(facts, claim);
         }
-        // Retain is the urgent write.
+        // Set Retain first, because that is the urgent write.
         plan.steps.sort_by_key(|step| step.change != Change::Retain);
         let is_planned = |key: &&str| {
             plan.entries
@@ -119,14 +120,15 @@ impl Plan {
                 .is_some_and(|it| it.state == State::Planned)
         };
         let mut waiting = Vec::from_iter(selected.iter().copied().filter(is_planned));
-        // A claim protects its volume. Otherwise an object follows the parents and owners that would delete it again.
+        // Cancel claims first, because a claim protects its volume. Apart from that, each object waits for the parents and owners
+        // that would delete it again.
         waiting.sort_by_key(|key| (is_volume(key), !is_claim(key)));
         let mut cancelled = Cancelled::new();
-        while let Some(place) = waiting
+        while let Some(index) = waiting
             .iter()
             .position(|key| try_cancel(facts, key, &mut cancelled))
         {
-            plan.cancel(facts, waiting.remove(place));
+            plan.cancel(facts, waiting.remove(index));
         }
         for (key, entry) in &mut plan.entries {
             let state = match entry.state {
@@ -134,8 +136,8 @@ impl Plan {
                 State::NotDeleted => State::NotDeleted,
                 _ => continue,
             };
-            if let Some(obstacle) = facts.obstacle(key, &cancelled) {
-                entry.fail(state, obstacle);
+            if let Some(blocker) = facts.blocker(key, &cancelled) {
+                entry.fail(state, blocker);
             } else if entry.error.is_none() {
                 entry.error = facts.doubt(key);
             }
@@ -232,7 +234,8 @@ impl Plan {
     /// read the earlier value still deletes the object, or removes its finalizer. `skipped` are the keys whose write was not
     /// made, because they had changed.
     pub fn verify(&mut self, before: &Facts, after: &Facts, skipped: &BTreeSet<String>) {
-        // A controller that has begun to empty a namespace or a definition does not stop.
+        // Also check the contents of named namespaces and definitions, because a controller that has begun to empty one does not
+        // stop.
         for (key, object) in self.named.iter().flat_map(|it| before.contents(it)) {
             let now = after.0.get(key).filter(|it| it.uid == object.uid);
             if !object.is_derived && now.is_none_or(|it| it.is_deleting || it.is_doubtful()) {
@@ -280,8 +283,8 @@ impl Plan {
             } else if new.lacks_finalizer {
                 Some(LOST_NAMESPACE_FINALIZER.to_owned())
             } else {
-                let obstacle = after.obstacle(key, &Cancelled::new());
-                obstacle.or_else(|| lost_finalizers(old, new))
+                let blocker = after.blocker(key, &Cancelled::new());
+                blocker.or_else(|| lost_finalizers(old, new))
             };
             entry.error = error.or(entry.error.take());
         }
@@ -300,7 +303,8 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
             }
         }
     }
-    // Also if the claim is gone or replaced: its disk can still exist, for example until it is detached.
+    // Select a named claim's volume even if the claim is gone or replaced, because its disk can still exist, for example until it
+    // is detached.
     for (key, volume) in facts.0.iter().filter(|(key, _)| is_volume(key)) {
         let claim = volume
             .partner
@@ -319,7 +323,7 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
 /// Adds the key to `cancelled`, unless the object would be deleted again.
 fn try_cancel<'a>(facts: &Facts, key: &'a str, cancelled: &mut Cancelled<'a>) -> bool {
     cancelled.insert(key);
-    let stays = facts.obstacle(key, cancelled).is_none();
+    let stays = facts.blocker(key, cancelled).is_none();
     if !stays {
         cancelled.remove(key);
     }

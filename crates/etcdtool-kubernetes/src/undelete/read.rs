@@ -22,8 +22,8 @@ pub struct Reading {
     pub(super) values: BTreeMap<String, KeyValue>,
     /// The ranges of the contents of the named namespaces and definitions, by their keys.
     pub(super) contents: BTreeMap<String, ObjectRange>,
-    /// Those of them whose deletion the history shows, also a cancelled one. Each has the last revision before that deletion,
-    /// unless that revision is compacted.
+    /// The named namespaces and definitions that have a deletion in the history, even a cancelled one. The value is the last
+    /// revision before that deletion; `None` if it is compacted.
     pub(super) deletions: BTreeMap<String, Option<i64>>,
     kinds: Kinds,
 }
@@ -47,7 +47,7 @@ pub async fn selected_keys(reader: &ObjectReader, selected: &[Selected]) -> Resu
     Ok(Vec::from_iter(keys))
 }
 
-/// The keys of the claims that end, or may end, with one of these objects as their owner.
+/// The keys of the claims that will be, or may be, deleted along with one of these owners.
 pub(crate) async fn ending_claims(
     reader: &ObjectReader,
     roots: &[String],
@@ -78,7 +78,7 @@ impl Reading {
                     Ok(json) if text(json, "/spec/service/name").is_empty() => {
                         reading.kinds.custom.extend(Resource::of_definition(json));
                     }
-                    // The names are PLURAL.GROUP and VERSION.GROUP.
+                    // The names are PLURAL.GROUP and VERSION.GROUP, so the group follows the first dot.
                     _ => {
                         let group = object.name.name.split_once('.').unwrap_or_default().1;
                         reading.kinds.unread_groups.insert(group.to_owned());
@@ -121,7 +121,7 @@ impl Reading {
                 .extend(deletion?.map(|revision| (key.clone(), revision)));
         }
         let reader = &*reader;
-        // The objects of a namespace are spread over all keys, so that one pass serves all ranges.
+        // Read several ranges in one pass over all keys, because a namespace's objects are spread over the whole key space.
         let range = match Vec::from_iter(contents.values()).as_slice() {
             [] => None,
             [range] => Some((*range).clone()),
@@ -139,7 +139,7 @@ impl Reading {
             read.await?;
         }
         reading.contents = contents;
-        // A volume stands for the namespace of its claim.
+        // For a named volume, use the namespace of its claim.
         let mut touched = Vec::from_iter(named.iter().filter(|key| !is_volume(key)).cloned());
         for key in named.iter().filter(|key| is_volume(key)) {
             let volume = reader
@@ -229,7 +229,7 @@ impl Reading {
             .map(ObjectRange::of)
     }
 
-    /// Returns whether the object is being deleted.
+    /// Adds an object to the facts, and returns whether it is being deleted.
     fn add(&mut self, reader: &ObjectReader, pair: &Pair<'_>) -> bool {
         let stored = reader.object(pair);
         let mut object = self.kinds.object(&stored, &mut self.facts);
@@ -240,7 +240,7 @@ impl Reading {
             .peekable();
         let is_older =
             deletions.peek().is_some() && deletions.all(|start| *start >= Some(stored.revision));
-        // A mark is a write, and no object is created with one.
+        // Setting a `deletionTimestamp` takes a write after the creation, so an object that was written only once has none.
         object.is_untouched = is_older || stored.writes == 1;
         object.created = pair.create_revision;
         let is_deleting = object.is_deleting;
@@ -252,7 +252,7 @@ impl Reading {
     }
 }
 
-/// The entry of a namespace or a definition in [`Reading::deletions`]. It moves the reader.
+/// Computes the entry of a namespace or a definition in [`Reading::deletions`]. Leaves the reader at another revision.
 async fn latest_deletion(reader: &mut ObjectReader, key: &str) -> Result<Option<Option<i64>>> {
     let mut version = reader.get(key).await?;
     while let Some(object) = version {
@@ -262,7 +262,7 @@ async fn latest_deletion(reader: &mut ObjectReader, key: &str) -> Result<Option<
             return Ok(Some(Some(before).filter(|before| *before < marked)));
         }
         reader.move_to(object.revision - 1);
-        // The history ends at a compaction.
+        // Treat an error as the end of the history, because compacted revisions cannot be read.
         version = reader
             .get(key)
             .await

@@ -6,7 +6,7 @@ use kube_objects::ObjectName;
 
 use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume, parents_of};
 
-/// The parts of a manifest that decide about disks, by key.
+/// The parts of a manifest that affect disks, by key.
 #[derive(Debug, Default)]
 pub(crate) struct Restored {
     /// The StatefulSets that kubectl creates or overwrites.
@@ -42,7 +42,7 @@ impl Facts {
                 parents: parents_of(key),
                 ..Object::default()
             };
-            // The printed commands wait for the end of a deletion, and then create the object.
+            // Treat a terminating StatefulSet as new, because the printed commands wait for its deletion and then create it.
             let kept = after.0.remove(key).filter(|set| !set.is_deleting);
             let mut set = kept.unwrap_or_else(created);
             set.scale = Some(scale.clone());
@@ -98,7 +98,7 @@ impl Facts {
         let earlier = restored.earlier_volumes.iter();
         let mut old =
             BTreeMap::from_iter(earlier.map(|(claim, volume)| (&**claim, vec![&**volume])));
-        // The earlier state can lack the claim, as a write-ahead log does.
+        // Also use the cluster's released volumes, because the earlier state may lack the claim, as a write-ahead log can.
         for (claim, volumes) in self.released_volumes() {
             if self.is_of_restored_set(claim, restored) {
                 old.entry(claim).or_insert(volumes);

@@ -16,7 +16,7 @@ use super::read::Reading;
 use crate::ObjectReader;
 use crate::fields::text;
 
-/// The attempts to write a volume that has changed. Controllers react to the end of its claim, and to Retain.
+/// How many times to try writing a volume that keeps changing. Controllers update it when its claim is deleted, and after Retain.
 const ATTEMPTS: usize = 3;
 
 pub struct Writer<'a> {
@@ -24,7 +24,7 @@ pub struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// Adds to the facts which values cannot be written.
+    /// Records in the facts which values cannot be edited, and why.
     pub fn check(&self, reading: &mut Reading) {
         for (key, old) in &reading.values {
             if let Some(object) = reading.facts.0.get_mut(key) {
@@ -35,7 +35,8 @@ impl Writer<'_> {
 
     /// Saves the values that the steps replace, as JSON lines. Only the owner can read the file.
     ///
-    /// The name of the value makes `import` refuse it: these values would resume the deletions, with the policy Delete.
+    /// The field name `old_object_base64` makes `import` reject the file on purpose: these values would resume the deletions,
+    /// with the policy Delete.
     pub fn save(reading: &Reading, steps: &[Step], file: &Path) -> Result<()> {
         let mut draft = Draft::beside(file)?.without_replacing();
         let keys = BTreeSet::from_iter(steps.iter().map(|it| &it.key));
@@ -63,7 +64,8 @@ impl Writer<'_> {
                 Some(_) if written.contains(&step.key) => {
                     self.put_again(connection, reading, step).await
                 }
-                // Retain destroys nothing, and the change is usually the end of the claim.
+                // Retry Retain on the new value, because it destroys nothing and the conflict usually comes from the claim's
+                // deletion.
                 Some(old) => match self.put(connection, step, old).await {
                     Ok(false) if step.change == Change::Retain => {
                         self.put_again(connection, reading, step).await
@@ -81,7 +83,7 @@ impl Writer<'_> {
         Ok(skipped)
     }
 
-    /// Makes the step with the current value of the same object.
+    /// Retries the step on the current value, as long as the key still holds the same object (by UID).
     async fn put_again(
         &self,
         connection: &Connection,
@@ -106,13 +108,14 @@ impl Writer<'_> {
         Ok(false)
     }
 
-    /// Returns false if the key has changed. A write without this condition would bring back a removed object.
+    /// Writes the edited value if the key is unchanged, and returns false otherwise. An unconditional write would resurrect a
+    /// removed object.
     async fn put(&self, connection: &Connection, step: &Step, old: &KeyValue) -> Result<bool> {
         let value = self.edit(old, &step.change);
         let value = value.map_err(|reason| Error::failed(reason).about(&step.key))?;
         let (key, lease) = (&*old.key, PutOptions::new().with_lease(old.lease));
         let unchanged = Compare::mod_revision(key, CompareOp::Equal, old.mod_revision);
-        // Kine accepts only the transaction of the API server, which has this read.
+        // Include the read in `or_else`, because kine accepts only transactions of the API server's form.
         let txn = Txn::new()
             .when([unchanged])
             .and_then([TxnOp::put(key, value, Some(lease))])

@@ -14,7 +14,7 @@ pub(super) enum Syntax {
     Cbor,
 }
 
-/// The parts of a map are its names and values in turn.
+/// A JSON or CBOR container. The parts of a map alternate between names and values.
 #[derive(Clone, Copy, PartialEq)]
 enum Container {
     Map,
@@ -52,7 +52,7 @@ impl Syntax {
         self.join(parts.as_flattened(), Container::Map)
     }
 
-    /// Returns none for an empty list, which the API server leaves out.
+    /// Edits a list. Returns `None` if it ends up empty, because the API server omits empty lists.
     fn edit_list(self, list: &[u8], edit: Edit<'_>) -> Result<Option<Vec<u8>>, Error> {
         let mut items = Vec::new();
         for item in self.split(list, Container::List)? {
@@ -112,7 +112,7 @@ impl Syntax {
     }
 }
 
-/// The text must be valid JSON.
+/// Splits a JSON map or list into its parts. The text must be valid JSON.
 fn split_json(text: &[u8], container: Container) -> Option<Vec<&[u8]>> {
     let (start, end) = match container {
         Container::Map => (b"{", b"}"),
@@ -131,7 +131,8 @@ fn split_json(text: &[u8], container: Container) -> Option<Vec<&[u8]>> {
     Some(parts)
 }
 
-/// The API server writes the length of each map and list.
+/// Splits a CBOR map or list into its parts. Indefinite lengths are not supported, because the API server always writes the
+/// length.
 fn split_cbor(bytes: &[u8], container: Container) -> Option<Vec<&[u8]>> {
     let mut input = Decoder::new(bytes);
     let count = match container {

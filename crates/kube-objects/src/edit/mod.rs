@@ -43,7 +43,7 @@ impl Edit<'_> {
     }
 }
 
-/// Removes the marks of a deletion from a plain value, and the references to the owners with these UIDs.
+/// Removes the deletion fields from an unencrypted value, along with the references to the owners with these UIDs.
 pub fn cancel_deletion(value: &[u8], owners: &[String]) -> Result<Vec<u8>, Error> {
     let object = decode(value, 0)?.json;
     let condition = |name| (["status", "conditions"], Edit::RemoveItems("/type", name));
@@ -53,7 +53,7 @@ pub fn cancel_deletion(value: &[u8], owners: &[String]) -> Result<Vec<u8>, Error
     ];
     let owners = owners.iter().map(|uid| Edit::RemoveItems("/uid", uid));
     edits.extend(owners.map(|edit| (["metadata", "ownerReferences"], edit)));
-    // With the phase or the condition, the API server refuses to create objects.
+    // Reset the phase and the conditions too, because the API server otherwise keeps refusing to create objects.
     match ObjectName::of(&object).kind.as_str() {
         "namespace" => {
             edits.push((["status", "phase"], Edit::Set("Active")));
@@ -96,7 +96,7 @@ fn apply(value: &[u8], path: &[&str], edit: Edit<'_>) -> Result<Vec<u8>, Error> 
         let end = value.get(map.len()..).unwrap_or_default();
         [&Syntax::Json.edit_map(map, path, edit)?, end].concat()
     };
-    // One unreadable object makes the API server fail to list its whole kind.
+    // Check that the result decodes, because one unreadable object makes the API server fail to list its whole kind.
     decode(&edited, 0)?;
     Ok(edited)
 }

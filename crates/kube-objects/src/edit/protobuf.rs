@@ -86,7 +86,7 @@ fn replace(
     Ok(out)
 }
 
-/// A field with bytes.
+/// Encodes a length-delimited field.
 fn encode(number: u64, value: &[u8]) -> Vec<u8> {
     let mut out = Vec::new();
     for mut varint in [number << 3 | 2, value.len() as u64] {

@@ -19,7 +19,7 @@ impl Manifest {
     /// A duplicate item that server-side apply refuses, for example `spec.containers.env[MODE]`.
     #[must_use]
     pub fn duplicate(&self) -> Option<String> {
-        // The validation of a custom resource refuses duplicates wherever apply does.
+        // Check only built-in kinds, because a custom resource's validation rejects the same duplicates as apply.
         super::built_in(&self.name().kind)?;
         find(self.json.get("spec")?, "spec")
     }

@@ -1,5 +1,5 @@
-//! Objects that need no manifest. An owner alone is no reason: no controller can make the data of a claim or a generated
-//! password again.
+//! Objects that need no manifest. Having an owner is not enough, because no controller can recreate a claim's data or a generated
+//! password.
 
 use std::fmt;
 
@@ -82,7 +82,7 @@ impl LeftOut {
         Some((resource, resource.key(namespace, Some(name))))
     }
 
-    /// Whether the cluster makes the object again, with everything that it has.
+    /// Whether the cluster recreates the object with all its content.
     #[must_use]
     pub fn is_derived(object: &Value) -> bool {
         Self::of(object).is_some_and(|reason| reason != Self::Finished)
@@ -106,7 +106,7 @@ fn is_made_by_cluster(name: &ObjectName, object: &Value) -> bool {
     match name.kind.as_str() {
         "event" | "event.events.k8s.io" | "lease.coordination.k8s.io" | "rangeallocation" => true,
         "endpoints" | "service" if is_api_server => true,
-        // Users write the endpoints of services without a selector.
+        // Check who wrote it, because users write the endpoints of services without a selector themselves.
         "endpoints" => {
             let trigger = "/metadata/annotations/endpoints.kubernetes.io~1last-change-trigger-time";
             object.pointer(trigger).is_some()
@@ -125,7 +125,7 @@ fn is_made_by_cluster(name: &ObjectName, object: &Value) -> bool {
     }
 }
 
-/// Whether a service account has more than the one that the cluster makes.
+/// Whether a service account has settings beyond those of the one that the cluster creates.
 fn has_settings(account: &Value) -> bool {
     let settings = [
         "/automountServiceAccountToken",

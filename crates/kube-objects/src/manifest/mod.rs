@@ -14,7 +14,7 @@ pub use self::version::VersionProblem;
 use crate::changes::field;
 use crate::{ObjectName, Resource, managers};
 
-/// Fields of `metadata` that the API server sets. An object with the old ones is refused, or deleted again.
+/// Fields of `metadata` that the API server sets. An object that kept the old values would be rejected or deleted again.
 const SET_BY_SERVER: &[&str] = &[
     "uid",
     "resourceVersion",
@@ -39,7 +39,7 @@ const BOUND_CLAIM: &[&str] = &[
     "pv.kubernetes.io/bound-by-controller",
 ];
 
-/// The order of creation. A quota refuses objects until the cluster has calculated its usage.
+/// The creation order of kinds. Quotas come last, because a quota rejects objects until the cluster has calculated its usage.
 const ORDER: &[&str] = &[
     "namespace",
     "customresourcedefinition.apiextensions.k8s.io",
@@ -82,7 +82,7 @@ impl Manifest {
         for (path, names) in assigned {
             manifest.drop_fields(path, names);
         }
-        // The API server refuses `true` in a new definition.
+        // Drop the field, because the API server rejects `true` in a new definition.
         let preserves = manifest.json.pointer("/spec/preserveUnknownFields");
         let is_built_in = built_in(&manifest.name().kind).is_some();
         if is_built_in && preserves == Some(&Value::Bool(true)) {
@@ -123,15 +123,15 @@ impl Manifest {
         }
     }
 
-    /// The stored fields that the manifest lacks, apart from the owners and from the metadata and the built-in status that every
-    /// object gets anew.
+    /// The stored fields that were dropped from the manifest, not counting owners, server-set metadata and the status of built-in
+    /// kinds.
     #[must_use]
     pub fn dropped(&self) -> &[String] {
         &self.dropped
     }
 
-    /// A manifest for `kubectl apply --server-side` that frees a volume for a new claim with the name of its deleted one. The API
-    /// server refuses it once the volume has changed: the new claim would lose its volume.
+    /// A manifest for `kubectl apply --server-side` that frees a volume for a new claim with the deleted claim's name. The API
+    /// server rejects it once the volume has changed, so it cannot take the volume from the new claim.
     #[must_use]
     pub fn freeing(volume: &Value) -> Self {
         let field = |path| volume.pointer(path);
@@ -153,7 +153,7 @@ impl Manifest {
             let parent = path.iter().try_fold(current, |value, name| value.get(name));
             parent.is_some_and(|it| names.iter().any(|name| it.get(name).is_some()))
         };
-        // The claim of such a volume is gone.
+        // A released volume can be replaced, because its claim is gone.
         let is_released = current
             .pointer("/status/phase")
             .is_some_and(|it| it == "Released");
@@ -178,26 +178,26 @@ impl Manifest {
         ObjectName::of(&self.json)
     }
 
-    /// The object.
+    /// The manifest as JSON.
     #[must_use]
     pub fn json(&self) -> &Value {
         &self.json
     }
 
-    /// The place among other manifests. Objects follow those that they need, and those that their controller would otherwise make
-    /// anew: an operator must find its password.
+    /// The sort key for creation order. An object follows the objects that it needs or that its controller would otherwise
+    /// recreate; for example, an operator must find its password.
     #[must_use]
     pub fn rank(&self) -> usize {
         let kind = self.name().kind;
-        let place = |kind: &str| ORDER.iter().position(|it| *it == kind);
+        let index = |kind: &str| ORDER.iter().position(|it| *it == kind);
         let other = || {
-            place(if built_in(&kind).is_some() {
+            index(if built_in(&kind).is_some() {
                 "(built-in)"
             } else {
                 "(custom)"
             })
         };
-        place(&kind).or_else(other).unwrap_or_default()
+        index(&kind).or_else(other).unwrap_or_default()
     }
 
     /// The finalizers of other programs than Kubernetes. A deletion waits for them.
@@ -229,7 +229,7 @@ impl Manifest {
         if let Some(ips) = ips {
             match ips.iter().position(|it| it == address) {
                 Some(0) => remove(spec, &["clusterIP", "clusterIPs"]),
-                Some(place) => ips.truncate(place),
+                Some(index) => ips.truncate(index),
                 None => {}
             }
         }
@@ -344,7 +344,7 @@ fn assigned(object: &Value) -> Vec<(&'static [&'static str], &'static [&'static 
         ],
         "persistentvolumeclaim" => vec![(ANNOTATIONS, BOUND_CLAIM)],
         "persistentvolume" => vec![(&["spec", "claimRef"], &["uid", "resourceVersion"])],
-        // Only a subresource of an existing pod adds ephemeral containers.
+        // Drop ephemeral containers, because they can be added only to an existing pod, through a subresource.
         "pod" if is_pinned(object) => vec![(&["spec"], &["ephemeralContainers"])],
         "pod" => vec![
             (&["spec"], &["nodeName"]),

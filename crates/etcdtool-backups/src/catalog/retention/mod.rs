@@ -25,7 +25,7 @@ pub struct RetentionPolicy {
 /// The reason to keep a backup that the policy would remove.
 pub(super) const UNCHECKED: &str = "the next backup was not checked";
 
-/// The name of a period, the number of backups to keep, and the period of a backup.
+/// A retention rule: its name, the number of backups to keep, and the strftime format that maps a backup to its period.
 type Rule = (&'static str, u32, &'static str);
 
 /// A backup, and the reasons to keep it. Without any, it can be removed.
@@ -51,7 +51,7 @@ impl RetentionPolicy {
         ]
     }
 
-    /// Applies the policy to each history of each cluster on its own, and to piped backups on their own: their snapshots are
+    /// Applies the policy separately to each history of each cluster, and separately to piped backups, whose snapshots are stored
     /// elsewhere. Backups with a problem are not counted, and are kept unless they are remnants. The result is sorted by time.
     pub fn apply(&self, backups: Vec<Backup>) -> Vec<Kept> {
         let kept = |backup: Backup| {
@@ -79,9 +79,9 @@ impl RetentionPolicy {
         all
     }
 
-    /// Gives up the remnants of one kind that a checked backup follows, and that the policy would remove if they were good. They
-    /// compete only with backups that are at least as useful, and so displace none that is better. The series begins with the
-    /// newest backup.
+    /// Makes remnants of one kind removable if a checked backup follows them and the policy would remove them even if they were
+    /// good. They compete only with backups that are at least as useful, so they never displace a better one. `series` is sorted
+    /// newest first.
     fn release(&self, kind: Remnant, series: &mut [&mut Kept]) {
         let is_checked = |it: &&Backup| it.problem.is_none() && it.checked.is_some();
         let backups = series.iter().map(|it| &it.backup);
@@ -99,7 +99,7 @@ impl RetentionPolicy {
         keep_highest_revision(&mut rivals);
         trial.retain(|it| it.reasons.is_empty() && it.backup.remnant == Some(kind));
         let unwanted = BTreeSet::from_iter(trial.iter().map(|it| it.backup.name));
-        // The job of a snapshot may be about to write its JSON file.
+        // Wait before removing a snapshot without a JSON file, because its job may be about to write that file.
         let wait = if kind == Remnant::Snapshot {
             ABANDONED
         } else {
@@ -147,8 +147,8 @@ impl RetentionPolicy {
     }
 }
 
-/// If the cluster was rolled back after all, the backup before that is the last one with the restored cluster's writes. The series
-/// begins with the newest backup.
+/// Keeps the last good backup before each possible rollback: if there was one, that backup is the last with the restored
+/// cluster's writes. `series` is sorted newest first.
 fn keep_before_possible_rollback(series: &mut [&mut Kept]) {
     let mut is_needed = false;
     for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
@@ -160,7 +160,8 @@ fn keep_before_possible_rollback(series: &mut [&mut Kept]) {
     }
 }
 
-/// Of two jobs that ran together, the one with the earlier name can have the newer state. The series begins with the newest name.
+/// Keeps the backup with the highest revision, because of two concurrent jobs the earlier name can have the newer state. `series`
+/// is sorted newest first.
 fn keep_highest_revision(series: &mut [&mut Kept]) {
     let highest = series.iter_mut().rev().max_by_key(|it| it.backup.revision);
     if let Some(highest) = highest.filter(|it| it.reasons.is_empty()) {
@@ -168,8 +169,8 @@ fn keep_highest_revision(series: &mut [&mut Kept]) {
     }
 }
 
-/// Only a backup whose pages were checked displaces the ones before it: the member's database may have been damaged. Of piped
-/// backups, only the JSON file is removed. The series begins with the newest backup.
+/// Keeps a backup unless the next kept one had its pages checked, because the member's database may have been damaged. Piped
+/// backups are exempt, since only their JSON file is removed. `series` is sorted newest first.
 fn keep_before_unchecked(series: Vec<&mut Kept>) {
     let mut is_next_checked = false;
     for Kept { backup, reasons } in series {
@@ -182,7 +183,8 @@ fn keep_before_unchecked(series: Vec<&mut Kept>) {
     }
 }
 
-/// A JSON file that the store does not return may be the only one that shows a restore. The backups are sorted by time.
+/// Keeps all backups that are older than a JSON file that the store failed to return, because that file may be the only evidence
+/// of a restore. `backups` is sorted by time.
 fn keep_before_unread(backups: &mut [Kept]) {
     let mut clusters = Vec::new();
     for Kept { backup, reasons } in backups.iter_mut().rev() {

@@ -1,4 +1,4 @@
-//! What events lack about leases: their times to live, and the leases without keys.
+//! Tracks the lease data that watch events do not carry: TTLs, and leases without keys.
 //!
 //! A lease without keys is saved only with the next change of any key. An ID that is granted twice within one interval gets the
 //! later TTL.
@@ -9,11 +9,11 @@ use crate::changes::content::SavedLeases;
 
 #[derive(Default)]
 pub(super) struct Leases {
-    /// For the next file with revisions.
+    /// The lease data to write into the next file that has revisions.
     saved: SavedLeases,
-    /// Leases of events. They are looked up for each file, since an ID can be granted again.
+    /// Leases in events whose TTL is not known yet. They are looked up again for each file, because an ID can be reused.
     unknown: BTreeSet<i64>,
-    /// The cluster's last list, and the leases in it that are not looked up yet.
+    /// The cluster's last lease list. `new` holds the leases in it that are not looked up yet.
     listed: BTreeSet<i64>,
     new: BTreeSet<i64>,
 }
@@ -26,7 +26,7 @@ impl Leases {
 
     pub(super) fn list(&mut self, leases: BTreeSet<i64>) {
         for ended in self.listed.difference(&leases) {
-            // No file needs to end a lease that no file has.
+            // Record the end of a lease only if an earlier file has recorded the lease.
             if !self.new.remove(ended) && self.saved.listed.remove(ended).is_none() {
                 self.saved.listed.insert(*ended, 0);
             }
@@ -51,7 +51,7 @@ impl Leases {
         }
     }
 
-    /// The leases for a file. One that is still unknown is listed in the next file.
+    /// Takes the lease data for the next file. A lease whose TTL is still unknown goes into a later file.
     pub(super) fn take(&mut self) -> SavedLeases {
         std::mem::take(&mut self.saved)
     }

@@ -25,9 +25,9 @@ use self::timing::Timing;
 use super::content::{Batch, EncodedEvents, ReceivedRevision};
 use super::name::{ChangeFile, RECEIVED_LATE, UNCONFIRMED};
 
-/// The size of the events from which on a file is stored before its time.
+/// A file is stored early once its events reach this many bytes.
 const MAX_BATCH: usize = 4 << 20;
-/// In milliseconds. After a smaller step back, files keep the last time until the clock has reached it again.
+/// The largest backward clock step, in milliseconds, that is tolerated: files keep the last time until the clock catches up.
 const MAX_CLOCK_STEP: i64 = 1000;
 
 pub struct FollowOptions {
@@ -37,7 +37,7 @@ pub struct FollowOptions {
     pub encoding: Encoding,
 }
 
-/// A reading of both clocks.
+/// The current time on the wall clock and on the monotonic clock.
 #[derive(Clone, Copy, Debug)]
 pub struct Now {
     /// Unix milliseconds. This clock can jump.
@@ -48,7 +48,7 @@ pub struct Now {
 /// A position, and when the request for it was sent.
 #[derive(Clone, Copy, Debug)]
 pub struct TimedPosition {
-    /// Unix milliseconds. No later revision was made before then.
+    /// Unix milliseconds. All revisions after the position were written after this time.
     pub time: i64,
     pub position: Position,
 }
@@ -60,8 +60,8 @@ pub enum Event {
     /// A watch was started after this position.
     Started(TimedPosition, Start),
     Received(WatchedRevision),
-    /// An interval is over: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::users`] if those are
-    /// known.
+    /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::users`] marker
+    /// if it is known.
     Asked(TimedPosition, Option<u64>),
     /// The revision of a linearizable read, and the uptime before that. One is due in each [`PROBE_INTERVAL`].
     Probed(i64, Duration),
@@ -74,24 +74,24 @@ pub enum Event {
     Broken {
         period: u64,
     },
-    /// No confirmation is in sight: the watch has ended or is behind.
+    /// The watch has ended or is lagging, so no position will be confirmed soon.
     Stalled,
 }
 
 #[derive(Debug)]
 pub enum Action {
-    /// The files must be stored in their order.
+    /// Store this file. Files must be stored in the order of these actions.
     Store(ChangeFile, Vec<u8>),
-    /// The result is an [`Event::Saved`] with this period.
+    /// Save a snapshot, and report it as an [`Event::Saved`] with this period.
     SaveSnapshot {
         period: u64,
     },
-    /// If this file is stored and cannot be restored, the result is an [`Event::Broken`] with this period.
+    /// Check that this file can be restored. If it is stored but cannot be, report an [`Event::Broken`] with this period.
     CheckChain {
         period: u64,
         file: ChangeFile,
     },
-    /// A file waits for an [`Event::LookedUp`] with the [`FollowState::unknown_leases`].
+    /// Look up the [`FollowState::unknown_leases`] and report an [`Event::LookedUp`], because the next file waits for them.
     LookUpLeases,
     Warn(String),
 }
@@ -112,21 +112,21 @@ pub struct FollowState {
     tip: Option<ChangeFile>,
     /// The last position of each earlier history. A rollback can bring one of them back.
     abandoned: Vec<Position>,
-    /// The mark of `tip` with values, if this process has received its last revision.
+    /// The fingerprint of `tip` including values, if this process has received the last revision of `tip`.
     digest: Option<u32>,
     /// The next file so far. Its `until` is the time of the last confirmation.
     next: ChangeFile,
     batch: Batch,
-    /// The events of the last revision, until a file has their mark.
+    /// The last revision's events, kept until a change file records their fingerprint.
     unmarked: Option<EncodedEvents>,
-    /// The last revision that was made before the watch began.
+    /// The last revision that was written before the watch began.
     made_before: i64,
     awaited: Option<Awaited>,
     /// The highest time in a file or in `batch` since the clock was last set back.
     time: i64,
     /// The time by which readers sort `tip`.
     order: i64,
-    /// Whether the clock was set back since the last confirmation, whose age is unknown then.
+    /// Whether the clock was set back since the last confirmation, so that the age of that confirmation is unknown.
     was_set_back: bool,
     /// Whether `batch` has a revision that was received late.
     has_late: bool,
@@ -164,12 +164,12 @@ impl FollowState {
         self.next.last
     }
 
-    /// Whether the watch has not reached the last position yet. No further position is needed then.
+    /// Whether the watch has yet to reach the last requested position. Until it has, no new position is needed.
     pub fn is_waiting(&self) -> bool {
         self.awaited.is_some()
     }
 
-    /// False if the cluster has another history than the watch, which must then be started again.
+    /// Whether the cluster at `position` still has the watch's history. If not, the watch must be restarted.
     pub fn is_followed_by(&self, position: &Position) -> bool {
         !position.has_left(&self.next.position())
     }
@@ -183,7 +183,7 @@ impl FollowState {
         self.leases.unknown()
     }
 
-    /// After an error, the watch must be started again.
+    /// Updates the state with an event, and returns the actions to perform. After an error, the watch must be restarted.
     pub fn handle(&mut self, event: Event, now: Now) -> Result<Vec<Action>> {
         match event {
             Event::Listed(last, abandoned) => {
@@ -248,7 +248,7 @@ impl FollowState {
             return;
         }
         let may_be_rolled_back = self.may_be_rolled_back(&tip, position);
-        // Without missing revisions, a parent would mean that the history is verified.
+        // Link to the last file only across missing revisions, because readers take a link without a gap as a verified history.
         let is_linked = start != Start::Unrelated && revision > tip.last && !may_be_rolled_back;
         if self.tip.is_some() {
             if start == Start::Unrelated || may_be_rolled_back {
@@ -270,7 +270,8 @@ impl FollowState {
             )));
         }
         if !is_linked {
-            // Only its time places a new history after the old one.
+            // Without a parent link, readers order histories by time alone, so the new one must not start before the old one's
+            // end.
             self.time = self.time.max(self.order);
         }
         self.begin_period(revision);
@@ -305,7 +306,8 @@ impl FollowState {
         })?;
         (self.time, self.was_set_back, self.awaited) = (now.time, true, None);
         self.timing = Timing::default();
-        // For earlier releases, and for readers that ignore the first file as one from the future, this is a gap.
+        // Request a new snapshot, because this is a gap for earlier releases and for readers that ignore the first file as dated
+        // in the future.
         self.snapshots.begin_period(self.next.last);
         let [highest, now] = [highest, now.time].map(|time| date_and_time(time / 1000));
         self.actions.push(Action::Warn(format!(
@@ -316,7 +318,7 @@ impl FollowState {
 
     fn receive(&mut self, revision: WatchedRevision, now: Now) -> Result<()> {
         let (number, last) = (revision.number, self.next.last);
-        // A watch begins with the last revision of the file before.
+        // A watch starts by repeating the previous file's last revision, so do not store that one again.
         if number != last {
             if number - 1 != last {
                 let message = format!("the member has sent revision {number} after {last}");
@@ -362,7 +364,7 @@ impl FollowState {
         }
     }
 
-    /// The watch has delivered all revisions that were made before the position, so the cluster had this history then.
+    /// Records that the watch has delivered all revisions up to the position, which confirms the history at that time.
     fn confirm(
         &mut self,
         TimedPosition { time, position }: &TimedPosition,
@@ -378,13 +380,14 @@ impl FollowState {
         if let Some(saved) = snapshot
             && let Some(users) = self.snapshots.accept(&saved, position)
         {
-            // A file that names a snapshot has the users of that, and would hide newer ones.
+            // A file that names a snapshot carries the snapshot's auth marker. If the cluster's marker differs, write it in a
+            // separate file first, because it would otherwise be hidden.
             if users != self.next.users {
                 self.seal()?;
             }
             (self.next.snapshot, self.next.users) = (Some(saved.name), users);
         }
-        // Also without revisions: only a file shows readers that nothing has changed.
+        // Write a file even without revisions, because only a file shows readers that nothing has changed.
         self.seal()
     }
 
@@ -419,10 +422,10 @@ impl FollowState {
     fn write(&mut self, mut file: ChangeFile) -> Result<()> {
         let encoding = &self.options.encoding;
         if let Some(events) = self.unmarked.take() {
-            file.mark = events.mark(encoding.form().is_encrypted);
-            self.digest = Some(events.mark(false));
+            file.mark = events.fingerprint(encoding.form().is_encrypted);
+            self.digest = Some(events.fingerprint(false));
         }
-        // Readers skip files without revisions.
+        // Attach lease data only to files with revisions, because readers skip the other files.
         let leases = (file.last > file.after).then(|| self.leases.take());
         let batch = std::mem::take(&mut self.batch);
         let bytes = batch.seal(&mut file, leases.unwrap_or_default(), encoding)?;

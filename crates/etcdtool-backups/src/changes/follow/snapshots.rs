@@ -21,8 +21,8 @@ pub(super) struct Snapshots {
     period: u64,
     /// The revision after which this period has all changes.
     start: i64,
-    /// The revision up to which the history is verified, if the watch was started again since the last request. A snapshot
-    /// with a higher one can be from before a restore.
+    /// If the watch was restarted since the last request, the revision up to which the history is verified. A snapshot with a
+    /// higher revision may be from before a restore.
     resumed_at: Option<i64>,
     /// The uptime of the last request; none if a snapshot is due.
     requested: Option<Duration>,
@@ -33,7 +33,7 @@ pub(super) struct Snapshots {
     checked: Duration,
     /// A snapshot that no file names yet.
     complete: Option<SavedSnapshot>,
-    /// The `users` of the cluster, and those before the last request.
+    /// The cluster's auth marker. `requested_users` is its value at the last snapshot request.
     users: u64,
     requested_users: u64,
 }
@@ -53,7 +53,7 @@ impl Snapshots {
         self.is_named.then_some(self.period)
     }
 
-    /// The period, if it is time to find out whether the store still has its files.
+    /// Returns the current period if it is time to check that the store still has the period's files.
     pub(super) fn check_if_due(&mut self, uptime: Duration, interval: Duration) -> Option<u64> {
         let is_idle = self.is_named && !self.is_running && self.complete.is_none();
         (is_idle && uptime.saturating_sub(self.checked) >= interval).then(|| {
@@ -66,14 +66,14 @@ impl Snapshots {
         self.resumed_at.get_or_insert(revision);
     }
 
-    /// The period, if a snapshot is to be saved now.
+    /// If a snapshot is due, records the request and returns the current period.
     pub(super) fn request_if_due(
         &mut self,
         users: Option<u64>,
         uptime: Duration,
         interval: Duration,
     ) -> Option<u64> {
-        // Events lack users and roles.
+        // Watch events do not include users and roles, so any change to them needs a new snapshot.
         if let Some(users) = users.filter(|users| *users != self.users) {
             (self.users, self.requested) = (users, None);
         }
@@ -95,7 +95,8 @@ impl Snapshots {
         self.complete
     }
 
-    /// The snapshot's `users`, if it has the history that the watch has at a later position. Otherwise another one is due.
+    /// Accepts a saved snapshot if it belongs to the watch's history at the later `position`, and returns its auth marker.
+    /// Otherwise makes another snapshot due.
     pub(super) fn accept(&mut self, saved: &SavedSnapshot, position: &Position) -> Option<u64> {
         self.complete = None;
         let has_history = saved.period == self.period

@@ -1,4 +1,5 @@
-//! Whether a new watch continues the last file. A restored cluster reuses revisions, so the events of one are compared.
+//! Decides whether a new watch continues the last file. A restored cluster reuses revision numbers, so the events of the file's
+//! last revision are compared.
 
 use etcdtool_client::cluster::Position;
 
@@ -21,7 +22,7 @@ pub struct WatchedRevision {
 pub enum Start {
     Continued,
     Compacted,
-    /// The position continues the last file, but that has no mark to compare.
+    /// The position continues the last file, but that file has no fingerprint to compare.
     Unmarked,
     /// The cluster has another history, or there is no file.
     Unrelated,
@@ -33,7 +34,8 @@ impl FollowState {
         self.tip.is_none_or(|tip| tip.cluster != cluster)
     }
 
-    /// The revision from which a watch can show that the cluster has the history of the last file, or else the start without that.
+    /// The revision at which to restart the watch in order to verify the last file's history. If it cannot be verified, the error
+    /// says how the watch starts instead.
     pub fn resume_revision(&self, position: &Position) -> Result<i64, Start> {
         match self.tip.filter(|tip| !position.has_left(&tip.position())) {
             Some(tip) if tip.mark != 0 || tip.last == 1 => Ok(tip.last),
@@ -57,13 +59,13 @@ impl FollowState {
     pub fn is_continued_by(&self, first: &WatchedRevision) -> bool {
         let WatchedRevision { number, events, .. } = first;
         self.tip.is_some_and(|tip| {
-            // All histories begin without keys.
+            // Revision 1 is empty in every history, so there is nothing to compare.
             tip.last == 1
                 || *number == tip.last
-                    && events.mark(tip.form.is_encrypted) == tip.mark
+                    && events.fingerprint(tip.form.is_encrypted) == tip.mark
                     && self
                         .digest
-                        .is_none_or(|digest| digest == events.mark(false))
+                        .is_none_or(|digest| digest == events.fingerprint(false))
         })
     }
 }

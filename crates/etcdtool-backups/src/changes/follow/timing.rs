@@ -1,5 +1,5 @@
-//! When a revision was made. etcd has no times: the receipt of a revision is an upper bound, and the last request that has found
-//! the cluster at a lower revision is a lower bound.
+//! Estimates when a revision was written, because etcd stores no times. Receiving the revision gives an upper bound, and the last
+//! request that saw a lower revision gives a lower bound.
 
 use std::time::Duration;
 
@@ -7,7 +7,8 @@ use super::Now;
 
 /// In milliseconds. `--at` has whole seconds, so a state is exact if the cluster had it within the second before.
 const RESOLUTION: i64 = 1000;
-/// Leaves more than half of that second for the response and the events.
+/// How often the cluster's revision is polled. This leaves more than half of the one-second resolution for the response and the
+/// events.
 pub const PROBE_INTERVAL: Duration = Duration::from_millis(400);
 
 /// Whether the bounds of a revision are too far apart for an exact state.
@@ -15,10 +16,10 @@ pub(super) fn is_late(made_since: i64, received: i64) -> bool {
     received - made_since > RESOLUTION
 }
 
-/// Times are uptimes, since the clock can jump between a request and its response.
+/// The lower bounds from polling. Times are uptimes, because the wall clock can jump between a request and its response.
 #[derive(Default)]
 pub(super) struct Timing {
-    /// No revision after the received ones was made before then.
+    /// All revisions that are not received yet were written after this uptime.
     complete: Option<Duration>,
     /// A revision that the watch has not reached yet, and when it was asked for.
     pending: Option<(i64, Duration)>,
@@ -34,7 +35,7 @@ impl Timing {
         }
     }
 
-    /// The Unix millisecond before which the next revision was not made; 0 if no request shows that.
+    /// The earliest Unix millisecond at which revision `next` can have been written; 0 if unknown.
     pub(super) fn made_since(&mut self, next: i64, now: Now) -> i64 {
         self.reach(next - 1);
         let age = self.complete.map(|sent| now.uptime.saturating_sub(sent));

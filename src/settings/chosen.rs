@@ -1,4 +1,4 @@
-//! The context in use.
+//! Looks up settings in the context in use.
 
 use std::path::{Path, PathBuf, is_separator};
 
@@ -9,7 +9,7 @@ use super::origin::{Origin, Rank};
 use super::table::{Kind, Setting, setting_named};
 use super::values;
 
-/// The credentials of a context. They are sent to the endpoints of that context only.
+/// The settings that hold a context's credentials. They are sent only to that context's endpoints.
 const CREDENTIALS: &[&str] = &[
     "user",
     "password-file",
@@ -24,15 +24,15 @@ pub(super) struct Chosen {
     pub(super) context: NamedContext,
     pub(super) file: PathBuf,
     pub(super) rank: Rank,
-    /// Whether the endpoints are not those of the context, so that its credentials don't apply.
+    /// Whether the endpoints were overridden with ones outside the context, so that its credentials do not apply.
     pub(super) is_elsewhere: bool,
-    /// Whether the tunnel is not that of the context. Then its credentials don't apply either, but its protection does.
+    /// Whether the context's tunnel was overridden. Its credentials then do not apply either, but its protection still does.
     pub(super) has_other_tunnel: bool,
     pub(super) home: Option<PathBuf>,
 }
 
 impl Chosen {
-    /// The value of a setting with its line. A password applies only to the user of the context.
+    /// The context's value for a setting, with its origin. Password settings apply only if `user` is the context's user.
     pub(super) fn find(&self, setting: &Setting, user: Option<&str>) -> Option<(String, Origin)> {
         let name = setting.name;
         if self.withholds_credentials() && CREDENTIALS.contains(&name)
@@ -51,7 +51,7 @@ impl Chosen {
         let entry = self.context.get(name)?;
         let is_on_host =
             matches!(setting.kind, Kind::Path) && path_on_host(Path::new(&entry.text())).is_some();
-        // Such a file is at the other end of the context's own tunnel.
+        // The file is on the far side of the context's own tunnel, so it does not apply to other endpoints or tunnels.
         if self.withholds_credentials() && is_on_host {
             return None;
         }
@@ -62,11 +62,11 @@ impl Chosen {
         Some((text, self.origin(entry)))
     }
 
-    /// The program of this setting, which prints a password or a passphrase.
+    /// The command configured in `setting`, which prints a password or passphrase.
     pub(super) fn command(&self, setting: &'static str) -> Option<PasswordCommand> {
         let entry = self.context.get(setting)?;
         let mut words = entry.items.clone();
-        // A name without a folder is looked up in the PATH.
+        // Resolve only programs given with a path, because a bare name is looked up in PATH.
         if let Some(program) = words
             .first_mut()
             .filter(|program| program.contains(is_separator))
@@ -82,7 +82,7 @@ impl Chosen {
         })
     }
 
-    /// A path as the config file has it: relative to the folder of the file, or to the home folder after `~/`.
+    /// Resolves a path from the config file: relative to the file's folder, or to the home folder if it starts with `~/`.
     fn path(&self, text: &str) -> String {
         let in_home = text.strip_prefix('~');
         let in_home = in_home.and_then(|rest| rest.strip_prefix(is_separator));
@@ -109,7 +109,8 @@ impl Chosen {
         self.context.is_protected() && !self.is_elsewhere
     }
 
-    /// Whether the record of kubectl's context is meant for this tunnel, as for one pod of the context's service.
+    /// Whether the recorded kubectl context applies to the tunnel `via`, for example a tunnel to one pod of the context's
+    /// service.
     pub(super) fn covers(&self, via: &Via) -> bool {
         !self.withholds_credentials()
             || own_via(&self.context).is_some_and(|own| own.is_same_site(via))

@@ -19,9 +19,9 @@ use super::origin::{Origin, Rank};
 use super::table::setting_named;
 use super::{Format, identity, values};
 
-/// Servers take more frequent pings for an attack and drop the connection.
+/// The shortest keepalive interval. Servers treat more frequent pings as an attack and drop the connection.
 const MIN_KEEPALIVE_TIME: Duration = Duration::from_secs(10);
-/// Stands for no limit. It can be added to any point in time.
+/// Stands for "no limit", and is small enough to add to any instant without overflow.
 const A_YEAR: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 
 pub(super) fn connection(
@@ -41,7 +41,7 @@ pub(super) fn connection(
     });
     let mut tls = tls(values)?;
     if let Some(discovery) = discovery.as_ref().filter(|discovery| !discovery.insecure) {
-        // Otherwise forged DNS responses could name other servers.
+        // Check the certificate against the domain, because forged DNS responses could otherwise point to other servers.
         let domain = || discovery.domain.trim_end_matches('.').to_owned();
         tls.server_name.get_or_insert_with(domain);
     }
@@ -51,7 +51,7 @@ pub(super) fn connection(
         || tls.server_name.is_some();
     let dial_timeout = values.duration("dial-timeout");
     let command_timeout = values.duration("command-timeout");
-    // A variable that leaves no time is ignored by the drop-in, like by most commands of etcdctl.
+    // In drop-in mode, ignore a zero timeout from a variable, as most etcdctl commands do.
     let is_usable =
         !command_timeout.is_zero() || values.mode.is_native() || values.is_flag("command-timeout");
     let command_timeout = if is_usable {
@@ -165,7 +165,7 @@ fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
     let items = items.iter().map(|item| item.trim());
     let items = Vec::from_iter(items.filter(|item| !item.is_empty()));
     if items.is_empty() {
-        // etcdctl waits for a member with an empty name.
+        // Match etcdctl's exit code: for an empty string, it waits for a member with an empty name and fails to connect.
         let code = if list.is_empty() {
             exit::etcdctl::BAD_CONNECTION
         } else {
@@ -181,7 +181,7 @@ fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
         .collect()
 }
 
-/// The output format. Of two variables `ETCDTOOL_OUTPUT` counts; a context has only one of the two settings.
+/// Chooses the output format. If both variables are set, `ETCDTOOL_OUTPUT` wins. A context can set only one of the two.
 pub(super) fn format(values: &Values) -> Result<Format> {
     let [ours, etcdctls] = ["output", "write-out"].map(|name| values.rank(name));
     if ours == Rank::Flag && etcdctls == Rank::Flag {
@@ -209,7 +209,7 @@ pub(super) fn color(values: &Values, environment: &Environment) -> ColorChoice {
     })
 }
 
-/// The value, which has been checked.
+/// Parses a setting with fixed choices. The value was already validated.
 fn choice<T: ValueEnum>(values: &Values, name: &str) -> Option<T> {
     T::from_str(values.text(name)?, false).ok()
 }

@@ -49,17 +49,17 @@ pub struct Context {
     reporter: Reporter,
     terminals: Terminals,
     stdin: Mutex<Stdin>,
-    /// Whether standard input has the data of this command. A secret does not count.
+    /// Whether the command reads its data from standard input. Reading a secret does not count.
     reads_stdin: AtomicBool,
     /// Whether `--yes` has answered all confirmation prompts.
     yes: bool,
-    /// The warning of [`Context::must_ask`].
+    /// Ensures that [`Context::must_ask`] warns only once.
     unasked: Once,
     etcdctls_prompts: Mutex<Box<dyn Write + Send>>,
 }
 
 impl Context {
-    /// Nothing connects yet. `etcdctls_prompts` is standard output without a buffer.
+    /// Creates the context without connecting. `etcdctls_prompts` is unbuffered standard output.
     pub fn new(
         settings: Settings,
         environment: Environment,
@@ -99,7 +99,7 @@ impl Context {
         &self.reporter
     }
 
-    /// The flags for suggested commands in an output. The `Reporter` adds them to messages and hints itself.
+    /// The flags for suggested commands that appear in results. For messages and hints, the `Reporter` adds them itself.
     pub fn connection_flags(&self) -> &ConnectionFlags {
         self.reporter.connection_flags()
     }
@@ -115,7 +115,7 @@ impl Context {
         }
     }
 
-    /// Whether a person types standard input, and sees stderr.
+    /// Whether both standard input and stderr are terminals.
     pub fn is_interactive(&self) -> bool {
         self.terminals.stdin && self.terminals.stderr
     }
@@ -125,7 +125,8 @@ impl Context {
         self.is_interactive() && !self.yes
     }
 
-    /// The origin of the pipe on standard input. Some CI systems give their jobs a terminal.
+    /// Where the pipe on standard input comes from, if a person may have typed it. `None` in CI, since some CI jobs have a
+    /// terminal.
     fn pipeline(&self) -> Option<Pipeline> {
         let may_be_typed = !self.terminals.stdin
             && self.terminals.stderr
@@ -134,10 +135,11 @@ impl Context {
         may_be_typed.then(Pipeline::of_process)?
     }
 
-    /// For a command that does not read standard input through this context before its question. Waits for the first data if a
-    /// person may be asked: until then, the other end of the pipe can use the terminal, as ssh does for a password.
+    /// Waits for the first data on standard input if a prompt may follow, because until then the other end of the pipe may be
+    /// using the terminal, as ssh does for a password. For commands that do not read standard input through this context before
+    /// prompting.
     pub fn expect_input(&self) {
-        // The reader of the data reports a failure, or that there is none.
+        // Ignore errors and empty input here, because the code that reads the data reports them.
         let has_data = || {
             std::io::stdin()
                 .lock()
@@ -149,12 +151,12 @@ impl Context {
         }
     }
 
-    /// Whether a person can press keys.
+    /// Whether standard input is a terminal.
     pub fn has_keyboard(&self) -> bool {
         self.terminals.stdin
     }
 
-    /// Gets the passphrase of the key, if that is encrypted and the passphrase is not known. `instead` is as for
+    /// Gets the client key's passphrase if the key is encrypted and the passphrase is not known yet. For `instead`, see
     /// [`Context::ask_secret`].
     pub fn unlock_key(&self, settings: &ConnectionSettings, instead: &str) -> Result<()> {
         settings.tls.unlock(|key| {
@@ -163,7 +165,7 @@ impl Context {
         })
     }
 
-    /// Reads the password of the user and the passphrase of the key or prompts for them, unless they are known.
+    /// Reads or prompts for the user's password and the key's passphrase, unless they are already known.
     pub fn identify(&self) -> Result<()> {
         if self.connector.get().is_some() {
             return Ok(());
@@ -201,7 +203,7 @@ impl Context {
         Ok(())
     }
 
-    /// It has the password after [`Context::identify`].
+    /// The connector. Call [`Context::identify`] first, otherwise it may lack the password.
     pub fn connector(&self) -> &Connector {
         let new = || Connector::new(self.settings.connection.clone(), self.reporter.clone());
         self.connector.get_or_init(new)
@@ -225,8 +227,8 @@ impl Context {
         self.settings.connection.command_timeout
     }
 
-    /// Prompts for a secret on stderr and reads it from the terminal. The drop-in does as etcdctl: it prompts on standard
-    /// output and reads a line of standard input, terminal or not. `instead` describes how to give the secret without a
+    /// Prompts for a secret on stderr and reads it from the terminal. In drop-in mode it behaves like etcdctl: it prompts on
+    /// standard output and reads a line from standard input, terminal or not. `instead` explains how to pass the secret without a
     /// terminal.
     pub fn ask_secret(&self, prompt: &str, instead: &str) -> Result<SecretString> {
         if self.settings.mode.is_drop_in() {
@@ -271,7 +273,7 @@ impl Context {
         etcdtool_client::wait_for_server(&self.anonymous_connection(deadline)).await
     }
 
-    /// Call it before a program of the user starts that reads the terminal.
+    /// Stops the tunnel from prompting. Call this before starting a user's program that reads the terminal.
     pub fn lend_terminal(&self) {
         let tunnel = self.settings.connection.tunnel.iter();
         tunnel.for_each(|tunnel| tunnel.end_prompts());
@@ -282,7 +284,7 @@ impl Context {
         self.anonymous_connection(Deadline::never()).connect().await
     }
 
-    /// A connection without a log-in, which would need a leader and a password.
+    /// A connection that does not log in, because logging in needs a leader and a password.
     fn anonymous_connection(&self, deadline: Deadline) -> Connection {
         let settings = ConnectionSettings {
             identity: None,
@@ -297,7 +299,7 @@ impl Context {
         Connection::silent(&self.settings.connection)
     }
 
-    /// Tells a person at the terminal that the program waits for input.
+    /// Prints that the program is waiting for input, if standard input is a terminal.
     pub fn announce_stdin(&self, what: &str) {
         if self.is_interactive() {
             let message = format!("reading {what} from standard input; Ctrl-D ends it");
@@ -316,15 +318,15 @@ impl Context {
         files::read_at_most(limit, &mut *self.lock_input()).map_err(unreadable)
     }
 
-    /// A function that returns the next line of standard input with its line break, and an empty line at the end. All lines
-    /// together must not be larger than `limit`. It reads ahead, so a later reader can miss bytes unless they are typed later.
+    /// Returns a function that reads the next line of standard input, including its line break, or nothing at the end. `limit`
+    /// applies to all lines together. It reads ahead, so a later reader may miss any input that was already available.
     pub fn line_reader(&self, limit: u64) -> impl FnMut() -> Result<Vec<u8>> {
         let mut stdin = BufReader::new(files::Limited::new(SharedStdin(self), limit));
         let is_drop_in = self.settings.mode.is_drop_in();
         move || read_line(&mut stdin, is_drop_in).map_err(unreadable)
     }
 
-    /// The lines of standard input with their line breaks. Standard input is empty for later readers.
+    /// Streams the lines of standard input, including their line breaks. Later readers find standard input empty.
     pub fn lines(&self) -> mpsc::UnboundedReceiver<Result<Vec<u8>>> {
         let stdin = self.take_stdin();
         let is_drop_in = self.settings.mode.is_drop_in();
@@ -350,18 +352,18 @@ impl Context {
         receiver
     }
 
-    /// The rest of standard input, which is empty for later readers.
+    /// Takes the rest of standard input. Later readers find it empty.
     pub fn take_stdin(&self) -> Stdin {
         std::mem::replace(&mut *self.lock_input(), Box::new(std::io::empty()))
     }
 
-    /// Whether a destructive command must ask for confirmation. The drop-in never asks. Warns once if the question is left
-    /// out although a person may have typed the line.
+    /// Whether a destructive command must ask for confirmation. Drop-in mode never asks. Warns once if the prompt is skipped
+    /// although a person may have typed the command.
     pub fn must_ask(&self, guard: GuardOptions) -> bool {
         if !self.settings.mode.is_native() || guard.yes || self.yes {
             return false;
         }
-        // A pipe that the command does not read belongs to a script, as in `while read` and `yes |`.
+        // If the command does not read the pipe, assume a script, as in `while read` or `yes |`.
         let reads_stdin = self.reads_stdin.load(Ordering::Relaxed);
         let pipeline = self.pipeline().filter(|_| reads_stdin);
         if pipeline == Some(Pipeline::Unclear) && !guard.dry_run {
@@ -371,7 +373,7 @@ impl Context {
         self.is_interactive() || pipeline == Some(Pipeline::Typed)
     }
 
-    /// Asks for confirmation, unless the line has `--yes`. Any answer but `y` or `yes` is an error.
+    /// Asks for confirmation, unless `--yes` is given. Any answer other than `y` or `yes` is an error.
     pub fn agree(&self, question: &str) -> Result<()> {
         if self.yes {
             return Ok(());
@@ -379,7 +381,7 @@ impl Context {
         let ask = || self.reporter.prompt(&format!("{question} [y/N] "));
         let answer = if self.terminals.stdin {
             ask();
-            // A terminal passes on one line at a time, so no further input is taken.
+            // A terminal delivers one line at a time, so this does not consume later input.
             String::from_utf8_lossy(&self.line_reader(files::SMALL)()?).into_owned()
         } else {
             prompt::line_from_terminal(ask)?
@@ -390,8 +392,8 @@ impl Context {
         Err(Error::declined("not confirmed: nothing was changed"))
     }
 
-    /// Offers on a terminal to remove the reason of an error, and returns whether a person or `--yes` has accepted. The offer
-    /// expires, so that an unattended job with a terminal still gets the error.
+    /// Offers on the terminal to fix the cause of an error, and returns whether the user or `--yes` accepted. The prompt times
+    /// out, so that an unattended job with a terminal still gets the error.
     pub fn offer(&self, question: &str) -> bool {
         if !self.is_interactive() || self.environment.is_ci() || !is_foreground_job() {
             return false;
@@ -421,7 +423,7 @@ impl Context {
     }
 }
 
-/// Reads the standard input of a context, which stays available to other readers between two calls.
+/// Reads a context's standard input, and locks it only during each read so that other readers can use it in between.
 struct SharedStdin<'a>(&'a Context);
 
 impl Read for SharedStdin<'_> {
@@ -443,7 +445,7 @@ fn is_yes(answer: &str) -> bool {
     matches!(answer.trim().to_lowercase().as_str(), "y" | "yes")
 }
 
-/// etcdctl doesn't log in without a name or with an empty password.
+/// Whether the user name or the password is empty, in which case etcdctl does not log in.
 fn is_anonymous(identity: &Identity) -> bool {
     let Identity::User { name, password } = identity else {
         return false;

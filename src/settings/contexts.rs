@@ -1,4 +1,4 @@
-//! The context in use, and what of it applies to the endpoints in question.
+//! Chooses the context, and decides which of its settings apply to the given endpoints.
 
 use std::io;
 use std::path::PathBuf;
@@ -22,7 +22,7 @@ use super::table::setting_named;
 /// The config file and the context in use.
 #[derive(Clone, Debug, Default)]
 pub struct Contexts {
-    /// The path, whether the file exists or not; none without a home folder, and for the drop-in.
+    /// The config file's path, whether or not it exists. `None` without a home folder, and in drop-in mode.
     pub file: Option<PathBuf>,
     /// The context that `--context` or `ETCDTOOL_CONTEXT` names.
     pub named: Option<String>,
@@ -57,7 +57,7 @@ impl Contexts {
         };
         contexts.named.clone_from(&name);
         let path = contexts.file.clone().unwrap_or_default();
-        // After a change of the user, the home folder can be closed to it. Like git, the program then works without the file.
+        // After switching users, the home folder may be inaccessible. Like git, continue without the config file then.
         let is_closed = |error: io::Error| error.kind() == io::ErrorKind::PermissionDenied;
         let read = if given("config").is_none() && path.metadata().is_err_and(is_closed) {
             None
@@ -111,7 +111,7 @@ impl Contexts {
         Ok((contexts, chosen))
     }
 
-    /// The path of the config file, which is not read.
+    /// Determines the config file's path without reading the file.
     pub(super) fn unread(options: &GlobalOptions, environment: &Environment) -> Self {
         let config = setting_named("config").and_then(|it| given(it, options, environment));
         let config = config.map(|(path, _)| path.into());
@@ -134,7 +134,7 @@ impl Contexts {
         }
     }
 
-    /// The protected contexts, if there are any. Each applies to its endpoints, also if it is not in use.
+    /// The protected contexts, if any. Each one protects its endpoints even when it is not the context in use.
     pub(super) fn protected(
         &self,
         confirmed: Option<&String>,
@@ -144,7 +144,7 @@ impl Contexts {
         for (name, endpoints, own) in &self.protected {
             let mut endpoints = endpoints.clone();
             match (own, via) {
-                // The tunnel alone names the cluster of this context.
+                // The tunnel alone identifies this context's cluster, so protect it whatever the endpoints are.
                 (Some(own), Some(via))
                     if own.is_same_site(via) && (own.names_cluster() || endpoints.is_empty()) =>
                 {
@@ -154,7 +154,7 @@ impl Contexts {
                 }
                 (Some(own), _) => {
                     on_hosts.push((name.clone(), endpoints.clone(), own.clone()));
-                    // These mean the host of the tunnel.
+                    // Local endpoints refer to the tunnel's host, so they must not match this machine.
                     endpoints.retain(|endpoint| !endpoint.is_local());
                 }
                 (None, _) => {}
@@ -186,14 +186,15 @@ impl Contexts {
     }
 }
 
-/// The drop-in refuses these flags. With `--via` it could write to a protected context, which it does not know.
+/// The first context-related flag given, which drop-in mode refuses. That includes `--via`, because drop-in mode does not read
+/// contexts and could write to a protected one.
 fn flag_of_contexts(options: &GlobalOptions) -> Option<&'static str> {
     let mut flags = ["context", "config", "via"].into_iter();
     let given = flags.find(|flag| options.settings.get(flag).is_some());
     given.or(options.confirm_context.as_ref().map(|_| "confirm-context"))
 }
 
-/// The endpoints of a context, with the reachable ones of its map.
+/// A context's endpoints, plus the addresses in its endpoint map.
 fn own_endpoints(context: &NamedContext) -> Vec<Endpoint> {
     let is_secure = ["cacert", "cert", "tls-server-name"]
         .iter()
@@ -214,7 +215,7 @@ fn own_endpoints(context: &NamedContext) -> Vec<Endpoint> {
         .collect()
 }
 
-/// Whether a flag or a variable that outranks the context gives a tunnel that isn't its own, or turns its own off.
+/// Whether a flag or variable that outranks the context replaces or disables the context's tunnel.
 fn has_other_tunnel(
     context: &NamedContext,
     rank: Rank,
@@ -227,7 +228,7 @@ fn has_other_tunnel(
     })
 }
 
-/// Whether flags or variables that outrank the context give endpoints that aren't its own.
+/// Whether a flag or variable that outranks the context selects endpoints that the context does not have.
 fn is_elsewhere(
     context: &NamedContext,
     rank: Rank,
@@ -249,7 +250,7 @@ fn is_elsewhere(
     }
     let mut own = own_endpoints(context);
     if context.get("via").is_some() {
-        // Outside the context, such an address means this machine.
+        // Given outside the context, a local address means this machine rather than the tunnel's host.
         own.retain(|endpoint| !endpoint.is_local());
     }
     let is_own = |text: &String| {

@@ -1,4 +1,4 @@
-//! The lines of etcdctl's `--debug`: each global flag as its variable.
+//! Imitates etcdctl's `--debug` output, which prints each global flag as its environment variable.
 
 use etcdtool_client::base::golang::{boolean, duration, list};
 
@@ -14,7 +14,7 @@ const DEFAULTS: &[(&str, &str)] = &[
 ];
 
 impl Settings {
-    /// The lines, if etcdctl would print them. Secrets are hidden, unlike in etcdctl.
+    /// The debug lines, or none if etcdctl would not print them. Unlike in etcdctl, secrets are hidden.
     pub fn debug_lines(&self) -> Vec<String> {
         let debug = self.explained.iter().find(|it| it.setting == "debug");
         let debug = debug.and_then(|it| boolean::parse(it.value.as_deref()?));

@@ -1,4 +1,4 @@
-//! The settings of a second cluster: its own address, certificates and user, and everything else as for the first.
+//! Settings for a second cluster. It has its own address, certificates and user, and shares everything else with the first.
 
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ impl Settings {
             own_flags: Some(self.own_flags(options, &settings, environment)),
             endpoints: settings.endpoints,
             has_default_endpoints: false,
-            // Through the tunnel of the source, `localhost` could be the source itself.
+            // Do not use the source's tunnel, because `localhost` could then be the source itself.
             tunnel: None,
             tls: settings.tls,
             identity: settings.identity,
@@ -51,7 +51,7 @@ impl Settings {
         }
     }
 
-    /// The settings of another context. None if a name without `@` is no context.
+    /// The settings of the context `name`. `None` if `name` has no `@` and is not a context.
     pub fn of_context(
         &self,
         name: &str,
@@ -77,7 +77,7 @@ impl Settings {
         let without_cluster = environment.clone().without_cluster();
         let mut settings = Self::resolve(&options, &without_cluster, self.mode)?;
         settings.check_password()?;
-        // A suggested command finds the same file without the flag.
+        // Leave `--config` out of suggested commands unless the user gave it, because they find the same file anyway.
         if self.given.settings.get("config").is_none() {
             options.settings.remove("config");
         }
@@ -91,10 +91,10 @@ impl Settings {
     pub fn with_endpoints(&self, endpoints: &str, environment: &Environment) -> Result<Self> {
         let mut options = self.given.clone();
         options.settings.set("endpoints", endpoints);
-        // A domain would win over endpoints.
+        // Remove the discovery domain, because it would override the endpoints.
         options.settings.remove("discovery-srv");
         let mut settings = Self::resolve(&options, environment, self.mode)?;
-        // One log-in serves both.
+        // Reuse the open tunnel, so that the user has to log in only once.
         if let (Some(new), Some(open)) = (&mut settings.connection.tunnel, &self.connection.tunnel)
             && new.via() == open.via()
         {
@@ -110,7 +110,7 @@ impl Settings {
         settings: &ConnectionSettings,
         environment: &Environment,
     ) -> Arc<ConnectionFlags> {
-        // In the same shell, the command would otherwise use the tunnel of the first cluster.
+        // Add an empty `--via`, because in the same shell the command would otherwise use the first cluster's tunnel.
         let has_tunnel = self.connection.tunnel.is_some() || environment.get(VIA).is_some();
         if has_tunnel && settings.tunnel.is_none() {
             options.settings.set("via", "");
@@ -120,7 +120,7 @@ impl Settings {
     }
 }
 
-/// The flags of the destination as those of a first cluster.
+/// Converts the `--dest-*` flags and variables to ordinary global options.
 fn options(flags: &DestinationOptions, environment: &Environment) -> GlobalOptions {
     let secret = |secret: &Option<SecretString>| {
         let secret = secret.as_ref()?.expose_secret();
@@ -129,7 +129,7 @@ fn options(flags: &DestinationOptions, environment: &Environment) -> GlobalOptio
     let variable = |variable| environment.get(variable).map(|found| found.value);
     let path = |path: &Option<std::path::PathBuf>| Some(path.as_ref()?.display().to_string());
     let user = secret(&flags.dest_user);
-    // A flag wins over a variable.
+    // A password in `--dest-user` wins over the password variable.
     let has_password = user.as_ref().is_some_and(|user| user.contains(':'));
     let password = variable(DEST_PASSWORD).filter(|_| !has_password);
     let given = [

@@ -1,4 +1,4 @@
-//! The user and the password, or the token, that the cluster gets, and the passphrase of the client's key.
+//! Resolves the credentials: user and password or a token, and the passphrase of the client key.
 
 use std::path::Path;
 
@@ -11,7 +11,7 @@ use secrecy::{ExposeSecret, SecretString};
 use super::merge::{Values, readable};
 use super::origin::Origin;
 
-/// Sources of a token and of a password. With the same rank the last one wins.
+/// The settings that can supply a token or a password. At equal rank, the last one wins.
 const TOKENS: &[&str] = &["auth-jwt-token-file", "auth-jwt-token"];
 const PASSWORDS: &[&str] = &[
     "password-command",
@@ -25,7 +25,7 @@ const PASSPHRASES: &[&str] = &[
     "key-passphrase",
 ];
 
-/// The identity, and why the password file of the context cannot be read: that is an error only for commands that log in.
+/// Returns the identity, and the error from reading the context's password file, which matters only to commands that log in.
 pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<Error>)> {
     let token = strongest(values, TOKENS)?;
     let password = strongest(values, PASSWORDS)?;
@@ -114,7 +114,7 @@ pub(super) fn passphrase(values: &Values) -> Result<Option<Passphrase>> {
     })
 }
 
-/// The source with the highest rank. Several flags are an error; the grammar cannot check that, because clap reads those
+/// The highest-ranked setting among `names`. Fails if several are given as flags. clap cannot check that, because it parses flags
 /// before and after a subcommand separately.
 fn strongest(values: &Values, names: &[&'static str]) -> Result<Option<&'static str>> {
     let is_set = |name: &&&str| match **name {

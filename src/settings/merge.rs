@@ -49,7 +49,7 @@ impl<'a> Values<'a> {
             {
                 return Err(shadowed(&variable));
             }
-            // The password of a context is for the user of that context. The table has the user first.
+            // A context's password applies only to that context's user. The table lists `user` first, so it is already merged.
             let user = values.text("user");
             let of_context = context.and_then(|context| context.find(setting, user));
             let found = [of_context, given].into_iter().flatten();
@@ -58,7 +58,7 @@ impl<'a> Values<'a> {
             };
             match setting.check(&value, mode.is_native()) {
                 Ok(()) => values.set(setting.name, value, origin),
-                // etcdctl continues with the default.
+                // In drop-in mode, ignore an invalid variable, because etcdctl falls back to the default.
                 Err(_)
                     if mode.is_drop_in() && is_variable(&origin) && setting.name != "write-out" => {
                 }
@@ -73,7 +73,7 @@ impl<'a> Values<'a> {
         Ok(values)
     }
 
-    /// Keeps a tunnel and endpoints apart that were not meant for each other.
+    /// Drops the endpoints or the tunnel if they come from different sources and were not meant to be combined.
     fn choose_tunnel(&mut self) {
         let Some(via) = self.via() else {
             return;
@@ -84,13 +84,13 @@ impl<'a> Values<'a> {
             if via.names_cluster() && self.rank(name) < rank {
                 self.found.remove(name);
             } else if is_of_context && self.rank(name) > rank {
-                // A context without a tunnel connects directly.
+                // The endpoints come from a context that outranks the tunnel, so connect directly.
                 self.found.remove("via");
             }
         }
     }
 
-    /// The tunnel, which has been checked.
+    /// The parsed `via` setting. The value was already validated.
     pub(super) fn via(&self) -> Option<Via> {
         Via::parse(self.text("via")?).ok()
     }
@@ -132,7 +132,7 @@ impl<'a> Values<'a> {
         boolean::parse(self.text_or_default(name)) == Some(true)
     }
 
-    /// The duration, which has been checked.
+    /// Parses a duration setting. The value was already validated.
     pub(super) fn duration(&self, name: &str) -> Duration {
         values::duration(self.text_or_default(name), false).unwrap_or_default()
     }
@@ -145,7 +145,8 @@ impl<'a> Values<'a> {
         size.try_into().ok()
     }
 
-    /// The file, which must be readable. That is checked before anything is sent, whether the file is needed or not.
+    /// The path in a file setting. Fails if the file is unreadable, so that this is reported before anything is sent, even if the
+    /// file is not needed.
     pub(super) fn file(&self, name: &str) -> Result<Option<PathBuf>> {
         let Some(path) = self.text(name).map(PathBuf::from) else {
             return Ok(None);
@@ -231,7 +232,7 @@ fn invalid(
     }
 }
 
-/// etcdctl refuses a flag whose variable is set, too.
+/// The error for a flag whose environment variable is also set, which etcdctl refuses.
 fn shadowed(variable: &str) -> Error {
     Error::usage(format!(
         "the environment variable {variable} and its flag are both given"
@@ -240,7 +241,7 @@ fn shadowed(variable: &str) -> Error {
     .etcdctl_code(exit::etcdctl::ERROR)
 }
 
-/// `name` is that of the file in the error.
+/// Fails if the file cannot be opened. `name` is how the error refers to the file.
 pub(super) fn readable(path: &Path, name: &str) -> Result<()> {
     let Err(error) = std::fs::File::open(path) else {
         return Ok(());

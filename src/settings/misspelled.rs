@@ -5,7 +5,7 @@ use etcdtool_client::base::nearest;
 
 use super::table::settings;
 
-/// Names from etcdctl 2, etcd and other clients that are too different for a guess, with the right ones.
+/// Names used by etcdctl 2, etcd and other clients that are too different for fuzzy matching, each with our name.
 const SYNONYMS: &[(&str, &str)] = &[
     ("CA", "CACERT"),
     ("CA_FILE", "CACERT"),
@@ -20,7 +20,7 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("TIMEOUT", "COMMAND_TIMEOUT"),
 ];
 
-/// A warning for each unknown variable that resembles a known one. It never has the value, which may be a secret.
+/// Returns a warning for each unknown variable that resembles a known one. Values are left out, because they may be secrets.
 pub(super) fn warnings(environment: &Environment) -> Vec<String> {
     let known = settings().filter(|it| it.sources.has_variable());
     let known: Vec<_> = known
@@ -32,7 +32,7 @@ pub(super) fn warnings(environment: &Environment) -> Vec<String> {
             return None;
         }
         let meant = meant(name, &known)?;
-        // A profile may set both names, for several versions of etcdctl.
+        // Do not warn if the right variable has the same value: a profile may set both, for different etcdctl versions.
         if environment.get(meant).is_some_and(|it| it.value == value) {
             return None;
         }

@@ -1,4 +1,4 @@
-//! Flags, variables and the config file become settings.
+//! Resolves settings from flags, environment variables and the config file.
 
 mod chosen;
 pub mod config;
@@ -37,16 +37,16 @@ use crate::settings::options::{ColorChoice, GlobalOptions, OutputChoice, WriteOu
 /// The settings of a command, checked.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// That of the program's name.
+    /// The mode that the program's name selects: native or drop-in.
     pub mode: Mode,
     pub connection: ConnectionSettings,
     pub storage: Arc<StorageSettings>,
     pub output: OutputSettings,
     /// The key prefix of the Kubernetes API server in the context.
     pub etcd_prefix: Option<String>,
-    /// The API server's keys, unless a flag names them.
+    /// The file with the API server's encryption keys, used unless a flag names one.
     pub encryption_config: Option<PathBuf>,
-    /// Empty for the drop-in.
+    /// Warnings about the settings. Empty in drop-in mode.
     pub warnings: Vec<String>,
     /// The flags that show a secret in the process list, as (secret, flag). Empty for the drop-in.
     pub visible_secrets: Vec<(&'static str, &'static str)>,
@@ -95,7 +95,7 @@ impl Settings {
         Self::merge(options, environment, mode, contexts, chosen.as_ref())
     }
 
-    /// As `resolve`, for a command without a cluster: the config file is not read.
+    /// Like `resolve`, but does not read the config file. For commands that need no cluster.
     pub fn without_context(
         options: &GlobalOptions,
         environment: &Environment,
@@ -174,7 +174,7 @@ impl Settings {
         })
     }
 
-    /// Without a user whose password would have to be read or asked for, and without a prompt for a passphrase.
+    /// Disables prompts: drops the user if the password would have to be read or prompted for, and never asks for a passphrase.
     #[must_use]
     pub fn without_prompt(mut self) -> Self {
         self.password_error = None;
@@ -213,7 +213,7 @@ fn explain_proxy(settings: &ConnectionSettings, environment: &Environment) -> Ve
     [Some(proxy), except].into_iter().flatten().collect()
 }
 
-/// What is insecure or unexpected, a line each.
+/// One-line warnings about insecure or unexpected settings.
 fn warnings(
     values: &Values,
     settings: &ConnectionSettings,

@@ -47,7 +47,7 @@ impl Origin {
         }
     }
 
-    /// The place, for messages.
+    /// The flag, variable, or file and line, for messages.
     pub fn place(&self) -> String {
         match self {
             Self::Flag(name) => format!("--{name}"),
@@ -59,8 +59,8 @@ impl Origin {
 }
 
 impl Rank {
-    /// Whether the credentials of a context with this rank may go to endpoints with that rank: if the endpoints don't
-    /// outrank the context, or both were given in the same way.
+    /// Whether a context of this rank may send its credentials to endpoints of rank `endpoints`. True if the endpoints do not
+    /// outrank the context, or if both were given the same way.
     pub(super) fn goes_with(self, endpoints: Self) -> bool {
         match self {
             Self::ContextOfFlag => true,

@@ -10,22 +10,24 @@ const ADDRESS: [&str; 3] = ["endpoints", "discovery-srv", "via"];
 impl Settings {
     /// The flags with which a suggested command reaches the same cluster.
     ///
-    /// Variables become flags if another cluster is known to be near. Beside a context they may be set for one command only,
-    /// and `etcdctl` ignores the contexts and the variables that a suggested `etcdtool` would use.
+    /// Environment variables are turned into flags if the command could otherwise reach a different cluster. When a context is in
+    /// use, the variables may have been set for this one command only. And `etcdctl` ignores contexts and variables that a
+    /// suggested `etcdtool` command would use.
     pub fn connection_flags(&self) -> ConnectionFlags {
         let mut given = self.given.settings.clone();
         let is_drop_in = self.mode.is_drop_in();
-        // As a flag, a context would also send its credentials to these endpoints.
+        // If flags give the address, do not repeat all variables: as a flag, a context would send its credentials to these
+        // endpoints.
         let names_cluster = ADDRESS.iter().any(|name| given.get(name).is_some());
         let repeats_all = !names_cluster && (is_drop_in || self.contexts.chosen.is_some());
-        // Half of the address would lead to another cluster.
+        // With a tunnel, repeat the whole address, because part of it alone would lead to another cluster.
         let repeats_address = names_cluster && self.connection.tunnel.is_some();
         if repeats_all || repeats_address {
             let all = self.explained.iter();
             for explained in all.filter(|it| repeats_all || ADDRESS.contains(&it.setting)) {
                 let is_variable = matches!(explained.origin, Origin::Variable(_));
                 let is_repeated = match explained.setting {
-                    // As a flag they could win over the domain.
+                    // Leave out the endpoints, because as a flag they could override the discovery domain.
                     "endpoints" if self.connection.discovery.is_some() => false,
                     "endpoints" => is_variable || is_drop_in,
                     _ => is_variable,

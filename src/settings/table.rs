@@ -1,5 +1,5 @@
-//! The table of settings. The flags and their help, the variables, the keys of the config file, its checks and
-//! `config explain` follow from it.
+//! The table of settings. Flags and their help, environment variables, config file keys, validation and `config explain` are all
+//! derived from it.
 
 use std::ffi::OsString;
 use std::path::is_separator;
@@ -19,26 +19,26 @@ use self::Kind::{
 use super::options::{Candidates, ColorChoice, OutputChoice, WriteOut};
 use super::values::{self, WrongValue};
 
-/// What flags, variables and contexts of the config file can set.
+/// A setting that can come from a flag, an environment variable or a context in the config file.
 #[derive(Debug)]
 pub struct Setting {
     /// The flag without its dashes, and the key in the config file. The variable of `dial-timeout` is
     /// `ETCDTOOL_DIAL_TIMEOUT`.
     pub name: &'static str,
     pub kind: Kind,
-    /// As the flag takes it; empty if there is none.
+    /// The default in flag syntax; empty if there is none.
     pub default: &'static str,
     pub sources: Sources,
     /// The first line is the summary.
     pub help: &'static str,
 }
 
-/// The type of a value, with the name that the help has for it.
+/// The type of a setting's value. The string is its placeholder in the help.
 #[derive(Clone, Copy, Debug)]
 pub enum Kind {
     Text(&'static str),
     Secret(&'static str),
-    /// A file. In the config file it is relative to the folder of that file.
+    /// A file path. In the config file, it is relative to the config file's folder.
     Path,
     Endpoints,
     EndpointMap,
@@ -54,7 +54,7 @@ pub enum Kind {
     Choice(&'static str, fn() -> Vec<PossibleValue>),
 }
 
-/// Where a setting can come from. There is a variable `ETCDTOOL_*`, unless only the config file has it.
+/// Where a setting can come from. Every setting has an `ETCDTOOL_*` variable, unless it exists only in the config file.
 #[derive(Clone, Copy, Debug)]
 pub struct Sources {
     pub flag: bool,
@@ -100,7 +100,7 @@ const fn setting(
     }
 }
 
-/// The settings by the heading of the help under which they are.
+/// The settings, grouped by their heading in the help.
 #[rustfmt::skip]
 const SECTIONS: &[(&str, &[Setting])] = &[
     ("Connection", &[
@@ -231,7 +231,7 @@ impl Setting {
             .help(summary)
             .hide(self.name == "debug");
         match self.kind {
-            // Given again, the flag adds to the list, as in etcdctl.
+            // Repeating the flag adds to the list, as in etcdctl.
             Endpoints => argument.action(ArgAction::Append),
             Path => argument.value_hint(ValueHint::FilePath),
             Switch => argument
@@ -246,7 +246,7 @@ impl Setting {
         }
     }
 
-    /// Whether one of the words may be the flag, or a group of short flags with it.
+    /// Whether any of `words` could be this flag, or a group of short flags that contains it.
     pub fn may_be_in(&self, words: &[OsString]) -> bool {
         words.iter().any(|word| {
             let word = word.as_encoded_bytes();
@@ -260,7 +260,7 @@ impl Setting {
         })
     }
 
-    /// The ID of the flag in the grammar. Several commands have an argument with the ID `key`.
+    /// The flag's clap ID. `--key` needs a different one, because several commands have an argument with the ID `key`.
     pub(super) fn id(&self) -> &'static str {
         match self.name {
             "key" => "key-file",
@@ -329,8 +329,8 @@ impl Setting {
         }
     }
 
-    /// Checks the value of a key in the config file; of a list, one of its items. The reason never repeats the value,
-    /// which may be a secret in the wrong place.
+    /// Checks a value from the config file, or one item of a list. The error never includes the value, which could be a misplaced
+    /// secret.
     pub fn check_in_file(&self, value: &str) -> Result<(), String> {
         if value.is_empty() {
             return Err("it is empty".to_owned());

@@ -52,7 +52,7 @@ pub(super) fn name_server(text: &str) -> Result<SocketAddr, WrongValue> {
     address.map_err(|_| WrongValue::new("expected an IP address, or ADDRESS:PORT"))
 }
 
-/// Pairs as in `a=b,c=d`: advertised addresses, and those to dial instead.
+/// Parses pairs as in `a=b,c=d`: each advertised address, and the address to dial instead.
 pub(super) fn endpoint_map(text: &str) -> Result<EndpointMap, WrongValue> {
     let pairs = text.split(',').map(str::trim);
     let pairs = pairs.filter(|pair| !pair.is_empty());

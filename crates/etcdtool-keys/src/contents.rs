@@ -6,7 +6,7 @@ use etcdtool_client::base::{Reporter, Unit};
 
 use crate::prefixes::{KeySizes, Prefix, Prefixes};
 
-/// How values of the Kubernetes API server begin: objects in protobuf, and encrypted ones.
+/// The prefixes of values written by the Kubernetes API server: protobuf objects and encrypted objects.
 pub(super) const KUBERNETES: [&[u8]; 2] = [b"k8s\0", b"k8s:enc:"];
 
 #[derive(Debug)]
@@ -27,18 +27,18 @@ pub struct Contents {
     pub is_kubernetes: bool,
     /// The directories with the most bytes, the largest first.
     pub prefixes: Vec<Prefix>,
-    /// The sum of all keys, if `prefixes` were read.
+    /// The total over all keys, if `prefixes` was computed.
     pub total: KeySizes,
 }
 
-/// Whether the value is an object of Kubernetes. Their keys can have any prefix.
+/// Whether the value is a Kubernetes object. Checks the value, because Kubernetes keys can have any prefix.
 pub fn is_kubernetes(value: &[u8]) -> bool {
-    // The first condition is faster, for backups with millions of other values.
+    // Check the first byte first, which is faster for backups with millions of other values.
     matches!(value, [b'k', ..]) && KUBERNETES.iter().any(|start| value.starts_with(start))
 }
 
 impl Contents {
-    /// Reads the database twice: the first time finds the present keys, the second time sums them up.
+    /// Summarizes the database in two passes: the first finds the current keys, the second adds up their sizes.
     pub fn read(backend: &Backend<'_>, reporter: &Reporter) -> Result<Self, etcd_files::Error> {
         let contents = Self::without_prefixes(backend, reporter)?;
         let size = backend.database().size();
@@ -66,7 +66,7 @@ impl Contents {
         })
     }
 
-    /// Reads the database once. Nothing is known about prefixes and Kubernetes then.
+    /// Like `read`, but in a single pass that leaves `prefixes`, `total` and `is_kubernetes` unset.
     pub fn without_prefixes(
         backend: &Backend<'_>,
         reporter: &Reporter,

@@ -1,4 +1,4 @@
-//! The verdict on the files beside the database of a member: the log and the `.snap` files.
+//! Checks the files next to a member's database: the write-ahead log and the `.snap` files.
 
 use std::io::ErrorKind;
 use std::path::Path;
@@ -17,9 +17,9 @@ pub struct LogCheck {
 #[derive(Debug, PartialEq, Eq)]
 pub enum LogVerdict {
     Sound,
-    /// The reason why etcd does not start.
+    /// etcd would not start, for this reason.
     Damaged(String),
-    /// The reason why there is no verdict.
+    /// The check was inconclusive, for this reason.
     Unknown(String),
 }
 
@@ -42,8 +42,8 @@ impl LogCheck {
         }
     }
 
-    /// For a command that reads only the database: warns if that lacks entries, or may lack some. None if the file is not in
-    /// a data directory.
+    /// Warns if the database lacks log entries, or may lack some. For commands that read only the database. Returns `None` if the
+    /// file is not in a data directory.
     pub fn warn_of_loss(database: &Path, reporter: &Reporter) -> Option<Self> {
         let data_dir = database.ancestors().nth(3);
         let data_dir = data_dir.filter(|_| database.ends_with("member/snap/db"))?;
@@ -65,7 +65,7 @@ impl LogCheck {
         self.verdict == LogVerdict::Sound && self.missing_entries == Some(0)
     }
 
-    /// The number of missing entries in words, if there are any.
+    /// Describes how many entries the database lacks, if any.
     pub fn lack(&self) -> Option<String> {
         let entries = self.missing_entries.filter(|entries| *entries > 0)?;
         let entries = counted(entries, "entry", "entries");

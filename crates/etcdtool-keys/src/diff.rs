@@ -18,14 +18,14 @@ use crate::{FileKeys, KeySource, PrefixRewrite, ReadMode, Scan, ScanOptions, Sor
 pub struct DiffSource {
     pub keys: KeySource,
     pub prefix: Vec<u8>,
-    /// 0 for the current one.
+    /// The revision to read; 0 for the latest.
     pub revision: i64,
 }
 
 /// One of the two sets of keys that are compared.
 pub enum DiffSide {
     Stored(DiffSource),
-    /// A file in a format of `import`. All these keys have the prefix.
+    /// A file in one of the `import` formats. All its keys have the prefix.
     File {
         keys: FileKeys,
         prefix: Vec<u8>,
@@ -39,7 +39,7 @@ impl DiffSide {
         }
     }
 
-    /// None for a file, which has no revisions to choose from.
+    /// The cluster or snapshot source. `None` for a file, which has no revisions to choose from.
     pub fn stored(&mut self) -> Option<&mut DiffSource> {
         match self {
             Self::Stored(source) => Some(source),
@@ -52,13 +52,13 @@ impl DiffSide {
 pub struct DiffOptions {
     /// Whether the sources are members of one cluster: each is asked for its own data, and metadata must be equal, too.
     pub are_members: bool,
-    /// Prefixes of ignored keys, with the names of the new source.
+    /// Prefixes of keys to ignore, as they are named in the new source.
     pub excluded: Arc<[Vec<u8>]>,
-    /// The time for each part of a response.
+    /// The timeout for each part of a response.
     pub timeout: Duration,
 }
 
-/// A key that only one source has, or that has another value. It has the name of the new source.
+/// A key that is in only one source, or whose value differs. `key` prefers the key's name in the new source.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyDifference {
     pub old: Option<PbKeyValue>,
@@ -94,7 +94,7 @@ impl DiffStats {
 pub struct KeyDiff {
     old: SortedKeys,
     new: SortedKeys,
-    /// Gives a key of the old source its own prefix back.
+    /// Maps a key back to its prefix in the old source.
     old_names: PrefixRewrite,
     are_members: bool,
     skips_leased: bool,
@@ -124,15 +124,15 @@ impl DiffSource {
     }
 }
 
-/// Selects a common revision if both sources are members of one cluster, and returns whether they are. Each must have a
-/// single endpoint, and both the same revision.
+/// Returns whether both sources are different members of one cluster, and if so selects a revision that both have. Each source
+/// must have a single endpoint, and both must request the same revision.
 pub async fn align_members(
     old: &mut DiffSource,
     new: &mut DiffSource,
     timeout: Duration,
 ) -> Result<bool> {
     let (one, other) = tokio::try_join!(old.header(timeout), new.header(timeout))?;
-    // Clusters that were started with the same flags have the same IDs.
+    // Separate clusters started with the same flags share their IDs, so equal member IDs do not count as one cluster.
     if one.cluster_id != other.cluster_id || one.member_id == other.member_id {
         return Ok(false);
     }
@@ -167,7 +167,7 @@ impl KeyDiff {
 
     pub async fn between(old: DiffSide, new: DiffSide, options: &DiffOptions) -> Result<Self> {
         let new_prefix = new.prefix().to_vec();
-        // A mirror's checkpoint is no part of the mirrored data.
+        // Hide a mirror's checkpoint by default, because it is not part of the mirrored data.
         let shows_checkpoints = options.are_members || new_prefix.starts_with(b"__etcdtool");
         let read = async |side: DiffSide| {
             let rewrite = PrefixRewrite::new(side.prefix(), new_prefix.clone());
@@ -200,7 +200,7 @@ impl KeyDiff {
         })
     }
 
-    /// Counts the keys of both sources there.
+    /// Reports the number of keys read from both sources to `progress`.
     #[must_use]
     pub fn with_progress(self, progress: Progress) -> Self {
         Self {
@@ -209,7 +209,7 @@ impl KeyDiff {
         }
     }
 
-    /// With true, it ignores keys that have a lease in either source.
+    /// Sets whether to ignore keys that have a lease in either source.
     #[must_use]
     pub fn skipping_leased(self, skips_leased: bool) -> Self {
         Self {
@@ -218,7 +218,7 @@ impl KeyDiff {
         }
     }
 
-    /// Returns none after the last difference.
+    /// Returns the next difference, or `None` after the last one.
     pub async fn next(&mut self) -> Result<Option<KeyDifference>> {
         loop {
             self.old.peek().await?;

@@ -1,4 +1,4 @@
-//! Names the content of a file that is about to be replaced.
+//! Describes the content of a file that is about to be replaced.
 
 use std::fs::File;
 use std::io::BufReader;
@@ -39,7 +39,7 @@ fn snapshot(path: &Path) -> Option<String> {
     })
 }
 
-/// The member's name, or its address if it has the name that etcd gives by default.
+/// The member's name, or its client URL if it has no name or etcd's default name.
 fn name(member: &Member) -> String {
     let name = match (&*member.name, member.client_urls.first()) {
         ("" | "default", Some(url)) => url,
@@ -54,7 +54,7 @@ fn export(path: &Path) -> Option<String> {
     let header = records.header()?;
     let revision = header.revision;
     Some(match header.cluster_id {
-        // The keys of a snapshot.
+        // An export made from a snapshot has no cluster ID.
         0 => format!("export at revision {revision}"),
         cluster => format!("export of cluster {cluster:x} at revision {revision}"),
     })

@@ -23,7 +23,7 @@ pub struct Exported {
     pub size: u64,
 }
 
-/// Whether the name asks for compression.
+/// Whether the file extension calls for compression.
 pub fn is_compressed(file: &Path) -> bool {
     file.extension()
         .is_some_and(|extension| extension.eq_ignore_ascii_case("zst"))
@@ -56,7 +56,7 @@ pub async fn export_in_thread(
     let (sender, mut receiver) = mpsc::channel::<HeldKeys>(1);
     let mut encoder = Encoder::begin(header, is_compressed, write)?;
     let encoding = tokio::task::spawn_blocking(move || {
-        // If the scan fails, the file gets a last line, too. The caller discards it.
+        // If the scan fails, this still writes the closing line. That is harmless, because the caller discards the file.
         while let Some(held) = receiver.blocking_recv() {
             encoder.add(&held.piece)?;
         }
@@ -75,7 +75,7 @@ pub async fn export_in_thread(
     exported.map_err(|error| Error::failed(error.to_string()))?
 }
 
-/// Writes the rest of the scan as a tree, or nothing. `name` is that of the file.
+/// Writes the rest of the scan as a tree. Writes nothing if a key does not fit the format. `name` is the file name.
 pub async fn export_tree(
     scan: &mut Scan,
     syntax: TreeSyntax,

@@ -1,4 +1,4 @@
-//! Finds keys in a snapshot or in a member's database, as a server finds them in the original.
+//! Answers range requests from a snapshot or a member's database, with the same results as a server.
 
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -25,14 +25,15 @@ const PIECE: usize = 256 << 10;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     Show,
-    /// The keys are compared with those of other files, so that a changed byte would look like a write.
+    /// The keys are compared across files, where a corrupted byte would look like a write.
     History,
     /// The keys will be written to a cluster.
     Restore,
 }
 
 impl Purpose {
-    /// A single key is read much faster than the checksum is verified, and a changed value that is only shown does no harm.
+    /// How thoroughly to verify the file. Showing a single key skips the checksum, because verifying takes far longer than the
+    /// read, and a corrupted value does no harm when it is only displayed.
     pub fn verify(self, range: &KeyRange) -> Verify {
         match self {
             Self::Show if range.is_single() => Verify::PagesRead,
@@ -45,7 +46,7 @@ impl Purpose {
 pub struct KeyFile {
     snapshot: Snapshot,
     purpose: Purpose,
-    /// Commands ask several times for parts of the same range.
+    /// Cached, because commands request parts of the same range several times.
     opened: Mutex<Option<Arc<Opened>>>,
 }
 
@@ -66,7 +67,7 @@ struct Opened {
 #[derive(Debug)]
 pub struct Found {
     opened: Arc<Opened>,
-    /// Their numbers in the index, unless some are left out or they have another order.
+    /// The keys' positions in the index. `selected` overrides this if the keys are filtered or reordered.
     numbers: Range<usize>,
     selected: Option<Vec<usize>>,
     keys_only: bool,
@@ -75,7 +76,7 @@ pub struct Found {
 }
 
 impl KeyFile {
-    /// Nothing is read yet.
+    /// Creates the source without reading the file yet.
     pub fn new(snapshot: Snapshot, purpose: Purpose) -> Self {
         Self {
             snapshot,
@@ -108,7 +109,7 @@ impl KeyFile {
         Ok((Self::indexed(snapshot, file, index, revision), loss))
     }
 
-    /// A file with an index of all its keys. `snapshot` only gives it a name.
+    /// Wraps a file whose keys are all indexed already. `snapshot` only supplies the name.
     fn indexed(snapshot: Snapshot, file: MappedFile, index: Index, revision: i64) -> Self {
         let opened = Opened {
             path: snapshot.path().to_owned(),
@@ -126,7 +127,7 @@ impl KeyFile {
         }
     }
 
-    /// Reads the file, unless an earlier request has done so.
+    /// Finds the requested keys. Reuses the index from the previous request if that covers them.
     pub fn find(&self, request: &GetRequest) -> Result<Found> {
         if request.range.key().is_empty() {
             let error = Error::usage("the key is empty");
@@ -292,8 +293,8 @@ impl Found {
         }
     }
 
-    /// The keys after the first `known` ones, as far as they fit into a piece. Returns none if a running etcd has changed the
-    /// file: the keys of this revision must then be found again.
+    /// Returns the next piece of keys, skipping the first `known`. Returns `None` if a running etcd has changed the file; the
+    /// caller must then look up the keys at this revision again.
     pub fn piece(&self, known: usize) -> Result<Option<Piece>> {
         let numbers: &mut dyn Iterator<Item = usize> = match &self.selected {
             Some(selected) => &mut selected.iter().copied().skip(known),

@@ -25,12 +25,12 @@ pub fn is_object(value: &[u8]) -> bool {
         || value.starts_with(b"{") && serde_json::from_slice::<CustomResource>(value).is_ok()
 }
 
-/// Whether the write could make an object unreadable. The API server's keys begin with a slash, whatever its --etcd-prefix.
+/// Whether the write could make an object unreadable. API server keys always start with a slash, whatever `--etcd-prefix` is.
 pub(crate) fn is_suspicious(key: &[u8], new_value: &[u8]) -> bool {
     key.starts_with(b"/") && !is_object(new_value)
 }
 
-/// Kubernetes objects that a write replaces by other data.
+/// The Kubernetes objects that a write would overwrite with other data.
 #[derive(Clone, Debug, Default)]
 pub struct BrokenObjects {
     count: u64,
@@ -38,7 +38,7 @@ pub struct BrokenObjects {
 }
 
 impl BrokenObjects {
-    /// Compares the values of `writes`, which are keys and their new values, with the current ones.
+    /// Finds the objects that `writes` (keys and their new values) would break, by reading the current values.
     pub async fn find(
         connection: &Connection,
         timeout: Duration,
@@ -54,7 +54,7 @@ impl BrokenObjects {
             &writes,
             |(key, _)| key,
             |(key, new), current| {
-                // Without permission to read the key, its value stays unknown.
+                // Skip keys that the user may not read, because their current value is unknown.
                 if let Ok(Some(current)) = current {
                     broken.check(key, current.value, new);
                 }
@@ -94,7 +94,7 @@ pub async fn has_objects(connection: &Connection, prefix: &[u8]) -> Result<bool>
     Ok(answer.0.kvs.iter().any(|kv| is_object(&kv.value)))
 }
 
-/// Whether an API server stores its objects in this cluster, below `prefix` or a usual one. False after an error.
+/// Whether a Kubernetes API server stores objects in this cluster, below `prefix` or a well-known prefix. False on error.
 pub async fn is_of_kubernetes(connection: &Connection, prefix: Option<&str>) -> bool {
     for prefix in prefix.into_iter().chain(["registry", "kubernetes.io"]) {
         let namespaces = format!("/{}/namespaces/", prefix.trim_matches('/'));

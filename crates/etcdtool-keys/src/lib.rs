@@ -59,7 +59,7 @@ pub use write_checksum::WriteChecksum;
 
 use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget};
 
-/// The condition that the last write of the key has this revision; 0 if the key does not exist.
+/// A condition that the key was last modified at `revision`. With 0, the key must not exist.
 fn at_revision(key: &[u8], revision: i64) -> Compare {
     Compare {
         key: key.to_vec(),

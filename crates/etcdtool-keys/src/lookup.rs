@@ -17,15 +17,15 @@ use crate::scan::{Scan, ScanOptions, count_keys_with};
 
 /// The number of concurrent transactions.
 const CONCURRENT_READS: usize = 4;
-/// The size that the keys and values of a transaction should have, in bytes.
+/// The target size of one transaction's keys and values, in bytes.
 const RESPONSE_SIZE: usize = 1 << 20;
-/// Fewer keys are never read as a range.
+/// The minimum number of keys for which a range read is considered.
 const MIN_RANGE: usize = 8;
 /// The whole range is read if it has at most this many times the requested keys.
 const MAX_DENSITY: usize = 4;
 
-/// Calls `each` with the state of each item's key, or with the error if the server refuses to return it. The order is
-/// undefined, and the values are not collected, because they can be large.
+/// Calls `each` with the current state of each item's key, or with the error if the server refuses to return it. The order is
+/// unspecified. Values are passed on rather than collected, because they can be large.
 pub async fn read_keys<T>(
     connection: &Connection,
     options: ScanOptions,
@@ -37,7 +37,8 @@ pub async fn read_keys<T>(
     let mut each = |index: usize, current: Result<Option<Pair<'_>>>| {
         items.get(index).map_or(Ok(()), |item| each(item, current))
     };
-    // The ranges of unsorted parts of a file overlap, and the server would count the same keys for each of them.
+    // Use a range read only for sorted input. Chunks of an unsorted file have overlapping ranges, so the server would count the
+    // same keys again for each chunk.
     let is_sorted = wanted.is_sorted_by_key(|(key, _)| *key)
         || wanted.is_sorted_by(|(previous, _), (next, _)| previous >= next);
     wanted.sort_unstable_by_key(|(key, _)| *key);
@@ -75,7 +76,7 @@ pub async fn read_keys<T>(
     Ok(())
 }
 
-/// The range from the first to the last key, if most of its keys are wanted and the user may read it.
+/// The range from the first to the last key, if it is dense enough (see `MAX_DENSITY`) and the user may read it.
 async fn dense_range(
     connection: &Connection,
     options: ScanOptions,
@@ -100,9 +101,9 @@ async fn dense_range(
 
 /// The number of keys in the next transaction.
 struct GroupSize {
-    /// So that the response has about [`RESPONSE_SIZE`].
+    /// The number of keys that gives a response of about [`RESPONSE_SIZE`].
     wanted: AtomicUsize,
-    /// What the servers allow.
+    /// The maximum that the servers allow.
     most: AtomicUsize,
 }
 

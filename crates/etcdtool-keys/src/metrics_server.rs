@@ -19,7 +19,8 @@ use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 
 const PATH: &str = "/metrics";
-/// It answers as long as the command's loop runs. An outage of a server is no failure here, since a restart would not help.
+/// The liveness probe, which succeeds as long as the command's loop runs. An etcd outage does not fail it, because restarting the
+/// command would not help.
 const LIVENESS: &str = "/livez";
 const FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
 const MAX_CONNECTIONS: usize = 16;
@@ -27,7 +28,7 @@ const MAX_CONNECTIONS: usize = 16;
 const MAX_HEADER: usize = 16 << 10;
 /// The maximum duration of a connection.
 const MAX_DURATION: Duration = Duration::from_secs(5);
-/// The delay after a connection could not be accepted.
+/// How long to wait after a failed `accept`.
 const ACCEPT_DELAY: Duration = Duration::from_millis(100);
 
 /// `HOST:PORT`.
@@ -116,7 +117,7 @@ async fn answer(stream: TcpStream, metrics: impl Fn() -> String) {
         .keep_alive(false)
         .max_buf_size(MAX_HEADER)
         .serve_connection(TokioIo::new(stream), service);
-    // A client that has disconnected is no error.
+    // Ignore errors, because a client may disconnect at any time.
     let _ = served.await;
 }
 

@@ -3,7 +3,7 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
     Status(String),
-    /// `--quiet` hides it.
+    /// A warning that `--quiet` hides.
     Warning(String),
     /// A warning that data may be lost or wrong. `--quiet` does not hide it.
     Risk(String),

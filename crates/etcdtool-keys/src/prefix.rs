@@ -41,7 +41,7 @@ impl PrefixRewrite {
         (self.to.is_empty() && !self.from.is_empty()).then_some(&self.from)
     }
 
-    /// Whether new keys can be among the original ones, if both are in the same cluster.
+    /// Whether the old and the new key ranges overlap, assuming that both are in the same cluster.
     pub fn overlaps(&self) -> bool {
         self.from.starts_with(&self.to) || self.to.starts_with(&self.from)
     }

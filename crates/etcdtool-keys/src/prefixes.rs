@@ -8,10 +8,10 @@ use foldhash::fast::RandomState;
 const SEPARATOR: u8 = b'/';
 /// The number of prefixes that are shown.
 const LARGEST: usize = 10;
-/// With more prefixes than this, shorter ones are summed up.
+/// The maximum number of prefixes to track. Beyond that, they are merged into shorter ones.
 const MOST: usize = 10_000;
 
-/// The sum of keys.
+/// Totals for a set of keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeySizes {
     pub keys: u64,
@@ -31,12 +31,12 @@ pub struct Prefix {
 }
 
 pub struct Prefixes {
-    /// The number of separators in a prefix, without one at its beginning.
+    /// The maximum number of separators in a prefix, not counting a leading one.
     depth: usize,
     sums: HashMap<Vec<u8>, KeySizes, RandomState>,
 }
 
-/// The lengths of the directories that a key is in, the outermost first. A separator at the beginning ends none.
+/// The lengths of the directories that contain the key, outermost first. A leading separator does not end a directory.
 fn directory_ends(key: &[u8]) -> impl Iterator<Item = usize> {
     let separators = memchr::memchr_iter(SEPARATOR, key).filter(|at| *at > 0);
     separators.map(|at| at + 1)
@@ -86,7 +86,8 @@ impl Prefixes {
         total
     }
 
-    /// The prefixes with the most bytes, present or written, sorted by the present ones. None if there are too many.
+    /// The prefixes with the most current or written bytes, sorted by current bytes. Empty if there are too many top-level
+    /// prefixes.
     pub fn largest(self) -> Vec<Prefix> {
         if self.depth == 0 {
             return Vec::new();

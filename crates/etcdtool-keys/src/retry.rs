@@ -1,4 +1,4 @@
-//! Retries of work on many keys, which outlasts the deadline of a single call. Each caller resumes in its own way, for as long
+//! Retry helpers for bulk work, which runs longer than a single call's deadline. Each caller resumes in its own way, for as long
 //! as its `RetryPolicy` or timeout allows.
 
 use std::time::Duration;
@@ -41,7 +41,7 @@ pub async fn retry_unreachable<T>(
     retry_while(should_retry, call).await
 }
 
-/// Repeats a write that is safe to apply twice, without a message, until a member has answered or `timeout` has passed.
+/// Silently retries a write that is safe to apply twice, until a member answers or `timeout` has passed.
 pub(crate) async fn retry_repeatable<T>(
     timeout: Duration,
     call: impl AsyncFnMut() -> Result<T>,

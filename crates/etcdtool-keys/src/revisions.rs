@@ -3,10 +3,10 @@
 use std::fmt;
 use std::str::FromStr;
 
-/// The maximum number of spans. More would not fit into an argument of a command line.
+/// The maximum number of spans. More would not fit into a command-line argument.
 const MAX_SPANS: usize = 5000;
 
-/// Written as `12-14,17`.
+/// A set of revisions, written as `12-14,17`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Revisions {
     /// The first and the last revision of each span, in ascending order and with gaps between the spans.
@@ -14,7 +14,7 @@ pub struct Revisions {
 }
 
 impl Revisions {
-    /// Has no effect if the set is full.
+    /// Adds a revision, unless the set is full.
     pub fn add(&mut self, revision: i64) {
         if !self.contains(revision) {
             self.add_span(revision, revision);
@@ -32,7 +32,7 @@ impl Revisions {
         self.spans.insert(start, joined);
     }
 
-    /// Whether revisions may be missing.
+    /// Whether the set has reached its size limit, so that added revisions may have been dropped.
     pub fn is_full(&self) -> bool {
         self.spans.len() >= MAX_SPANS
     }
@@ -42,12 +42,12 @@ impl Revisions {
         self.spans.get(index).is_some_and(|span| span.0 <= revision)
     }
 
-    /// 0 if the set is empty.
+    /// The lowest revision; 0 if the set is empty.
     pub fn first(&self) -> i64 {
         self.spans.first().map_or(0, |span| span.0)
     }
 
-    /// 0 if the set is empty.
+    /// The highest revision; 0 if the set is empty.
     pub fn last(&self) -> i64 {
         self.spans.last().map_or(0, |span| span.1)
     }

@@ -14,11 +14,11 @@ use crate::{KeySource, Scan, ScanOptions};
 /// Converts a key, or returns none to leave it out. The order of the keys must not change.
 pub(super) type Convert = Box<dyn Fn(Pair<'_>) -> Option<PbKeyValue> + Send + Sync>;
 
-/// The keys of a file that is no database.
+/// The keys from a text file, as opposed to a database.
 pub struct FileKeys {
-    /// 0 if the file has none.
+    /// The revision in the export's header; 0 if there is none.
     pub(super) revision: i64,
-    /// The keys in their order. An error is the last part.
+    /// The sorted keys, in parts. An error ends the stream.
     pub(super) parts: mpsc::Receiver<Result<Vec<PbKeyValue>>>,
 }
 
@@ -35,7 +35,7 @@ pub(crate) struct SortedKeys {
 }
 
 impl SortedKeys {
-    /// The keys of the request must be in the order of their names.
+    /// Starts reading. The request must return its keys sorted by name.
     pub(crate) async fn start(
         source: impl Into<KeySource>,
         request: GetRequest,
@@ -69,7 +69,7 @@ impl SortedKeys {
         self.revision
     }
 
-    /// Returns none after the last key.
+    /// Returns the next key without removing it, or `None` at the end.
     pub(crate) async fn peek(&mut self) -> Result<Option<&PbKeyValue>> {
         while self.ready.is_empty() {
             match &mut self.input {
@@ -99,7 +99,7 @@ impl SortedKeys {
         self.ready.pop_front()
     }
 
-    /// Removes the first of the keys that [`Self::peek`] has returned here and for the other range, or both if they are equal.
+    /// Takes the smaller of the two peeked keys from `self` and `other`, or both if they are equal.
     pub(crate) fn take_first(
         &mut self,
         other: &mut Self,
@@ -114,7 +114,7 @@ impl SortedKeys {
         (one.flatten(), other.flatten())
     }
 
-    /// Skips all keys before this one, and returns it if it exists.
+    /// Skips all keys before `key`, and returns `key` if it exists.
     pub(crate) async fn find(&mut self, key: &[u8]) -> Result<Option<&PbKeyValue>> {
         while let Some(next) = self.peek().await? {
             match next.key.as_slice().cmp(key) {

@@ -8,14 +8,14 @@ use etcdtool_client::kv::{GetRequest, KeyRange};
 
 use crate::scan::{KeyCount, KeySource, count_keys};
 
-/// The maximum number of counts for each part. If they do not suffice, the parts differ in size.
+/// The maximum number of count requests per part. If that is not enough, the parts differ in size.
 const MAX_COUNTS: usize = 100;
-/// A part may lack one of this many shares, so that fewer counts are needed.
+/// A part may be short by 1/TOLERANCE of its size, which saves count requests.
 const TOLERANCE: u64 = 16;
-/// The maximum number of bytes that are examined after what two keys have in common.
+/// The maximum number of bytes to examine after two keys' common prefix.
 const MAX_EXAMINED: usize = 256;
 
-/// Returns at most `parts` ranges, and the number of keys in all of them. Only an empty range has a part without keys.
+/// Returns at most `parts` ranges and their total key count. No part is empty unless the whole range is.
 pub async fn split(
     source: &KeySource,
     request: &GetRequest,
@@ -38,8 +38,8 @@ pub async fn split(
     Ok((ranges(&request.range, starts), all))
 }
 
-/// Returns the first key of each part except the first one. `count` returns the number of keys in a range, and the first of
-/// them. A server visits each key that it counts, so the ranges become smaller with each count.
+/// Returns the first key of every part but the first. `count` returns a range's key count and first key. The server visits every
+/// key that it counts, so the search narrows the range with each count.
 async fn part_starts(
     first: Vec<u8>,
     end: &[u8],
@@ -101,7 +101,7 @@ fn closest(positions: &BTreeMap<Vec<u8>, u64>, target: u64) -> (Vec<u8>, u64) {
     closest.map_or_else(Default::default, |(key, before)| (key.clone(), *before))
 }
 
-/// A place between two keys: the beginning of the first one, and a larger byte after it.
+/// A split point between two keys: the first `length` bytes of the lower key, followed by a larger `byte`.
 struct Separator {
     length: usize,
     byte: u8,
@@ -114,8 +114,8 @@ impl Separator {
     }
 }
 
-/// The places between both keys, in their order; `high` can be a NUL, the end of all keys. Other keys mostly continue as
-/// `low` does, or differ from it in one character, so a few of these places divide any keys well.
+/// The candidate split points between `low` and `high`, sorted. `high` may be NUL, meaning the end of the keyspace. Other keys
+/// mostly share a prefix with `low` and then differ in one character, so a few candidates split any keys well.
 fn separators(low: &[u8], high: &[u8]) -> Vec<Separator> {
     let is_unlimited = high == b"\0";
     let common = low.iter().zip(high).take_while(|(low, high)| low == high);
@@ -124,7 +124,7 @@ fn separators(low: &[u8], high: &[u8]) -> Vec<Separator> {
     let separators = (common..=longest).rev().flat_map(|length| {
         let bytes = match low.get(length) {
             None => 0..=u8::MAX,
-            // Characters after ASCII letters are rare: one place is enough for them.
+            // Bytes above the ASCII letters are rare, so one split point covers them all.
             Some(&byte) if byte < b'{' => byte + 1..=b'{',
             Some(&byte) => byte.saturating_add(1)..=u8::MAX,
         };

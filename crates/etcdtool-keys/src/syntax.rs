@@ -12,7 +12,7 @@ pub enum Syntax {
 }
 
 impl Syntax {
-    /// The syntax in which the text is a document with fields or items.
+    /// Detects the syntax, if the text is a document with fields or items.
     pub fn of(text: &str) -> Option<Self> {
         let first = text.trim_start().chars().next()?;
         let all = [Self::Json, Self::Toml, Self::Yaml];
@@ -31,7 +31,7 @@ impl Syntax {
         }
     }
 
-    /// The error is the first mistake.
+    /// Checks the syntax, and returns the first error.
     pub fn check(self, text: &str) -> Result<(), String> {
         match self {
             Self::Json => serde_json::from_str::<IgnoredAny>(text)
@@ -48,7 +48,7 @@ impl Syntax {
     }
 }
 
-/// Every text is YAML, but most are only a scalar.
+/// Whether the text has a YAML map or list. Almost any text is valid YAML, but most is just a scalar.
 fn has_fields(text: &str) -> bool {
     let mut events = Parser::new_from_str(text).map_while(Result::ok);
     events.any(|(event, _)| matches!(event, Event::MappingStart(..) | Event::SequenceStart(..)))

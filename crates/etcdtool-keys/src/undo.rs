@@ -1,4 +1,4 @@
-//! Reads the history and the leases that decide how the changes of some revisions are taken back.
+//! Reads the history and leases needed to undo the changes of some revisions.
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
@@ -12,7 +12,8 @@ use crate::past::history::{ChosenHistory, Start, each_change_in};
 use crate::past::revert::changes::{Undo, WrittenKeys};
 use crate::{History, KeyFile, Purpose, Revisions, WriteChecksum, count_keys};
 
-/// The connection must have no deadline. Fails if the writes of the revisions do not have the `expected` checksum.
+/// Plans the undo of `revisions`. Fails if their writes do not match the `expected` checksum. The connection must have no
+/// deadline.
 pub async fn find_undo(
     cluster: &Connection,
     range: &KeyRange,
@@ -20,7 +21,7 @@ pub async fn find_undo(
     expected: Option<WriteChecksum>,
     progress: &Progress,
 ) -> Result<Undo> {
-    // The previous values of the first revision are compacted with the revision before it.
+    // Start one revision earlier, because compacting that revision also removes the previous values needed for the first one.
     let start = revisions.first() - 1;
     let mut history = History::uncompacted(cluster.clone(), range.clone(), start).await?;
     let (last, current) = (revisions.last(), history.header().revision);
@@ -40,7 +41,7 @@ pub async fn find_undo(
     Ok(keys.plan(&ended))
 }
 
-/// The same for the writes that `history --backups` lists under these revisions.
+/// Like `find_undo`, for the writes that `history --backups` lists under these revisions.
 pub async fn find_saved_undo(
     backups: &Backups,
     range: &KeyRange,

@@ -1,4 +1,4 @@
-//! Changes of the config file, which keep comments, order and changes that others make at the same time.
+//! Edits the config file while preserving comments, order and concurrent changes by others.
 
 use std::fs::{self, File};
 use std::path::Path;
@@ -20,9 +20,9 @@ pub struct Editor {
     document: DocumentMut,
 }
 
-/// Changes the file at `path`, or creates it. Other processes that call this wait meanwhile.
+/// Changes or creates the file at `path`. Holds a lock, so that other processes calling this function wait.
 pub fn edit<T>(path: &Path, change: impl Fn(&ConfigFile, &mut Editor) -> Result<T>) -> Result<T> {
-    // A symbolic link stays one.
+    // Write to the link's target, so that a symbolic link is not replaced.
     let path = &behind_links(path).map_err(|error| unwritable(path, &error))?;
     let folder = path.parent().unwrap_or(Path::new(""));
     make_folder(folder).map_err(|error| unwritable(folder, &error))?;
@@ -93,7 +93,7 @@ impl Editor {
         }
     }
 
-    /// Sets a key of a context to what a flag of that name takes. An empty text removes the key.
+    /// Sets a context's key from `text`, which has the same syntax as the flag of that name. Empty text removes the key.
     pub fn set(&mut self, name: &str, key: &Setting, text: &str) -> Result<()> {
         let context = self.context(name)?;
         if text.is_empty() {
@@ -110,7 +110,7 @@ impl Editor {
     pub fn context(&mut self, name: &str) -> Result<&mut dyn TableLike> {
         let contexts = self.document.get(CONTEXTS).and_then(Item::as_table_like);
         if contexts.is_none_or(|contexts| !contexts.contains_key(name)) {
-            // As text, so that it comes after the comments at the end of the file.
+            // Append the table as text, so that it comes after any comments at the end of the file.
             let mut text = self.document.to_string();
             if !text.is_empty() {
                 text += if text.ends_with('\n') { "\n" } else { "\n\n" };
@@ -118,7 +118,7 @@ impl Editor {
             text += &format!("[{CONTEXTS}.{}]\n", bare(name));
             match text.parse() {
                 Ok(document) => self.document = document,
-                // The contexts are an inline table.
+                // Parsing fails if the contexts are an inline table, so insert the context there.
                 Err(_) => {
                     let contexts = self.document.get_mut(CONTEXTS);
                     if let Some(contexts) = contexts.and_then(Item::as_table_like_mut) {
@@ -134,7 +134,7 @@ impl Editor {
     }
 }
 
-/// Sets a value and keeps the comment behind the old one.
+/// Sets a value, and keeps the old value's trailing comment.
 fn put(table: &mut dyn TableLike, key: &str, mut value: TomlValue) {
     match table.get_mut(key) {
         Some(item) => {
@@ -147,12 +147,12 @@ fn put(table: &mut dyn TableLike, key: &str, mut value: TomlValue) {
     }
 }
 
-/// A text as TOML.
+/// Formats text as a TOML string.
 pub fn quoted(text: &str) -> String {
     TomlValue::from(text).to_string()
 }
 
-/// A key as TOML: in quotes only if necessary.
+/// Formats a TOML key, quoted only if necessary.
 pub fn bare(key: &str) -> String {
     toml_edit::Key::new(key).display_repr().into_owned()
 }

@@ -1,4 +1,4 @@
-//! Reads the config file: its place, its permissions and its content.
+//! Locates the config file, checks its permissions and reads it.
 
 use std::fs::File;
 use std::io;
@@ -34,7 +34,7 @@ impl ConfigFile {
         Ok(Some(Self { path, text, config }))
     }
 
-    /// Stands for a file that doesn't exist.
+    /// A placeholder for a file that does not exist.
     pub fn empty(path: &Path) -> Self {
         Self {
             path: path.to_owned(),
@@ -65,7 +65,7 @@ impl ConfigFile {
     }
 }
 
-/// The command that creates a context. A name that would need quotes in a shell is replaced.
+/// Suggests the command that creates a context. Uses `dev` instead of a name that would need shell quoting.
 pub fn set_context(name: &str) -> Message {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     let is_usable =
@@ -116,8 +116,8 @@ pub(super) fn text_of(path: &Path) -> Result<Option<String>> {
     saved.text().map(Some)
 }
 
-/// Refuses a file that other users can change: they could send this user's password to their own server. These are the
-/// rules of ssh for its config file.
+/// Refuses a file that other users can change, because they could redirect this user's password to their own server. ssh applies
+/// the same rules to its config file.
 #[cfg(unix)]
 fn check_owner(path: &Path, file: &File) -> Result<()> {
     use std::os::unix::fs::MetadataExt;
@@ -153,7 +153,7 @@ fn check_owner(_: &Path, _: &File) -> Result<()> {
     Ok(())
 }
 
-/// The path of the file unless another one is named; none without a home folder.
+/// The default path of the config file. `None` without a home folder.
 pub fn default_file(environment: &Environment) -> Option<PathBuf> {
     let folder = environment.config_folder()?;
     Some(folder.join("etcdtool").join("config.toml"))

@@ -1,4 +1,4 @@
-//! Reads the text of the config file, with the line of each mistake.
+//! Parses the config file, and reports each mistake with its line.
 
 use std::fmt;
 use std::ops::Range;
@@ -36,10 +36,10 @@ pub struct Entry {
     pub line: usize,
 }
 
-/// A mistake in a config file. It repeats no value, which may be a secret in the wrong place.
+/// A mistake in a config file. Never includes a value, because that could be a misplaced secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// From 1 on.
+    /// The line number, starting at 1.
     pub line: usize,
     pub reason: String,
     pub hint: Option<String>,
@@ -60,7 +60,7 @@ impl NamedContext {
         self.get(key).map(Entry::text)
     }
 
-    /// Whether each write asks for the name of the context.
+    /// Whether each write must be confirmed by typing the context's name.
     pub fn is_protected(&self) -> bool {
         self.text("protected").as_deref() == Some("true")
     }
@@ -163,7 +163,7 @@ fn mistake(line: usize, reason: impl Into<String>) -> Mistake {
     }
 }
 
-/// Names that are not keys, with the message and the advice for each.
+/// Settings that are not allowed in a context, each with a hint on what to use instead.
 const INSTEAD: &[(&str, &str)] = &[
     (
         "password",
@@ -183,7 +183,7 @@ const INSTEAD: &[(&str, &str)] = &[
     ),
 ];
 
-/// The key of that name, or the reason and a hint.
+/// Looks up a context key by name. The error holds a reason and a hint.
 pub fn key(name: &str) -> Result<&'static Setting, (String, String)> {
     let keys = || settings().filter(|setting| setting.sources.config_file);
     if let Some(key) = keys().find(|key| key.name == name) {
@@ -195,7 +195,7 @@ pub fn key(name: &str) -> Result<&'static Setting, (String, String)> {
             (*instead).to_owned(),
         ));
     }
-    // Variables and Go programs spell it with underscores or capitals.
+    // Normalize first, because environment variables and Go programs use underscores or capitals.
     let spelled = name.replace('_', "-").to_lowercase();
     let hint = match nearest(&spelled, keys().map(|key| key.name)) {
         Some(near) => format!("did you mean {near}?"),
@@ -224,7 +224,7 @@ fn entry(name: &str, item: &Item, line: usize) -> Result<Entry, Mistake> {
     })
 }
 
-/// How the value is written, for errors.
+/// Describes the expected TOML syntax, for error messages.
 fn in_toml(kind: Kind) -> &'static str {
     match kind {
         Kind::Switch => "true or false, without quotes",
@@ -253,7 +253,7 @@ fn from_toml(setting: &Setting, item: &Item) -> Option<Vec<String>> {
         Kind::EndpointMap => {
             let pairs = item.as_table_like()?.iter().map(|(from, to)| {
                 let to = to.as_str()?;
-                // The flag separates pairs and their sides by these characters.
+                // Refuse `,` and `=`, because the flag syntax uses them as separators.
                 let is_plain = !from.contains([',', '=']) && !to.contains([',', '=']);
                 is_plain.then(|| format!("{from}={to}"))
             });
@@ -274,7 +274,7 @@ fn check(setting: &Setting, items: Vec<String>) -> Result<Vec<String>, String> {
     if is_list && items.first().is_none_or(String::is_empty) {
         return Err(format!("expected {}", in_toml(setting.kind)));
     }
-    // An argument of a program may be empty.
+    // Skip the check for commands, because a program's argument may be empty.
     if !matches!(setting.kind, Kind::Command) {
         items
             .iter()
@@ -283,7 +283,7 @@ fn check(setting: &Setting, items: Vec<String>) -> Result<Vec<String>, String> {
     Ok(items)
 }
 
-/// The value that a flag would have, as TOML.
+/// Converts a value from flag syntax to TOML.
 ///
 /// # Errors
 /// The reason, if the config file cannot have that value.
@@ -351,7 +351,7 @@ fn check_together(entries: &[Entry]) -> Result<(), Mistake> {
     Ok(())
 }
 
-/// The reason why a context cannot have that name.
+/// Checks that `name` is a valid context name.
 pub fn check_name(name: &str) -> std::result::Result<(), String> {
     if name.is_empty() {
         return Err("a context needs a name".to_owned());

@@ -26,7 +26,7 @@ impl FilterOptions {
         self.glob.is_none() && self.grep.is_none()
     }
 
-    /// Whether it accepts every key, as with a variable that is not set: `--grep "$PATTERN"`, `--match "$START**"`.
+    /// Whether the filter accepts every key, as happens with an unset shell variable: `--grep "$PATTERN"`, `--match "$START**"`.
     pub fn accepts_all(&self) -> bool {
         self.glob.as_ref().is_none_or(Glob::matches_all)
             && self.grep.as_ref().is_none_or(Pattern::matches_all)

@@ -47,7 +47,7 @@ pub struct GlobalOptions {
     pub verbose: u8,
 }
 
-/// The settings that the command line has, by name.
+/// The settings given on the command line, by name.
 #[derive(Clone, Default)]
 pub struct GivenSettings(BTreeMap<&'static str, String>);
 
@@ -64,7 +64,7 @@ impl GivenSettings {
         self.0.remove(name);
     }
 
-    /// The name of a setting that only matters for a connection.
+    /// The name of the first given setting that only applies to a cluster connection.
     pub fn of_connection(&self) -> Option<&'static str> {
         let mut names = self.0.keys();
         names.find(|name| !table::is_local(name)).copied()
@@ -72,15 +72,15 @@ impl GivenSettings {
 
     /// The given flags that suggested commands repeat.
     ///
-    /// `has_login` is whether a user or a token is set. The client certificate then only opens the connection, and another
-    /// user needs it, too.
+    /// `has_login` is true if a user or token is set. The client certificate then only opens the connection and is not the
+    /// identity, so a command run as another user needs it too.
     pub fn connection_flags(&self, has_login: bool) -> ConnectionFlags {
         let mut flags = ConnectionFlags::default();
         for &(name, role) in CONNECTION_FLAGS {
             let (Some(value), Some(setting)) = (self.get(name), table::setting_named(name)) else {
                 continue;
             };
-            // People put a secret where the name of its file belongs.
+            // Redact the value, because people sometimes pass a secret instead of its file name.
             let value = &setting.redacted(value);
             let role = match role {
                 FlagRole::Credentials if has_login => FlagRole::Cluster,
@@ -95,7 +95,7 @@ impl GivenSettings {
     }
 }
 
-/// Without secrets.
+/// Hides secrets.
 impl fmt::Debug for GivenSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let settings = table::settings();
@@ -105,7 +105,7 @@ impl fmt::Debug for GivenSettings {
 }
 
 impl Args for GivenSettings {
-    /// Adds nothing: the grammar of a command line has only those flags that the line may have.
+    /// Adds nothing, because these flags are added separately, and only those that the command line may contain.
     fn augment_args(command: Command) -> Command {
         command
     }

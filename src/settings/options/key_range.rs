@@ -62,7 +62,7 @@ pub struct ReadRangeOptions {
 }
 
 impl ReadRangeOptions {
-    /// The keys of `--each` in their order, each once.
+    /// The keys given with `--each`, in order and without duplicates.
     pub fn each(&self) -> Vec<Vec<u8>> {
         let mut seen = HashSet::new();
         let keys = self.each.iter().filter(|key| seen.insert(*key));

@@ -42,19 +42,19 @@ pub use when::{
 
 use std::ffi::OsString;
 
-/// The bytes of a word of the command line. On Unix they are unchanged.
+/// The bytes of a command-line argument. On Unix they are unchanged.
 pub fn bytes_of(word: &OsString) -> Vec<u8> {
     word.as_encoded_bytes().to_vec()
 }
 
-/// Bytes as a word of a command line.
+/// Converts bytes to a command-line argument.
 #[cfg(unix)]
 pub fn os_string(bytes: &[u8]) -> etcdtool_client::base::error::Result<OsString> {
     use std::os::unix::ffi::OsStringExt;
     Ok(OsString::from_vec(bytes.to_vec()))
 }
 
-/// Bytes as a word of a command line, which must be Unicode on this system.
+/// Converts bytes to a command-line argument, which must be Unicode on this system.
 #[cfg(not(unix))]
 pub fn os_string(bytes: &[u8]) -> etcdtool_client::base::error::Result<OsString> {
     String::from_utf8(bytes.to_vec())

@@ -4,7 +4,7 @@ use etcdtool_client::base::golang::duration;
 
 const DAY: i64 = 24 * 3600 * 1_000_000_000;
 
-/// A duration longer than zero, in the format of Go, which can begin with days.
+/// Parses a duration greater than zero, in Go's format with an optional leading number of days.
 pub fn positive(text: &str) -> Result<Duration, String> {
     match u64::try_from(nanoseconds(text)?) {
         Ok(nanoseconds @ 1..) => Ok(Duration::from_nanos(nanoseconds)),
@@ -12,7 +12,7 @@ pub fn positive(text: &str) -> Result<Duration, String> {
     }
 }
 
-/// The same for a duration that can be zero.
+/// Like `positive`, but also accepts zero.
 pub fn not_negative(text: &str) -> Result<Duration, String> {
     let nanoseconds = u64::try_from(nanoseconds(text)?);
     let nanoseconds = nanoseconds.map_err(|_| "expected a duration of zero or more".to_owned())?;

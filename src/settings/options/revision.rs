@@ -1,6 +1,6 @@
 use etcdtool_client::base::golang::integer;
 
-/// A revision; 0 is the current one. etcdctl takes a negative one for the current one, too.
+/// Parses a revision; 0 means the current one. Refuses a negative revision, which etcdctl would treat as the current one.
 pub fn revision(text: &str) -> Result<i64, String> {
     match integer::parse(text)? {
         revision @ 0.. => Ok(revision),

@@ -16,7 +16,7 @@ pub struct SourceOptions {
 }
 
 impl SourceOptions {
-    /// The backup of --from.
+    /// The snapshot that `--from` names.
     pub fn file(&self) -> Option<&Address> {
         self.when.from.as_ref()
     }
@@ -38,7 +38,7 @@ pub struct FromOptions {
 }
 
 impl FromOptions {
-    /// None for a cluster.
+    /// The snapshot that `--from` names; `None` for a cluster.
     pub fn file(&self) -> Option<&Address> {
         self.from.as_ref()
     }

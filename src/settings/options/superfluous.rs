@@ -1,10 +1,10 @@
-//! Arguments beyond those of a command, which etcdctl ignores.
+//! Extra positional arguments, which etcdctl ignores.
 
 use std::ffi::OsString;
 
 use clap::Arg;
 
-/// The argument that takes them.
+/// A hidden argument that accepts any extra words.
 pub fn superfluous_words() -> Arg {
     let words = Arg::new("\0superfluous").num_args(0..).hide(true);
     words.value_parser(clap::value_parser!(OsString))

@@ -28,13 +28,13 @@ fn duration_in_seconds(text: &str) -> std::result::Result<i64, String> {
     Ok(nanos.div_euclid(SECOND) + i64::from(nanos.rem_euclid(SECOND) > 0))
 }
 
-/// The seconds of a TTL that may be zero or negative. The error is etcdctl's.
+/// Parses a TTL in seconds, allowing zero and negative values. Returns etcdctl's error message.
 pub fn ttl_seconds(text: &str) -> std::result::Result<i64, String> {
     integer::parse(text).or_else(|error| duration_in_seconds(text).map_err(|_| error))
 }
 
 impl Ttl {
-    /// The seconds.
+    /// The TTL in seconds. Fails if it is less than 1.
     pub fn seconds(&self) -> Result<i64> {
         if self.seconds <= 0 {
             let message = format!(
@@ -46,7 +46,7 @@ impl Ttl {
         Ok(self.seconds)
     }
 
-    /// The seconds, which may be none.
+    /// The TTL as etcdctl parses it: a plain number of seconds, which may be zero or negative.
     pub fn as_etcdctl_reads_it(&self) -> Result<i64> {
         integer::parse_in(&self.text, 10)
             .map_err(|reason| Error::usage(format!("bad TTL ({reason})")))

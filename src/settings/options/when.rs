@@ -87,9 +87,9 @@ pub struct WhenOptions {
 }
 
 impl WhenOptions {
-    /// None if no flag is given.
+    /// The state that the flags select; `None` if none of them is given.
     pub fn given(&self) -> Option<When> {
-        // etcdctl takes a negative revision for the current one.
+        // Treat a negative revision as the current one, as etcdctl does.
         let revision = self.rev.map(|revision| revision.max(0));
         self.time.given().or(match (self.from.clone(), revision) {
             (Some(address), revision) => Some(When::Snapshot {
@@ -131,7 +131,7 @@ impl TimeOptions {
         self.history.of(self.backups.as_ref())
     }
 
-    /// A revision of the cluster, which the backups can have, too.
+    /// Selects a revision in the cluster, with `--backups` as a fallback if given.
     pub fn revision(&self, revision: i64) -> When {
         match self.backups().filter(|_| revision > 0) {
             Some(backups) => When::Revision { revision, backups },
@@ -161,7 +161,7 @@ impl LogOptions {
         self.base.is_some()
     }
 
-    /// None without --wal.
+    /// Opens the write-ahead log. `None` without `--wal`.
     pub fn open(&self, from: Option<&Address>, storage: &Storage) -> Result<Option<LoggedHistory>> {
         let Some(data_dir) = from.filter(|_| self.wal) else {
             return Ok(None);
@@ -197,7 +197,8 @@ impl WalOptions {
         self.until_index.is_some() || others.time.at.is_some()
     }
 
-    /// What these flags and the others select. Without --until-index and --at, that is the end of the log.
+    /// The state that these flags and `others` select. With `--wal` but neither `--until-index` nor `--at`, that is the end of
+    /// the log.
     pub fn given(&self, others: &WhenOptions, storage: &Storage) -> Result<Option<When>> {
         let Some(log) = self.log.open(others.from.as_ref(), storage)? else {
             return Ok(others.given());

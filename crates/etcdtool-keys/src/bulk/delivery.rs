@@ -11,14 +11,14 @@ use tokio::time::Instant;
 use super::{Stop, WriteResult};
 use crate::retry::{can_retry, report_and_wait};
 
-/// The results of the entries in their order. After an error, the last ones have none.
+/// The entries' results, in entry order. After an error, the remaining entries have no result.
 pub(super) struct Delivered {
     pub(super) results: Vec<WriteResult>,
     pub(super) error: Option<Error>,
     pub(super) has_lost_response: bool,
 }
 
-/// Refusals of a single entry.
+/// Errors that a single entry causes, so that splitting the transaction can isolate it.
 const INVALID_ENTRY: [ServerError; 4] = [
     ServerError::PermissionDenied,
     ServerError::LeaseNotFound,
@@ -26,7 +26,7 @@ const INVALID_ENTRY: [ServerError; 4] = [
     ServerError::DuplicateKey,
 ];
 
-/// The servers' limits for a transaction, as far as they are known: servers do not return them.
+/// The estimated transaction limits. Servers do not report their limits, so they are learned from refusals.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Limits {
     operations: usize,
@@ -48,7 +48,7 @@ impl Limits {
         operations <= self.operations && bytes <= self.bytes
     }
 
-    /// Whether a transaction was accepted after the last one that was too large.
+    /// Whether a transaction has been accepted since the limits were last lowered.
     pub(super) fn are_confirmed(&self) -> bool {
         self.are_confirmed
     }
@@ -77,7 +77,7 @@ impl Delivery {
 
     async fn deliver_all(self, batch: Batch, delivered: &mut Delivered) -> Result<()> {
         let results = &mut delivered.results;
-        // A stack: the first entries are the last item.
+        // A stack of batches still to send; the top holds the earliest entries.
         let mut rest = vec![(batch, false)];
         while let Some((mut batch, mut may_be_written)) = rest.pop() {
             let answer = self.deliver(&batch, &mut may_be_written).await;
@@ -110,7 +110,7 @@ impl Delivery {
         Ok(())
     }
 
-    /// Repeats the batch until there is a response or a permanent error. Sets `may_be_written` if a response was lost.
+    /// Retries the batch until there is a response or a permanent error. Sets `may_be_written` if a response was lost.
     async fn deliver(
         &self,
         batch: &Batch,
@@ -128,12 +128,12 @@ impl Delivery {
             let is_late = self
                 .give_up_after
                 .is_some_and(|time| start.elapsed() >= time);
-            // If a response was lost, the result is worth waiting for.
+            // After a lost response, ignore a stop and keep retrying, to learn whether the write was applied.
             let is_stopped = is_unreachable
                 && lost.is_none()
                 && self.stop.as_ref().is_some_and(|stop| *stop.borrow());
             if is_late || is_stopped || !self.is_transient(&error, &shown) {
-                // The outcome stays unknown if the repetition could not be sent.
+                // If the retry could not be sent, the outcome is still unknown, so return the earlier error.
                 return Err(lost.filter(|_| is_unreachable).unwrap_or(error));
             }
             if shown.kind() == Kind::OutcomeUnknown {

@@ -17,8 +17,8 @@ use tokio::time::{Instant, sleep_until};
 
 use self::delivery::{Delivered, Delivery, Limits};
 
-/// The maximum size of concurrent transactions, in bytes. This is enough for any network; each transaction is held twice, to
-/// send it and to repeat it.
+/// The maximum total size of concurrent transactions, in bytes. Enough for any network; note that each transaction is in memory
+/// twice, once for sending and once for retries.
 const MAX_BYTES_IN_FLIGHT: usize = 4 << 20;
 
 /// Set to true to end long work early.
@@ -32,11 +32,11 @@ pub struct BulkOptions {
     pub max_entries: Option<usize>,
     /// The maximum number of entries per second.
     pub rate: Option<u32>,
-    /// Whether a transaction is repeated if its response was lost. Otherwise that is an error.
+    /// Whether to retry a transaction whose response was lost. Otherwise a lost response is an error.
     pub repeats_lost: bool,
     /// Maximum time to wait for an unreachable member; none for no limit.
     pub give_up_after: Option<Duration>,
-    /// Conditions of every transaction. With these, entries have no conditions of their own.
+    /// Conditions added to every transaction. If set, entries must have no conditions of their own.
     pub guard: Vec<Compare>,
     /// Set to true to cancel transactions that were never sent.
     pub stop: Option<Stop>,
@@ -60,7 +60,7 @@ impl Default for BulkOptions {
 #[derive(Clone, Copy, Debug)]
 pub struct Entry<'a> {
     pub conditions: &'a [Compare],
-    /// Each of another key.
+    /// Each write must be to a different key.
     pub writes: &'a [Write<'a>],
 }
 
@@ -78,13 +78,13 @@ pub enum WriteResult {
     Written(i64),
     /// A condition does not hold.
     Unmet {
-        /// Whether the response to an earlier attempt was lost. That one may have been applied.
+        /// Whether the response to an earlier attempt was lost, so that the attempt may have been applied.
         may_be_written: bool,
     },
     Refused(Box<Error>),
 }
 
-/// Each entry has a tag, which is returned with its result.
+/// Batches entries into concurrent transactions. Each entry has a tag, which is returned with its result.
 ///
 /// Entries with a common key are written in their order, others in any order. If the writer is dropped before
 /// [`BulkWriter::finish`], the results of the last entries are unknown.
@@ -95,7 +95,7 @@ pub struct BulkWriter<T> {
     next: Transaction<T>,
     in_flight: JoinSet<(Transaction<T>, Delivered)>,
     bytes_in_flight: usize,
-    /// Hashes of the keys whose writes are not answered.
+    /// Hashes of the keys with a pending write.
     busy: HashSet<u64, RandomState>,
     results: Vec<(T, WriteResult)>,
     failure: Option<Error>,
@@ -105,7 +105,7 @@ pub struct BulkWriter<T> {
 
 struct Transaction<T> {
     batch: Batch,
-    /// Set when it is sent.
+    /// The batch size, set when the transaction is sent.
     bytes: usize,
     tags: Vec<T>,
     hashes: Vec<u64>,
@@ -125,7 +125,7 @@ impl<T> Transaction<T> {
 impl<T: Send + 'static> BulkWriter<T> {
     /// The connection must have no deadline: each transaction has the command timeout.
     pub fn new(connection: Connection, options: BulkOptions) -> Self {
-        // With a rate, a transaction has the entries of a quarter of a second, so that the command can stop quickly.
+        // With a rate limit, cap each transaction at a quarter second's worth of entries, so that the command can stop quickly.
         let of_rate = options.rate.map(|rate| (rate as usize / 4).max(1));
         let max_entries = options.max_entries.into_iter().chain(of_rate).min();
         Self {
@@ -162,7 +162,7 @@ impl<T: Send + 'static> BulkWriter<T> {
         Ok(())
     }
 
-    /// Whether a write of this key is not answered yet.
+    /// Whether a write to this key is still pending.
     pub(crate) fn is_writing(&self, key: &[u8]) -> bool {
         self.busy.contains(&self.hash(key))
     }
@@ -179,7 +179,7 @@ impl<T: Send + 'static> BulkWriter<T> {
         } else {
             self.send().await
         };
-        // Even after an error, transactions in flight may be applied.
+        // Wait even after an error, because transactions in flight may still be applied.
         while self.wait_for_one().await {}
         self.failure.clone().map_or(sent, Err)
     }
@@ -189,7 +189,7 @@ impl<T: Send + 'static> BulkWriter<T> {
         !self.in_flight.is_empty() || self.failure.as_ref().is_some_and(Error::may_have_written)
     }
 
-    /// Whether writes may have been applied at a revision that no result has.
+    /// Whether writes may have been applied at a revision that no result reports.
     pub fn has_unknown_revisions(&self) -> bool {
         self.has_lost_response || self.has_unknown_results()
     }
@@ -244,7 +244,7 @@ impl<T: Send + 'static> BulkWriter<T> {
     }
 
     fn must_wait(&self, bytes: usize) -> bool {
-        // The first transaction shows whether the servers accept its size.
+        // Send one transaction at a time until the servers have accepted one, because the size limit is not known yet.
         let most = if self.limits().are_confirmed() {
             self.options.in_flight.max(1)
         } else {

@@ -22,12 +22,12 @@ use crate::{PrefixRewrite, SortedKeys, at_revision, count_keys};
 pub struct CopyRequest {
     pub source: Connection,
     pub destination: Connection,
-    /// Whether source and destination are the same cluster. Other clusters do not have the keys' leases.
+    /// Whether source and destination are the same cluster. If not, leases are dropped, because they do not exist there.
     pub is_one_cluster: bool,
     pub rewrite: PrefixRewrite,
-    /// Whether `rewrite` has the names of single keys instead of prefixes.
+    /// Whether `rewrite` holds exact key names instead of prefixes.
     pub is_exact: bool,
-    /// The time for each part of a response.
+    /// The timeout for each part of a response.
     pub patience: Duration,
 }
 
@@ -61,9 +61,9 @@ impl CopyRequest {
 /// How keys are written.
 #[derive(Clone, Copy)]
 pub struct CopyOptions<'a> {
-    /// Whether keys are kept that exist at the destination.
+    /// Whether to keep keys that already exist at the destination.
     pub if_absent: bool,
-    /// The revision of the destination for which the user has agreed. Keys that were written later are kept.
+    /// The destination revision at which the user confirmed. Keys written after it are not overwritten.
     pub confirmed_at: Option<i64>,
     pub is_dry_run: bool,
     pub stop: &'a Stop,
@@ -127,12 +127,12 @@ impl CopyStats {
     }
 }
 
-/// The current state of a new key.
+/// The current state of a destination key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum TargetState {
     Absent,
     Different,
-    /// It has the value and the lease that it would get.
+    /// The key already has the value and lease that it would get.
     Equal,
 }
 
@@ -142,12 +142,12 @@ pub struct KeyCopy {
     new_key: Vec<u8>,
     new_lease: i64,
     state: TargetState,
-    /// The last change of the key at the destination; 0 if it is absent.
+    /// The destination key's modification revision; 0 if it is absent.
     target_revision: i64,
 }
 
 impl KeyCopy {
-    /// Whether the original key has not changed since it was read.
+    /// A condition that the source key has not changed since it was read.
     fn is_unchanged(&self) -> Compare {
         at_revision(&self.kv.key, self.kv.mod_revision)
     }
@@ -173,12 +173,12 @@ impl KeyCopy {
     }
 }
 
-/// Reads the keys and their new names side by side: another prefix does not change the order.
+/// Reads source and destination keys side by side. This works because replacing the prefix keeps the key order.
 struct KeyCopies {
     source: SortedKeys,
     destination: SortedKeys,
     request: CopyRequest,
-    /// Objects at the destination with another value than other data at the source.
+    /// Kubernetes objects at the destination that would be overwritten with other data.
     broken_objects: BrokenObjects,
 }
 
@@ -245,7 +245,7 @@ pub async fn rename_one_by_one(
     write_all(request, true, options).await
 }
 
-/// If it is stopped, it waits for the writes that were sent.
+/// Copies or renames all keys. After a stop, waits for the writes that were already sent.
 async fn write_all(
     request: &CopyRequest,
     is_rename: bool,
@@ -264,7 +264,7 @@ async fn write_all(
         loop {
             let copy = tokio::select! {
                 biased;
-                // An error means that nothing can stop it any more.
+                // Ignore an error: it means that the sender is gone, so no stop can arrive.
                 Ok(_) = stop.wait_for(|stop| *stop) => break,
                 copy = copies.next() => copy?,
             };
@@ -300,7 +300,7 @@ async fn write_all(
     stats.add_results(&mut bulk);
     match finished.and(written) {
         Ok(()) => {}
-        // After a signal nothing waits for the cluster.
+        // After a signal, the command stops waiting for the cluster, so being unreachable is not an error.
         Err(error) if *options.stop.borrow() && error.kind() == Kind::Unreachable => {}
         Err(error) if is_dry_run => return Err(error),
         Err(error) => {

@@ -63,7 +63,7 @@ pub async fn rename_atomically(
     connection.write_atomically(&batch).await
 }
 
-/// Has the servers check the transaction of [`rename_atomically`], without applying it.
+/// Asks the servers to check the transaction of [`rename_atomically`] without applying it.
 pub async fn check_rename(
     connection: &Connection,
     copies: &[KeyCopy],

@@ -1,4 +1,4 @@
-//! Reads a file of keys in a thread, a limited number of records ahead.
+//! Reads a key file in a background thread, with limited read-ahead.
 
 use std::fs::File;
 use std::io::{self, BufReader, Read};
@@ -40,7 +40,7 @@ pub struct Feed {
 }
 
 impl Feed {
-    /// Reads the part before the first record. Returns none if it is stopped before that. `name` is for messages.
+    /// Opens the input and reads up to the first record. Returns `None` if stopped before then. `name` is used in messages.
     pub async fn open(
         input: Input,
         options: ReadOptions,
@@ -50,7 +50,7 @@ impl Feed {
         let (opened_sender, opened) = oneshot::channel();
         let (chunk_sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
         let file = name.to_owned();
-        // A read cannot be cancelled: the thread ends with the input or with the process.
+        // A blocking read cannot be cancelled, so the thread is detached and ends with the input or the process.
         thread::spawn(move || match open(input, options, &file) {
             Ok(records) => {
                 let start = (records.format(), records.header().cloned());
@@ -73,13 +73,13 @@ impl Feed {
         }))
     }
 
-    /// Reads keys of a snapshot. Returns none if it is stopped before the first one.
+    /// Reads keys from a snapshot. Returns `None` if stopped before the first key.
     pub async fn of_snapshot(
         snapshot: KeySource,
         range: KeyRange,
         stop: &mut Stop,
     ) -> Result<Option<Self>> {
-        // The time is that for a response of a cluster.
+        // The timeout only applies to cluster responses, so a snapshot needs none.
         let options = ScanOptions::new(Duration::MAX);
         let mut scan = tokio::select! {
             biased;
@@ -122,11 +122,11 @@ impl Feed {
         self.header.as_ref()
     }
 
-    /// Returns none after the last record, or if it is stopped.
+    /// Returns the next chunk, or `None` at the end of the input or after a stop.
     pub(super) async fn next(&mut self, stop: &mut Stop) -> Option<Chunk> {
         tokio::select! {
             biased;
-            // An error means that nothing can stop it any more.
+            // Ignore an error: it means that the sender is gone, so no stop can arrive.
             Ok(_) = stop.wait_for(|stop| *stop) => None,
             chunk = self.chunks.recv() => chunk,
         }

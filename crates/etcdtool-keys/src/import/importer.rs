@@ -54,7 +54,7 @@ pub struct ImportPreview {
     /// Keys that have another value or lease.
     pub changed: u64,
     pub equal: u64,
-    /// Keys that exist, if only absent ones are written, or that have a lease, if those are skipped.
+    /// Keys skipped because they exist (when only absent keys are written) or have a lease (when leased keys are skipped).
     pub skipped: u64,
     /// Records that could not be compared, and keys that are not written because they have changed.
     pub failed: ImportStats,
@@ -91,12 +91,12 @@ impl Importer {
         options: ImportOptions,
         undo: Option<UndoLog>,
     ) -> Self {
-        let lease_patience = options.bulk.give_up_after.unwrap_or(Duration::MAX);
+        let lease_timeout = options.bulk.give_up_after.unwrap_or(Duration::MAX);
         let skips_existing = options.write_if == WriteIf::Absent;
         let mut writer = LineWriter::new(connection, timeout, options.bulk.clone(), skips_existing);
         writer.stats.checksum = options.prune.is_some().then(WriteChecksum::default);
         Self {
-            leases: Leases::new(options.leases, lease_patience),
+            leases: Leases::new(options.leases, lease_timeout),
             writer,
             options,
             undo,
@@ -108,13 +108,13 @@ impl Importer {
         &self.writer.stats
     }
 
-    /// Begins a file. `label` is its name in the problems, if there are several files.
+    /// Starts the next file. `label` names the file in problem reports when there are several files.
     pub fn begin_file(&mut self, label: Option<Arc<str>>) {
         self.writer.stats.begin_file(label);
         self.file_error = None;
     }
 
-    /// The error that ended the current file.
+    /// The error that stopped the current file from being read to the end.
     pub fn file_error(&self) -> Option<&RecordError> {
         self.file_error.as_ref()
     }
@@ -200,7 +200,7 @@ impl Importer {
         written.and(finished)
     }
 
-    /// Deletes those of these keys that still have the same value. Nothing can be imported after that.
+    /// Deletes the `stale` keys, except those whose value has changed since. Nothing can be imported afterwards.
     pub async fn prune(
         &mut self,
         stale: Vec<KeyDifference>,
@@ -314,7 +314,7 @@ impl Importer {
         if let Some(undo) = &mut self.undo {
             undo.sync()?;
         }
-        // --skip-equal overwrites any other value, even one that was written after the read.
+        // `--skip-equal` alone needs no condition: it overwrites any different value, even one written after the read.
         let is_conditional =
             write_if != WriteIf::Different || self.undo.is_some() || self.options.skips_leased;
         progress.advance((records.len() - selected.len()) as u64);

@@ -22,16 +22,16 @@ pub struct Inspected {
     pub header: Option<Header>,
     /// The number of valid records.
     pub keys: u64,
-    /// The keys as they are written; only if other keys are pruned.
+    /// The keys under the names they will have in the cluster. Collected only for `--prune`.
     pub names: HashSet<Vec<u8>>,
     /// The number of keys with a lease.
     pub leased: u64,
-    /// The first folders of keys that could replace Kubernetes objects by other data.
+    /// The first few top-level folders whose keys could overwrite Kubernetes objects with other data.
     pub suspicious_folders: BTreeSet<Vec<u8>>,
     pub repeated: RepeatedKeys,
     /// Invalid records, and those that are left out.
     pub invalid: ImportStats,
-    /// The error that ended the file.
+    /// The error that stopped the file from being read to the end.
     pub file_error: Option<RecordError>,
 }
 
@@ -42,7 +42,7 @@ impl Inspected {
     }
 }
 
-/// Reads a whole file. `label` is its name in the problems, if there are several files.
+/// Reads a whole file. `label` names the file in problem reports when there are several files.
 pub async fn inspect(
     mut feed: Feed,
     label: Option<Arc<str>>,
@@ -84,7 +84,7 @@ fn first_folder(key: &[u8]) -> Option<&[u8]> {
     key.get(..end + 2)
 }
 
-/// Returns the records to import, and notes the problems of the others.
+/// Returns the records to import, and adds the problems with all other records to `stats`.
 pub(super) fn valid_records(
     chunk: Chunk,
     options: &ImportOptions,

@@ -23,7 +23,7 @@ pub(super) struct Leases {
     mode: LeaseMode,
     /// How long a grant is retried.
     timeout: Duration,
-    /// The leases granted so far, by the lease in the file.
+    /// Maps each lease ID in the file to the lease granted for it.
     granted: HashMap<i64, i64>,
 }
 
@@ -55,7 +55,7 @@ impl Leases {
         Ok(id)
     }
 
-    /// Grants the lease unless it exists, so that a grant with a lost response can be repeated.
+    /// Grants the lease. An existing lease counts as success, so the grant can be retried after a lost response.
     async fn grant(&self, connection: &Connection, id: i64, ttl: i64) -> Result<()> {
         let connection = connection.clone();
         let grant =

@@ -20,7 +20,7 @@ pub(super) trait LineChange: Send + Sync + 'static {
     fn line(&self) -> u64;
     fn key(&self) -> &[u8];
     fn write(&self) -> Write<'_>;
-    /// Whether the key has the state that the change gives it.
+    /// Whether the key is already in the state that this change would produce.
     fn is_applied(&self, current: Option<Pair<'_>>) -> bool;
 
     fn removes_lease(&self, current: Option<Pair<'_>>) -> bool {
@@ -44,7 +44,7 @@ pub(super) struct LineWriter<C> {
     pub(super) timeout: Duration,
     pub(super) stats: ImportStats,
     bulk: BulkWriter<Arc<C>>,
-    /// Waits for members as long as writes do.
+    /// Options for reads, which wait for unreachable members as long as writes do.
     reading: ScanOptions,
     stop: Option<Stop>,
     /// Whether keys that were created meanwhile are skipped. Otherwise they are conflicts.
@@ -79,13 +79,13 @@ impl<C: LineChange> LineWriter<C> {
         }
     }
 
-    /// Reads the keys, which must be different ones, and returns the changes to write with the revisions of their keys.
+    /// Reads the current keys, and returns the changes that `decide` accepts, each with its key's revision. Keys must be unique.
     pub(super) async fn select(
         &mut self,
         changes: &[Arc<C>],
         mut decide: impl FnMut(&C, Option<Pair<'_>>) -> Result<Decision>,
     ) -> Result<Vec<(Arc<C>, i64)>> {
-        // Earlier writes of these keys must be visible.
+        // Wait for pending writes to these keys, so that the read sees them.
         if changes
             .iter()
             .any(|change| self.bulk.is_writing(change.key()))
@@ -127,12 +127,12 @@ impl<C: LineChange> LineWriter<C> {
         let Some(read) = unless_stopped(&mut self.stop, read).await else {
             return Ok(Vec::new());
         };
-        // The reads end in any order, and `undelete` takes a descending one for the mark of `del` with a filter.
+        // Reads finish in any order. Sort the keys, because `undelete` would mistake a descending order for a filtered `del`.
         selected.sort_by(|(one, _), (other, _)| one.key().cmp(other.key()));
         read.map(|()| selected)
     }
 
-    /// False only if the cluster is known to have no lease.
+    /// Whether the cluster may have leases. False only if it is known to have none.
     pub(super) async fn may_have_leases(&mut self) -> bool {
         let connection = self.connection.with_command_timeout();
         let list = async {
@@ -143,8 +143,8 @@ impl<C: LineChange> LineWriter<C> {
         !matches!(listed, Some(Ok(listed)) if listed.leases.is_empty())
     }
 
-    /// Notes the keys whose lease these changes remove. Returns false if the server refuses the reads: writes need no
-    /// permission to read.
+    /// Records the keys that will lose their lease. Returns false if the server refuses the reads, which is not an error because
+    /// writing does not require read permission.
     pub(super) async fn check_leases(&mut self, changes: &[Arc<C>]) -> Result<bool> {
         let each = |change: &Arc<C>, current: Result<Option<Pair<'_>>>| {
             if change.removes_lease(current?) {
@@ -163,7 +163,7 @@ impl<C: LineChange> LineWriter<C> {
         }
     }
 
-    /// Writes the change; with a revision, only if that is still the last one of the key.
+    /// Writes the change. If `revision` is given, writes only if the key was last modified at that revision.
     pub(super) async fn write(&mut self, change: &Arc<C>, revision: Option<i64>) -> Result<()> {
         let unchanged = revision.map(|revision| at_revision(change.key(), revision));
         let entry = Entry {
@@ -206,7 +206,8 @@ impl<C: LineChange> LineWriter<C> {
                 }
             }
         }
-        // A key that has changed may have the right state already, perhaps by a transaction whose response was lost.
+        // Re-read keys whose condition failed: they may already have the right state, perhaps from a transaction whose response
+        // was lost.
         let (stats, skips_existing) = (&mut self.stats, self.skips_existing);
         let each = |(change, may_be_written): &(Arc<C>, bool),
                     current: Result<Option<Pair<'_>>>| {
@@ -234,14 +235,14 @@ impl<C: LineChange> LineWriter<C> {
     }
 }
 
-/// Returns none if the work was stopped.
+/// Runs `work`, or returns `None` if a stop arrives first.
 async fn unless_stopped<T>(stop: &mut Option<Stop>, work: impl Future<Output = T>) -> Option<T> {
     let Some(stop) = stop else {
         return Some(work.await);
     };
     tokio::select! {
         done = work => Some(done),
-        // An error means that nothing can stop the work any more.
+        // Ignore an error: it means that the sender is gone, so no stop can arrive.
         Ok(_) = stop.wait_for(|it| *it) => None,
     }
 }

@@ -11,16 +11,17 @@ use crate::records::Record;
 #[derive(Clone, Debug)]
 pub struct ImportOptions {
     pub write_if: WriteIf,
-    /// Other keys are skipped.
+    /// Only keys with this prefix are imported.
     pub prefix: Vec<u8>,
-    /// Every key must have the first prefix.
+    /// The prefix to strip and the prefix to add. Every key must start with the prefix to strip.
     pub rewrite: PrefixRewrite,
     pub leases: LeaseMode,
-    /// Whether keys with a lease, in the file or in the cluster, are left alone. The mode must keep the leases of the records.
+    /// Whether to skip keys that have a lease in the file or in the cluster. Requires a `leases` mode that keeps the records'
+    /// leases.
     pub skips_leased: bool,
-    /// The prefix in the cluster below which keys that the files lack are deleted.
+    /// The cluster prefix to prune: keys below it that are not in the files are deleted.
     pub prune: Option<Vec<u8>>,
-    /// The revision at which the user has agreed to overwrite keys. Those that were written later are conflicts.
+    /// The revision at which the user confirmed the overwrite. Keys written after it are conflicts.
     pub confirmed_at: Option<i64>,
     pub bulk: BulkOptions,
 }
@@ -48,7 +49,7 @@ impl ImportOptions {
         let has_lease = match self.leases {
             LeaseMode::Drop => current.lease == 0,
             LeaseMode::Keep(_) => current.lease == record.lease,
-            // No key can have a new lease yet.
+            // The new lease is not granted yet, so only keys without a lease can already match.
             LeaseMode::New(_) => current.lease == 0 && record.lease == 0,
         };
         current.value == record.value && has_lease

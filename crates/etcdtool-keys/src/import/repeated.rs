@@ -1,4 +1,4 @@
-//! Finds keys that a file has several times: all but one of their values are lost.
+//! Finds duplicate keys in a file. Only one value of each duplicate survives the import.
 
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
@@ -8,7 +8,7 @@ use foldhash::fast::RandomState;
 
 use crate::records::Record;
 
-/// The number of keys that are compared, to limit the memory. Exports, which are longer, have each key once.
+/// How many keys to track, to limit memory use. Longer files are usually exports, which have no duplicates.
 const MAX_KEYS: usize = 100_000;
 
 #[derive(Debug, Default)]
@@ -23,7 +23,7 @@ pub struct RepeatedKeys {
 #[derive(Debug)]
 pub struct RepeatedKey {
     pub key: Vec<u8>,
-    /// The lines of its first two records.
+    /// The line numbers of the key's first two records.
     pub lines: [u64; 2],
 }
 

@@ -55,7 +55,7 @@ fn is_same(state: Option<&KeyState>, current: Option<Pair<'_>>) -> bool {
     }
 }
 
-/// The old source of the difference has the state to restore, and the new one the current state.
+/// The difference's `old` side is the state to restore, and `new` is the current state.
 impl From<KeyDifference> for Undoable {
     fn from(difference: KeyDifference) -> Self {
         let state = |kv: &Option<PbKeyValue>| kv.as_ref().map(|kv| KeyState::from(Pair::from(kv)));
@@ -68,7 +68,7 @@ impl From<KeyDifference> for Undoable {
     }
 }
 
-/// The states that a dry run would have restored, as hashes. A file can have several writes of a key.
+/// Hashes of the states that a dry run would have restored so far. Needed because an undo file can have several writes per key.
 #[derive(Default)]
 struct Simulation {
     hasher: RandomState,
@@ -82,7 +82,7 @@ impl Simulation {
         self.states.insert(key, state);
     }
 
-    /// Whether the key would have this state; none if the dry run has not restored it.
+    /// Whether the key would have this state. `None` if the dry run has not restored the key.
     fn has(&self, key: &[u8], state: &Option<KeyState>) -> Option<bool> {
         let restored = self.states.get(&self.hasher.hash_one(key))?;
         Some(*restored == self.hasher.hash_one(state))
@@ -94,12 +94,12 @@ pub struct Revert {
     undo: Option<UndoLog>,
     /// Set in a dry run.
     simulation: Option<Simulation>,
-    /// Whether these leases have expired.
+    /// Caches whether each lease has expired.
     leases: HashMap<i64, bool>,
 }
 
 impl Revert {
-    /// The connection must have no deadline; `timeout` is the time for each response.
+    /// The connection must have no deadline; `timeout` applies to each response.
     pub fn new(
         connection: Connection,
         timeout: Duration,
@@ -115,7 +115,7 @@ impl Revert {
         }
     }
 
-    /// Adds to the results of earlier writes.
+    /// Continues counting from `stats`, the results of earlier writes.
     pub(super) fn continuing(mut self, stats: ImportStats) -> Self {
         self.writer.stats = stats;
         self
@@ -125,7 +125,7 @@ impl Revert {
         &self.writer.stats
     }
 
-    /// Counts keys that stay in their new state, because they were changed.
+    /// Counts keys as conflicts: they are not restored, because another client changed them.
     pub fn add_conflicts(&mut self, conflicts: &[KeyDifference]) {
         for conflict in conflicts {
             let current = conflict.new.as_ref().map(Pair::from);
@@ -134,7 +134,7 @@ impl Revert {
         }
     }
 
-    /// Restores every key that still has the state that the import gave it, the last one first.
+    /// Undoes an import, last write first. Restores only keys that still have the state that the import gave them.
     pub async fn run(
         &mut self,
         file: &mut UndoFile,
@@ -153,7 +153,7 @@ impl Revert {
         written.and(finished)
     }
 
-    /// Restores the keys of the old source that still have the state of the new one.
+    /// Restores each key to its `old` state, provided that it still has its `new` state.
     pub async fn restore(
         &mut self,
         differences: Vec<KeyDifference>,
@@ -166,7 +166,7 @@ impl Revert {
         written.and(finished)
     }
 
-    /// A key whose lease has expired since then would not exist any more.
+    /// Treats an old state whose lease has expired as absent, because the key would be gone by now.
     async fn without_expired(&mut self, mut undoables: Vec<Undoable>) -> Vec<Undoable> {
         for undoable in &mut undoables {
             let lease = undoable.old.as_ref().map_or(0, |old| old.lease);
@@ -181,7 +181,7 @@ impl Revert {
         if let Some(&is_expired) = self.leases.get(&lease) {
             return is_expired;
         }
-        // After an error, the write shows whether the lease exists.
+        // If the lookup fails, assume that the lease exists; the write will fail if it does not.
         let found =
             lease::time_to_live(&self.writer.connection.with_command_timeout(), lease, false).await;
         let is_expired = found.is_ok_and(|found| found.ttl < 0);

@@ -1,4 +1,4 @@
-//! The keys that an import of a file would write, in their order.
+//! Reads the keys that importing a file would write, in sorted order.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -17,11 +17,11 @@ use crate::FileKeys;
 use crate::bulk::Stop;
 use crate::records::{ReadOptions, RecordFormat, is_snapshot_name, is_text_name, open_text};
 
-/// The number of bytes by which text is detected.
+/// How many bytes to inspect when detecting text.
 const SAMPLE: u64 = 512;
 
-/// Whether the file has text, perhaps compressed. With the name of a snapshot, text is rather the result of a failed download.
-/// Of an empty file, only the name shows the format.
+/// Whether the file contains text, possibly compressed. False for a file named like a snapshot, where text usually means a failed
+/// download. An empty file is judged by its name.
 pub fn is_text_file(path: &Path) -> bool {
     let start = || {
         let text = open_text(BufReader::new(File::open(path).ok()?), None).ok()?;
@@ -29,7 +29,7 @@ pub fn is_text_file(path: &Path) -> bool {
         text.take(SAMPLE).read_to_end(&mut start).ok()?;
         Some(start)
     };
-    // Reading a pipe would lose its start.
+    // Check only regular files, because reading a pipe would consume its first bytes.
     path.is_file()
         && !is_snapshot_name(path)
         && start().is_some_and(|start| match *start {
@@ -38,22 +38,22 @@ pub fn is_text_file(path: &Path) -> bool {
         })
 }
 
-/// Reads the keys with the prefix: those of an export in constant memory, others all at once. `name` is for messages.
-/// Also returns the other keys, if the prefix selects a part of a tree.
+/// Reads the keys with `prefix`. An export is streamed in constant memory; other formats are loaded at once. If the prefix
+/// selects only part of a tree, also returns the keys left out. `name` is used in messages.
 pub async fn read_sorted(
     input: Input,
     options: ReadOptions,
     name: String,
     prefix: Vec<u8>,
 ) -> Result<(FileKeys, Option<CountedKeys>)> {
-    // Nothing is written, so a signal can end the process.
+    // Nothing is written, so no clean stop is needed and a signal can simply end the process.
     let (_, mut stop) = watch::channel(false);
     let feed = Feed::open(input, options, &name, &mut stop).await?;
     let feed = feed.ok_or_else(|| Error::failed(format!("reading {name} failed")))?;
     let revision = feed.header().map_or(0, |header| header.revision);
     let (sender, parts) = mpsc::channel(1);
     let (keys, mut left_out) = (FileKeys { revision, parts }, CountedKeys::default());
-    // A tree has only one part, so nothing waits for the receiver.
+    // A tree is sent as a single part, so this cannot block although nothing receives yet.
     if feed.format() == RecordFormat::Tree {
         let all = send_parts(feed, stop, &name, &prefix, &sender, &mut left_out).await?;
         let is_partial = !all.is_empty() && left_out.count > 0;
@@ -68,7 +68,7 @@ pub async fn read_sorted(
     Ok((keys, None))
 }
 
-/// Returns the last part.
+/// Sends the sorted keys in parts, except for the last part, which it returns.
 async fn send_parts(
     mut feed: Feed,
     mut stop: Stop,
@@ -85,7 +85,7 @@ async fn send_parts(
             let record = record.map_err(|error| error.explained(name))?;
             if record.key.starts_with(prefix) {
                 let kv: PbKeyValue = Pair::from(&record).into();
-                // As in an import, the last value of a key counts.
+                // As in an import, the last value of a duplicate key wins.
                 keys.insert(record.key, kv);
             } else {
                 left_out.add(&record.key);

@@ -16,13 +16,13 @@ const MAX_PROBLEMS: usize = 20;
 #[derive(Clone, Debug, Default)]
 pub struct ImportStats {
     pub written: u64,
-    /// The written keys that were deleted, because they did not exist in the restored state.
+    /// How many of the `written` keys were deletions, because the key did not exist in the restored state.
     pub deleted: u64,
     /// Keys that had the right value and lease already.
     pub unchanged: u64,
     /// The unchanged keys that this import may have written, in a transaction whose response was lost.
     pub perhaps_written: u64,
-    /// Keys that exist, if only absent ones are written, or that have a lease, if those are skipped.
+    /// Keys skipped because they exist (when only absent keys are written) or have a lease (when leased keys are skipped).
     pub skipped: u64,
     /// Keys that another client has changed.
     pub conflicts: u64,
@@ -33,15 +33,15 @@ pub struct ImportStats {
     pub removed_leases: CountedKeys,
     /// Whether more keys may have lost their lease, because a read failed.
     pub has_unchecked_leases: bool,
-    /// The keys of the files that lack the selected prefix.
+    /// The keys in the files that lack the selected prefix.
     pub left_out: CountedKeys,
-    /// The number of keys of the files that have it.
+    /// The number of keys in the files that have the selected prefix.
     pub selected: u64,
     /// The revisions of the writes.
     pub revisions: Revisions,
-    /// The checksum of the writes in these revisions; only if other keys are pruned.
+    /// The checksum of the writes in `revisions`. Computed only for `--prune`.
     pub checksum: Option<WriteChecksum>,
-    /// Whether a response was lost, and with it the revision of a write.
+    /// Whether a response was lost, so that `revisions` may be incomplete.
     pub has_unknown_revisions: bool,
     /// The revision of the first write; 0 if there was none.
     pub first_revision: i64,
@@ -51,7 +51,7 @@ pub struct ImportStats {
     file: Option<Arc<str>>,
 }
 
-/// A number of keys and the first of them, for a message.
+/// A key count, with the first key as an example for messages.
 #[derive(Clone, Debug, Default)]
 pub struct CountedKeys {
     pub count: u64,
@@ -89,9 +89,9 @@ impl fmt::Display for CountedKeys {
 pub struct LineProblem {
     /// Set if there are several files.
     pub file: Option<Arc<str>>,
-    /// From 1; 0 if there is no file.
+    /// The line number, starting at 1; 0 if there is no file.
     pub line: u64,
-    /// Empty if it could not be read.
+    /// Empty if the key could not be read.
     pub key: Vec<u8>,
     pub kind: ProblemKind,
     pub reason: String,
@@ -115,7 +115,7 @@ impl LineProblem {
         }
     }
 
-    /// Another client has changed the key.
+    /// A conflict: another client has changed the key.
     pub(super) fn changed(line: u64, key: &[u8], current: Option<Pair<'_>>) -> Self {
         let reason = match current {
             Some(current) => format!("it was changed at revision {}", current.mod_revision),
@@ -131,8 +131,8 @@ impl LineProblem {
 impl From<&RecordError> for LineProblem {
     fn from(error: &RecordError) -> Self {
         let message = error.to_string();
-        let place = format!("line {}: ", error.line);
-        let reason = message.strip_prefix(&place).unwrap_or(&message);
+        let line_prefix = format!("line {}: ", error.line);
+        let reason = message.strip_prefix(&line_prefix).unwrap_or(&message);
         Self::failed(error.line, b"", reason)
     }
 }
@@ -173,7 +173,7 @@ impl ImportStats {
     /// The first problems, in the order of the files and their lines.
     pub fn problems(&self) -> Vec<&LineProblem> {
         let mut problems: Vec<_> = self.problems.iter().collect();
-        // Problems of a file are adjacent, but not sorted.
+        // Each file's problems are adjacent but unsorted, so sort within each file.
         for of_file in problems.chunk_by_mut(|a, b| a.file == b.file) {
             of_file.sort_by_key(|problem| problem.line);
         }

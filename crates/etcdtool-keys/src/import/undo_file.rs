@@ -28,7 +28,7 @@ struct Header {
     cluster_id: u64,
 }
 
-/// A line: the key's states before and after the write; none if it did not exist.
+/// One line of an undo file: a key's state before and after the write. `None` means that the key is absent.
 struct Line<'a> {
     key: &'a [u8],
     old: Option<Pair<'a>>,
@@ -118,7 +118,7 @@ pub(super) struct Undoable {
 pub struct UndoLog {
     file: BufWriter<File>,
     path: PathBuf,
-    /// The number of writes that the file had before.
+    /// The number of writes already in the file when it was opened.
     pub earlier: u64,
 }
 
@@ -144,7 +144,7 @@ impl UndoLog {
             undo.check_cluster(cluster_id)?;
             earlier = undo.lines;
             file = undo.file;
-            // The key of an incomplete last line was not written.
+            // Drop an incomplete last line. That is safe, because its key was never written.
             file.set_len(undo.end).map_err(failed)?;
             file.seek(SeekFrom::End(0)).map_err(failed)?;
         }
@@ -165,7 +165,7 @@ impl UndoLog {
         Ok(log)
     }
 
-    /// Adds a key with its current state and the one that it is going to have.
+    /// Records a key's current state and the state it is about to get.
     pub(super) fn add(
         &mut self,
         key: &[u8],
@@ -198,7 +198,7 @@ pub struct UndoFile {
     cluster_id: u64,
     /// The offset and first line number of each part that is still to be read.
     parts: Vec<(u64, u64)>,
-    /// The end of the last one of these parts.
+    /// The end offset of the last unread part.
     end: u64,
     lines: u64,
     is_cut: bool,
@@ -261,7 +261,7 @@ impl UndoFile {
         })
     }
 
-    /// An import can only be undone in its own cluster.
+    /// Fails if the file belongs to another cluster.
     pub fn check_cluster(&self, cluster_id: u64) -> Result<()> {
         if self.cluster_id == cluster_id {
             return Ok(());
@@ -272,17 +272,17 @@ impl UndoFile {
         Err(Error::usage(message))
     }
 
-    /// Whether the last line is incomplete. After a crash, its write was never sent; otherwise the file was cut.
+    /// Whether the last line is incomplete: either a crash happened before its write was sent, or the file was truncated.
     pub fn is_cut(&self) -> bool {
         self.is_cut
     }
 
-    /// The number of writes that it undoes.
+    /// The number of writes that the file can undo.
     pub fn lines(&self) -> u64 {
         self.lines
     }
 
-    /// Returns the last writes that were not returned yet, the last one first.
+    /// Returns the next batch of writes, going backwards through the file.
     pub(super) fn next(&mut self) -> Result<Option<Vec<Undoable>>> {
         let Some((start, number)) = self.parts.pop() else {
             return Ok(None);

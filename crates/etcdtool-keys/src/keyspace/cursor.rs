@@ -18,7 +18,7 @@ pub struct Entry {
     /// The revision of the last write.
     pub mod_revision: i64,
     pub version: i64,
-    /// 0 for none. Valid only if values are read: without them, etcd 3.7 returns no leases.
+    /// The lease ID, or 0. Valid only if values are read, because etcd 3.7 omits leases from keys-only responses.
     pub lease: i64,
     /// The size of the value in bytes, if values are read.
     pub size: Option<u64>,
@@ -38,7 +38,7 @@ impl Entry {
 
 /// Where sorted keys come from.
 pub trait EntrySource: Send {
-    /// Returns none after the last key.
+    /// Returns the next keys, or `None` after the last one.
     fn next(&mut self) -> impl Future<Output = Result<Option<Vec<Entry>>>> + Send;
 
     /// Continues with the first key that is not less than this one.
@@ -47,11 +47,11 @@ pub trait EntrySource: Send {
     fn count(&mut self, prefix: &[u8]) -> impl Future<Output = Result<u64>> + Send;
 }
 
-/// The number of bytes that are read before the first seek. A seek makes the server count all keys that follow, so this number
-/// is doubled with each seek: many small directories are read, and large ones are skipped.
+/// How many bytes `skip` reads through before it seeks instead. A seek makes the server count all following keys, so the
+/// threshold doubles with each seek: many small directories are read through, and large ones are skipped.
 const FIRST_SKIP: usize = 64 << 10;
-/// The maximum number of keys that are read to count them, and their maximum size in bytes. Larger directories are counted by
-/// the server.
+/// How many keys, and how many bytes of keys, to read in order to count a directory locally. The server counts larger
+/// directories.
 const MAX_COUNTED: usize = 10_000;
 const MAX_COUNTED_BYTES: usize = 4 << 20;
 
@@ -77,7 +77,7 @@ impl<S: EntrySource> Cursor<S> {
         &self.source
     }
 
-    /// Returns none after the last key.
+    /// Returns the current key, or `None` after the last one.
     pub async fn peek(&mut self) -> Result<Option<&Entry>> {
         while self.entries.is_empty() && !self.is_over {
             self.read().await?;
@@ -102,7 +102,7 @@ impl<S: EntrySource> Cursor<S> {
             if read >= self.skip_size {
                 self.skip_size = self.skip_size.saturating_mul(2);
                 let range = KeyRange::prefix(prefix);
-                // A prefix of 0xff bytes has no end.
+                // A prefix of only 0xff bytes has no range end, so no key can follow it.
                 match range.end().filter(|end| *end > prefix) {
                     Some(end) => self.source.seek(end.to_vec()).await?,
                     None => self.is_over = true,
@@ -182,7 +182,7 @@ impl Store {
         })
     }
 
-    /// Returns only keys that the filter accepts, but counts all.
+    /// Filters the returned keys. `count` still counts all keys.
     #[must_use]
     pub fn filtered(mut self, filter: &KeyFilter, reporter: &Reporter) -> Self {
         self.scan = self.scan.filtered(filter, 0).with_progress(reporter);
@@ -213,7 +213,7 @@ impl EntrySource for Store {
 
     async fn seek(&mut self, key: Vec<u8>) -> Result<()> {
         let end = self.request.range.end().unwrap_or_default();
-        // Nothing follows the last directory of the range.
+        // Stop if the seek target is past the end of the range.
         self.is_over = end != b"\0" && *key >= *end;
         if self.is_over {
             return Ok(());

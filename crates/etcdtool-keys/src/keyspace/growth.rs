@@ -1,4 +1,4 @@
-//! Compares the directories of two times, in constant memory.
+//! Compares directory sizes between two points in time, in constant memory.
 
 use std::cmp::Ordering;
 use std::collections::VecDeque;
@@ -11,7 +11,7 @@ use etcdtool_client::kv::GetRequest;
 use super::{Levels, Usage, Used, UsedBy};
 use crate::scan::{KeySource, Scan, ScanOptions};
 
-/// The directories of one time, in the order in which they end.
+/// The directory totals at one point in time, each one after its subdirectories.
 pub struct Directories {
     scan: Scan,
     /// None after the last key.
@@ -38,7 +38,7 @@ impl Directories {
         self.scan.header()
     }
 
-    /// Reads up to the end of a directory. `advance` receives the number of keys.
+    /// Reads until at least one directory is complete. Reports the number of keys read to `advance`.
     async fn fill(&mut self, advance: &impl Fn(u64)) -> Result<()> {
         while self.ready.is_empty()
             && let Some(usage) = &mut self.usage
@@ -114,7 +114,7 @@ pub async fn compare(
     }
 }
 
-/// A directory ends after its subdirectories, and the total comes last.
+/// The order in which directories are completed: each one after its subdirectories, and the total last.
 fn by_end(one: &Used, other: &Used) -> Ordering {
     let is_total = |used: &Used| used.by == UsedBy::Total;
     is_total(one).cmp(&is_total(other)).then_with(|| {

@@ -1,5 +1,5 @@
-//! Levels of keys. etcd has no directories: here, a directory is the part that keys have in common up to a separator.
-//! Everything is read as of one revision, in constant memory.
+//! Presents keys as directories. etcd has none, so a directory here is a common key prefix that ends with a separator. Everything
+//! is read at one revision, in constant memory.
 
 mod cursor;
 mod growth;
@@ -20,19 +20,19 @@ use etcdtool_client::base::error::Result;
 pub struct Levels {
     /// The common prefix of all keys.
     pub prefix: Vec<u8>,
-    /// The end of a directory's name.
+    /// The bytes that end a directory name.
     pub separator: Vec<u8>,
 }
 
 impl Levels {
-    /// The directory of the key below its first `known` bytes, including the separator. None if the key itself is on that
-    /// level. A name can be empty: `//` is a directory in `/`.
+    /// The key's next directory after its first `known` bytes, including the separator. `None` if no further separator follows. A
+    /// name can be empty: `//` is a directory in `/`.
     pub fn below<'k>(&self, key: &'k [u8], known: usize) -> Option<&'k [u8]> {
         let rest = key.get(known..)?;
         let length = self.separator.len().max(1);
         let mut windows = rest.windows(length);
-        let place = windows.position(|window| window == self.separator)?;
-        key.get(..known + place + length)
+        let offset = windows.position(|window| window == self.separator)?;
+        key.get(..known + offset + length)
     }
 }
 

@@ -9,7 +9,7 @@ use super::{Cursor, EntrySource, Levels};
 pub struct Node {
     /// The key, or the directory including the separator; for the root, the common prefix.
     pub name: Vec<u8>,
-    /// The length of the name of the node above.
+    /// The length of the parent node's name.
     pub known: usize,
     /// Also true for the root.
     pub is_directory: bool,
@@ -22,7 +22,7 @@ pub struct Node {
 /// A directory that is being drawn.
 struct Open {
     length: usize,
-    /// The number of the node's keys that are not drawn yet, which shows whether another node follows.
+    /// How many of the directory's keys are not drawn yet. If any are left, another node follows on this level.
     left: u64,
 }
 

@@ -147,7 +147,7 @@ impl Sum {
     }
 }
 
-/// The keys with the highest ranks; the first ones of equal keys.
+/// Keeps the highest-ranked keys. On a tie, the earlier key wins.
 struct Top {
     most: usize,
     /// The key with the lowest rank is at the top.

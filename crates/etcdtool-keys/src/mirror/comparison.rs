@@ -44,7 +44,7 @@ pub struct Differences {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Delete {
     None,
-    /// Keys that the source had at one of these revisions: the mirror has written them.
+    /// Only keys that the source had in this revision range, which means that the mirror wrote them.
     Mirrored {
         first: i64,
         last: i64,
@@ -57,7 +57,7 @@ pub(super) struct Comparison<'a> {
     pub(super) destination: &'a Connection,
     pub(super) rewrite: &'a PrefixRewrite,
     pub(super) delete: Delete,
-    /// Whether a key is written only if it has not changed since it was read, because other mirrors may write it.
+    /// Whether to write a key only if it is unchanged since it was read, because other mirrors may write it too.
     pub(super) is_conditional: bool,
     /// The newest write among the keys of the source.
     pub(super) newest: Arc<Mutex<Option<Witness>>>,
@@ -80,8 +80,8 @@ impl Comparison<'_> {
         self.compare(self.open().await?, bulk).await
     }
 
-    /// The same, unless the source has left the history of `known`. The first read outlasts a restart, so only a check after it
-    /// shows whose keys it has.
+    /// Like `run`, but returns `None` if the source no longer continues the history of `known`. The source may restart during the
+    /// first read, so only a check after that read shows which history the keys belong to.
     pub(super) async fn run_in(
         &self,
         known: &Position,
@@ -137,7 +137,7 @@ impl Comparison<'_> {
                 }
                 (None, Some(PbKeyValue { key, value, .. })) => {
                     let is_mirrored = keys.was_mirrored(key).await?;
-                    // The checkpoint of another mirror can have any key.
+                    // Keep other mirrors' checkpoints. They can have any key, so recognize them by their value.
                     if is_checkpoint(value) && !is_mirrored {
                         continue;
                     }
@@ -204,7 +204,7 @@ impl Comparison<'_> {
 
     /// Counts the writes of a comparison that has failed.
     pub(super) fn count_after_error(&self, bulk: &mut BulkWriter<WriteSize>) {
-        // The first error is reported already.
+        // Ignore further errors, because the first one is already reported.
         let _ = self.count_results(bulk);
         if bulk.has_unknown_results() {
             self.stats.update(|stats| stats.is_lower_bound = true);
@@ -213,7 +213,7 @@ impl Comparison<'_> {
 
     /// Returns the number of writes whose condition did not hold.
     fn count_results(&self, bulk: &mut BulkWriter<WriteSize>) -> Result<u64> {
-        // The writes of a transaction are adjacent, and have the same revision.
+        // Writes from one transaction are adjacent and share a revision, so a new revision means a new transaction.
         let (mut last, mut unmet) = (None, 0);
         for (size, result) in bulk.results() {
             match result {
@@ -256,7 +256,7 @@ impl BothKeys {
         Ok(self.source.take_first(&mut self.destination))
     }
 
-    /// Must be called in the order of the keys.
+    /// Whether the mirror wrote this key. Must be called in key order.
     async fn was_mirrored(&mut self, key: &[u8]) -> Result<bool> {
         let mut was_mirrored = false;
         for keys in &mut self.mirrored {
@@ -266,8 +266,8 @@ impl BothKeys {
     }
 }
 
-/// Reads the keys with the first prefix, and returns them with the second one. Checkpoints and the key without a name at the
-/// destination are left out.
+/// Reads the keys with `rewrite`'s source prefix, and returns them under its destination prefix. Leaves out checkpoints and any
+/// key whose new name would be empty.
 async fn read(
     connection: &Connection,
     rewrite: PrefixRewrite,

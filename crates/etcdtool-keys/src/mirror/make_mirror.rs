@@ -103,7 +103,7 @@ impl MakeMirror<'_> {
         Ok(revision)
     }
 
-    /// etcdctl retries each call without a limit; we retry none.
+    /// The retry policy for single calls: unlimited when imitating etcdctl, otherwise no retries.
     fn call_retry_policy(&self) -> RetryPolicy {
         match self.options.retry_policy {
             RetryPolicy::Etcdctl => RetryPolicy::Etcdctl,

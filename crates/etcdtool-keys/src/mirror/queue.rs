@@ -1,4 +1,4 @@
-//! Changes that are still to be written, in transactions that end with a revision of the source.
+//! Queues changes, and groups them into transactions that end at source revision boundaries.
 
 use std::collections::{HashSet, VecDeque};
 
@@ -35,14 +35,14 @@ impl QueuedChange {
     }
 }
 
-/// Changes in their order. The last revision is complete.
+/// Pending changes, oldest first. The newest revision is always complete.
 #[derive(Debug, Default)]
 pub(super) struct Queue {
     changes: VecDeque<QueuedChange>,
     bytes: usize,
 }
 
-/// The maximum number of changes in a transaction of several revisions. Larger ones are not faster.
+/// The maximum number of changes when several revisions are merged into one transaction. Larger transactions are no faster.
 const MAX_JOINED: usize = 1_024;
 
 /// The changes of the next transaction, and the mirror's position after it.
@@ -51,7 +51,7 @@ pub(super) struct Transaction {
     pub(super) changes: usize,
     /// The last complete revision.
     pub(super) revision: i64,
-    /// The number of changes of the next revision that are written.
+    /// How many changes of the next revision are written so far.
     pub(super) within: usize,
 }
 
@@ -80,8 +80,8 @@ impl Queue {
         }
     }
 
-    /// Returns as many complete revisions as fit into a transaction with `most` changes and `bytes` bytes. etcd requires
-    /// different keys. A revision that is larger is split; `within` of its changes are written already.
+    /// Returns as many whole revisions as fit into a transaction of `most` changes and `bytes` bytes without repeating a key,
+    /// which etcd forbids. An oversized revision is split; `within` is how many of its changes are already written.
     pub(super) fn next(&self, most: usize, bytes: usize, within: usize) -> Option<Transaction> {
         let first = self.changes.front()?.revision;
         let mut keys = HashSet::new();

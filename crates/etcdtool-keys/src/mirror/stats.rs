@@ -23,22 +23,22 @@ pub struct MirrorStats {
     pub phase: Phase,
     pub puts: u64,
     pub deletes: u64,
-    /// Whether more keys may have been written: a response was lost, and a comparison found them written.
+    /// Whether the counts may be too low, because a response was lost and a comparison later found the keys written.
     pub is_lower_bound: bool,
     pub transactions: u64,
     pub bytes: u64,
-    /// The source's last revision that is complete at the destination; 0 during the first copy.
+    /// The last source revision fully applied at the destination; 0 during the first copy.
     pub revision: i64,
     pub source_revision: i64,
     /// The number of comparisons of both clusters.
     pub comparisons: u64,
     pub destination_reconnects: u64,
-    /// When the oldest change arrived that is not written yet.
+    /// When the oldest unwritten change arrived.
     pub behind_since: Option<Instant>,
 }
 
 impl MirrorStats {
-    /// The number of revisions and the time that the mirror is behind the source.
+    /// How far the mirror is behind the source, in revisions and in time.
     pub fn lag(&self) -> (i64, Duration) {
         match self.behind_since {
             Some(since) => {

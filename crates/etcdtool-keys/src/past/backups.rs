@@ -1,4 +1,5 @@
-//! The backups in a location that a command reads. A restore often gives a cluster a new ID, so they can be of several clusters.
+//! The backups that a command reads from a location. They can belong to several clusters, because a restore often gives a cluster
+//! a new ID.
 
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{BackupName, Catalog, ClusterSpan, KnownTime, Location, Timeline};
@@ -12,7 +13,7 @@ use etcdtool_client::{Connection, maintenance};
 use super::Access;
 
 pub const BEFORE_RESTORE: &str = "from before a restore of the cluster";
-/// The number of clusters that a message names.
+/// How many clusters a message lists at most.
 const MAX_NAMED: usize = 3;
 
 /// `--backups`, with the flags that select one of its histories.
@@ -20,7 +21,7 @@ const MAX_NAMED: usize = 3;
 pub struct Backups {
     pub location: Address,
     pub cluster: Option<u64>,
-    /// The ID of the last file of changes.
+    /// The ID of the last change file to read (`--last-file`).
     pub file: Option<u64>,
     /// The last backup, if `--last-file` names that instead.
     pub last: Option<BackupName>,
@@ -29,12 +30,12 @@ pub struct Backups {
 }
 
 impl Backups {
-    /// Whether `--last-file` selects a history. The cluster's own changes are left out then.
+    /// Whether `--last-file` selects a history. If so, the live cluster's changes are left out.
     pub fn has_end(&self) -> bool {
         self.file.is_some() || self.last.is_some()
     }
 
-    /// Adds the backup whose name was given as the time.
+    /// Records the backup that `time` names, if the user gave a backup name instead of a time.
     #[must_use]
     pub fn at(self, time: Option<&TypedTime>) -> Self {
         let backup = time.and_then(BackupName::of_time);
@@ -47,7 +48,7 @@ pub struct AllBackups {
     location: Address,
     pub catalog: Catalog,
     listing: ChangeListing,
-    /// The catalog and the listing with the files after `--last-file`.
+    /// The catalog and the listing before they were cut off at `--last-file`.
     whole: Option<(Catalog, ChangeListing)>,
     /// The cluster that the flags select.
     pub named: Option<u64>,
@@ -58,7 +59,7 @@ pub struct AllBackups {
 /// The backups of one cluster.
 pub struct OwnBackups {
     pub cluster: u64,
-    /// Also with the backups of other clusters.
+    /// The whole catalog, including other clusters' backups.
     pub catalog: Catalog,
     pub timeline: Timeline,
     pub changes: Changes,
@@ -76,13 +77,13 @@ fn read_catalog(backups: &Backups, at: Option<i64>, access: &Access<'_>) -> Resu
 }
 
 impl AllBackups {
-    /// `at` is the time that will be asked for.
+    /// Lists the location. `at` is the Unix time that the caller will look up.
     pub fn read(backups: &Backups, at: Option<i64>, access: &Access<'_>) -> Result<Self> {
         let catalog = read_catalog(backups, at, access)?;
         Self::new(backups, ChangeListing::of(&catalog)?, catalog)
     }
 
-    /// The same if only the state of that time is needed.
+    /// Like `read`, but lists only the change files needed for the state at `at`, unless a flag selects a history.
     pub(super) fn read_around(backups: &Backups, at: i64, access: &Access<'_>) -> Result<Self> {
         if backups.has_end() || backups.cluster.is_some() {
             return Self::read(backups, Some(at), access);
@@ -121,7 +122,7 @@ impl AllBackups {
         Ok(all.with_changes())
     }
 
-    /// Says which history has this backup, if the location has several.
+    /// If the location has several histories, reports which one the backup `read` belongs to.
     pub(super) fn name_histories(
         &self,
         read: Option<&KnownTime>,
@@ -138,8 +139,8 @@ impl AllBackups {
         lines.iter().for_each(|line| reporter.status(line));
     }
 
-    /// Adds the clusters that have only changes. Beside a cluster with a good backup they need a flag, since that one is the
-    /// obvious choice.
+    /// Adds the clusters that have change files but no good backup. If another cluster has a good backup, that cluster is the
+    /// obvious choice, so the rest are added only when a flag selects them.
     fn with_changes(mut self) -> Self {
         let mut others = self.listing.spans();
         others.retain(|other| {
@@ -157,7 +158,7 @@ impl AllBackups {
             .hint(message!("`{}` shows what it has", list))
     }
 
-    /// The cluster that the flags name, or the only one. None if the connected cluster decides.
+    /// The cluster that the flags select, or the only one in the location. `None` if the choice depends on the connected cluster.
     pub(crate) fn obvious_cluster(&self) -> Result<Option<u64>> {
         let mut clusters = self.spans.iter().map(|it| it.cluster);
         match (self.named, clusters.len()) {
@@ -169,7 +170,7 @@ impl AllBackups {
         }
     }
 
-    /// The error if no cluster can be chosen. `failure` is that of the connected cluster.
+    /// The error for when no cluster can be chosen. `failure` is the error from contacting the live cluster, if any.
     pub fn undecided(&self, failure: Option<Error>) -> Error {
         let error = failure.unwrap_or_else(|| self.lacks("good backup of this cluster"));
         match self.choices(|_| true) {
@@ -178,7 +179,7 @@ impl AllBackups {
         }
     }
 
-    /// The flags that select some of the clusters.
+    /// A hint with the `--cluster-id` flag for each cluster that `is_offered` accepts, newest first.
     pub fn choices(&self, is_offered: impl Fn(u64) -> bool) -> Option<String> {
         let spans = self.spans.iter().rev().filter(|it| is_offered(it.cluster));
         let choices = Vec::from_iter(spans.take(MAX_NAMED).map(|it| {
@@ -217,14 +218,14 @@ impl OwnBackups {
         self.catalog.clone().of_cluster(Some(self.cluster))
     }
 
-    /// Warns of the backups that cannot be used, for commands that read all of them.
+    /// Warns about unusable backups. For commands that read all backups.
     pub fn warn_of_problems(&self, reporter: &Reporter) {
         if let Some(problems) = self.own().problems() {
             reporter.warn(&problems);
         }
     }
 
-    /// Fails if the backups are of another cluster, whose revisions mean other changes.
+    /// Fails if the backups belong to another cluster, where the same revision numbers refer to different changes.
     pub fn check_cluster(&self, current: &CurrentCluster) -> Result<()> {
         let (own, current) = (self.cluster, current.id);
         if own == current {
@@ -234,7 +235,8 @@ impl OwnBackups {
         Err(Error::usage(message))
     }
 
-    /// Fails if the revision of this backup means another state in the cluster.
+    /// Fails if the backup is from another cluster or from before a restore, because its revision then refers to a different
+    /// state.
     pub(super) fn check_history(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
         self.check_cluster(current)?;
         if self
@@ -247,7 +249,7 @@ impl OwnBackups {
         Ok(())
     }
 
-    /// The last known time before `at`. A message names that time and the next one.
+    /// Returns the last known time before `at`, and reports that time and the next one on stderr.
     pub fn before(&self, at: i64, reporter: &Reporter) -> Result<&KnownTime> {
         let describe = |time: &KnownTime| {
             let (time, revision) = (time.name.timestamp(), time.revision);
@@ -277,7 +279,7 @@ impl OwnBackups {
         Ok(choice.chosen)
     }
 
-    /// Names the last backup before the time, which can be of the cluster before a restore.
+    /// Adds a hint that points to the last backup before `at`, which may be from before a restore.
     fn mention_last(&self, error: Error, at: i64) -> Error {
         let Some(last) = self.catalog.last_snapshot(at) else {
             return error;
@@ -296,7 +298,7 @@ impl OwnBackups {
     }
 }
 
-/// Warns of backups whose revisions mean other changes, if there are any. `kind` describes them.
+/// Warns that `count` backups from another history are left out, unless `count` is 0. `kind` describes those backups.
 pub fn warn_of_left_out(count: usize, kind: &str, reporter: &Reporter) {
     if count > 0 {
         let backups = counted(count, "backup", "backups");
@@ -304,16 +306,16 @@ pub fn warn_of_left_out(count: usize, kind: &str, reporter: &Reporter) {
     }
 }
 
-/// The cluster of the endpoints.
+/// The cluster that the endpoints lead to.
 #[derive(Clone, Copy)]
 pub struct CurrentCluster {
     pub id: u64,
-    /// That of one member, which can be behind.
+    /// The position of the member that answered, which may lag behind the cluster.
     pub(super) position: Option<Position>,
 }
 
 impl Access<'_> {
-    /// The call has a timeout of its own: a listing before it can take long.
+    /// Identifies the live cluster. Starts a fresh command timeout, because listing the backups beforehand can take long.
     pub(super) async fn current_cluster(&self) -> Result<CurrentCluster> {
         CurrentCluster::ask(&self.connector.endless_connection().with_command_timeout()).await
     }
@@ -322,7 +324,7 @@ impl Access<'_> {
 impl CurrentCluster {
     pub async fn ask(connection: &Connection) -> Result<Self> {
         let (header, position) = match maintenance::status(connection).await {
-            // Some versions allow the status only for root.
+            // Some etcd versions allow only root to read the status, so fall back to the member list.
             Err(error) if error.kind() == Kind::Refused => {
                 (cluster::list_members(connection, false).await?.header, None)
             }

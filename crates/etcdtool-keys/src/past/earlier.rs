@@ -17,13 +17,13 @@ use crate::{KeySource, SortedKeys};
 const CONCURRENT_LOOKUPS: usize = 16;
 
 pub struct Changes {
-    /// The keys with another value or another lease.
+    /// The keys whose value, lease or existence differs.
     pub differences: Vec<KeyDifference>,
-    /// The numbers of keys in the range, then and now.
+    /// The number of keys in the range, as (then, now).
     pub keys: (usize, usize),
 }
 
-/// Compares the range in `source` as of `revision`, or the current one if that is 0, with the cluster's current state.
+/// Compares the range in `source` at `revision` (0 for the latest) with the cluster's current state.
 pub async fn changes_since(
     source: KeySource,
     revision: i64,
@@ -82,7 +82,7 @@ pub(crate) async fn ended_leases(
     Ok(ended.into_iter().flatten().collect())
 }
 
-/// Looks the old leases up, and calls [`take_unleased`].
+/// Checks which of the old leases have ended, and passes them to [`take_unleased`].
 pub async fn replace_ended_leases(
     differences: &mut Vec<KeyDifference>,
     cluster: &Connection,

@@ -1,4 +1,4 @@
-//! Earlier states of keys, and the changes that have led from there to the current one.
+//! Earlier states of keys, and the changes between those states and the current one.
 //!
 //! ```text
 //! let state = args.source.when.get().open(&range, Purpose::Show, &cx.access()).await?;
@@ -15,8 +15,8 @@
 //! | `Catalog`, `Timeline` | `catalog/` of etcdtool-backups | the backups of a location, and the rules that choose one |
 //! | `Changes`, `Route` | `changes/` of etcdtool-backups | the files of `backup follow` with their links. `route` finds the snapshot and the files for a time or a revision, or names the gap; `Route::open` builds the database |
 //!
-//! Defaults stay with their commands: `undelete` finds the last deletion, `revert` the last change, and each then makes a `When`.
-//! `history` and `kube log` show changes instead of a state, so they use `ChosenHistory`.
+//! Each command has its own default: `undelete` finds the last deletion and `revert` the last change, and each then builds a
+//! `When`. `history` and `kube log` show changes instead of a state, so they use `ChosenHistory`.
 //!
 //! A write-ahead log has requests, a watch has results, and snapshots have gaps, so these three have no common type.
 //! `tests/cli/sources.rs` runs each command with each source.
@@ -50,7 +50,7 @@ use self::backups::Backups;
 use self::wal::{Doubts, KeyRules, LoggedHistory};
 use crate::{KeyFile, KeySource, Purpose};
 
-/// The state of the keys that a command is asked for. A revision of 0 is the latest one.
+/// Which state of the keys a command should read. Revision 0 means the latest.
 #[derive(Clone)]
 pub enum When {
     Cluster {
@@ -71,7 +71,7 @@ pub enum When {
     },
     /// A snapshot with the changes of `backup follow`.
     Changes(Arc<Route>),
-    /// The state after the entry with this index. The log is open, since commands search it for their default.
+    /// The state after the log entry `index`. The log is already open, because commands search it to find their default entry.
     Wal {
         log: Arc<LoggedHistory>,
         index: u64,
@@ -79,23 +79,23 @@ pub enum When {
     },
 }
 
-/// The ways to the cluster and to backups.
+/// Access to the cluster and to backup storage.
 pub struct Access<'a> {
     pub connector: &'a Connector,
     pub storage: Storage,
 }
 
-/// Where the keys of a [`When`] are.
+/// An opened [`When`]: the source to read its keys from.
 pub struct State {
     pub keys: KeySource,
     /// The revision to ask `keys` for.
     pub revision: i64,
-    /// Only a log has doubts.
+    /// What is uncertain about the keys. Set only for a write-ahead log.
     pub doubts: Option<Doubts>,
 }
 
 impl State {
-    /// The time to live of each lease that the source knows. A cluster forgets a lease when it ends.
+    /// The TTL of each lease in a snapshot or log. Empty for a cluster, which keeps no record of ended leases.
     pub fn ttls(&self) -> Result<HashMap<i64, i64>> {
         let read = |backend: &Backend<'_>| {
             let leases = backend.leases().map(|it| it.map(|it| (it.id, it.ttl)));
@@ -126,7 +126,7 @@ impl When {
         Self::Wal { log, index, rules }
     }
 
-    /// The state may lack the keys outside of `range`. Neither a single snapshot nor the cluster is read yet.
+    /// Resolves this state to a key source, which may lack keys outside `range`. A plain snapshot or the cluster is not read yet.
     pub async fn open(
         &self,
         range: &KeyRange,
@@ -178,7 +178,7 @@ impl When {
 }
 
 impl Access<'_> {
-    /// Warns that the state may not be the intended one: before a write also with `--quiet`.
+    /// Warns that the state may not be the intended one. If keys will be written, the warning ignores `--quiet`.
     fn warn(&self, message: &str, purpose: Purpose) {
         match purpose {
             Purpose::Restore => self.storage.reporter().warn_always(message),
@@ -191,7 +191,7 @@ impl Access<'_> {
         KeyFile::new(Snapshot::new(address, &self.storage), purpose).into()
     }
 
-    /// The latest keys of the snapshot if there is one, and else those of the cluster.
+    /// The snapshot at `address` if one is given, otherwise the cluster.
     pub fn file_or_cluster(&self, address: Option<&Address>) -> KeySource {
         match address {
             Some(address) => self.file(address, Purpose::Show),

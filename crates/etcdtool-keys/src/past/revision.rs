@@ -1,5 +1,5 @@
-//! The state of keys at a revision: from the cluster while it has that, and else from the backups. A restored cluster reuses
-//! revisions, so a warning names each other history that has the revision.
+//! Reads keys at a revision: from the cluster if it still has that revision, otherwise from the backups. A restored cluster
+//! reuses revision numbers, so a warning lists the other histories that have the same revision.
 
 use etcd_files::Backend;
 use etcdtool_backups::catalog::KnownTime;
@@ -25,7 +25,7 @@ pub(super) struct Request<'a> {
 }
 
 impl Request<'_> {
-    /// A source that has the revision.
+    /// Returns a source that has the revision.
     pub(super) async fn open(&self) -> Result<KeySource> {
         let connector = self.access.connector;
         let connection = connector.endless_connection().with_command_timeout();
@@ -43,7 +43,7 @@ impl Request<'_> {
             return self.open_saved(self.access.current_cluster().await).await;
         }
         let saved = self.open_saved(self.ask_briefly().await).await;
-        // A member without a majority still answers --consistency s.
+        // A member without a majority still answers `--consistency s`, so fall back to the cluster if the backups fail.
         if saved.is_err() && self.probe(self.brief_connection(), true).await.is_none() {
             return Ok(connector.endless_connection().into());
         }
@@ -61,7 +61,7 @@ impl Request<'_> {
         }
     }
 
-    /// Why the cluster cannot give the revision. The read itself reports other errors.
+    /// Returns the error if the cluster is unreachable or lacks the revision. Other errors are left for the real read to report.
     async fn probe(&self, connection: Connection, serializable: bool) -> Option<Error> {
         let request = GetRequest {
             revision: self.revision,
@@ -82,7 +82,7 @@ impl Request<'_> {
         }
     }
 
-    /// Whether the names show that a cluster's backups can have the revision.
+    /// Whether a cluster's backups may have the revision, judging by their file names.
     fn may_have(&self, own: &OwnBackups) -> bool {
         own.changes.has_revision(self.revision) || !own.timeline.reaching(self.revision).is_empty()
     }
@@ -97,7 +97,7 @@ impl Request<'_> {
         }
     }
 
-    /// The flags that read a snapshot, which replace --backups.
+    /// A hint to read this snapshot with `--from` instead of `--backups`.
     fn snapshot_choice(known: &KnownTime) -> Option<String> {
         let file = known.snapshot.as_ref()?.to_string();
         Some(format!(
@@ -106,7 +106,7 @@ impl Request<'_> {
         ))
     }
 
-    /// Warns if the backups have the revision from before a restore, or of another cluster.
+    /// Warns if the backups also have this revision from before a restore, or from another cluster.
     async fn name_other_histories(&self) -> Result<()> {
         let all = AllBackups::read(self.backups, None, self.access)?;
         let connector = self.access.connector;
@@ -126,7 +126,7 @@ impl Request<'_> {
 
     async fn open_saved(&self, current: Result<CurrentCluster>) -> Result<KeySource> {
         let all = AllBackups::read(self.backups, None, self.access)?;
-        // After the listing, so that no file is newer than the position.
+        // Ask for the position after listing, so that no listed file is newer than the position.
         let position = match current {
             Ok(_) => Position::ask(&self.brief_connection()).await.ok(),
             Err(_) => None,
@@ -134,7 +134,8 @@ impl Request<'_> {
         let id = current.as_ref().ok().map(|it| it.id);
         let clusters = all.spans.iter().map(|it| all.of(it.cluster));
         let candidates = Vec::from_iter(clusters.filter(|it| self.may_have(it)));
-        // Each later snapshot can have the revision, but only changes show that by their names.
+        // Prefer clusters whose change files have the revision, because their names prove it. A later snapshot only might have
+        // it.
         let with_changes = candidates
             .iter()
             .filter(|it| it.changes.has_revision(self.revision));
@@ -178,7 +179,7 @@ impl Request<'_> {
         Ok(KeyFile::new(snapshot, self.purpose).into())
     }
 
-    /// A database with the revision, and the backup that it is made of.
+    /// Returns a database that has the revision, and the backup it is based on.
     fn build<'a>(
         &self,
         own: &'a OwnBackups,
@@ -186,7 +187,7 @@ impl Request<'_> {
     ) -> Result<(Snapshot, Option<&'a KnownTime>)> {
         let (revision, storage) = (self.revision, &self.access.storage);
         let route = own.changes.route(self.target());
-        // The changes can end before a restore that only a later snapshot shows.
+        // The change files may belong to a history that ended in a restore which only a later snapshot reveals.
         let ended = match &route {
             Ok(Some(route)) if self.backups.file.is_none() => {
                 own.changes.last_before_restore(route, position)
@@ -208,8 +209,8 @@ impl Request<'_> {
             Err(error) if error.kind() == Kind::NotFound && self.backups.file.is_none() => error,
             Err(error) => return Err(error),
         };
-        // A snapshot has the revisions since its last compaction. The newest one comes first: an older one can be from before
-        // a restore that no revision shows.
+        // Fall back to snapshots, which hold the revisions since their last compaction. Try the newest first, because an older
+        // one may predate a restore that the revision numbers do not reveal.
         let after = ended.map(|it| it.until / 1000);
         let snapshots = own.timeline.times().iter();
         let mut snapshots = Vec::from_iter(

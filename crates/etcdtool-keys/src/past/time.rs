@@ -1,4 +1,4 @@
-//! The state of keys at a time: that of the last backup before it, with the saved changes since then.
+//! Finds the state at a given time: the last backup before that time, plus the changes saved since.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,10 +12,11 @@ use super::backups::{AllBackups, Backups, CurrentCluster};
 use super::{Access, When};
 use crate::Purpose;
 
-/// The time for a request that the command does not need.
+/// The timeout for optional requests, which the command can do without.
 pub(super) const BRIEFLY: Duration = Duration::from_secs(1);
 
-/// The cluster whose backups have a time. Keys of another cluster than the connected one are restored only if a flag names it.
+/// Chooses the cluster whose backups to read for the time `at`. If there are several, a restore takes only the connected cluster,
+/// unless a flag selects another.
 async fn choose_cluster(
     all: &AllBackups,
     at: i64,
@@ -35,7 +36,8 @@ async fn choose_cluster(
     if Some(chosen) != id {
         all.warn_of_others(chosen, access.storage.reporter());
     }
-    // The cluster was restored under another ID, and has gone back to its old data later.
+    // Warn if another cluster's backups start in between: this cluster may have been restored under a new ID, and later switched
+    // back to its old data.
     let own = all.catalog.timeline(chosen);
     let last = own
         .last_before(Some(at))
@@ -54,7 +56,7 @@ async fn choose_cluster(
     Ok(chosen)
 }
 
-/// The snapshot or the revision that has the keys of a time.
+/// Resolves a time to the snapshot, saved changes or cluster revision that has the keys as of that time.
 pub(super) async fn resolve(
     at: i64,
     backups: &Backups,
@@ -88,7 +90,7 @@ pub(super) async fn resolve(
         let revision = known.revision;
         return Ok(When::Cluster { revision });
     };
-    // The snapshot has the true state of its time, and may be all that is left of a cluster.
+    // Only warn about a different history, because the snapshot is correct for its time and may be all that is left of a cluster.
     let connection = match purpose {
         Purpose::Restore => connector.endless_connection().with_command_timeout(),
         Purpose::Show | Purpose::History => {

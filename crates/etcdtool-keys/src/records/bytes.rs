@@ -1,4 +1,4 @@
-//! Bytes in JSON: the field `name` has text, and `name_base64` has other bytes. Cluster IDs are in hex.
+//! Encodes bytes in JSON: UTF-8 text goes in the field `name`, anything else in `name_base64`. Cluster IDs are in hex.
 
 use std::borrow::Cow;
 

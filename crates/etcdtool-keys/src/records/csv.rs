@@ -11,7 +11,7 @@ use super::jsonl::lease_id;
 use super::lines::MAX_LINE;
 use super::{Reader, Record, RecordError};
 
-/// The number of bytes in which the delimiter is detected.
+/// How many bytes to inspect when detecting the delimiter.
 const SAMPLE: usize = 1 << 12;
 
 /// The names of the columns in the first row; by default `key`, `value` and `lease`.
@@ -57,7 +57,7 @@ struct Columns {
     key: usize,
     value: usize,
     lease: Option<usize>,
-    /// Whether each column has a name. Cells of other columns must be empty.
+    /// Whether each column has a name. Cells in unnamed columns must be empty.
     are_named: Vec<bool>,
 }
 
@@ -144,14 +144,14 @@ impl Columns {
             let mut found = (0..).zip(&titles).filter(|(_, title)| is_name(title));
             match (found.next(), found.next()) {
                 (_, Some(_)) => Err(format!("the first row has the column {name} twice")),
-                (found, None) => Ok(found.map(|(place, _)| place)),
+                (found, None) => Ok(found.map(|(index, _)| index)),
             }
         });
         let (key, value, lease) = (key?, value?, lease?);
         let known = [key, value, lease];
         let mut columns = (0..).zip(&titles);
         let has_others =
-            columns.any(|(place, title)| !title.is_empty() && !known.contains(&Some(place)));
+            columns.any(|(index, title)| !title.is_empty() && !known.contains(&Some(index)));
         match (key, value) {
             (Some(key), Some(value)) if names.is_some() || !has_others => Ok(Self {
                 key,
@@ -199,13 +199,13 @@ struct Row {
     has_blanks: bool,
 }
 
-/// The place of a byte in its cell.
+/// The parser's state within a cell.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum CellState {
     Start,
     Unquoted,
     Quoted,
-    /// After a quote that ends the cell, or is the first of two that stand for one.
+    /// Just after a quote, which either closes the cell or starts an escaped quote (`""`).
     AfterQuote,
 }
 
@@ -240,7 +240,7 @@ impl<R: BufRead> Rows<R> {
             line: self.line,
             ..Row::default()
         };
-        let (mut cell, mut place, mut length) = (Vec::new(), CellState::Start, 0);
+        let (mut cell, mut state, mut length) = (Vec::new(), CellState::Start, 0);
         while let Some(byte) = self.input.next() {
             let byte = byte.map_err(|error| RecordError::unreadable(self.line, error))?;
             // CR, LF and CRLF each end a line.
@@ -248,7 +248,7 @@ impl<R: BufRead> Rows<R> {
                 self.line += 1;
             }
             self.previous = byte;
-            place = match (place, byte) {
+            state = match (state, byte) {
                 (CellState::Quoted, b'"') => CellState::AfterQuote,
                 (CellState::Start, b'"') => {
                     row.has_quotes = true;
@@ -285,10 +285,10 @@ impl<R: BufRead> Rows<R> {
                 return Err(RecordError::file(row.line, reason));
             }
         }
-        if place == CellState::Quoted {
+        if state == CellState::Quoted {
             return Err(misplaced_quote(row.line));
         }
-        let is_row = place != CellState::Start || !row.cells.is_empty();
+        let is_row = state != CellState::Start || !row.cells.is_empty();
         row.cells.push(cell);
         Ok(is_row.then_some(row))
     }
@@ -299,7 +299,8 @@ fn misplaced_quote(line: u64) -> RecordError {
     RecordError::file(line, reason)
 }
 
-/// The delimiter, and the length of a first line `sep=` that names it. Without that line, the delimiter is the first possible one in the text.
+/// Returns the delimiter, and the length of the `sep=` line if the file starts with one. Otherwise the delimiter is the first
+/// unquoted comma, semicolon or tab.
 fn delimiter(start: &[u8]) -> (u8, usize) {
     let mut lines = start.split(|byte| matches!(byte, b'\r' | b'\n'));
     let first = lines.next().unwrap_or_default();

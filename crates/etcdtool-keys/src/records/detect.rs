@@ -1,4 +1,4 @@
-//! Detects the format of a file by its first part and its name.
+//! Detects a file's format from its first bytes and its name.
 
 use std::path::Path;
 
@@ -11,7 +11,7 @@ use super::etcdctl::{folder, is_likely_key};
 use super::format::extension;
 use super::{Input, Problem, ReadOptions, RecordError, RecordFormat, Records, Remedy, env};
 
-/// The number of bytes by which a format is detected.
+/// How many bytes to inspect when detecting the format.
 const SAMPLE: usize = 1 << 16;
 /// Only this many levels of a document are examined.
 const MAX_DEPTH: usize = 100;
@@ -26,11 +26,11 @@ pub(super) fn detect<'r>(
         Some(_) => EXPORT_START.len(),
         None => SAMPLE,
     };
-    // JSON lines may arrive slowly, so the first one is enough.
+    // JSON lines may arrive slowly, so decide after the first line instead of waiting for a full sample.
     let is_enough = |start: &[u8]| is_export(start) || begins_with_record(start, &options.name);
     let peeked = peek_until(input, length, is_enough);
     let (start, input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
-    // Probably the output of a program that failed. But an empty .env file is the usual way to set no variables.
+    // Refuse empty input, which probably comes from a failed program. An empty .env file is fine: it just sets no variables.
     let is_empty = start.len() < SAMPLE && start.trim_ascii().is_empty();
     if options.format.is_none()
         && is_empty
@@ -57,23 +57,23 @@ fn begins_with_record(start: &[u8], name: &Path) -> bool {
     })
 }
 
-enum Sign {
+enum Detector {
     Content(fn(&Sample<'_>) -> bool),
     Extension(&'static [&'static str]),
 }
 
-use Sign::{Content, Extension};
+use Detector::{Content, Extension};
 
 /// A kind of file that cannot be imported, and a hint.
 type Unsupported = (&'static str, &'static str);
 
-/// The first sign that matches decides: first unambiguous content, then the file name, then likely content.
+/// The detection rules. The first match wins: unambiguous content comes first, then the file extension, then likely content.
 #[rustfmt::skip]
-const SIGNS: &[(Sign, Result<RecordFormat, Unsupported>)] = &[
+const DETECTORS: &[(Detector, Result<RecordFormat, Unsupported>)] = &[
     // The magic number of bbolt.
     (Content(|sample| sample.text.get(16..20) == Some(&[0xed, 0xda, 0x0c, 0xed])), Err(("an etcd snapshot",
         "name the file, instead of standard input"))),
-    // A format of before 2007. Newer spreadsheets are zip archives.
+    // The spreadsheet format from before 2007. Newer spreadsheets are zip archives.
     (Content(|sample| sample.text.starts_with(b"\xd0\xcf\x11\xe0")), Err(("a spreadsheet",
         "save the sheet as CSV, and import that"))),
     (Content(|sample| sample.text.trim_ascii_start().starts_with(b"```")), Err(("a code block of a Markdown document",
@@ -119,17 +119,17 @@ const SIGNS: &[(Sign, Result<RecordFormat, Unsupported>)] = &[
         "import the output of `etcdctl get -w json`"))),
     (Content(has_columns), Ok(RecordFormat::Csv)),
     (Content(is_etcdctl_get), Ok(RecordFormat::EtcdctlGet)),
-    // Only comments.
+    // The file has only comments.
     (Content(|sample| sample.first_line().is_empty()), Ok(RecordFormat::Jsonl)),
     (Content(|sample| sample.lines().any(|line| line.starts_with(b"{\"key"))), Ok(RecordFormat::Jsonl)),
 ];
 
 fn format_of(sample: &Sample<'_>) -> Result<RecordFormat, RecordError> {
-    let matches = |sign: &Sign| match sign {
+    let matches = |detector: &Detector| match detector {
         Content(matches) => matches(sample),
         Extension(names) => sample.has_extension(names),
     };
-    let found = SIGNS.iter().find(|(sign, _)| matches(sign));
+    let found = DETECTORS.iter().find(|(detector, _)| matches(detector));
     let (kind, remedy) = match found {
         Some((_, Ok(format))) if has_values(sample, *format) => return Ok(*format),
         Some((_, Ok(_))) => (
@@ -144,7 +144,7 @@ fn format_of(sample: &Sample<'_>) -> Result<RecordFormat, RecordError> {
     Err(RecordError::new(1, Problem::Unsupported { kind, remedy }))
 }
 
-/// `etcdctl get --keys-only` writes keys as if their values were empty.
+/// False for the output of `etcdctl get --keys-only`, which looks as if every value were empty.
 fn has_values(sample: &Sample<'_>, format: RecordFormat) -> bool {
     use RecordFormat::{EtcdctlFields, EtcdctlGet, EtcdctlJson};
     if !matches!(format, EtcdctlFields | EtcdctlGet | EtcdctlJson) {
@@ -179,7 +179,8 @@ fn is_response(sample: &Sample<'_>) -> bool {
     header.is_some_and(|header| header.has("cluster_id"))
 }
 
-/// Whether it is a node, or a response with one. Directories have `dir`, and all nodes but the root have `modifiedIndex`.
+/// Whether the sample is an etcd v2 node, or a response with one. Directories have `dir`, and all nodes but the root have
+/// `modifiedIndex`.
 fn is_etcd_v2(sample: &Sample<'_>) -> bool {
     let document = &sample.document;
     let node = document.get("node").unwrap_or(document);
@@ -190,7 +191,8 @@ fn is_etcd_v2(sample: &Sample<'_>) -> bool {
         || node.has("key") && node.has("modifiedIndex")
 }
 
-/// etcdctl writes base64 and leaves out leases that are 0; `etcdtool get` always writes the lease.
+/// Whether the sample is etcdctl's JSON. etcdctl writes base64 and omits a lease of 0, whereas `etcdtool get` always writes the
+/// lease.
 fn is_etcdctl_json(sample: &Sample<'_>) -> bool {
     let key = first_key(sample);
     let is_base64 = |name| match key.get(name) {
@@ -278,8 +280,8 @@ fn is_ini(sample: &Sample<'_>) -> bool {
     first.is_some_and(|line| line.starts_with(b"[") && line.ends_with(b"]"))
 }
 
-/// Whether the first line is NAME=VALUE. With blanks around the equals sign the value must have quotes: in Java properties,
-/// quotes would belong to the value.
+/// Whether the first line is a .env assignment. With spaces around `=`, the value must be quoted; otherwise the file looks more
+/// like Java properties, where quotes would be part of the value.
 fn is_env(sample: &Sample<'_>) -> bool {
     let line = sample.first_line();
     let assignment = std::str::from_utf8(line).ok().and_then(env::assignment);
@@ -290,7 +292,7 @@ fn is_env(sample: &Sample<'_>) -> bool {
     })
 }
 
-/// Whether the first line is NAME=VALUE. With a colon it is YAML, which gives the same keys.
+/// Whether the first line is NAME=VALUE. The `NAME: VALUE` form is left to YAML, which yields the same keys.
 fn is_properties(sample: &Sample<'_>) -> bool {
     let line = sample.lines().find(|line| !line.starts_with(b"!"));
     line.is_some_and(|line| has_name_before(line, b"="))
@@ -303,15 +305,15 @@ fn has_name_before(line: &[u8], separator: &[u8]) -> bool {
     !name.is_empty() && !name.iter().any(is_special)
 }
 
-/// Whether a text that begins like properties may have keys and values on lines of their own: a line is no assignment, or
-/// only every other line is in the folder of the first one.
+/// Whether a text that starts like a properties file may really be alternating key and value lines. That is the case if some line
+/// is not an assignment, or if exactly every second line is in the first line's folder.
 fn may_be_pairs(sample: &Sample<'_>) -> bool {
     let mut lines: Vec<_> = sample
         .text
         .split(|byte| *byte == b'\n')
         .map(<[u8]>::trim_ascii)
         .collect();
-    // The last line is cut off, or empty.
+    // Drop the last line if it is cut off or empty.
     lines.pop_if(|last| !sample.is_whole() || last.is_empty());
     let is_ignored = |line: &[u8]| matches!(line.first(), None | Some(b'#' | b'!'));
     let first = lines.first().copied().unwrap_or_default();
@@ -333,7 +335,7 @@ fn may_be_pairs(sample: &Sample<'_>) -> bool {
     has_other_line || alternates
 }
 
-/// Whether the text begins with a key and a value. Sorted lines are rather a list.
+/// Whether the text starts with a key line and a value line. Sorted lines are more likely a plain list of keys.
 fn is_etcdctl_get(sample: &Sample<'_>) -> bool {
     let lines: Vec<_> = sample.text.split(|byte| *byte == b'\n').collect();
     let key = lines.first().map(|line| line.trim_ascii_end());
@@ -345,9 +347,9 @@ fn is_etcdctl_get(sample: &Sample<'_>) -> bool {
 pub(super) struct Sample<'a> {
     /// Up to [`SAMPLE`] bytes.
     pub(super) text: &'a [u8],
-    /// In lower case; empty without one.
+    /// The file extension in lower case; empty if there is none.
     extension: String,
-    /// The first JSON or YAML document, as far as it is valid. Most texts are YAML, if only a scalar.
+    /// The first JSON or YAML document, up to the first error. Almost any text parses as YAML, if only as a scalar.
     document: Node,
     /// Whether another document follows.
     has_more: bool,
@@ -395,7 +397,7 @@ enum Node {
     Map(Vec<(Vec<u8>, Node)>),
     List(Vec<Node>),
     Scalar(Scalar),
-    /// After the end of the sample, or after an error.
+    /// Not parsed, because the sample ended or had an error.
     Missing,
 }
 
@@ -412,7 +414,7 @@ impl Node {
         self.get(name).is_some()
     }
 
-    /// Whether it is a map that has no other names.
+    /// Whether this is a map whose fields are all in `names`.
     fn has_only(&self, names: &[&str]) -> bool {
         let Self::Map(fields) = self else {
             return false;

@@ -1,4 +1,4 @@
-//! The SHA-256 of a file's lines. It takes as long as reading or writing them, so a thread computes it.
+//! Computes the SHA-256 of a file's lines in a separate thread, because hashing takes as long as reading or writing them.
 
 use std::io;
 use std::sync::mpsc::{self, SyncSender};
@@ -15,7 +15,7 @@ const WAITING: usize = 2;
 #[derive(Default)]
 pub(super) struct Digest {
     block: Vec<u8>,
-    /// Started with the first full block, so that small files need none.
+    /// Started only when the first block is full, so that small files need no thread.
     thread: Option<(SyncSender<Vec<u8>>, JoinHandle<Context>)>,
 }
 

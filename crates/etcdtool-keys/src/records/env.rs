@@ -22,7 +22,7 @@ impl<R: BufRead> Env<R> {
         number: u64,
     ) -> Result<Result<String, &'static str>, RecordError> {
         let (mut value, mut rest) = (Ok(String::new()), start.to_owned());
-        // The position in `rest` up to which it is read.
+        // How many bytes of `rest` are already parsed.
         let mut read = 0;
         loop {
             let text = rest.get(read..).unwrap_or_default();
@@ -46,7 +46,7 @@ impl<R: BufRead> Env<R> {
         }
     }
 
-    /// Appends lines up to the next one with the quote. Parsing the value again after every line would be slow.
+    /// Appends lines until one contains `quote`. This avoids parsing the value again after every line, which would be slow.
     fn read_to_quote(
         &mut self,
         rest: &mut String,
@@ -118,11 +118,11 @@ pub(super) fn assignment(line: &str) -> Option<(&str, &str)> {
 }
 
 fn unquoted(text: &str) -> Result<String, &'static str> {
-    let comment = text.match_indices('#').find(|(place, _)| {
-        let before = text.get(..*place).unwrap_or_default();
+    let comment = text.match_indices('#').find(|(offset, _)| {
+        let before = text.get(..*offset).unwrap_or_default();
         before.ends_with([' ', '\t'])
     });
-    let text = text.get(..comment.map_or(text.len(), |(place, _)| place));
+    let text = text.get(..comment.map_or(text.len(), |(offset, _)| offset));
     let text = text.unwrap_or_default().trim_end();
     if text.starts_with(['\u{201c}', '\u{201d}', '\u{201e}', '\u{2018}', '\u{2019}']) {
         return Err("its value begins with a curly quote: write straight ones (\")");
@@ -169,7 +169,7 @@ fn closed(text: &str, quote: char) -> Option<(Result<String, &'static str>, &str
     }
 }
 
-/// Refuses variables and commands: some programs replace them, and others don't.
+/// Refuses variable and command substitutions, because some programs expand them and others do not.
 fn check_literal(text: &str) -> Result<(), &'static str> {
     let mut after_dollar = text.split('$').skip(1);
     let is_variable =

@@ -90,12 +90,12 @@ impl RecordError {
         matches!(self.problem, Problem::InvalidRecord(_))
     }
 
-    /// Whether the file is incomplete, and valid as far as it goes.
+    /// Whether the file is valid but ends early.
     pub fn is_truncated(&self) -> bool {
         matches!(self.problem, Problem::Empty | Problem::Truncated { .. })
     }
 
-    /// An I/O error on this line. A decoding error has its own line.
+    /// Converts an I/O error on `line`. Decoding errors carry their own line number, which takes precedence.
     pub fn unreadable(line: u64, error: io::Error) -> Self {
         match NotText::of(&error) {
             Some(NotText { line, encoding }) if encoding == UTF_8 => {

@@ -7,7 +7,7 @@ pub(super) struct V2Keys<'r> {
     document: Box<dyn Document + 'r>,
     /// The open maps and lists. A list has no fields.
     open: Vec<Node>,
-    /// The first directory whose keys the response may lack.
+    /// The line and name of the first directory whose keys may be missing from the response.
     unread_directory: Option<(u64, Vec<u8>)>,
     /// Whether the response has the keys of more than one directory.
     is_recursive: bool,
@@ -26,7 +26,7 @@ struct Node {
 }
 
 impl<'r> V2Keys<'r> {
-    /// With `is_recursive`, a directory without keys is an empty one.
+    /// If `is_recursive` is set, a directory without keys is taken to be empty instead of unread.
     pub(super) fn open(input: Input<'r>, is_recursive: bool) -> Result<Self, RecordError> {
         Ok(Self {
             document: document::open_json_or_yaml(input)?,
@@ -42,7 +42,7 @@ impl<'r> V2Keys<'r> {
             return Ok(());
         };
         if name == b"nodes" {
-            // The outer ones are the response, and the directory that was asked for.
+            // The outer two levels are the response and the requested directory, so deeper `nodes` prove a recursive read.
             self.is_recursive |= depth > 2;
             node.has_nodes = true;
             return Ok(());
@@ -84,7 +84,7 @@ impl Reader for V2Keys<'_> {
                 Event::Scalar(_) => return Err(RecordError::file(line, "expected a key")),
                 Event::End => {
                     let node = self.open.pop().unwrap_or_default();
-                    // Only the root has no key.
+                    // An empty root is fine, so require a key: only the root has none.
                     let is_unread = node.is_directory && !node.has_nodes && !node.key.is_empty();
                     if is_unread && self.unread_directory.is_none() {
                         self.unread_directory = Some((node.line, node.key));
@@ -94,7 +94,7 @@ impl Reader for V2Keys<'_> {
                         return Ok(Some(Record {
                             key: node.key,
                             value,
-                            // Its own number stands for the lease that it would have now.
+                            // v2 has no leases, so use an expiring key's creation index as its lease ID.
                             lease: if node.expires { node.index.max(1) } else { 0 },
                             line: node.line,
                             ..Record::default()

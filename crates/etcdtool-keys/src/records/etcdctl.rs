@@ -16,8 +16,8 @@ pub(super) struct Pairs<R> {
     /// Whether LF alone ends a line, and all other bytes are kept.
     is_binary: bool,
     has_crlf: bool,
-    /// The last key, if the text is output of etcdctl. A value with line breaks shifts the keys after it, which is detected
-    /// by their order and first part.
+    /// The previous key; set only for etcdctl output. A value with line breaks shifts all later keys, which is detected by
+    /// checking each key's order and first folder.
     last_key: Option<Vec<u8>>,
 }
 
@@ -62,7 +62,7 @@ impl<R: BufRead> Pairs<R> {
         }))
     }
 
-    /// Removes the CR of CRLF. If no line ends with CRLF, a value may end with a CR of its own.
+    /// Strips the CR from CRLF line ends. In a file without CRLF, a trailing CR belongs to the value.
     fn remove_cr(
         &mut self,
         key: &mut Vec<u8>,
@@ -118,14 +118,14 @@ pub(super) fn folder(key: &[u8]) -> Option<&[u8]> {
     key.get(..end + 2)
 }
 
-/// Values and other texts mostly lack a slash, or have blanks or punctuation.
+/// Whether the line looks like a key. Values and other text usually have no slash, or contain spaces or punctuation.
 pub(super) fn is_likely_key(line: &[u8]) -> bool {
     let is_usual =
         |byte: &u8| byte.is_ascii_alphanumeric() || !byte.is_ascii() || b"/._-:@+%~".contains(byte);
     line.contains(&b'/') && line.iter().all(is_usual)
 }
 
-/// Reads a line for each field, with text in Go's quotes.
+/// Reads `etcdctl get -w fields`: one field per line, with strings quoted as in Go.
 pub(super) struct Fields<R> {
     lines: LineReader<R>,
     /// The key whose fields are being read.
@@ -143,7 +143,7 @@ impl<R: BufRead> Fields<R> {
         }
     }
 
-    /// Sets a field, and returns the record before it if that is complete now. Returns none if the value is invalid.
+    /// Sets a field. Returns the previous record if this field starts a new one, and the outer `None` if the value is invalid.
     fn set(&mut self, name: &str, value: &str, line: u64) -> Option<Option<Record>> {
         match name {
             "Key" => {

@@ -44,7 +44,7 @@ impl RecordFormat {
     }
 }
 
-/// If the file name has the extension of a format that `export` doesn't write: that format, and a hint.
+/// If the file extension suggests a format that `export` cannot write, returns that format and a hint.
 pub fn unsupported_export_name(path: &Path) -> Option<(&'static str, &'static str)> {
     let lines = "exports are JSON lines: use the extension .jsonl or .jsonl.zst";
     let zstd = "use the extension .zst, or compress standard output with another program";
@@ -86,7 +86,7 @@ pub(crate) fn is_snapshot_name(path: &Path) -> bool {
     extension(path, &[".zst", ".gz", ".xz", ".zip"]).is_some_and(|it| it == "db")
 }
 
-/// The extension in lower case, before a suffix of `compressions`.
+/// The file extension in lower case, ignoring a trailing suffix from `compressions`.
 pub(super) fn extension(path: &Path, compressions: &[&str]) -> Option<String> {
     let name = path.file_name()?.to_string_lossy().to_lowercase();
     let mut suffixes = compressions.iter();

@@ -30,7 +30,7 @@ pub struct Header {
     pub part: Option<FilePart>,
 }
 
-/// One of the files of an export. The keys of each file follow those of the file before.
+/// The position of a file in a multi-file export. Each file's keys follow the previous file's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub struct FilePart {
     /// From 1.
@@ -111,7 +111,7 @@ impl Header {
         })
     }
 
-    /// Returns none if the line is not a header, and an error if it is one of an unknown format.
+    /// Parses a header line. Returns `None` if the line is not a header, and an error if its format is unknown.
     pub(super) fn parse(line: &[u8]) -> Result<Option<Self>, String> {
         let Ok(Format {
             format: Some(format),

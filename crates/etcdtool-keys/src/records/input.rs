@@ -11,7 +11,7 @@ use super::{Problem, RecordError, Remedy};
 
 /// The size of a decompressor's buffer, in bytes.
 const BUFFER: usize = 1 << 16;
-/// Compression and encoding are detected in this number of bytes.
+/// How many bytes to inspect when detecting compression and encoding.
 const SAMPLE: usize = 64;
 /// The position of the first file's name in a zip archive.
 const ZIPPED_NAME: usize = 30;
@@ -91,21 +91,22 @@ fn decode<'r>(
     mut input: impl BufRead + Send + 'r,
     encoding: Option<NamedEncoding>,
 ) -> Box<dyn BufRead + Send + 'r> {
-    let (encoding, mark) = match encoding {
+    let (encoding, bom_length) = match encoding {
         Some(NamedEncoding::Binary) => None,
-        // A byte-order mark is certain; the user may have guessed.
+        // A byte-order mark wins over the given encoding, because the user may have guessed.
         Some(NamedEncoding::Text(named)) => Encoding::for_bom(start).or(Some((named, 0))),
         None => encoding_of(start),
     }
     .unzip();
-    input.consume(mark.unwrap_or_default());
+    input.consume(bom_length.unwrap_or_default());
     match encoding {
         Some(encoding) if encoding != UTF_8 => Box::new(Decoded::new(input, encoding)),
         _ => Box::new(input),
     }
 }
 
-/// Refuses text in a legacy encoding, which would be unreadable in etcd. Binary data is accepted: it has control characters.
+/// Refuses text in a legacy encoding, which would be unreadable in etcd. Binary data, recognized by its control characters, is
+/// accepted.
 pub(super) fn check_encoding(field: &str, bytes: &[u8]) -> Result<(), String> {
     let is_text = |byte: &u8| !byte.is_ascii_control() || matches!(byte, b'\t' | b'\r' | b'\n');
     match std::str::from_utf8(bytes) {

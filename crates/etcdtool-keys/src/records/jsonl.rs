@@ -1,4 +1,4 @@
-//! JSON lines: an export with its first and last line, or records alone.
+//! Reads JSON lines: either an export with its header and closing line, or plain records.
 
 use std::borrow::Cow;
 use std::io::BufRead;
@@ -16,9 +16,9 @@ use super::{Header, Problem, Reader, Record, RecordError};
 pub(super) struct Jsonl<R> {
     lines: LineReader<R>,
     header: Option<Header>,
-    /// None if the checksum was verified before.
+    /// The running checksum. `None` if the file is not an export, or was already verified.
     digest: Option<Digest>,
-    /// Includes invalid records.
+    /// The number of records read, including invalid ones.
     keys: u64,
 }
 
@@ -46,7 +46,7 @@ pub(super) struct Fields<'a> {
     sha256: Option<String>,
 }
 
-/// In an `Option`, serde borrows text only with a type of its own.
+/// A wrapper for borrowed text, because serde does not borrow a `Cow` directly inside an `Option`.
 #[derive(Deserialize)]
 struct Text<'a>(#[serde(borrow)] Cow<'a, str>);
 
@@ -147,7 +147,7 @@ fn add(digest: &mut Option<Digest>, line: &[u8]) -> Result<(), RecordError> {
     let Some(digest) = digest else {
         return Ok(());
     };
-    // An editor may have saved the file with CRLF.
+    // Ignore a CR in the checksum, because an editor may have saved the file with CRLF.
     let line = line.strip_suffix(b"\r").unwrap_or(line);
     let added = digest.add(line).and_then(|()| digest.add(b"\n"));
     added.map_err(|error| RecordError::unreadable(1, error))
@@ -155,7 +155,7 @@ fn add(digest: &mut Option<Digest>, line: &[u8]) -> Result<(), RecordError> {
 
 impl<'a> Fields<'a> {
     fn parse(line: &'a [u8]) -> Result<Self, String> {
-        // One check of the line is faster than one for each string.
+        // Validating UTF-8 once per line is faster than once per string.
         let line = str::from_utf8(line).map_err(|_| not_utf_8("this"))?;
         serde_json::from_str(line).map_err(|error| json_reason(&error))
     }

@@ -12,7 +12,7 @@ use super::{Input, Reader, Record, RecordError, RecordFormat};
 pub(super) struct KeyList<'r> {
     document: Box<dyn Document + 'r>,
     format: RecordFormat,
-    place: Nesting,
+    nesting: Nesting,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -31,7 +31,7 @@ impl<'r> KeyList<'r> {
         Ok(Self {
             document: document::open_json_or_yaml(input)?,
             format,
-            place: Nesting::Top,
+            nesting: Nesting::Top,
         })
     }
 
@@ -68,7 +68,7 @@ impl<'r> KeyList<'r> {
                 Err(reason) => problem = Some(reason),
             }
         }
-        // etcdctl and Consul leave out empty values, or write null.
+        // etcdctl and Consul omit empty values or write null, so default to an empty value.
         if self.format != RecordFormat::Records && !fields.contains_key("value_base64") {
             fields.insert("value_base64".to_owned(), "".into());
         }
@@ -81,8 +81,8 @@ impl<'r> KeyList<'r> {
         record.map_err(|reason| RecordError::record(line, reason))
     }
 
-    /// Converts a field to the one in JSON lines. etcdctl writes keys and values in base64, and leases as numbers; Consul writes
-    /// values in base64.
+    /// Converts a field to its JSON lines equivalent. etcdctl writes keys and values in base64 and leases as numbers; Consul
+    /// writes values in base64.
     fn field(&self, name: &str, scalar: Scalar) -> Result<Option<(&'static str, Value)>, String> {
         let is_etcdctl = self.format == RecordFormat::EtcdctlJson;
         let is_null = scalar.is_null();
@@ -121,7 +121,7 @@ impl<'r> KeyList<'r> {
             "create_revision" => ("create_revision", number()?.into()),
             "mod_revision" => ("mod_revision", number()?.into()),
             "version" => ("version", number()?.into()),
-            // Fields of Consul.
+            // Ignore Consul's own fields.
             "flags" | "namespace" | "partition" | "Flags" | "LockIndex" | "Session"
             | "CreateIndex" | "ModifyIndex" | "Namespace" | "Partition" => return Ok(None),
             _ => return Err(format!("unknown field {name:?}")),
@@ -133,7 +133,7 @@ impl<'r> KeyList<'r> {
 impl Reader for KeyList<'_> {
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
         while let Some((event, line)) = self.document.next()? {
-            self.place = match (self.place, event) {
+            self.nesting = match (self.nesting, event) {
                 (Nesting::Top, Event::Map) => Nesting::Response,
                 (Nesting::Top, Event::List) => Nesting::Keys { in_response: false },
                 (Nesting::Top, Event::Scalar(scalar)) if scalar.is_null() => Nesting::Top,
@@ -150,7 +150,7 @@ impl Reader for KeyList<'_> {
                     }
                     // The document is a single key.
                     _ => {
-                        self.place = Nesting::Top;
+                        self.nesting = Nesting::Top;
                         return self.record(line, Some(name)).map(Some);
                     }
                 },

@@ -5,7 +5,7 @@ use std::io::{BufRead, Read};
 use super::RecordError;
 use super::error::not_utf_8;
 
-/// The maximum length of a line, in bytes. etcd accepts requests of 1.5 MiB by default; JSON can take six times as much.
+/// The maximum line length in bytes. etcd accepts 1.5 MiB requests by default, and JSON escapes can make them six times as large.
 pub(super) const MAX_LINE: usize = 64 << 20;
 
 pub(super) struct LineReader<R> {
@@ -16,10 +16,10 @@ pub(super) struct LineReader<R> {
     number: u64,
 }
 
-/// A line without its end.
+/// A line without its line break.
 pub(super) struct Line<'a> {
     pub(super) bytes: &'a [u8],
-    /// Whether a newline followed. Only the last line may lack it, and may be incomplete then.
+    /// Whether a newline followed. Only the last line can lack one, in which case it may be cut off.
     pub(super) is_ended: bool,
     pub(super) number: u64,
 }

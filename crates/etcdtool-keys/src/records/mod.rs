@@ -1,4 +1,4 @@
-//! Files of keys. Exports are written without loss; these and many other formats are read one record at a time.
+//! Key file formats. Writes lossless exports, and reads exports and many other formats one record at a time.
 
 mod bytes;
 mod csv;
@@ -80,9 +80,9 @@ impl<'a> From<&'a Record> for Pair<'a> {
 pub struct ReadOptions {
     /// The file's name, whose extension may show the format.
     pub name: PathBuf,
-    /// None to detect it.
+    /// The format; `None` to detect it.
     pub format: Option<RecordFormat>,
-    /// None to detect it.
+    /// The encoding; `None` to detect it.
     pub encoding: Option<NamedEncoding>,
     pub columns: Option<ColumnNames>,
     pub lists: Lists,
@@ -101,12 +101,12 @@ impl ReadOptions {
     }
 }
 
-/// Text of any source. With a type parameter instead, the program would contain each format several times.
+/// The input text. Boxed, because a type parameter would compile every format's reader several times.
 type Input<'r> = Box<dyn BufRead + Send + 'r>;
 
 /// Reads the records of one format.
 trait Reader: Send {
-    /// Returns none after the last record. Only after an error of one record can it be called again.
+    /// Returns the next record, or `None` at the end. After an error, call it again only if the error affects just one record.
     fn next(&mut self) -> Result<Option<Record>, RecordError>;
 }
 
@@ -146,7 +146,7 @@ impl<'r> Records<'r> {
             }
             RecordFormat::EtcdV2 => Box::new(V2Keys::open(input, options.format.is_some())?),
             RecordFormat::EtcdctlFields => Box::new(Fields::new(input)),
-            // Files are read in another way.
+            // Snapshot files never get here: they are read through `Feed::of_snapshot`.
             RecordFormat::Snapshot => return Err(RecordError::file(1, "this is no snapshot file")),
             RecordFormat::Tree | RecordFormat::Toml | RecordFormat::EtcdctlGet => {
                 let text = tree::read_text(input)?;

@@ -15,7 +15,7 @@ impl<R: BufRead> Properties<R> {
         Self { lines }
     }
 
-    /// Reads a line with those that continue it, and returns its number and text. Comments are not continued.
+    /// Reads a line together with its continuation lines, and returns its number and text. Comments cannot be continued.
     fn logical_line(&mut self) -> Result<Option<(u64, String)>, RecordError> {
         let mut text = String::new();
         let mut first = None;

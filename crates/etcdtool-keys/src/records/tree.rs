@@ -36,14 +36,15 @@ pub(super) struct Tree {
     path: Vec<u8>,
     levels: Vec<Level>,
     has_ended: bool,
-    /// The line of each key, by the key's hash: keys can take much more memory than the document.
+    /// The line of each key seen, to detect duplicates. Stores hashes, because full keys can take far more memory than the
+    /// document.
     lines: HashMap<u64, u64>,
     hasher: RandomState,
 }
 
 /// An open map or list.
 struct Level {
-    /// The length of its own path.
+    /// The length of this level's path.
     length: usize,
     /// The next item's index; none for a map.
     item: Option<u64>,

@@ -10,7 +10,7 @@ use super::tree::{MAX_TEXT, SEPARATOR};
 use super::{ReadOptions, RecordFormat, Records, yaml_scalar};
 
 const INDENT: &str = "  ";
-/// Deeper levels stay in one name.
+/// The maximum nesting depth. Deeper levels are kept together in a single name.
 const MAX_DEPTH: usize = 32;
 const HINT: &str = "an export as JSON lines, such as keys.jsonl, holds any keys";
 
@@ -39,7 +39,7 @@ impl TreeWriter {
         }
     }
 
-    /// Keys must be added in their order.
+    /// Adds a key. Keys must be added in sorted order.
     pub(crate) fn add(&mut self, Pair { key, value, .. }: Pair<'_>) -> Result<()> {
         let is_text = str::from_utf8(key).is_ok() && str::from_utf8(value).is_ok();
         if self.syntax == TreeSyntax::Json && !is_text {
@@ -65,7 +65,7 @@ impl TreeWriter {
         Ok(text)
     }
 
-    /// Writes the map of keys that have their first `start` bytes in common. Each field begins with a line break.
+    /// Writes a map of the `entries`, which share their first `start` bytes. Each field starts with a line break.
     fn write_map(&self, entries: &[Entry], start: usize, depth: usize, out: &mut String) {
         let is_json = self.syntax == TreeSyntax::Json;
         let (outer, inner) = (INDENT.repeat(depth), INDENT.repeat(depth + 1));
@@ -133,9 +133,9 @@ impl TreeWriter {
     }
 }
 
-/// The position of the slash that ends the next name of the key; none if the rest of the key is its name.
+/// The position of the slash that ends the key's next name. `None` if the rest of the key is a single name.
 ///
-/// A name can be a value or a map, but not both. Beside the key `a`, the key `a/b` therefore keeps the slash in its name.
+/// A name can hold a value or a map, but not both. So if the key `a` exists, the key `a/b` keeps the slash in its name.
 fn directory_end(entries: &[Entry], key: &[u8], start: usize) -> Option<usize> {
     let is_key = |name: &[u8]| {
         let found = entries.binary_search_by(|(key, _)| key.as_slice().cmp(name));

@@ -37,7 +37,7 @@ struct LastLine<'a> {
 struct KeyLine<'a>(Pair<'a>);
 
 impl KeyLine<'_> {
-    // Not generic, so that it is compiled with the optimisation of this crate.
+    // Not generic, so that it is compiled in this crate, at this crate's optimisation level.
     fn append_to(&self, line: &mut Vec<u8>) -> serde_json::Result<()> {
         serde_json::to_writer(line, self)
     }

@@ -1,4 +1,4 @@
-//! Names and values in YAML. Files in Git must not change with the style of a library, so the rules are here.
+//! Formats YAML names and values. Implemented here, so that files kept in Git do not change when a library changes its style.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -23,10 +23,11 @@ pub fn inline(bytes: &[u8]) -> String {
     }
 }
 
-/// A value. The lines of a text become a block with this indentation, so that Git shows the changed ones.
+/// Formats a value. Multi-line text becomes a block with this indentation, so that Git can diff it line by line.
 pub(super) fn value(bytes: &[u8], indent: &str) -> String {
     let text = str::from_utf8(bytes).unwrap_or_default();
-    // Names need quotes even for these: in Python, `true` and `1` are the same name.
+    // Leave `true` and `false` unquoted only as values. As names they need quotes, because Python treats `true` and `1` as one
+    // name.
     if matches!(text, "true" | "false") {
         return text.to_owned();
     }
@@ -34,7 +35,7 @@ pub(super) fn value(bytes: &[u8], indent: &str) -> String {
         Some(body) => (body, "|"),
         None => (text, "|-"),
     };
-    // Editors remove blanks at the end of lines, and YAML interprets those around a block.
+    // Avoid a block if whitespace could get lost: editors strip it at line ends, and YAML interprets it around a block.
     let is_block = body.contains('\n')
         && body.trim() == body
         && !body.contains(" \n")
@@ -59,10 +60,10 @@ fn is_plain(text: &str) -> bool {
         && !may_be_rewritten(text)
 }
 
-/// Whether YAML 1.1 or 1.2 may read the text as a boolean, null, a number or a time, which other programs write differently.
+/// Whether YAML 1.1 or 1.2 may parse the text as a boolean, null, number or time, which other programs could then reformat.
 fn may_be_rewritten(text: &str) -> bool {
     const WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
-    /// Programs that keep all numbers as floats round longer ones.
+    /// Longer numbers get rounded by programs that store all numbers as floats.
     const EXACT_DIGITS: usize = 15;
     if !text.starts_with(|it: char| it.is_ascii_digit()) {
         return WORDS.iter().any(|word| text.eq_ignore_ascii_case(word));

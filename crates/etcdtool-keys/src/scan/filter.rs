@@ -31,13 +31,13 @@ impl KeyFilter {
 
 pub(super) struct Filter {
     patterns: KeyFilter,
-    /// 0 for none.
+    /// The maximum number of keys to return; 0 for no limit.
     limit: usize,
 }
 
 impl Scan {
-    /// Returns only keys that the filter accepts, and at most `limit` of them; 0 is no limit. The request must have no limit
-    /// then, and read the values if the filter needs them.
+    /// Returns only the keys that the filter accepts, up to `limit` (0 for no limit). The request itself must have no limit, and
+    /// must read values if the filter needs them.
     #[must_use]
     pub fn filtered(mut self, patterns: &KeyFilter, limit: i64) -> Self {
         self.filter = (!patterns.is_empty()).then(|| Filter {
@@ -54,7 +54,7 @@ impl Scan {
         self
     }
 
-    /// The same, for a caller that filters the keys itself.
+    /// Like `with_progress`, but also without a filter, for callers that filter the keys themselves.
     #[must_use]
     pub fn always_with_progress(mut self, reporter: &Reporter) -> Self {
         self.progress = Some(SearchProgress::new(reporter));

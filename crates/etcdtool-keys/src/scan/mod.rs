@@ -25,19 +25,19 @@ use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::{GetRequest, Piece, RangeSummary};
 use etcdtool_client::watch::RetryPolicy;
 
-/// The maximum number of bytes that are read ahead. The connection can hold as much again.
+/// The maximum number of bytes to read ahead. The connection may buffer the same amount again.
 const MAX_READ_AHEAD: usize = 4 << 20;
-/// The minimum time for each response if the keys are not needed at once: members may be busy.
+/// The minimum response timeout for work that is not urgent, because members may be busy.
 const MIN_RELAXED_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How the server is asked.
+/// How to request the range from the server.
 #[derive(Clone, Copy, Debug)]
 pub enum ReadMode {
-    /// With one call, whose response the server holds as a whole. Only this mode allows sorted keys.
+    /// A single call, whose whole response the server holds in memory. The only mode that supports a sort order.
     SingleCall,
     /// With a stream after the first page, or in pages if the server has no streams.
     Pages,
-    /// With a stream. It is an error if the server has none.
+    /// Streaming only. Fails if the server does not support it.
     Stream,
 }
 
@@ -46,14 +46,13 @@ pub struct ScanOptions {
     pub mode: ReadMode,
     /// The maximum number of keys in a page. For each page the server counts the rest of the range, so small pages are slow.
     pub max_page: usize,
-    /// The time for each part of a response. Time between the parts doesn't count.
+    /// The timeout for each part of a response. Time between parts does not count.
     pub timeout: Duration,
-    /// Whether it is an error if the revision is compacted before the last key. Otherwise the rest is of a later revision.
+    /// Whether to fail if the revision is compacted during the scan. Otherwise the remaining keys are read at a later revision.
     pub is_consistent: bool,
-    /// Whether earlier keys of the same revision were read already.
+    /// Whether this scan continues an earlier one at the same revision.
     pub is_continued: bool,
-    /// Maximum time to wait for an unreachable member. By default, it is `timeout` for members that have begun to respond,
-    /// and zero for others.
+    /// How long to wait for an unreachable member. By default, `timeout` once the response has started, and no wait before that.
     pub retry_policy: Option<RetryPolicy>,
 }
 
@@ -74,7 +73,7 @@ impl ScanOptions {
         Self { mode, ..self }
     }
 
-    /// For work without a deadline: each response has the command timeout, or half a minute if that is longer.
+    /// Options for work without a deadline: each response gets the command timeout, but at least 30 seconds.
     pub fn relaxed(connection: &Connection) -> Self {
         Self::new(connection.command_timeout().max(MIN_RELAXED_TIMEOUT))
     }
@@ -109,7 +108,7 @@ enum Part {
     End(RangeSummary),
 }
 
-/// Keys that count as read ahead until they are dropped.
+/// Keys that count towards the read-ahead limit until they are dropped.
 #[derive(Debug, Default)]
 pub(crate) struct HeldKeys {
     pub piece: Piece,
@@ -119,7 +118,7 @@ pub(crate) struct HeldKeys {
 }
 
 impl Scan {
-    /// Waits for the first response. A connection must have no deadline. The options are those for a cluster.
+    /// Starts the scan and waits for the first response. A connection must have no deadline. `options` only apply to a cluster.
     pub async fn start(
         source: impl Into<KeySource>,
         request: GetRequest,
@@ -200,7 +199,7 @@ impl Scan {
         &self.header
     }
 
-    /// Returns none after the last key. After an error, the earlier keys are valid.
+    /// Returns the next keys, or `None` at the end. Keys returned before an error remain valid.
     pub async fn next(&mut self) -> Result<Option<Piece>> {
         Ok(self.next_held().await?.map(|held| held.piece))
     }
@@ -265,8 +264,8 @@ impl Scan {
         self.keys
     }
 
-    /// The number of keys in the range, whatever the limit; with a filter, the number of returned keys. Known after the last
-    /// key.
+    /// The number of keys in the range, regardless of the limit. With a filter, the number of keys returned. Only valid after the
+    /// last key.
     pub fn count(&self) -> i64 {
         if self.filter.is_some() {
             return i64::try_from(self.keys).unwrap_or(i64::MAX);
@@ -332,7 +331,7 @@ pub(super) async fn count_keys_with(
     })
 }
 
-/// Receives what the reader reads, and makes it wait if too much is read ahead.
+/// Passes the reader's results to the `Scan`, and blocks the reader when it is too far ahead.
 struct Sink {
     parts: mpsc::UnboundedSender<Result<Part>>,
     room: Arc<Semaphore>,
@@ -340,7 +339,7 @@ struct Sink {
 
 impl Sink {
     fn send(&self, part: Result<Part>) {
-        // Without a receiver the reader is about to be aborted.
+        // Ignore a closed channel, because the reader is then about to be aborted.
         let _ = self.parts.send(part);
     }
 

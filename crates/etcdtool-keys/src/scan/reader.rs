@@ -10,16 +10,16 @@ use tokio::time::{Instant, sleep};
 use super::{Part, ReadMode, ScanOptions, Sink};
 use crate::retry::{RETRY_DELAY, can_retry};
 
-/// The delay between retries grows to this while no member is reachable.
+/// The maximum delay between retries while no member is reachable.
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(1);
 /// The maximum number of retries without a new key, unless --retries is given.
 const MAX_RETRIES: u32 = 30;
 
-/// The number of keys in the first page. The server holds a whole page, and the size of the keys is unknown at first.
+/// The number of keys in the first page. Small, because the server holds a whole page in memory and key sizes are not known yet.
 const FIRST_PAGE: usize = 50;
 /// The expected size of a page, in bytes.
 const PAGE_SIZE: usize = 32 << 20;
-/// A page has at most this many times the keys of the one before: they may be larger.
+/// The maximum growth factor from one page to the next, because later keys may be larger.
 const PAGE_GROWTH: usize = 8;
 
 type Result<T> = std::result::Result<T, CallError>;
@@ -38,7 +38,7 @@ pub(super) struct Reader {
     has_header: bool,
     /// Whether a compaction has moved the rest to a later revision.
     has_changed_revision: bool,
-    /// Since the last key.
+    /// The number of retries since the last key arrived.
     retries: u32,
     failing_since: Option<Instant>,
     last_message: String,
@@ -93,8 +93,8 @@ impl Reader {
         }
     }
 
-    /// The number of keys in a complete result. None if the server's count does not determine it, and for the drop-in, which
-    /// accepts any response.
+    /// The number of keys that a complete result must have. `None` if the server's count does not determine it, and in etcdctl
+    /// drop-in mode, which accepts any response.
     async fn expected_keys(&mut self) -> Result<Option<i64>> {
         let whole = &self.whole;
         let is_counted = !(whole.count_only || whole.has_bounds() || whole.range.is_single());
@@ -107,7 +107,7 @@ impl Reader {
             i64::MAX
         };
         if self.total.is_none() {
-            // The first response broke off before its count, which follows the keys.
+            // The count comes after the keys, and the first response broke off before it, so count separately.
             (self.rest.range, self.keys) = (whole.range.clone(), 0);
             self.count().await?;
         }
@@ -122,7 +122,7 @@ impl Reader {
     }
 
     async fn read_pages(&mut self) -> Result<RangeSummary> {
-        // A negative limit is none.
+        // A negative limit means no limit.
         let limit = self.rest.limit.max(0);
         let left = |keys: i64| if limit == 0 { i64::MAX } else { limit - keys };
         let mut max_page = self.options.max_page;
@@ -133,14 +133,14 @@ impl Reader {
             self.rest.limit = left(keys).min(i64::try_from(page).unwrap_or(i64::MAX));
             let summary = match self.read(RangeCall::Whole).await {
                 Err(error) if error.is_response_too_large() && self.rest.limit > 1 => {
-                    // No key of this page was returned.
+                    // No key of this page was returned, so retry it at half the size.
                     max_page = usize::try_from(self.rest.limit / 2).unwrap_or(usize::MAX);
                     page = max_page;
                     continue;
                 }
                 summary => summary?,
             };
-            // After an empty page, the same request would be repeated without end.
+            // Stop after an empty page, because the same request would otherwise repeat forever.
             let has_more = summary.more && self.keys > keys;
             let is_first = first.is_none();
             let first = first.get_or_insert(summary).clone();
@@ -151,7 +151,7 @@ impl Reader {
                 self.rest.limit = if limit == 0 { 0 } else { left(self.keys) };
                 match self.read(RangeCall::Streamed).await {
                     Ok(_) => return Ok(self.summary(first, limit)),
-                    // Pages continue after the last key. If they are refused, too, their error is reported.
+                    // Streaming was refused, so fall back to pages. If those are refused too, their error is reported.
                     Err(error) if error.is_refusal() => {}
                     Err(error) => return Err(error),
                 }
@@ -164,8 +164,8 @@ impl Reader {
         }
     }
 
-    /// The summary of the whole range. Without a limit the count is the number of keys that were read, because the last ones can be
-    /// of a later revision.
+    /// The summary of the whole range. Without a limit, the count is the number of keys actually read, because the last keys may
+    /// come from a later revision.
     fn summary(&self, first: RangeSummary, limit: i64) -> RangeSummary {
         let count = if limit == 0 { self.keys } else { first.count };
         RangeSummary {
@@ -175,7 +175,7 @@ impl Reader {
         }
     }
 
-    /// Counts the rest of the range and the keys that were read.
+    /// Counts the remaining keys, plus those already read.
     async fn count(&mut self) -> Result<RangeSummary> {
         let (limit, count_only) = (self.rest.limit, self.rest.count_only);
         (self.rest.limit, self.rest.count_only) = (0, true);
@@ -205,7 +205,7 @@ impl Reader {
             }
             if limit > 0 {
                 self.rest.limit = limit - (self.keys - first);
-                // All keys were read, but not the end of the response. A limit of 0 would be none.
+                // All keys arrived, but not the end of the response. Only count now, because a limit of 0 would mean no limit.
                 if self.rest.limit == 0 {
                     let counted = self.count().await?;
                     return Ok(RangeSummary {
@@ -312,7 +312,7 @@ impl Reader {
         match error.failure {
             Failure::Lost { .. } => true,
             Failure::Deadline { .. } | Failure::Dial(_) => self.has_begun(),
-            // The member lags behind the one that has responded first.
+            // This member may lag behind the one that responded first, so retry.
             _ => {
                 self.has_begun()
                     && (error.is(ServerError::FutureRevision)
@@ -335,7 +335,7 @@ impl Reader {
     }
 }
 
-/// The number of keys in the page after one with these keys and bytes.
+/// The size of the next page in keys, given the keys and bytes in the previous page.
 fn next_page(keys: usize, bytes: usize) -> usize {
     let average = (bytes / keys.max(1)).max(1);
     let growth = keys.saturating_mul(PAGE_GROWTH);

@@ -27,7 +27,7 @@ impl From<KeyFile> for KeySource {
 }
 
 impl KeySource {
-    /// None for a cluster.
+    /// The file's address; `None` for a cluster.
     pub fn address(&self) -> Option<&Address> {
         match self {
             Self::Cluster(_) => None,
@@ -35,7 +35,7 @@ impl KeySource {
         }
     }
 
-    /// The same file, or another connection to the cluster.
+    /// Returns this source with its connection replaced by `cluster`. A file source stays the same.
     #[must_use]
     pub fn with_connection(&self, cluster: Connection) -> Self {
         match self {

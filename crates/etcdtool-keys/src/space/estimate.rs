@@ -1,16 +1,16 @@
-//! The written bytes, as far as the present keys show them, and whether they fit the size of the database.
+//! Estimates the bytes written from the current keys, and checks the estimate against the database size.
 
 use crate::prefixes::KeySizes;
 
-/// Generous limits of what etcd needs beside keys and values: for an empty database, and for each key and revision.
+/// Generous upper bounds on etcd's storage overhead: for an empty database, and per key and revision.
 const FIXED_OVERHEAD: u64 = 1 << 20;
 const RECORD_OVERHEAD: u64 = 200;
-/// The limits of a history that is read. For each 1,000 revisions, the member loads all later ones, and delays writes.
+/// The largest history worth reading. For every 1,000 revisions sent, the member loads all later ones, which delays writes.
 const MAX_HISTORY_BYTES: u64 = 256 << 20;
 const MAX_HISTORY_REVISIONS: u64 = 20_000;
 
-/// Counts each write of a key with the size of its present value. That misses keys that were deleted or have shrunk, and is too
-/// high for those that have grown.
+/// Estimates written bytes by counting each write at the size of the key's current value. The result is too low for keys that
+/// were deleted or have shrunk, and too high for keys that have grown.
 #[derive(Default)]
 pub(super) struct Estimate {
     total: KeySizes,
@@ -20,9 +20,9 @@ pub(super) struct Estimate {
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Fit {
-    /// Whether the history should replace the estimate.
+    /// Whether to read the history instead of using the estimate.
     pub(super) reads_history: bool,
-    /// The reason for a warning, if the estimate stays.
+    /// What to warn about if the estimate is used anyway.
     pub(super) misfit: Option<Misfit>,
 }
 
@@ -47,13 +47,13 @@ impl Estimate {
         }
     }
 
-    /// `in_use` is the used part of the database, or 0 if that is unknown. The history has this number of `revisions`.
+    /// Checks the estimate against `in_use`, the used database size (0 if unknown). `revisions` is the length of the history.
     pub(super) fn fit(&self, in_use: u64, revisions: u64) -> Fit {
         let explained = self.total.bytes.saturating_add(self.total.written);
         let overhead = FIXED_OVERHEAD + RECORD_OVERHEAD * (self.total.keys + revisions);
         let unexplained = in_use.saturating_sub(explained.saturating_add(overhead));
         let is_too_high = in_use > 0 && self.stored > in_use.saturating_add(FIXED_OVERHEAD);
-        // Writes that the estimate misses could outweigh all that it has.
+        // Keep the estimate unless it is too high, or the writes that it missed could outweigh all the writes that it counted.
         if revisions == 0 || !is_too_high && unexplained <= self.total.written {
             return Fit::default();
         }
@@ -62,7 +62,7 @@ impl Estimate {
             misfit: if is_too_high {
                 Some(Misfit::TooHigh)
             } else {
-                // Pages that are half empty cannot account for this much.
+                // Warn only if the gap is too large to be explained by half-empty pages.
                 (unexplained > explained).then_some(Misfit::TooLow)
             },
         }

@@ -19,12 +19,12 @@ use crate::{History, SortedKeys};
 pub struct KeySpace {
     /// The revision of the keys.
     pub revision: i64,
-    /// The oldest revision that can be read. All that was written since is still in the database.
+    /// The oldest readable revision. Everything written since then is still in the database.
     pub since: i64,
     pub total: KeySizes,
     /// The bytes of old keys and values; `None` for a cluster.
     pub old_bytes: Option<u64>,
-    /// The largest ones.
+    /// The largest prefixes.
     pub prefixes: Vec<Prefix>,
 }
 
@@ -174,7 +174,7 @@ async fn add_history(connection: &Connection, since: i64, prefixes: &mut Prefixe
     Ok(())
 }
 
-/// Finds the revision of the last compaction, or 1, by reading a key that doesn't exist as of other revisions.
+/// Finds the last compaction's revision (1 if there was none) by binary search, reading a nonexistent key at past revisions.
 async fn oldest_revision(connection: &Connection, current: i64) -> Result<i64> {
     let (mut compacted, mut readable) = (0, current.max(1));
     while readable - compacted > 1 {

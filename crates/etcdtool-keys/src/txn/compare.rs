@@ -12,8 +12,8 @@ use super::{SyntaxError, parse_decimal, parse_lease};
 /// `!=`, `<` and `>`. Key and value are Go strings in double quotes or backquotes. A version or revision is decimal, a
 /// lease id hexadecimal as etcd's tools print it.
 ///
-/// etcdctl requires spaces around the operator and quotes around numbers, crashes with a lease or an unknown operator, and
-/// ignores text after the value, which is an error here.
+/// Unlike this parser, etcdctl requires spaces around the operator and quotes around numbers, and crashes on a lease or an
+/// unknown operator. It also ignores text after the value, which is an error here.
 pub fn parse(line: &str) -> Result<Compare, SyntaxError> {
     let mut parser = LineParser::new(line);
     parser.skip_space();
@@ -120,7 +120,7 @@ pub fn etcdctl_error(line: &str) -> Option<String> {
     }
 }
 
-/// Returns the value if Go's `Sscanf` accepts the text for `%q) %s %q`; otherwise key and operator as far as it reads them.
+/// Imitates Go's `Sscanf` with `%q) %s %q`. Returns the value, or on failure the key and operator as far as they were read.
 fn scan(rest: &str) -> Result<Vec<u8>, (Vec<u8>, String)> {
     let mut parser = LineParser::new(rest);
     parser.skip_space();

@@ -76,7 +76,7 @@ impl From<TxnInput> for TxnRequest {
     }
 }
 
-/// A `T` that is read as an `I`. It is converted within the JSON object, so that an error has the position of its end.
+/// A `T` that is deserialized as an `I`. Converts while still inside the JSON object, so that errors point to the object's end.
 struct Converted<T, I>(T, PhantomData<I>);
 
 struct ConvertedVisitor<T, I>(PhantomData<(T, I)>);
@@ -130,19 +130,19 @@ pub fn parse(text: &str) -> Result<TxnRequest, SyntaxError> {
 fn locate(text: &str, error: &serde_json::Error) -> SyntaxError {
     let line = text.split('\n').nth(error.line().saturating_sub(1));
     let line = line.unwrap_or_default().trim_end_matches('\r');
-    // serde_json counts bytes, and the position can be before the first or after the last one.
+    // Convert the column to characters: serde_json counts bytes, and may point before the first or after the last one.
     let before = error.column().saturating_sub(1);
     let column = line.char_indices().take_while(|(at, _)| *at < before);
-    let place = format!(" at line {} column {}", error.line(), error.column());
+    let position = format!(" at line {} column {}", error.line(), error.column());
     let message = error.to_string();
     SyntaxError {
         line: Some(error.line().max(1)),
         column: column.count() + 1,
-        message: without_text(message.strip_suffix(&place).unwrap_or(&message)),
+        message: without_text(message.strip_suffix(&position).unwrap_or(&message)),
     }
 }
 
-/// Removes unexpected text from a message of serde: it may be a value.
+/// Removes the quoted input from a serde message, because it may be a key's value.
 fn without_text(message: &str) -> String {
     let parts = message.split_once(" string \"");
     let parts = parts.and_then(|(what, rest)| Some((what, rest.rsplit_once("\", expected ")?.1)));

@@ -15,7 +15,7 @@ pub mod words;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SyntaxError {
-    /// From 1; none if only one line was read.
+    /// The line number, starting at 1; `None` if the input was a single line.
     pub line: Option<usize>,
     /// The column in characters, from 1.
     pub column: usize,
@@ -24,7 +24,7 @@ pub struct SyntaxError {
 }
 
 impl SyntaxError {
-    /// Moves an error from a trimmed line to the line it was taken from.
+    /// Adjusts an error's position from the trimmed line to the original `line`, which has this line `number`.
     fn within(self, line: &str, number: usize) -> Self {
         let line = line.trim_end();
         let indent = line.chars().count() - line.trim_start().chars().count();
@@ -51,7 +51,7 @@ fn parse_decimal(text: &str) -> Result<i64, String> {
     text.parse().map_err(|_| "expected a number".to_owned())
 }
 
-/// A key that a branch puts twice, or puts and deletes. etcd refuses such a transaction without the key's name.
+/// Finds a key that one branch puts twice, or both puts and deletes. etcd refuses such a transaction without naming the key.
 pub fn duplicate_key(txn: &TxnRequest) -> Option<&[u8]> {
     [&txn.success, &txn.failure].into_iter().find_map(|branch| {
         let mut written = BTreeSet::new();

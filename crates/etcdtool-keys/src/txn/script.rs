@@ -1,4 +1,4 @@
-//! Transactions in lines: conditions, requests for success, requests for failure.
+//! Parses line-based transactions: conditions, then success requests, then failure requests.
 
 use etcdtool_client::kv::Compare;
 
@@ -58,7 +58,7 @@ pub struct Line {
     pub number: usize,
     /// The line without surrounding white space.
     pub text: String,
-    /// At least one.
+    /// The request's words; never empty.
     pub words: Vec<Vec<u8>>,
 }
 

@@ -23,7 +23,7 @@ pub fn split(line: &str) -> Result<Vec<Vec<u8>>, SyntaxError> {
     }
 }
 
-/// White space in etcdctl's regular expression. Other white space belongs to words.
+/// Whether etcdctl's regular expression treats `c` as white space. Any other white space is part of a word.
 fn is_separator(c: char) -> bool {
     matches!(c, ' ' | '\t' | '\n' | '\r' | '\x0c')
 }

@@ -1,4 +1,4 @@
-//! The file of `--cursor`: the position of a watch, across restarts.
+//! The `--cursor` file, which keeps a watch's position across restarts.
 
 use std::path::{Path, PathBuf};
 
@@ -23,13 +23,13 @@ pub(super) struct Cursor {
     cluster_id: String,
     key: Bytes,
     range_end: Option<Bytes>,
-    /// The only kind of events that was delivered up to the position.
+    /// The `--only` filter under which events were delivered up to this position.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) only: Option<EventKind>,
     /// The latest raft term that was seen, or 0. The term restarts in a cluster that was restored from a snapshot.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) raft_term: u64,
-    /// A lower bound of the raft index minus the revision, which also shows a restore that has raised the revision.
+    /// A lower bound on the raft index minus the revision. This detects even a restore that raised the revision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) min_surplus: Option<i64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -92,10 +92,10 @@ pub struct CursorFile {
 }
 
 impl CursorFile {
-    /// Locks the file and reads it, if it exists: code 2 if it cannot be written or belongs to another watch, code 5 if
-    /// another process uses it.
+    /// Locks the file, and reads it if it exists. Fails with exit code 2 if it is not writable or belongs to another watch, and
+    /// with exit code 5 if another process is using it.
     pub fn open(path: &Path, range: &KeyRange) -> Result<Self> {
-        // Fails before anything is sent if the file could not be saved.
+        // Create a draft now, to fail before anything is sent if the file cannot be saved.
         Draft::beside(path)?;
         let file = Locked::take(path).map_err(|failure| match failure.error {
             Some(error) => unusable(&failure.lock, &error.to_string()),
@@ -110,7 +110,7 @@ impl CursorFile {
         Ok(Self { file, saved })
     }
 
-    /// Fails if the position has passed events that were left out then, and are wanted now.
+    /// Fails if the cursor was saved with a different `--only`, because it has then skipped events that are wanted now.
     pub fn for_events(self, only: Option<EventKind>) -> Result<Self> {
         let saved = self.saved.as_ref().and_then(|position| position.only);
         if saved.is_some() && saved != only {
@@ -131,7 +131,7 @@ impl CursorFile {
         })
     }
 
-    /// The last write of the saved position, if the cluster lacks it.
+    /// Returns the cursor's last recorded write if the cluster no longer has it.
     pub(super) async fn missing_write(&self, connection: &Connection) -> Result<Option<Witness>> {
         let Some(write) = self
             .saved
@@ -143,8 +143,8 @@ impl CursorFile {
         Ok(write.is_missing_in(connection).await?.then_some(write))
     }
 
-    /// The saved position, and whether the cluster was restored to an earlier state since then. Fails if the position is of
-    /// another cluster, or if the cluster was restored and `resync` is not set.
+    /// Returns the saved position, and whether the cluster was restored to an earlier state since then. Fails if the position
+    /// belongs to another cluster, or if the cluster was restored and `resync` is not set.
     pub(super) fn resume(
         &mut self,
         now: &Position,

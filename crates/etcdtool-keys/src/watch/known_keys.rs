@@ -1,4 +1,5 @@
-//! The keys of a watched range, to report deletions after a compaction, and FILE.keys, which stores them with `--cursor FILE`.
+//! Tracks the keys in a watched range, so that deletions can be reported after a compaction. With `--cursor FILE`, the keys are
+//! stored in FILE.keys.
 //!
 //! The file has a header and a line for each change: `+REVISION KEY` or `-REVISION KEY`, with the key in base64, and
 //! `=REVISION` once all changes up to that revision are written. The file is saved first, so it is never behind the cursor. A
@@ -15,7 +16,7 @@ use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::watch::{DELETE, Event, PUT};
 
-/// Takes about 50 bytes a key, and the key.
+/// The known keys. Each takes about 50 bytes of memory plus its own length.
 pub(super) type Keys = BTreeSet<Box<[u8]>>;
 
 /// Applies an event. Returns whether the event created or deleted a key.
@@ -27,7 +28,7 @@ pub(super) fn apply(keys: &mut Keys, event: &Event) -> bool {
     }
 }
 
-/// The file is rewritten when it has this many lines more than twice the number of keys.
+/// The file is rewritten once its line count exceeds twice the number of keys by this much.
 const MAX_OUTDATED: usize = 10_000;
 
 #[derive(Debug)]
@@ -86,7 +87,7 @@ impl KeysFile {
         self.file.is_none() || self.lines > 2 * keys.len() + MAX_OUTDATED
     }
 
-    /// Replaces the file by these keys, as of `revision`. The cursor must have been saved at that revision.
+    /// Replaces the file with these keys as of `revision`. The cursor must already be saved at that revision.
     pub(super) fn rewrite(&mut self, keys: &Keys, revision: i64) -> Result<()> {
         let mut draft = Draft::beside(&self.path)?;
         let mut text = format!("{} from {revision}\n", self.header).into_bytes();
@@ -116,7 +117,7 @@ impl KeysFile {
         }
     }
 
-    /// Writes the added events, which are all up to `revision`.
+    /// Writes the added events, and marks the file as complete up to `revision`.
     pub(super) fn save(&mut self, revision: i64) -> Result<()> {
         let Some(file) = &mut self.file else {
             return Ok(());
@@ -131,7 +132,7 @@ impl KeysFile {
         Ok(())
     }
 
-    /// Leaves the file as it is until it is rewritten.
+    /// Stops appending to the file until the next `rewrite`.
     pub(super) fn close(&mut self) {
         self.file = None;
     }

@@ -1,4 +1,4 @@
-//! After a compaction: reports the gap, then the changes since then as synthetic events, from a list of the keys.
+//! Recovers from a compaction: reports the gap, then lists the keys and reports what changed as synthetic events.
 
 use etcdtool_client::Connector;
 use etcdtool_client::base::error::{Result, ServerError};
@@ -106,10 +106,10 @@ impl Resync<'_> {
             for pair in piece.iter().flat_map(|piece| piece.pairs()) {
                 let pair = pair?;
                 Witness::note_pair(&mut newest, &pair);
-                // Both lists are sorted: known keys before this one do not exist any more.
+                // Both lists are sorted, so any known key before this one was deleted.
                 events.extend(take_deleted(known, Some(pair.key), revision));
                 let key = known.take(pair.key);
-                // An old key that was never reported is from another history.
+                // Report an unknown key even if it is old, because it must come from another history.
                 let is_unseen = deletes_known && key.is_none();
                 listed.insert(key.unwrap_or_else(|| pair.key.into()));
                 if is_unseen || pair.mod_revision >= self.missing.from {
@@ -138,14 +138,14 @@ impl Resync<'_> {
 }
 
 enum Listed<T> {
-    /// All changes up to this revision are reported. With the newest write.
+    /// All changes up to this revision were reported. Also holds the newest write.
     At(i64, Option<Witness>),
     /// The receiver of the changes has ended the resync.
     Ended(T),
 }
 
-/// Removes the keys before `end`, or all, and returns their deletions. The revisions of the deletions are unknown; they get
-/// that of the list.
+/// Removes the keys before `end` (all keys if `None`) and returns deletion events for them. Their real revisions are unknown, so
+/// the events get the listing's `revision`.
 fn take_deleted(keys: &mut Keys, end: Option<&[u8]>, revision: i64) -> impl Iterator<Item = Event> {
     std::iter::from_fn(move || {
         let is_deleted = keys

@@ -1,4 +1,4 @@
-//! The position of a watch with `--cursor` or `--resync`, and the keys that exist there.
+//! Tracks the position of a watch with `--cursor` or `--resync`, and the keys that exist at that position.
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
@@ -14,9 +14,9 @@ pub struct Tracker {
     pub(super) range: KeyRange,
     /// Whether the watch continues after a compaction.
     pub resync: bool,
-    /// Whether to show progress notifications: the server sends them in any case, to move the cursor.
+    /// Whether to show progress notifications. With a cursor they are requested either way, to advance it.
     pub shows_progress: bool,
-    /// Where the cluster was at the start.
+    /// The cluster's position when the watch started.
     pub start: Position,
     /// Whether the cluster was restored to an earlier state, so that its whole history has to be reported.
     pub is_restored: bool,
@@ -29,7 +29,7 @@ pub struct Tracker {
 }
 
 impl Tracker {
-    /// Sets the revision of the request: the one in the file, else the requested one, else the next one.
+    /// Starts tracking, and sets the request's start revision: from the cursor file, else as requested, else the next revision.
     pub async fn start(
         mut cursor: Option<CursorFile>,
         resync: bool,
@@ -96,7 +96,7 @@ impl Tracker {
             cursor,
             is_saved: false,
         };
-        // If the cluster was restored, the file must show that until all keys are reported.
+        // After a restore, do not save yet, so that the file still reveals the restore until all keys are reported.
         if !is_restored {
             tracker.save()?;
         }
@@ -122,7 +122,7 @@ impl Tracker {
         }
     }
 
-    /// Adds what the watcher knows of the same history.
+    /// Copies the watcher's restore-detection data (surplus and last writes) into the position, unless the cluster was restored.
     pub fn note_history(&mut self, watcher: &Watcher) {
         if self.is_restored {
             return;
@@ -144,7 +144,7 @@ impl Tracker {
         keys: Keys,
         newest: Option<&Witness>,
     ) -> Result<()> {
-        // As in the watcher, only a server with a raft log has its writes compared.
+        // Remember the newest write only if the server has a raft log, as the watcher does.
         let newest = newest.filter(|_| self.start.min_surplus.is_some());
         Witness::note(&mut self.position.last_writes, newest);
         self.keys = Some(keys);

@@ -1,4 +1,4 @@
-//! Detects that `--prune` deletes keys that the files were probably not meant to describe.
+//! Detects when `--prune` would delete keys that the files were probably not meant to cover.
 
 use etcdtool_client::base::{counted, printable};
 use etcdtool_client::kv::KeyRange;
@@ -9,7 +9,7 @@ use crate::diff::KeyDifference;
 use crate::import::{CountedKeys, Inspected};
 use crate::records::Range;
 
-/// The most specific description of a likely mistake. `prefix` is the pruned one.
+/// Returns the most specific description of a likely mistake, if there is one. `prefix` is the prefix being pruned.
 pub(super) fn find(
     prefix: &[u8],
     rewrite: &PrefixRewrite,
@@ -39,7 +39,7 @@ fn common_directory(files: &[Inspected]) -> &[u8] {
     common.get(..end).unwrap_or_default()
 }
 
-/// The deleted keys that are not expected; none if there is no such key.
+/// Counts the keys to delete that `is_expected` rejects. `None` if there are none.
 fn unexpected(stale: &StaleKeys, is_expected: impl Fn(&[u8]) -> bool) -> Option<CountedKeys> {
     let mut found = CountedKeys::default();
     for key in stale.keys.iter().map(KeyDifference::key) {

@@ -18,16 +18,16 @@ use crate::scan::{Scan, ScanOptions};
 
 #[derive(Debug, Default)]
 pub struct StaleKeys {
-    /// The keys to delete, each with its current state as the new one.
+    /// The keys to delete. In each difference, `new` is the key's current state.
     keys: Vec<KeyDifference>,
-    /// The number of keys that stay because of their lease: they belong to a running process, such as the holder of a lock.
+    /// The number of keys kept because they have a lease, and so belong to a running process such as a lock holder.
     leased: u64,
-    /// The number of existing keys that the files have, too.
+    /// The number of existing keys that are also in the files.
     imported: u64,
 }
 
 impl StaleKeys {
-    /// Takes an existing key below the prefix. Only keys to delete are kept in memory.
+    /// Classifies an existing key below the prefix. Only keys to delete are kept in memory.
     fn add(&mut self, pair: Pair<'_>, files: &[Inspected]) {
         let is_imported = files.iter().any(|file| file.names.contains(pair.key));
         self.imported += u64::from(is_imported);
@@ -43,7 +43,7 @@ impl StaleKeys {
     }
 }
 
-/// The connection must have no deadline; `timeout` is the time for each response.
+/// Finds the keys to prune. The connection must have no deadline; `timeout` applies to each response.
 pub async fn find_stale(
     connection: Connection,
     timeout: Duration,

@@ -10,14 +10,14 @@ use crate::{Notice, PrefixRewrite};
 
 #[derive(Debug)]
 pub struct PrunePlan {
-    /// Each has the key's current state as the new one.
+    /// The keys to delete. In each difference, `new` is the key's current state.
     pub deletions: Vec<KeyDifference>,
     pub notices: Vec<Notice>,
 }
 
 /// The prefix that the imported keys have in the cluster.
 pub fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> {
-    // If the stripped prefix is the longer one, the keys have only the added one in common.
+    // If the stripped prefix is longer than `prefix`, the imported keys share only the added prefix.
     let rest = prefix.strip_prefix(rewrite.from()).unwrap_or_default();
     let pruned = [rewrite.to(), rest].concat();
     if pruned.is_empty() {
@@ -39,7 +39,7 @@ pub fn check_has_keys(prefix: &[u8], files: &[Inspected]) -> Result<()> {
     Ok(())
 }
 
-/// `prefix` is the pruned one. `skips_leased` is whether the user expects that keys with a lease stay.
+/// Plans the deletions below `prefix`, with warnings. `skips_leased` means that the user expects leased keys to stay.
 pub fn plan(
     prefix: &[u8],
     rewrite: &PrefixRewrite,
@@ -69,7 +69,7 @@ pub fn plan(
     }
 }
 
-/// Fails for more deletions than `--max-deletes` allows. It is a separate step, since `--dry-run` lists them first.
+/// Fails if there are more deletions than `--max-deletes` allows. Separate from `plan`, so that `--dry-run` can list them first.
 pub fn check_limit(deletions: &[KeyDifference], limit: Option<usize>) -> Result<()> {
     let Some(limit) = limit.filter(|limit| deletions.len() > *limit) else {
         return Ok(());

@@ -8,7 +8,8 @@ use crate::PrefixRewrite;
 
 const FORMAT: &str = "etcdtool-mirror";
 const FORMAT_VERSION: u32 = 1;
-/// The `source_term` that records a restore of the source. No cluster reaches it, so version 1.0.0 sees a restore, too.
+/// A `source_term` value that flags a restored source. No real cluster reaches this term, so version 1.0.0 also detects a
+/// restore.
 const RESTORED: u64 = u64::MAX;
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq, Serialize)]
@@ -18,19 +19,19 @@ pub(in crate::mirror) struct CheckpointData {
     source_cluster: String,
     prefix: String,
     dest_prefix: String,
-    /// The source's last revision that is complete at the destination; 0 before the first copy.
+    /// The last source revision fully applied at the destination; 0 before the first copy.
     pub(in crate::mirror) revision: i64,
-    /// The number of changes of the next revision that are written.
+    /// How many changes of the next revision are already written.
     pub(in crate::mirror) within: usize,
     /// The source's raft term, which shows whether the source was restored; 0 if unknown.
     #[serde(default)]
     source_term: u64,
-    /// A lower bound of its raft index minus its revision, which also shows a restore that has raised the revision.
+    /// A lower bound on the source's raft index minus its revision. This detects even a restore that raised the revision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) source_surplus: Option<i64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(in crate::mirror) last_writes: Option<Witness>,
-    /// The process that has written this. Together with `number` it makes every checkpoint unique.
+    /// A random ID of the process that wrote this checkpoint. Together with `number`, it makes every checkpoint unique.
     run: String,
     pub(super) number: u64,
     /// Set if the checkpoint is in a file.
@@ -42,7 +43,7 @@ pub(in crate::mirror) struct CheckpointData {
 pub(super) struct DestinationState {
     pub(super) cluster: String,
     pub(super) revision: i64,
-    /// The same numbers as for the source.
+    /// `term` and `surplus` detect a restore, like `source_term` and `source_surplus` do for the source.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     term: Option<u64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -116,7 +117,7 @@ impl CheckpointData {
             && is_within(&self.dest_prefix, &other.dest_prefix)
     }
 
-    /// Whether both mirrors copy common keys of the same source to common keys.
+    /// Whether both mirrors have the same source cluster, and both their source and their destination prefixes overlap.
     pub(super) fn overlaps(&self, other: &Self) -> bool {
         let overlap = |one: &str, other: &str| is_within(one, other) || is_within(other, one);
         self.source_cluster == other.source_cluster
@@ -138,7 +139,7 @@ impl CheckpointData {
         self.last_writes.clone_from(&other.last_writes);
     }
 
-    /// The source is at least this far, unless it was restored.
+    /// The position that the source must have reached, unless it was restored.
     pub(in crate::mirror) fn source(&self) -> Position {
         Position {
             revision: self.revision,
@@ -148,7 +149,7 @@ impl CheckpointData {
         }
     }
 
-    /// Whether the source, which is at this position now, was restored since the checkpoint.
+    /// Whether the source was restored since the checkpoint, given its current position `now`.
     pub(in crate::mirror) fn is_source_restored(&self, now: &Position) -> bool {
         self.source_term == RESTORED || now.has_left(&self.source())
     }
@@ -162,7 +163,7 @@ impl CheckpointData {
     }
 }
 
-/// Whether one quoted prefix begins with the other.
+/// Whether `prefix` starts with `other`. Both are in quoted form.
 fn is_within(prefix: &str, other: &str) -> bool {
     matches!((unquote(prefix), unquote(other)), (Ok((prefix, _)), Ok((other, _))) if prefix.starts_with(&other))
 }

@@ -7,13 +7,13 @@ use etcdtool_client::base::files::{Draft, Locked};
 
 use super::data::CheckpointData;
 
-/// Locked, so that only one process uses it.
+/// A checkpoint file, locked so that only one process uses it.
 #[derive(Debug)]
 pub struct CheckpointFile(Locked);
 
 impl CheckpointFile {
     pub fn open(path: &Path) -> Result<Self> {
-        // Fails early if the file could not be written.
+        // Create a draft now, to fail early if the file cannot be written.
         Draft::beside(path)?;
         let locked = Locked::take(path).map_err(|not| match not.error {
             Some(error) => unusable(path, format!("{}: {error}", not.lock.display())),
@@ -45,7 +45,7 @@ impl CheckpointFile {
     }
 
     pub(super) fn save(&self, data: &CheckpointData) -> Result<()> {
-        // With a line for each field, errors have a line number.
+        // Pretty-print, so that a later parse error can point to a line.
         let mut text = serde_json::to_vec_pretty(data).map_err(anyhow::Error::from)?;
         text.push(b'\n');
         self.0.save(&text).map_err(|error| {

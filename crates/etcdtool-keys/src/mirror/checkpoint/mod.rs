@@ -70,7 +70,7 @@ impl Cluster {
             .map_err(|error| error.about("reading the checkpoint"))
     }
 
-    /// `keys` are some that the user may read.
+    /// Asks for the cluster's position. `keys` must be a range that the user may read.
     pub(super) async fn position(&self, keys: &KeyRange) -> Result<Position> {
         let ask = async || Position::ask_for(&self.connection, keys).await;
         retry_unreachable(&self.connection, self.retry_policy, ask).await
@@ -100,11 +100,11 @@ impl Cluster {
         };
         let found = self.read(KeyRange::single(key)).await?;
         let data = found.kvs.first().map(|kv| CheckpointData::parse(&kv.value));
-        // `resume` reports a checkpoint that cannot be read.
+        // Ignore an unreadable checkpoint here, because `resume` reports it.
         Ok(data.is_some_and(|data| data.is_ok_and(|data| data.revision > 0)))
     }
 
-    /// Finds a mirror that writes keys of another source to the same prefix of this cluster.
+    /// Finds a mirror from a different source cluster that writes to the same prefix in this cluster.
     pub(super) async fn other_source(
         &self,
         source_cluster: u64,
@@ -114,7 +114,7 @@ impl Cluster {
         self.find(|data| data.has_other_source(&ours)).await
     }
 
-    /// Finds a mirror to this cluster that returns the keys of `destination_cluster`.
+    /// Finds a mirror in the opposite direction, which copies the keys from `destination_cluster` back to this cluster.
     pub(super) async fn reverse_mirror(
         &self,
         destination_cluster: u64,
@@ -126,7 +126,7 @@ impl Cluster {
 
     async fn find(&self, matches: impl Fn(&CheckpointData) -> bool) -> Result<Option<OtherMirror>> {
         let checkpoints = match self.read(KeyRange::prefix(CHECKPOINT_PREFIX)).await {
-            // A user without access to the checkpoints cannot run a mirror with them.
+            // A user who may not read checkpoints cannot run a mirror that uses them, so skip the check.
             Err(error) if error.kind() == Kind::Refused => return Ok(None),
             checkpoints => checkpoints?,
         };
@@ -156,19 +156,19 @@ enum Storage {
         /// The revision of the last checkpoint; 0 if there is none.
         mod_revision: i64,
     },
-    /// Written after each transaction. If a response is lost, only the keys show whether the transaction was applied, so it
-    /// is repeated. Each key must be unchanged since the last response; then a delayed transaction has no effect.
+    /// Written after each transaction. If a response is lost, only the keys can show whether the transaction was applied, so it
+    /// is retried. Each write requires its key to be unchanged since the last response, so a delayed duplicate has no effect.
     File {
         file: Arc<CheckpointFile>,
-        /// Its revision is the last known one.
+        /// The destination's last known position.
         destination: Position,
         keys: KeyRange,
-        /// The last search for a restore.
+        /// When the destination was last checked for a restore.
         checked: Instant,
     },
 }
 
-/// The longest time for which a mirror with a file writes to a restored destination.
+/// How often a mirror with a checkpoint file checks for a restored destination. It may write to one for this long.
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The maximum number of attempts to take over from a running mirror, which writes its checkpoint all the time.
@@ -182,7 +182,8 @@ fn default_key(source_cluster: u64, rewrite: &PrefixRewrite) -> Vec<u8> {
 }
 
 impl Checkpoint {
-    /// Resumes from the saved checkpoint. Another process with the same mirror fails with its next transaction.
+    /// Takes over the saved checkpoint and resumes from it. Any other process running this mirror then fails on its next
+    /// transaction.
     pub(super) async fn claim(
         destination: Cluster,
         place: &CheckpointPlace,
@@ -278,7 +279,7 @@ impl Checkpoint {
                     OPERATIONS - 1
                 }
             }
-            // Every change has a condition, and conditions cannot be nested.
+            // Every change has a condition, and conditions cannot be nested, so the plain operation limit applies.
             Storage::File { .. } => OPERATIONS,
         }
     }
@@ -296,7 +297,7 @@ impl Checkpoint {
         self.data.set_source(source);
     }
 
-    /// Saves a later lower bound of the source's surplus with the next checkpoint.
+    /// Raises the lower bound on the source's surplus (raft index minus revision), to be saved with the next checkpoint.
     pub(super) fn note_source_surplus(&mut self, surplus: Option<i64>) {
         self.data.source_surplus = self.data.source_surplus.max(surplus);
     }
@@ -310,8 +311,8 @@ impl Checkpoint {
         self.data.last_writes = None;
     }
 
-    /// Makes every run with --prune fail until a run without --prune has compared all keys. The source's revision alone would not
-    /// show for long that the source was restored.
+    /// Records that the source was restored, so that every run with `--prune` fails until a run without it has compared all keys.
+    /// The source's revision alone would soon catch up and hide the restore.
     pub(super) async fn save_restored_source(&mut self) -> Result<()> {
         self.data.mark_source_restored();
         self.save(self.data.revision).await
@@ -339,8 +340,8 @@ impl Checkpoint {
         }
     }
 
-    /// Writes changes and the checkpoint after them. With a checkpoint key both are applied exactly once, even if answers are
-    /// lost; with a file, changes can be applied again after a crash.
+    /// Writes the changes and the checkpoint that follows them. With a checkpoint key, both are applied exactly once, even if
+    /// responses are lost. With a file, changes may be applied again after a crash.
     pub(super) async fn advance(
         &mut self,
         mut data: CheckpointData,
@@ -365,7 +366,7 @@ impl Checkpoint {
             match written {
                 Ok(answer) => {
                     let is_applied = match &mut self.storage {
-                        // From now on, the keys must be unchanged since this response.
+                        // Record this revision, because later writes require their keys to be unchanged since this response.
                         Storage::File { .. } => {
                             self.note_destination(Some(answer.revision), has_reconnected)
                                 .await?;
@@ -375,7 +376,7 @@ impl Checkpoint {
                             *mod_revision = answer.revision;
                             true
                         }
-                        // An earlier attempt may have been applied, although its response was lost.
+                        // The guard failed. Check whether our own earlier attempt was applied and only its response was lost.
                         Storage::Key { key, .. } => {
                             let key = key.clone();
                             match self.read_key(&key).await? {
@@ -392,7 +393,7 @@ impl Checkpoint {
                     }
                 }
                 Err(error) if error.is_request_too_large() => return Ok(Committed::TooLarge),
-                // The conditions make sure that a repeated transaction is applied once.
+                // Retrying is safe, because the conditions ensure that the transaction is applied only once.
                 Err(error) => {
                     self.wait_for_retry(error.into(), start).await?;
                     has_reconnected = true;
@@ -400,7 +401,7 @@ impl Checkpoint {
             }
         }
         if writes.is_empty() {
-            // A comparison can have written keys.
+            // A comparison may have written keys, so refresh the destination's revision.
             self.note_destination(None, true).await?;
         }
         if let Storage::File {
@@ -418,8 +419,8 @@ impl Checkpoint {
         Ok(Committed::Done)
     }
 
-    /// Takes the destination's revision after a write, or asks for it. Fails if the destination was restored, which only a
-    /// checkpoint in a key would show by itself.
+    /// Records the destination's revision after a write, or asks for it. Fails if the destination was restored. Only a checkpoint
+    /// file needs this check, because a checkpoint key is rolled back together with the data.
     async fn note_destination(&mut self, written: Option<i64>, must_ask: bool) -> Result<()> {
         let Storage::File {
             destination,
@@ -468,7 +469,8 @@ impl Checkpoint {
             return Err(write_error(error));
         }
         if !self.destination.retry_policy.allows(start.elapsed()) {
-            // After a restart the checkpoint shows whether the transaction was applied.
+            // Report an unknown outcome as unreachable, because after a restart the checkpoint shows whether the transaction was
+            // applied.
             return Err(if error.kind() == Kind::OutcomeUnknown {
                 Error::new(Kind::Unreachable, "writing to the destination failed").because(&error)
             } else {

@@ -14,7 +14,7 @@ use crate::mirror::make_mirror::watch_ended;
 use crate::mirror::queue::{Queue, QueuedChange, Transaction};
 use crate::mirror::{CHECKPOINT_PREFIX, Phase, SharedStats};
 
-/// The maximum size of the first transactions, in bytes. Servers allow 1.5 MiB by default.
+/// The initial size limit for transactions, in bytes. Servers allow 1.5 MiB by default.
 const FIRST_MAX_BYTES: usize = 1 << 20;
 /// The maximum size of waiting changes, in bytes.
 const MAX_WAITING: usize = 8 << 20;
@@ -34,7 +34,7 @@ pub(super) struct Following<'a> {
     checkpoint: &'a mut Checkpoint,
     watcher: Watcher,
     queue: Queue,
-    /// The number of changes of the first revision that are written already, and will arrive again.
+    /// How many changes of the first revision to skip, because they are already written and the watch sends them again.
     skipped: usize,
     /// The source's last revision whose changes have arrived.
     last_revision: i64,
@@ -80,7 +80,7 @@ impl<'a> Following<'a> {
         }
     }
 
-    /// Applies changes until some are missing.
+    /// Applies changes until it finds a gap, and returns the cause of the gap.
     pub(super) async fn run(mut self) -> Result<Gap> {
         match self.follow().await {
             Err(_) if self.watcher.is_rolled_back() => Ok(Gap::SourceRestored),
@@ -122,7 +122,7 @@ impl<'a> Following<'a> {
         &self.mirror.stats
     }
 
-    /// Without changes, the checkpoint must still advance, so that its revision is not compacted.
+    /// Advances the checkpoint while no keys change, so that its revision does not get compacted.
     async fn save_idle(&mut self) -> Result<()> {
         let is_due = |saved: Instant| saved.elapsed() >= IDLE_INTERVAL;
         let has_advanced = self.last_revision > self.checkpoint.data().revision;
@@ -133,7 +133,7 @@ impl<'a> Following<'a> {
         Ok(())
     }
 
-    /// Writes the first changes, and returns the messages that have arrived meanwhile.
+    /// Writes the transaction from the front of the queue, and returns the watch messages that arrived in the meantime.
     async fn apply(&mut self, transaction: &Transaction) -> Result<Vec<Message>> {
         let (committed, messages) = self.commit(transaction).await?;
         match committed {

@@ -1,4 +1,4 @@
-//! `mirror`: resumes from its checkpoint, and waits for both clusters.
+//! The `mirror` command: resumes from a checkpoint, and waits out outages of either cluster.
 
 mod following;
 
@@ -25,7 +25,7 @@ use crate::retry::{RETRY_DELAY, can_retry, retry_unreachable};
 #[derive(Clone, Debug)]
 pub struct MirrorOptions {
     pub rewrite: PrefixRewrite,
-    /// Whether keys are deleted that only the destination has.
+    /// Whether to delete keys that exist only at the destination.
     pub prune: bool,
     /// Whether the mirror ends after the first comparison.
     pub once: bool,
@@ -65,11 +65,11 @@ impl ContinuousMirror {
     /// Mirrors until an error occurs, or until the first comparison is complete.
     pub async fn run(&self) -> Result<Differences> {
         let source_cluster = self.source_cluster().await?;
-        // A checkpoint has no position of the source until a comparison is complete.
+        // Track the source's position separately, because the checkpoint has none until a comparison completes.
         let mut source = Position::default();
         let mut checkpoint = self.resume(source_cluster, &mut source).await?;
         self.warn_of_reverse_mirror().await?;
-        // Only a comparison finds keys that the source lacks.
+        // `--prune` starts with a comparison, because only that finds keys that the source lacks.
         let mut must_compare = self.options.once || self.options.prune;
         loop {
             if std::mem::take(&mut must_compare) || checkpoint.data().revision == 0 {
@@ -77,14 +77,14 @@ impl ContinuousMirror {
                 let differences = loop {
                     match self.write_differences(&mut checkpoint, &source).await? {
                         Some(differences) => break differences,
-                        // With a new checkpoint, transactions that are still in flight have no effect.
+                        // Claim a new checkpoint before retrying, so that transactions still in flight have no effect.
                         None => {
                             checkpoint = self.claim(source_cluster).await?;
                             self.check_source(&mut checkpoint, &mut source).await?;
                         }
                     }
                 };
-                // The differences are only those of the last attempt.
+                // Count deletions from the stats, because `differences` covers only the last attempt.
                 let stats = self.stats.get();
                 if stats.deletes > earlier_deletes {
                     let keys = counted(stats.deletes - earlier_deletes, "key", "keys");
@@ -102,7 +102,7 @@ impl ContinuousMirror {
             }
             let following = Following::new(self, &mut checkpoint).await;
             match following.run().await? {
-                // A restore that raises the revision looks like a compaction.
+                // A restore that raises the revision looks like a compaction, so check for a restore first.
                 Gap::Compacted if self.check_source(&mut checkpoint, &mut source).await? => {}
                 Gap::Compacted => self
                     .reporter
@@ -136,7 +136,8 @@ impl ContinuousMirror {
         Ok(checkpoint)
     }
 
-    /// Whether the source was restored since the checkpoint or the `last` check. All keys are compared next in that case.
+    /// Returns whether the source was restored since the checkpoint or the `last` check. If so, resets the checkpoint so that all
+    /// keys are compared next.
     async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
         let (saved, cluster) = (checkpoint.data(), self.cluster(&self.source));
@@ -190,7 +191,7 @@ impl ContinuousMirror {
         Ok(header.map_or(0, |header| header.cluster_id))
     }
 
-    /// Two mirrors in opposite directions repeat each other's changes without end.
+    /// Warns if a mirror in the opposite direction exists, because the two would echo each other's changes forever.
     async fn warn_of_reverse_mirror(&self) -> Result<()> {
         let destination = self.cluster_id(&self.destination).await;
         let destination = destination.map_err(|error| error.about("querying the destination"))?;
@@ -205,8 +206,8 @@ impl ContinuousMirror {
         Ok(())
     }
 
-    /// Compares all keys with a source that was restored from a snapshot. With --prune, this would delete the keys that the
-    /// snapshot lacks.
+    /// Prepares to compare all keys after the source was restored from a snapshot. Fails with `--prune`, which would delete the
+    /// keys that the snapshot lacks.
     async fn accept_restored_source(&self, checkpoint: &mut Checkpoint) -> Result<()> {
         let message = "the source lacks changes that were mirrored, probably because it was restored from a snapshot";
         checkpoint.forget_write();
@@ -222,7 +223,7 @@ impl ContinuousMirror {
         Ok(())
     }
 
-    /// With --prune, a mirror must not delete the keys that were copied from another cluster.
+    /// Fails if the destination holds keys mirrored from another cluster, which `--prune` would delete.
     async fn refuse_other_source(&self, source_cluster: u64) -> Result<()> {
         let destination = self.cluster(&self.destination);
         let other = destination.other_source(source_cluster, &self.options.rewrite);
@@ -238,7 +239,8 @@ impl ContinuousMirror {
         )))
     }
 
-    /// If the source has no keys at the first comparison, it is probably the wrong cluster.
+    /// Fails if the source has no keys and `--prune` would empty the destination, because the source is probably the wrong
+    /// cluster.
     async fn refuse_empty_source(&self) -> Result<()> {
         let keys = KeyRange::prefix(self.options.rewrite.from());
         if self.count_source(keys).await?.count > 0 {
@@ -257,8 +259,8 @@ impl ContinuousMirror {
         )))
     }
 
-    /// The connection flags of the running command select the source, so this one has those of the destination. It always names
-    /// the endpoints: a context can lack them, and a variable would then select the source.
+    /// Renders a `del` command with the destination's connection flags; the running command's own flags select the source. Always
+    /// includes `--endpoints`, because a context may have none, and an environment variable would then select the source.
     fn delete_at_destination(&self, key: &[u8], options: &'static str) -> String {
         let command = Suggestion::on_cluster("--endpoints").without_endpoints();
         let command = command.arg(self.destination.endpoint_list());
@@ -276,7 +278,7 @@ impl ContinuousMirror {
         Ok(())
     }
 
-    /// Warns once that the copies of keys with a lease do not expire.
+    /// Warns once that mirrored copies of leased keys do not expire.
     pub fn warn_of_leases(&self, keys: u64) {
         if keys > 0
             && !self
@@ -301,7 +303,7 @@ impl ContinuousMirror {
         let keys = KeyRange::single(self.options.rewrite.from());
         let position = self.cluster(&self.source).position(&keys).await;
         let position = position.map_err(|error| error.about("querying the source"))?;
-        // A restored source has a lower revision.
+        // Overwrite the revision instead of keeping the maximum, because a restored source has a lower one.
         self.stats
             .update(|stats| stats.source_revision = position.revision);
         Ok(position)
@@ -334,7 +336,7 @@ impl ContinuousMirror {
         }
     }
 
-    /// Compares both clusters and writes the differences. Returns none if that must be repeated.
+    /// Compares both clusters and writes the differences. Returns `None` if the comparison must be repeated.
     async fn write_differences(
         &self,
         checkpoint: &mut Checkpoint,
@@ -361,7 +363,7 @@ impl ContinuousMirror {
             guard: checkpoint.guard(),
             ..BulkOptions::default()
         };
-        // With a file, no guard makes lost transactions ineffective, so they are repeated until they are answered.
+        // With a checkpoint file, no guard disables lost transactions, so retry them until they are answered.
         if let (true, RetryPolicy::Native { give_up_after }) =
             (checkpoint.is_in_file(), self.options.retry_policy)
         {
@@ -388,7 +390,7 @@ impl ContinuousMirror {
                 return Ok(None);
             }
             Ok(Some(differences)) => differences,
-            // The keys that this mirror has written are unknown now.
+            // The checkpoint's revision was compacted, so we no longer know which keys this mirror wrote. Start from scratch.
             Err(error) if error.is(ServerError::Compacted) && revision > 0 => {
                 checkpoint.save(0).await?;
                 return Ok(None);
@@ -406,7 +408,7 @@ impl ContinuousMirror {
             }
             Err(error) => return Err(error),
         };
-        // As in the watcher, only a server with a raft log has its writes compared.
+        // Remember the newest write only if the source has a raft log, as the watcher does.
         let newest = comparison
             .newest_write()
             .map(|write| write.read_at(differences.revision));
@@ -429,7 +431,7 @@ impl ContinuousMirror {
     }
 }
 
-/// Whether another comparison can succeed.
+/// Whether repeating the comparison may succeed.
 fn is_transient(error: &Error) -> bool {
     can_retry(error, true) || error.is(ServerError::Compacted)
 }

@@ -1,9 +1,9 @@
 //! Finds the last deletion in a range, also one that took several transactions.
 //!
-//! etcd does not record which transactions belong to one command, but its history has the keys of each one in their order.
-//! The deletion of a range has them in ascending order. So `del` with a filter marks its work: it deletes in descending order,
-//! except that the first two keys are swapped. However that is divided into transactions, the first one is recognizable, and
-//! so is each other one with more than one key.
+//! etcd does not record which transactions belong to one command, but its history keeps the order of the keys in each
+//! transaction. A range deletion lists its keys in ascending order. `del` with a filter uses a different order as a signature:
+//! descending, with the first two keys swapped. No matter how the keys are split into transactions, the first transaction is
+//! recognizable, and so is every later one with more than one key.
 
 mod read;
 
@@ -15,10 +15,11 @@ use etcdtool_client::kv::OPERATIONS;
 
 /// The maximum number of revisions between two transactions of one command.
 const MAX_GAP: i64 = 100;
-/// Keys of this size in all may have filled a request, which also has a condition for each.
+/// A transaction with more key bytes than this may have hit the request size limit, since each key also has a condition.
 const MANY_BYTES: usize = 256 << 10;
 
-/// Arranges ascending keys for a deletion that [`last_deletion`] recognizes. The first transaction must precede all others.
+/// Reorders sorted keys so that [`last_deletion`] recognizes their deletion. The caller must finish the first transaction before
+/// it sends the others.
 pub fn arrange_for_deletion<T>(keys: &mut [T]) {
     keys.reverse();
     if let [first, second, ..] = keys {
@@ -26,11 +27,11 @@ pub fn arrange_for_deletion<T>(keys: &mut [T]) {
     }
 }
 
-/// The keys of a range that one revision has deleted, in the order of its transaction.
+/// The keys in the range that one revision deleted, in transaction order.
 pub(super) struct Deleted {
     pub(super) revision: i64,
     pub(super) keys: Vec<Vec<u8>>,
-    /// Whether one of them had no lease. Most others have expired.
+    /// Whether at least one key had no lease. Deletions of leased keys are usually just expiries.
     pub(super) is_deliberate: bool,
 }
 
@@ -43,19 +44,21 @@ impl Deleted {
         is_descending(&self.keys)
     }
 
-    /// Whether it is as large as a transaction can be by default. `rename` has two operations for each key.
+    /// Whether the transaction reaches etcd's default limits. Half the operation limit counts too, because `rename` needs two
+    /// operations per key.
     fn is_full(&self) -> bool {
         let bytes: usize = self.keys.iter().map(Vec::len).sum();
         [OPERATIONS, OPERATIONS / 2].contains(&self.keys.len()) || bytes > MANY_BYTES
     }
 
-    /// Whether it deletes most keys of the other one again. One command repeats only the few that a client creates meanwhile.
+    /// Whether this transaction deletes most of `other`'s keys again, which indicates a separate command. A single command only
+    /// repeats the few keys that a client recreated in the meantime.
     fn repeats(&self, other: &Self) -> bool {
         let repeated = other.keys.iter().filter(|key| self.keys.contains(key));
         repeated.count() * 2 > other.keys.len()
     }
 
-    /// Whether all its keys are before those of the other one.
+    /// Whether all keys sort before all of `other`'s keys.
     fn is_below(&self, other: &Self) -> bool {
         self.keys.iter().max() < other.keys.iter().min()
     }
@@ -67,27 +70,27 @@ fn is_descending(keys: &[Vec<u8>]) -> bool {
 
 pub enum LastDeletion {
     None,
-    /// The last revision that has deleted keys, all of which had a lease.
+    /// Only leased keys were deleted, most recently at this revision.
     OnlyWithLease(i64),
     /// The revisions from `earliest` to `last` may be the work of one command, or of several.
     Unclear {
         earliest: i64,
         last: i64,
     },
-    /// The beginning of the deletion is compacted. This is its first remaining revision.
+    /// The start of the deletion was compacted. Holds the first revision that remains.
     Compacted(i64),
     Found(Deletion),
 }
 
 pub struct Deletion {
-    /// Its first and its last revision.
+    /// The deletion's first and last revision.
     pub revisions: (i64, i64),
     pub keys: HashSet<Vec<u8>>,
-    /// The first and the last revision of the deletions before it that directly follow each other, if they are recent.
+    /// The first and last revision of the previous run of consecutive deletions, if the searched history has one.
     pub previous: Option<(i64, i64)>,
 }
 
-/// Also returns the earliest revision that could change the result.
+/// Finds the last deletion among `deletions` (oldest first). Also returns the earliest revision that could change the result.
 pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
     let last_with_lease = deletions.last().map(|it| it.revision);
     while deletions.pop_if(|it| !it.is_deliberate).is_some() {}
@@ -107,7 +110,7 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
         && earliest - compacted <= MAX_GAP
         && first.is_continuation()
         && (first.is_full() || !is_clear);
-    // Without a certain beginning, earlier transactions matter.
+    // If the start is uncertain, the result also depends on the earlier transactions.
     let is_certain = is_clear && !first.is_continuation();
     let relevant = recent.first().filter(|_| !is_certain).unwrap_or(first);
     let depends_on = relevant.revision - MAX_GAP;
@@ -128,12 +131,12 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     (found, depends_on)
 }
 
-/// The transactions that may belong to the last one, and whether they certainly do.
+/// The transactions that may belong to the same command as the last one, and whether that is certain.
 fn parts_of_last(recent: &[Deleted]) -> (&[Deleted], bool) {
     let [.., previous, last] = recent else {
         return (recent, true);
     };
-    // A single key has no order.
+    // A single key cannot show the descending order, so judge it by the previous transaction.
     let is_rest = last.keys.len() == 1
         && last.is_below(previous)
         && (previous.is_continuation() || previous.is_beginning() && previous.is_full());
@@ -148,10 +151,11 @@ fn parts_of_last(recent: &[Deleted]) -> (&[Deleted], bool) {
     (parts, is_marked || parts.len() == 1)
 }
 
-/// The index of the first transaction, and whether it and all later ones have the marks of one command.
+/// Finds the first transaction of a filtered `del`. Returns its index, and whether it and all later transactions have the key
+/// order of a single command.
 fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
     let Some(start) = recent.iter().rposition(Deleted::is_beginning) else {
-        // The beginning is outside of the range, or was divided after a conflict.
+        // The first transaction is outside the range, or was split after a conflict, so the start is only a guess.
         let first = recent.iter().position(Deleted::is_continuation);
         let (before, parts) = recent.split_at(first.unwrap_or(0));
         let is_above = |it: &&Deleted| it.keys.len() < 3 && parts.iter().all(|p| p.is_below(it));
@@ -163,19 +167,19 @@ fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
     let mut parts = Vec::from_iter(recent.iter().skip(start));
     let has_marks = parts.iter().skip(1).all(|it| it.is_continuation());
     parts.retain(|it| it.is_beginning() || it.is_continuation());
-    // Later transactions are applied in any order.
+    // Transactions after the first can be applied in any order, so sort them before comparing.
     if let Some(later) = parts.get_mut(1..) {
         later.sort_by(|one, other| other.keys.cmp(&one.keys));
     }
     if parts.is_sorted_by(|one, next| next.is_below(one)) {
         return (start, has_marks);
     }
-    // Several commands have run at the same time.
+    // The key ranges overlap, so several commands ran at the same time.
     let is_marked = |it: &Deleted| it.is_beginning() || it.is_continuation();
     (recent.iter().position(is_marked).unwrap_or(0), false)
 }
 
-/// Other commands have no marks, but their transactions are full, or of the same size.
+/// Finds the first transaction of a command that has no special key order, by looking for full or equally sized transactions.
 fn start_of_unmarked(recent: &[Deleted]) -> usize {
     let is_part = |it: &&Deleted| it.keys.len() > 1 && !it.is_beginning() && !it.is_continuation();
     let earlier = Vec::from_iter(recent.iter().rev().skip(1).take_while(is_part));

@@ -1,4 +1,4 @@
-//! Reads as much of the history as the last deletion depends on.
+//! Reads just enough history to find the last deletion.
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::Progress;
@@ -9,11 +9,11 @@ use etcdtool_client::watch::{self, DELETE};
 use super::{Deleted, LastDeletion, find};
 use crate::past::history::History;
 
-/// The number of recent revisions that are searched first, and its growth. The member reads each of them.
+/// How many recent revisions to search first, and the factor for each wider search. The member has to read every one of them.
 const FIRST_WINDOW: i64 = 900;
 const WINDOW_GROWTH: i64 = 16;
 
-/// Finds the last deletion in the range. In a range of several keys, deletions of keys with a lease do not count.
+/// Finds the last deletion in the range. Deletions of leased keys are ignored, unless the range is a single key.
 pub async fn last_deletion(
     cluster: &Connection,
     range: &KeyRange,
@@ -61,7 +61,7 @@ async fn read_deletions(
             }
         }
     }
-    // The keys of a deletion at the compacted revision are gone.
+    // Skip a deletion at the compacted revision, because its keys can no longer be read.
     deletions.retain(|it| it.revision > history.compact_revision());
     Ok(deletions)
 }

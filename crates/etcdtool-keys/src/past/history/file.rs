@@ -1,4 +1,4 @@
-//! The changes of keys that a snapshot still has.
+//! Reads the key changes that a snapshot still holds.
 
 use std::collections::HashMap;
 

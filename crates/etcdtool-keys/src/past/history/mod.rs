@@ -1,12 +1,12 @@
-//! The changes of keys that the cluster still has, in their order.
+//! Reads the key changes that the cluster still holds, oldest first.
 //!
-//! Without a compaction, a watch from the first revision on returns all of them. After one, the keys as of the compacted
-//! revision come first: etcd keeps the last write of each. The history ends at the revision that is the current one at the
-//! start.
+//! If the history was never compacted, a watch from the first revision returns every change. Otherwise the keys as of the
+//! compacted revision come first, because etcd keeps each key's last write. The history ends at the revision that was current
+//! when reading started.
 //!
-//! A watch has no end, and progress notifications are no help: depending on the server, they overtake events or never come. A
-//! member sends past events in batches of 1,000 revisions, so a smaller batch is the last one. If no batch comes,
-//! `silence.rs` finds out whether there is one.
+//! A watch never signals that it has caught up, and progress notifications do not help: depending on the server, they overtake
+//! events or never arrive. But a member sends past events in batches of 1,000 revisions, so a smaller batch is the last one. If
+//! no batch arrives, `silence.rs` checks whether one is still to be expected.
 
 mod chosen;
 mod file;
@@ -35,11 +35,11 @@ use self::silence::Silence;
 use crate::{ReadMode, Scan, ScanOptions};
 
 const FAILED: &str = "reading the history failed";
-/// The revisions of a full batch, without the first one, which the watcher may have removed.
+/// The number of revisions in a full batch, minus the first one, which the watcher may have dropped.
 const FULL_BATCH: usize = 999;
 /// The time after which a watch counts as silent. Members look for past events ten times a second.
 const PAUSE: Duration = Duration::from_millis(200);
-/// The watch of the range. Later ones are markers (`silence.rs`).
+/// The watch on the requested range. Watches with higher numbers are markers (see `silence.rs`).
 const RANGE: WatchNumber = 0;
 
 pub struct History {
@@ -49,17 +49,17 @@ pub struct History {
     /// Whether the history begins with the last writes before a compaction.
     has_compacted: bool,
     watcher: Watcher,
-    /// The keys as of the compacted revision, while they are read.
+    /// The scan of the keys as of the compacted revision, while it is in progress.
     compacted: Option<Scan>,
     compact_revision: i64,
-    /// Its revision is the last one of the history.
+    /// The response header from the start. The history ends at its revision.
     header: PbResponseHeader,
     /// The first revision that has not been returned completely.
     next_revision: i64,
     batch: Batch,
 }
 
-/// The part of a batch that has arrived.
+/// How much of the current batch has arrived.
 #[derive(Default)]
 struct Batch {
     revisions: usize,
@@ -87,20 +87,20 @@ impl History {
             next_revision: 0,
             batch: Batch::default(),
         };
-        // No key is written in revision 1.
+        // Revision 1 never has a write, so start at 2.
         history.watch(first.max(2));
         Ok(history)
     }
 
-    /// Reads the changes from `first` or the last compaction on, with their previous values.
+    /// Reads the changes since `first` or since the last compaction, whichever is later, with their previous values.
     pub async fn uncompacted(connection: Connection, range: KeyRange, first: i64) -> Result<Self> {
         let mut history = Self::start(connection, range, first, true).await?;
         history.has_compacted = false;
         Ok(history)
     }
 
-    /// Continues at this revision. Each batch has a stream of its own: after the first one, etcd's gRPC proxy merges the watch
-    /// with that of another client, and drops the other batches.
+    /// Starts a new watch at `revision`. Each batch needs its own stream, because after the first batch etcd's gRPC proxy merges
+    /// the watch with another client's watch and drops the remaining batches.
     fn watch(&mut self, revision: i64) {
         self.watcher = new_watcher(&self.connection);
         // Older members leave out a deletion at the compacted revision, so the history begins after it.
@@ -118,17 +118,17 @@ impl History {
         self.batch = Batch::default();
     }
 
-    /// The revision of the last compaction that has removed changes; 0 if none has.
+    /// The revision of the last compaction that removed requested changes; 0 if there was none.
     pub fn compact_revision(&self) -> i64 {
         self.compact_revision
     }
 
-    /// Its revision is the last one of the history.
+    /// The response header. The history ends at its revision.
     pub fn header(&self) -> PbResponseHeader {
         self.header
     }
 
-    /// Returns none after the last change. The changes of a revision can be divided.
+    /// Returns the next events, or `None` after the last one. One revision's events may be split across calls.
     pub async fn next(&mut self) -> Result<Option<Vec<Event>>> {
         loop {
             if let Some(scan) = &mut self.compacted {
@@ -166,7 +166,7 @@ impl History {
         }
     }
 
-    /// The next message for the range; none if there is no more change.
+    /// The next message for the range, or `None` if there are no more changes.
     async fn next_message(&mut self) -> Result<Option<Message>> {
         if self.batch.revisions > 0 {
             return self.message_of(RANGE).await.map(Some);
@@ -203,21 +203,22 @@ impl History {
         }
     }
 
-    /// The proxy may have merged the watch with one of another client that a compaction has ended. That one lasts while any
-    /// client is attached to it, so the watch is left for a random time.
+    /// Waits for a message through a gRPC proxy, and restarts the watch if none arrives. The proxy may have merged the watch with
+    /// another client's watch that a compaction ended. That dead watch lasts while any client is attached, so detach for a random
+    /// time.
     async fn message_through_proxy(&mut self) -> Result<Message> {
-        let mut patience = PAUSE;
+        let mut wait = PAUSE;
         loop {
-            if let Ok(message) = timeout(patience, self.watcher.next()).await {
+            if let Ok(message) = timeout(wait, self.watcher.next()).await {
                 return message;
             }
             self.watch(self.next_revision);
             sleep(PAUSE.mul_f64(10.0 * fastrand::f64())).await;
-            patience = patience.mul_f64(1.5);
+            wait = wait.mul_f64(1.5);
         }
     }
 
-    /// The next message for this watch or for the range.
+    /// The next message for `watch` or for the range's watch.
     async fn message_of(&mut self, watch: WatchNumber) -> Result<Message> {
         loop {
             let message = self.watcher.next().await?;
@@ -247,7 +248,7 @@ impl History {
         response.events
     }
 
-    /// The compacted revision that has ended a watch. Any other reason is an error.
+    /// Returns the compaction revision that cancelled a watch. Fails if the watch was cancelled for another reason.
     fn compaction_of(&self, ended: &Message) -> Result<i64> {
         let response = &ended.response;
         match response.compact_revision {
@@ -266,7 +267,7 @@ impl History {
         self.compact_revision = compacted;
         self.header.revision = self.header.revision.max(compacted);
         if !self.has_compacted {
-            // kine refuses a watch of the compacted revision.
+            // kine refuses to watch from the compacted revision, so start one later there.
             self.watch(compacted + i64::from(self.connection.is_kine().await));
             return Ok(());
         }
@@ -294,7 +295,7 @@ impl History {
     }
 }
 
-/// Also true for kine: the lists of both have no cluster ID, and markers work with neither.
+/// Whether the endpoint is a gRPC proxy or kine. Neither puts a cluster ID in its member list, and neither supports markers.
 async fn is_proxy(connection: &Connection) -> Result<bool> {
     let members = list_members(&connection.with_command_timeout(), false).await?;
     Ok(members.header.is_none_or(|header| header.cluster_id == 0))

@@ -1,7 +1,7 @@
-//! The changes of keys that snapshots and the cluster have together.
+//! Merges the key changes from several snapshots and the cluster.
 //!
-//! A snapshot has the changes since its last compaction, so several of them have more than the cluster. A deletion that was
-//! compacted before the next snapshot is found because the key is missing there; it gets the revision of that snapshot.
+//! Each snapshot holds the changes since its last compaction, so together they reach further back than the cluster. A deletion
+//! that was compacted before the next snapshot is inferred from the missing key, and gets that snapshot's revision.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -17,29 +17,29 @@ use super::History;
 use super::file::key_value;
 use crate::Purpose;
 
-/// All changes are kept in memory, in the order of their revisions.
+/// The merged changes. All are kept in memory, sorted by revision.
 pub struct SavedHistory {
     range: KeyRange,
     /// By revision and key.
     changes: BTreeMap<(i64, Bytes), Event>,
-    /// The revisions of which the newest source has all changes.
+    /// The revisions for which the newest source has every change.
     uncompacted: Option<RangeInclusive<i64>>,
     /// The source that was added last.
     oldest: Option<Period>,
 }
 
-/// The changes that a snapshot has, or the cluster.
+/// The changes from one source: a snapshot or the cluster.
 struct Period {
-    /// The oldest first.
+    /// Oldest first.
     changes: Vec<Event>,
     revision: i64,
     compact_revision: i64,
-    /// The revision for deletions that are compacted.
+    /// The revision to assign to inferred deletions, whose real revision was compacted.
     deletion_revision: i64,
 }
 
 impl SavedHistory {
-    /// Begins without a cluster.
+    /// Creates an empty history, for reading without a cluster.
     pub fn new(range: KeyRange) -> Self {
         Self {
             range,
@@ -73,8 +73,8 @@ impl SavedHistory {
         self.oldest.as_ref().map_or(i64::MAX, |it| it.revision)
     }
 
-    /// Adds the changes in a snapshot. Add the newest snapshot first. Returns false, and adds nothing, if the later changes do
-    /// not continue those of the snapshot: the cluster was restored to an earlier state.
+    /// Adds a snapshot's changes. Snapshots must be added newest first. Returns false and adds nothing if the newer changes do
+    /// not continue this snapshot, which means that the cluster was restored to an earlier state.
     pub fn add_snapshot(&mut self, snapshot: &Snapshot) -> Result<bool> {
         let snapshot = Period::read(snapshot, &self.range)?;
         if self
@@ -88,8 +88,8 @@ impl SavedHistory {
             .oldest
             .iter()
             .flat_map(|it| it.deletions_since(&snapshot));
-        for (place, change) in by_revision(snapshot.changes.iter().cloned().chain(deletions)) {
-            self.changes.entry(place).or_insert(change);
+        for (change_id, change) in by_revision(snapshot.changes.iter().cloned().chain(deletions)) {
+            self.changes.entry(change_id).or_insert(change);
         }
         self.uncompacted
             .get_or_insert(snapshot.compact_revision + 1..=snapshot.revision);
@@ -97,19 +97,21 @@ impl SavedHistory {
         Ok(true)
     }
 
-    /// Whether none of the events that `backup follow` has saved contradicts a known change.
+    /// Whether these events, saved by `backup follow`, are consistent with the known changes.
     pub fn agrees_with(&self, events: &[Event]) -> bool {
         let written = |event: &Event| event.kv.clone().filter(|_| event.r#type == PUT);
-        by_revision(events.iter().cloned()).all(|(place, event)| match self.changes.get(&place) {
-            Some(known) => written(known) == written(&event),
-            None => self
-                .uncompacted
-                .as_ref()
-                .is_none_or(|it| !it.contains(&place.0)),
+        by_revision(events.iter().cloned()).all(|(change_id, event)| {
+            match self.changes.get(&change_id) {
+                Some(known) => written(known) == written(&event),
+                None => self
+                    .uncompacted
+                    .as_ref()
+                    .is_none_or(|it| !it.contains(&change_id.0)),
+            }
         })
     }
 
-    /// Adds such events. Returns false, and adds nothing, if they do not agree with the known changes.
+    /// Adds events saved by `backup follow`. Returns false and adds nothing if they contradict the known changes.
     pub fn add_events(&mut self, events: Vec<Event>) -> bool {
         let is_same_history = self.agrees_with(&events);
         self.changes
@@ -127,7 +129,7 @@ impl SavedHistory {
                 deleted.remove(&key);
                 previous.extend(event.kv.clone().map(|kv| (key, kv)));
             } else if !deleted.insert(key) {
-                // A snapshot only shows that the key is gone, and the saved events have its deletion.
+                // Skip the duplicate: this deletion was inferred from a snapshot, and the saved events have the real one.
                 return None;
             }
             (revision >= first).then_some(event)
@@ -169,7 +171,7 @@ impl Period {
         })
     }
 
-    /// The last change of each key up to a revision: its new state, or none for a deletion.
+    /// Each key's last change up to `revision`: its new state, or `None` for a deletion.
     fn last_changes(&self, revision: i64) -> BTreeMap<&Bytes, Option<&KeyValue>> {
         let mut last = BTreeMap::new();
         for event in &self.changes {
@@ -180,13 +182,13 @@ impl Period {
         last
     }
 
-    /// The keys at a revision. Before the compacted one, only those that did not change until then.
+    /// The keys at `revision`. If that revision is compacted, only the keys that were unchanged until the compaction are known.
     fn keys_at(&self, revision: i64) -> BTreeMap<&Bytes, &KeyValue> {
         let last = self.last_changes(revision).into_iter();
         last.filter_map(|(key, kv)| Some((key, kv?))).collect()
     }
 
-    /// Whether this source agrees with an older one about the revision of that one.
+    /// Whether this source and `older` agree on the state at `older`'s revision.
     fn continues(&self, older: &Self) -> bool {
         let (known, all) = (self.keys_at(older.revision), older.keys_at(older.revision));
         let is_complete = self.compact_revision <= older.revision;
@@ -195,7 +197,7 @@ impl Period {
             && (!is_complete || known.len() == all.len())
     }
 
-    /// The compacted deletions of the keys of an older source.
+    /// Infers compacted deletions: one event for each key that `older` has and this source lacks.
     fn deletions_since(&self, older: &Self) -> Vec<Event> {
         if self.compact_revision <= older.revision {
             return Vec::new();

@@ -1,11 +1,11 @@
 //! Finds out whether a silent watch is slow, or has no events to send.
 //!
-//! Reads prove that: if no current key was written in some revisions, and the range has the same number of keys at each of
-//! them, nothing has changed. Equal states at both ends are not enough, since a key may have come and gone.
+//! Reads can prove that there are no events: nothing changed in a revision range if no current key was written in it and the key
+//! count is the same at every revision. Comparing only both ends is not enough, since a key may have been created and deleted.
 //!
-//! Where counting takes too long, markers rule out such keys. A marker is a watch that certainly gets a response. A member serves
-//! all watches of past revisions in rounds, and a stream keeps the order of its responses. So the events of an earlier watch
-//! arrive before the response to a marker that was requested after the response to another marker. That does not hold for
+//! If counting takes too long, markers rule out short-lived keys instead. A marker is a watch that is guaranteed a response. A
+//! member serves all watches on past revisions in rounds, and a stream delivers responses in order. So once one marker is
+//! answered and a second one is sent, any events for the original watch arrive before the second response. This does not hold for
 //! etcd's gRPC proxy.
 
 use std::ops::RangeInclusive;
@@ -19,18 +19,18 @@ use tokio::time::Instant;
 
 use crate::{Scan, ScanOptions};
 
-/// The time for counting, if there are markers.
+/// How long to count keys before switching to markers, where the server supports them.
 const COUNTING: Duration = Duration::from_millis(500);
 
 pub(super) enum Silence {
     NoChanges,
     /// The watch will get a response.
     Changes,
-    /// There are no changes if this marker, requested twice in turn, gets both responses before the watch gets one.
+    /// Undecided. Send this marker twice, one after the other: if both are answered before the watch is, there are no changes.
     Unknown(WatchRequest),
 }
 
-/// Explains the silence of a watch for the range in these revisions.
+/// Finds out whether a silent watch on `range` has events to come in `revisions`.
 pub(super) async fn explain(
     connection: &Connection,
     range: &KeyRange,
@@ -38,14 +38,14 @@ pub(super) async fn explain(
     has_markers: bool,
 ) -> Result<Silence> {
     let first = *revisions.start();
-    // A watch can begin at the compacted revision, before which nothing can be read.
+    // The watch may start at the compacted revision. The revision before it is unreadable then, so retry from `first`.
     for counted_from in [first - 1, first] {
         match read(connection, range, &revisions, counted_from, has_markers).await {
             Err(error) if error.is(ServerError::Compacted) => {}
             silence => return silence,
         }
     }
-    // The member is going to refuse the watch.
+    // The start is compacted, so the watch will get a response: its cancellation.
     Ok(Silence::Changes)
 }
 
@@ -82,7 +82,7 @@ async fn read(
         }
         size = max_size.min(size * 2);
         if switch.take_if(|time| *time < Instant::now()).is_some() {
-            // The user may have no permission for all keys.
+            // Try the range itself first, because the user may not be allowed to read all keys.
             for range in [range.clone(), KeyRange::prefix("")] {
                 if let Ok(Some(marker)) = marker_in(connection, range, last).await {
                     return Ok(Silence::Unknown(marker));
@@ -109,7 +109,7 @@ async fn keys_at(
     Scan::start(connection.clone(), request, options).await
 }
 
-/// A marker that gets the last write of a key of the range, or is refused because it is compacted.
+/// Builds a marker: a watch that either receives the last write of a key in `range`, or is cancelled as compacted.
 async fn marker_in(
     connection: &Connection,
     range: KeyRange,

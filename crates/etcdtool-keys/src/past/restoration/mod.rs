@@ -26,15 +26,15 @@ pub enum EndedLeases {
 #[derive(Debug, Default)]
 pub struct Restoration {
     pub differences: Vec<KeyDifference>,
-    /// The keys that are not written, because other clients have changed them.
+    /// The keys to skip because other clients have changed them.
     pub conflicts: Vec<KeyDifference>,
     /// The TTL of each ended lease that is replaced by a new one.
     pub renewals: HashMap<i64, i64>,
     pub notice: Option<Notice>,
 }
 
-/// Replaces each old lease in `ended` by the key's current one. Removes and returns the keys that have no current lease;
-/// they still have their old one. Drops the keys that differ only by an ended lease.
+/// Handles keys whose old lease is in `ended`. A key that differs only by that lease is dropped. A key that has a lease now keeps
+/// it. The remaining keys are removed from `differences` and returned, still with their old lease.
 pub(crate) fn take_unleased(
     differences: &mut Vec<KeyDifference>,
     ended: &HashSet<i64>,

@@ -1,4 +1,4 @@
-//! The rule of `revert --changes`: which writes take some revisions back, and leave those of other revisions.
+//! The rule of `revert --changes`: which writes undo some revisions while keeping the changes of all other revisions.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -12,14 +12,14 @@ use crate::diff::KeyDifference;
 use crate::past::earlier::differs;
 use crate::{Revisions, WriteChecksum};
 
-/// Each difference has the key's state before the revisions as the old one, and the current state as the new one.
+/// The plan for undoing some revisions. In each difference, `old` is the state before them and `new` is the current state.
 #[derive(Default)]
 pub struct Undo {
     /// The keys that no other revision has written since.
     pub differences: Vec<KeyDifference>,
     /// The keys that were written or deleted since.
     pub conflicts: Vec<KeyDifference>,
-    /// The number of keys whose earlier lease has ended. They would not exist any more, so they have no old state.
+    /// The number of keys whose earlier lease has ended. They would have expired by now, so their old state counts as absent.
     pub expired: usize,
     /// Whether the revisions have written any key of the range.
     pub has_writes: bool,
@@ -29,11 +29,11 @@ pub struct Undo {
 struct Written {
     /// From the state before the revisions to the state after them.
     change: KeyDifference,
-    /// The state after the last write of another revision, if one follows.
+    /// The state after the last later write by another revision. `Some(None)` if that write deleted the key.
     later: Option<Option<PbKeyValue>>,
 }
 
-/// The keys that some revisions have written.
+/// Collects the keys written by the revisions to undo.
 pub struct WrittenKeys<'a> {
     revisions: &'a Revisions,
     keys: BTreeMap<Vec<u8>, Written>,
@@ -49,7 +49,8 @@ impl<'a> WrittenKeys<'a> {
         }
     }
 
-    /// Takes the next event, from the first of the revisions up to the current one. Fails if its previous value is compacted.
+    /// Processes the next event. Pass all events from the first revision to undo up to now. Fails if a needed previous value was
+    /// compacted.
     pub fn add(&mut self, event: &Event) -> Result<()> {
         let Some(kv) = &event.kv else {
             return Ok(());
@@ -68,7 +69,7 @@ impl<'a> WrittenKeys<'a> {
         if let Some(known) = known.filter(|known| known.later.is_none()) {
             known.change.new = new;
         } else if event.prev_kv.is_some() || is_put && kv.create_revision == kv.mod_revision {
-            // If another revision has written the key in between, its write stays.
+            // If another revision wrote the key in between, start over from that state, so that its write is kept.
             let old = event.prev_kv.as_ref().map(|kv| Pair::from(kv).into());
             let (change, later) = (KeyDifference { old, new }, None);
             self.keys.insert(kv.key.to_vec(), Written { change, later });
@@ -78,14 +79,14 @@ impl<'a> WrittenKeys<'a> {
         Ok(())
     }
 
-    /// The present state of a key, if the events end with another one.
+    /// Overrides a key's current state, for when it differs from the state after the last event.
     pub fn set_current(&mut self, key: &[u8], current: Option<PbKeyValue>) {
         if let Some(known) = self.keys.get_mut(key) {
             known.later = Some(current);
         }
     }
 
-    /// After the last event: fails if events are missing, or if the writes do not have the `expected` checksum.
+    /// Fails if events are missing or the writes do not match the `expected` checksum. Call this after the last event.
     pub fn check(&self, compact_revision: i64, expected: Option<WriteChecksum>) -> Result<()> {
         if compact_revision >= self.revisions.first() {
             return Err(self.compacted());
@@ -112,7 +113,7 @@ impl<'a> WrittenKeys<'a> {
         self.keys.values().map(|key| &key.change)
     }
 
-    /// `ended` has the leases of the old states that have expired or were revoked.
+    /// Builds the undo plan. `ended` holds the old states' leases that have expired or were revoked.
     pub fn plan(self, ended: &HashSet<i64>) -> Undo {
         let mut undo = Undo {
             has_writes: !self.keys.is_empty(),

@@ -1,4 +1,4 @@
-//! The rules of `revert`: which change of a key is the last one, and when an earlier state is not written.
+//! The rules of `revert`: how to find a key's last change, and when to refuse to write an earlier state.
 
 pub mod changes;
 #[cfg(test)]
@@ -40,7 +40,7 @@ pub struct LastChange {
     verb: &'static str,
     /// The number of later writes with the same value and lease.
     repetitions: u64,
-    /// The revision of the last repetition, or else of the change.
+    /// The revision of the last repeated write, or of the change itself if there is none.
     last_writes: i64,
 }
 
@@ -87,7 +87,7 @@ impl Search {
         self.earliest.mod_revision - 1
     }
 
-    /// Takes the result of that read. Returns none if the search needs another one.
+    /// Processes the key as read at `next_revision`. Returns `None` if the search needs another read.
     pub fn step(&mut self, read: Result<Option<PbKeyValue>>) -> Result<Option<LastChange>> {
         let verb = match read {
             Ok(Some(earlier)) if is_repetition(&earlier, &self.earliest) => {
@@ -97,7 +97,8 @@ impl Search {
             }
             Ok(Some(_)) => "wrote",
             Ok(None) if self.repetitions == 0 => "created",
-            // The last write has not created the key, so a deletion would be a guess.
+            // Later writes repeated the value, so it is unclear whether the user wants the creation undone. Refuse to delete the
+            // key.
             Ok(None) => {
                 let error = refusal("the key has had this value since its creation");
                 let del = Suggestion::on_cluster("del");
@@ -131,7 +132,8 @@ fn refusal(reason: &str) -> Error {
     )
 }
 
-/// Fails for several keys: they were last changed at different times, perhaps by different clients.
+/// Fails unless the range is a single key. Several keys have no common last change: different clients may have changed them at
+/// different times.
 pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
     if range.is_single() {
         return Ok(());
@@ -140,9 +142,9 @@ pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
     Err(error.hint(history_hint()))
 }
 
-/// Fails if the earlier state must not be written. `last` is the change to take back, unless the user has chosen a state.
+/// Fails if the earlier state must not be written. `last` is the change to undo, or `None` if the user chose a state.
 pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChange>) -> Result<()> {
-    // The earlier state may have no keys because its revision or the prefix is wrong.
+    // An empty earlier state probably means a wrong revision or prefix, so refuse to delete the whole store.
     if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
         let error = Error::usage("no key existed then: this would delete every key in the store");
         let del = Suggestion::on_cluster("del")
@@ -153,7 +155,7 @@ pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChang
     let Some(last) = last else {
         return Ok(());
     };
-    // A write after the search would be taken back, too.
+    // Refuse if the key was written after the search, because that write would be undone too.
     let differences = &changes.differences;
     let mut current = differences.iter().filter_map(|key| key.new.as_ref());
     if differences.is_empty() || current.any(|kv| kv.mod_revision > last.last_writes) {
@@ -169,7 +171,7 @@ pub fn has_same_values(differences: &[KeyDifference]) -> bool {
     })
 }
 
-/// For a last change that has only replaced the lease: fails if the earlier lease cannot be attached again.
+/// Fails if there is nothing to write because the earlier lease has ended. For a last change that only replaced the lease.
 pub fn check_restores_lease(restoration: &Restoration) -> Result<()> {
     if restoration.differences.is_empty() {
         let error = refusal("the key has its earlier value, and its earlier lease has ended");

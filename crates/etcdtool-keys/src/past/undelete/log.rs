@@ -1,4 +1,4 @@
-//! The further rules of `undelete --wal`. A log has requests instead of results, and may end before the last deletion.
+//! Additional rules for `undelete --wal`. A log holds requests instead of results, and may end before the last deletion.
 
 use std::collections::BTreeSet;
 
@@ -31,8 +31,8 @@ pub fn refusal_warning(deletion: &Deletion, doubtful: &BTreeSet<u64>) -> Option<
     )))
 }
 
-/// Fails if the cluster has lost keys that the log still has at its last entry `end`: then `deletion` is not the last one.
-/// `differences` and `doubts` are those of the state at `end`.
+/// Fails if the cluster lacks keys that still exist at the log's last entry `end`, because `deletion` is then not the last one.
+/// `differences` and `doubts` describe the state at `end`.
 pub fn check_is_last(
     deletion: &Deletion,
     end: u64,
@@ -40,7 +40,7 @@ pub fn check_is_last(
     doubts: &Doubts,
 ) -> Result<Option<Notice>> {
     let is_undecided = |key: &KeyDifference| doubts.undecided.contains_key(key.key());
-    // A key with a lease may have expired.
+    // Ignore leased keys, because they may simply have expired.
     let lost = differences
         .iter()
         .filter(|key| key.new.is_none() && key.old.as_ref().is_some_and(|old| old.lease == 0));
@@ -51,7 +51,7 @@ pub fn check_is_last(
     let choice = format!(
         "--until-index {end} restores the keys of later deletions, and --until-index {before} those that existed before the write-ahead log's last one"
     );
-    // etcd may have refused the write of an undecided key.
+    // An undecided key may never have been written, so only warn.
     if is_undecided(lost) {
         return Ok(Some(Notice::Risk(format!(
             "'{key}' was probably deleted after the end of the write-ahead log: {choice}"
@@ -65,21 +65,22 @@ pub fn check_is_last(
 /// The state after an entry of the log.
 pub struct LogState<'a> {
     pub index: u64,
-    /// From that state to the cluster, in the order of the keys.
+    /// The differences between this state and the cluster, sorted by key.
     pub changes: Changes,
     pub doubts: &'a Doubts,
-    /// The deletion that follows the entry; none if the user has chosen the entry.
+    /// The deletion that follows the entry. `None` if the user chose the entry.
     pub deletion: Option<&'a Deletion>,
-    /// The index of the last deletion that may have removed keys which the log does not name; 0 for none.
+    /// The index of the last deletion that may have removed keys which never appear in the log; 0 if there is none.
     pub last_incomplete: u64,
-    /// A sentence with the first and the last entry of the log.
+    /// A sentence that states the log's first and last entry, for warnings.
     pub extent: String,
 }
 
 /// A key with its possible states.
 type UndecidedEntry<'a> = (&'a [u8], &'a Undecided);
 
-/// Also returns the selected keys whose state the log does not decide, in their order. `only_certain` leaves them out.
+/// Plans the restore from a log. Also returns the selected keys whose state is uncertain, sorted. With `only_certain`, the plan
+/// leaves those keys out.
 pub fn plan<'a>(
     selection: &Selection,
     state: LogState<'a>,
@@ -106,7 +107,7 @@ pub fn plan<'a>(
 
     let undecided = doubts.undecided.iter();
     let undecided = undecided.filter(|(key, undecided)| match undecided.chosen {
-        // The state does not have these keys, so they are not among the planned ones.
+        // These keys are not in the state and therefore not in the plan, so check the selection here.
         Chosen::Lacking | Chosen::Absent => {
             is_part_of(deletion, key)
                 && existing.binary_search(key).is_err()

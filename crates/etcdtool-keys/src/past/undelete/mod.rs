@@ -1,4 +1,4 @@
-//! The rules of `undelete`: which deletion is taken back, and which keys return.
+//! The rules of `undelete`: which deletion to undo, and which keys to restore.
 
 pub mod log;
 #[cfg(test)]
@@ -21,14 +21,14 @@ pub struct Selection {
     pub ended_leases: Option<EndedLeases>,
 }
 
-/// The keys that return, each with its earlier state as the old one.
+/// The keys to restore. In each difference, `old` is the state to write.
 #[derive(Debug)]
 pub struct Plan {
     pub differences: Vec<KeyDifference>,
     pub notices: Vec<Notice>,
 }
 
-/// The words for a source of deletions.
+/// The terms that messages use for a source of deletions: the cluster's history or a write-ahead log.
 pub struct Terms {
     source: &'static str,
     step: &'static str,
@@ -47,7 +47,7 @@ pub const HISTORY: Terms = Terms {
     elsewhere: "after a compaction, --from FILE restores keys from a snapshot, and --from DATA_DIR --wal from a member's write-ahead log",
 };
 
-/// Returns the deletion with its description. Fails for any other result of the search.
+/// Returns the found deletion and a notice that describes it. Turns every other search result into an error.
 pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(Deletion, Notice)> {
     let Terms {
         source, step, flag, ..
@@ -119,15 +119,15 @@ pub fn describe_keys(range: &KeyRange) -> String {
     }
 }
 
-/// Whether the earlier state lacks the keys, which is an error. A single key that exists now is not: success means that
-/// it exists.
+/// Whether the earlier state has none of the requested keys, which is an error. A single key that exists now is an exception,
+/// because success only promises that the key exists.
 pub fn lacks_keys(range: &KeyRange, changes: &Changes) -> bool {
     let (then, now) = changes.keys;
     then == 0 && (now == 0 || !range.is_single())
 }
 
-/// Keeps the selected keys that are missing now, and of a deletion only its own. `state_flag` is the flag and its value
-/// that restore all keys of the earlier state.
+/// Plans to restore the selected keys that are missing now; with a `deletion`, only the keys that it deleted. `state_flag` is the
+/// flag and value that would restore the whole earlier state, for a warning.
 pub fn plan(
     selection: &Selection,
     mut differences: Vec<KeyDifference>,
@@ -149,7 +149,7 @@ pub fn plan(
         selection.ended_leases,
         Some(EndedLeases::Renew | EndedLeases::Permanent)
     );
-    // A key with a lease belongs to a running process, such as the holder of a lock.
+    // Skip leased keys, because they belong to a running process such as a lock holder.
     if deletion.is_some() && !selection.range.is_single() && !restores_leased {
         differences.retain(|key| key.old.as_ref().is_none_or(|old| old.lease == 0));
     }
@@ -165,7 +165,7 @@ pub fn plan(
     }
 }
 
-/// Without a deletion, the user has chosen a whole state.
+/// Whether `deletion` deleted the key. Always true without a deletion, because the user then chose a whole state.
 fn is_part_of(deletion: Option<&Deletion>, key: &[u8]) -> bool {
     deletion.is_none_or(|deletion| deletion.keys.contains(key))
 }

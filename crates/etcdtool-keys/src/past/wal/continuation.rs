@@ -1,4 +1,4 @@
-//! Whether a log continues a backup, and whether a replay has led to the data of its member.
+//! Checks whether a log continues a backup, and whether a replay matches the member's own data.
 
 use etcd_files::{Action, Backend, Damage, LogEntry, Request};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
@@ -9,13 +9,13 @@ use memchr::memmem;
 
 use super::WriteAheadLog;
 
-/// The place of a database in the history of its cluster.
+/// A database's position in its cluster's history.
 #[derive(Clone)]
 pub struct Position {
     pub revision: i64,
-    /// Index of the last entry that it has.
+    /// The index of the last applied entry.
     pub index: u64,
-    /// Version of the cluster; a new one has none.
+    /// The cluster version. A new cluster has none yet.
     pub version: Option<Minor>,
     pub(super) term: Option<u64>,
     members: Vec<u64>,
@@ -58,13 +58,13 @@ pub enum Comparison {
 struct Evidence {
     /// An entry after the backup adds or changes the log's member.
     has_joined: bool,
-    /// An entry adds or changes a member of the backup.
+    /// An entry adds or changes a member that the backup lists.
     has_common_member: bool,
-    /// An entry up to the backup can have made a revision.
+    /// An entry up to the backup's index may have created a revision.
     has_earlier_write: bool,
-    /// An entry up to the backup requests the backup's last put.
+    /// An entry up to the backup's index contains the backup's last put.
     has_last_put: bool,
-    /// The most revisions that can lie between the backup and the member's database.
+    /// The maximum possible number of revisions between the backup and the member's database.
     later_revisions: u64,
 }
 
@@ -115,19 +115,19 @@ impl WriteAheadLog {
         Ok(found)
     }
 
-    /// Why the backup has another history than the log. A backup has no cluster ID. A restore counts entries and terms from
-    /// 1 again, and can keep the member IDs.
+    /// Returns a reason why the backup and the log belong to different histories, if there is one. The evidence is indirect: a
+    /// backup has no cluster ID, and a restore restarts entries and terms at 1 and can keep the member IDs.
     fn contradiction(&self, backup: &Position, found: &Evidence) -> Option<String> {
         let (log, index, revision) = (&self.content, backup.index, backup.revision);
         let is_whole = log.start_index == 0;
-        // A whole log begins with entries that add the first members.
+        // A complete log starts by adding the initial members, so it must also share a member with the backup.
         let is_member = backup.members.contains(&log.member)
             || found.has_joined && (found.has_common_member || !is_whole);
         let terms = log.term_of(index).zip(backup.term);
         let grown = self.member.as_ref().filter(|it| it.index >= index);
         let grown = grown.map_or(0, |it| it.revision.saturating_sub(revision).max(0));
-        // After a restore, the last put is rightly missing if all requests since then have failed. Only the member's
-        // database can show that.
+        // After a restore, the log legitimately lacks the last put if every request since then failed. Only the member's database
+        // can show whether that happened.
         let needs_last_put = is_whole
             && backup.last_put.is_some()
             && (log.restore_index().is_none() || found.has_earlier_write && self.member.is_none());
@@ -164,7 +164,7 @@ impl WriteAheadLog {
             .hint("use another snapshot of the same cluster; a restore begins another cluster, whose write-ahead log continues only later snapshots")
     }
 
-    /// The indexes of the committed entries after `index` that can make a revision. None makes more than one.
+    /// The indexes of the committed entries after `index` that can create a revision. Each entry creates at most one.
     pub fn writing_entries(&self, index: u64) -> Result<Vec<u64>> {
         let mut indexes = Vec::new();
         self.each_entry(index, self.committed, |entry| {
@@ -174,7 +174,7 @@ impl WriteAheadLog {
         Ok(indexes)
     }
 
-    /// The entry at which a replay comes closest to the member's database; none without a database.
+    /// The entry at which a replay comes closest to the member's database. `None` without a database.
     pub fn member_index(&self) -> Option<u64> {
         let applied = self.member.as_ref().map_or(u64::MAX, |it| it.index);
         self.database.as_ref().map(|_| applied.min(self.committed))
@@ -189,7 +189,7 @@ impl WriteAheadLog {
         let compared = snapshot.inspect(Verify::PagesRead, |member: &Backend<'_>| {
             let replayed = Backend::parse(replayed)?;
             let (index, revision) = (replayed.applied_index()?, replayed.revision()?);
-            // Changes that only one side has reached are a difference if the other side has applied the same entries.
+            // If one side has more revisions without having applied more entries, the extra revisions count as a difference.
             let uneven = self.member.as_ref().filter(|it| {
                 index >= it.index && revision < it.revision
                     || index <= it.index && revision > it.revision
@@ -222,7 +222,7 @@ impl WriteAheadLog {
         }
     }
 
-    /// The error for [`Comparison::Differs`]. `can_end_before` is whether an earlier end of the replay can be verified.
+    /// The error for [`Comparison::Differs`]. `can_end_before` is true if a replay that stops earlier can still be verified.
     pub fn difference(&self, revision: i64, backup: &Position, can_end_before: bool) -> Error {
         if revision <= backup.revision {
             let reason = format!("revision {revision} has other changes in the snapshot");
@@ -242,7 +242,7 @@ impl WriteAheadLog {
     }
 }
 
-/// Whether the entry can make a revision.
+/// Whether the entry can create a revision.
 fn can_write(entry: LogEntry<'_>) -> bool {
     let action = Request::decode(entry.request).map(|it| it.action);
     matches!(

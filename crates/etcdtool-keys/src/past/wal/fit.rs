@@ -1,4 +1,4 @@
-//! Compares the keys of a backup with the entries of a log up to that backup.
+//! Compares a backup's keys with the log entries up to that backup.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,14 +12,15 @@ use etcdtool_client::base::{counted, printable};
 use super::WriteAheadLog;
 use super::continuation::Position;
 
-/// The evidence that a backup has the history of a log.
+/// How strong the evidence is that a backup and a log share a history, from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fit {
-    /// The entries lead to other revisions. That is no proof: `--force-new-cluster` can overwrite an applied entry.
+    /// The entries produce different revisions. This does not prove a mismatch, because `--force-new-cluster` can overwrite an
+    /// applied entry.
     OtherRevisions,
-    /// The entries have no value of the backup.
+    /// Nothing contradicts the backup, but no entry writes one of its values.
     Possible,
-    /// An entry has a value of the backup.
+    /// An entry writes a value that the backup has.
     CommonValue,
     /// The entries lead from a new cluster to the backup.
     Whole,
@@ -31,7 +32,7 @@ impl WriteAheadLog {
         self.content.start_index == 0 && self.content.restore_index().is_none()
     }
 
-    /// Applies the entries up to the backup's `index`. Fails if they lead to other keys.
+    /// Applies the entries up to the backup's `index` and rates the match. Fails if they produce different keys.
     pub(super) fn fit(&self, base: &Base, index: u64) -> Result<(Fit, Model)> {
         let apply = |mut model: Model, report: &mut Report<'_>| -> Result<Model> {
             self.each_entry(0, index, |entry| {
@@ -49,7 +50,7 @@ impl WriteAheadLog {
         }
         let unknown = Origin::unknown(false);
         let mut model = apply(Model::new(unknown.clone(), None), &mut |_, _| {})?;
-        // An alarm or users from before the log explain refused writes.
+        // Take alarms and authentication from the backup, because they may predate the log and explain refused writes.
         model.learn_settings(&base.alarms, base.has_auth, false);
         self.apply_later_alarms(&mut model, index)?;
         if *model.origin() != unknown {
@@ -58,7 +59,7 @@ impl WriteAheadLog {
         if model.matches(base) == Truth::No && base.check_complete().is_ok() {
             return Err(self.of_other_keys());
         }
-        // The backup's revision dates each write, and the beginning of the log.
+        // With the backup's revision known, a new pass can work out the revision of each write and of the log's start.
         model.learn_revision(base.revision);
         let mut puts = BTreeSet::new();
         model = apply(Model::new(model.origin().clone(), None), &mut |write, _| {
@@ -68,7 +69,8 @@ impl WriteAheadLog {
         })?;
         let fit = match model.matches(base) {
             Truth::No => Fit::OtherRevisions,
-            // Where the log has a put, another history may have deleted a key that the log never names.
+            // Check the revision of each put too, because another history may have used it to delete a key that the log never
+            // mentions.
             _ if !base.has_changes(puts).unwrap_or(false) => Fit::OtherRevisions,
             Truth::Unlikely => Fit::Possible,
             Truth::Likely | Truth::Yes => Fit::CommonValue,
@@ -76,7 +78,8 @@ impl WriteAheadLog {
         Ok((fit, model))
     }
 
-    /// etcd 3.4 records the index of its last write of a key, so a backup can lack an alarm that a later entry disarms.
+    /// Applies the alarm entries after `index`. etcd 3.4 records only the index of its last key write, so a backup may already
+    /// reflect a later entry that disarms an alarm.
     fn apply_later_alarms(&self, model: &mut Model, index: u64) -> Result<()> {
         self.each_entry(index, self.committed, |entry| {
             let request = Request::decode(entry.request).unwrap_or_default();
@@ -94,8 +97,8 @@ impl WriteAheadLog {
         self.of_other_cluster("the entries lead to other keys or revisions".to_owned())
     }
 
-    /// Why the keys that a replay's `result` has from the backup are not proven; none if the log or the member's database
-    /// confirms each one. Fails if the entries up to the backup lead to other keys.
+    /// Explains why the keys that a replay's `result` inherits from the backup are unconfirmed. `None` if the log or the member's
+    /// database confirms them all. Fails if the entries up to the backup produce different keys.
     pub fn missing_evidence(
         &self,
         (file, backup): (&Arc<MappedFile>, &Position),
@@ -136,9 +139,10 @@ impl WriteAheadLog {
         }))
     }
 
-    /// Removes each key whose revision a request expects, as Kubernetes does in each update and deletion.
+    /// Removes the keys whose revision is confirmed by a transaction's condition. Kubernetes sends one with every update and
+    /// deletion.
     fn remove_expected(&self, keys: &mut BTreeMap<Vec<u8>, i64>) -> Result<()> {
-        // After a restore, clients still expect revisions of the lost history.
+        // After a restore, clients still expect revisions from the lost history, so their conditions prove nothing.
         if keys.is_empty() || self.content.restore_index().is_some() {
             return Ok(());
         }

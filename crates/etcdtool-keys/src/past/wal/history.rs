@@ -1,4 +1,4 @@
-//! A log with the state at which it starts: a new cluster, a backup, or unknown keys.
+//! A log together with its starting state: a new cluster, a backup, or unknown keys.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use super::continuation::Position;
 use super::fit::Fit;
 use super::{LoggedWrite, WriteAheadLog};
 
-/// The requests of a log, and their results as far as they can be decided.
+/// A log's requests, and their results as far as those can be determined.
 pub struct LoggedHistory {
     log: WriteAheadLog,
     /// The state before the first entry.
@@ -24,17 +24,17 @@ pub struct LoggedHistory {
 
 struct Backup {
     base: Arc<Base>,
-    /// The index of its last entry, if the log continues it.
+    /// The index of the backup's last entry. `None` unless the log continues the backup.
     index: Option<u64>,
 }
 
-/// The member's database at an entry of the log.
+/// The revision of the member's database at a given log entry.
 struct Checkpoint {
     index: u64,
     revision: i64,
 }
 
-/// The settings in the member's database, and the entry of the log that is nearest to that database.
+/// The alarms and the authentication state in the member's database, with the index of the nearest log entry.
 struct Settings {
     index: u64,
     alarms: Vec<Alarm>,
@@ -43,7 +43,7 @@ struct Settings {
     is_later: bool,
 }
 
-/// The result of a first pass.
+/// What a preliminary pass over the log found.
 struct Survey {
     origin: Origin,
     /// Whether the entries can lead to the revision of the member's database.
@@ -51,10 +51,10 @@ struct Survey {
 }
 
 impl LoggedHistory {
-    /// Fails if the backup has another history than the log.
+    /// Determines the log's starting state. Fails if the backup belongs to a different history.
     pub fn open(log: WriteAheadLog, backup: Option<&Snapshot>) -> Result<Self> {
         let (checkpoint, settings) = log.member_state();
-        // After a restore, clients still expect revisions of the lost history.
+        // After a restore, clients still expect revisions from the lost history, so their conditions cannot be trusted.
         let mut trusts_clients = log.content.restore_index().is_none();
         let mut is_new = log.is_of_new_cluster();
         let backup = backup.map(|it| log.open_backup(it, checkpoint.as_ref()));
@@ -64,7 +64,7 @@ impl LoggedHistory {
             first: Model::of_new_cluster(true),
             backup,
         };
-        // Each further pass has one assumption less.
+        // Each retry drops one assumption that the previous pass disproved.
         loop {
             history.begin(is_new, Origin::unknown(trusts_clients));
             let survey = history.survey(checkpoint.as_ref(), settings.as_ref())?;
@@ -128,7 +128,7 @@ impl LoggedHistory {
         &self.log
     }
 
-    /// Whether there can be keys in the range that neither the log nor the backup has.
+    /// Whether the range may contain keys that are in neither the log nor the backup.
     pub fn may_lack(&self, range: &KeyRange) -> bool {
         let is_continued = self.backup.as_ref().is_some_and(|it| it.index.is_some());
         !is_continued && may_lack(self.first.keys(), range)
@@ -139,7 +139,7 @@ impl LoggedHistory {
         backup.map(|it| &it.base)
     }
 
-    /// The index of the backup that the log continues, if that is later than this one.
+    /// The backup's index, if the log continues the backup and that index is after `index`.
     pub(super) fn later_backup(&self, index: u64) -> Option<u64> {
         self.backup.as_ref()?.index.filter(|it| *it > index)
     }
@@ -149,13 +149,13 @@ impl LoggedHistory {
         self.backup.as_ref().map(|it| &*it.base)
     }
 
-    /// The backup from before the log, if there is one.
+    /// The backup, if the log does not continue it, so that its values may be outdated.
     pub(super) fn outdated_backup(&self) -> Option<&Base> {
         let backup = self.backup.as_ref().filter(|it| it.index.is_none());
         backup.map(|it| &*it.base)
     }
 
-    /// Calls `handle` with each write in the range up to index `until`, the oldest first. Returns the state after it.
+    /// Calls `handle` for each write in the range up to index `until`, oldest first. Returns the resulting state.
     pub fn each_write(
         &self,
         range: &KeyRange,
@@ -165,7 +165,8 @@ impl LoggedHistory {
         self.each_write_from(range, until, true, &mut handle)
     }
 
-    /// The same. Without `restarts`, a backup does not replace the state at its entry.
+    /// Like `each_write`, but if `restarts` is false, the state is not replaced with the backup when the backup's entry is
+    /// reached.
     pub(super) fn each_write_from(
         &self,
         range: &KeyRange,
@@ -254,12 +255,13 @@ impl LoggedHistory {
 }
 
 impl WriteAheadLog {
-    /// The revision needs an entry that the log has. The settings rarely change, so that the nearest entry serves.
+    /// Reads the revision and settings from the member's database. The revision is only usable if the log has that exact entry.
+    /// Settings rarely change, so the nearest entry is good enough for them.
     fn member_state(&self) -> (Option<Checkpoint>, Option<Settings>) {
         let first = self.content.start_index;
         let read = |member: &Backend<'_>| {
             let (index, revision) = (member.applied_index()?, member.revision()?);
-            // etcd 3.4 records only the index of its last write of a key.
+            // etcd 3.4 records only the index of its last key write, so the database may be further ahead than that index.
             let has_last_writes = || self.writing_entries(index).is_ok_and(|it| it.is_empty());
             let is_vague = self.member.as_ref().is_some_and(|it| it.term.is_none());
             let settings = Settings {
@@ -275,7 +277,7 @@ impl WriteAheadLog {
             database.read(Verify::PagesRead, read).ok()
         });
         let (current, settings) = current.unzip();
-        // A running member has gone on since the log was read.
+        // A running member may have moved past the log since it was read, so fall back to its earlier position.
         let earlier = self.member.as_ref().map(|member| Checkpoint {
             index: member.index,
             revision: member.revision,
@@ -332,7 +334,7 @@ impl WriteAheadLog {
         }
     }
 
-    /// Fails if the member's database has other changes than the backup. Returns whether it is readable.
+    /// Fails if the member's database and the backup have different changes. Returns whether the comparison was possible.
     fn compare_backup(&self, backup: &MappedFile) -> Result<bool> {
         let compare = |member: &Backend<'_>| Backend::parse(backup)?.first_difference(member);
         let compared = self.database.as_ref().and_then(|database| {
@@ -347,7 +349,7 @@ impl WriteAheadLog {
     }
 }
 
-/// Whether the range can have keys that neither a request nor the backup has named.
+/// Whether the range may contain keys that appear in neither a request nor the backup.
 pub(super) fn may_lack(keys: &Keys, range: &KeyRange) -> bool {
     keys.may_lack(range.key(), range.end().unwrap_or_default())
 }

@@ -1,4 +1,4 @@
-//! The write-ahead log of a member. It has requests, not their results, and a compaction does not change it.
+//! Reads a member's write-ahead log. The log holds requests rather than their results, and is not affected by compaction.
 
 pub mod continuation;
 mod fit;
@@ -20,10 +20,10 @@ use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
 
-/// A running etcd can append to a file or remove it while it is read. Damage is found at each attempt.
+/// How often to try reading the log. A running etcd can append to or remove a file mid-read; real damage shows up every time.
 const ATTEMPTS: usize = 3;
 
-/// The files of a member, as the user has named them.
+/// The paths to a member's files, as the user gave them.
 #[derive(Clone, Copy, Debug)]
 pub struct LogPaths<'a> {
     /// A data directory, or the directory of a log. With `wal_dir`: a data directory, or a database.
@@ -51,26 +51,26 @@ impl LogPaths<'_> {
     }
 }
 
-/// A log that is only read, so that its member may be running.
+/// A write-ahead log opened read-only, so its member may still be running.
 pub struct WriteAheadLog {
-    /// As the user has named it.
+    /// The path as the user gave it.
     path: PathBuf,
     /// The directory with the files of the log.
     directory: PathBuf,
     content: LogContent,
     /// The database of the member, if the user has named a data directory.
     database: Option<PathBuf>,
-    /// The place of that database before the log was read, if it is readable.
+    /// The database's position just before the log was read, if the database is readable.
     member: Option<Position>,
     /// Index of the last entry that is known to be committed.
     committed: u64,
-    /// Why entries after that one are lost.
+    /// The damage that makes the entries after `committed` unreadable, if any.
     damage: Option<String>,
     reporter: Reporter,
 }
 
 impl WriteAheadLog {
-    /// Verifies the log in a data directory, or in a directory of its own. `needed` is the first index that matters.
+    /// Opens and verifies the log in a data directory or a separate WAL directory. `needed` is the first index the caller needs.
     pub fn open(paths: LogPaths<'_>, needed: Option<u64>, reporter: &Reporter) -> Result<Self> {
         let read = || Self::read(paths, needed, reporter);
         let mut earlier = (1..ATTEMPTS).filter_map(|_| read().ok());
@@ -97,8 +97,8 @@ impl WriteAheadLog {
         let content = LogContent::read_intact(&directory, needed).map_err(|it| unreadable(&it))?;
         let damage = content.damage.as_ref().or(content.early_end.as_ref());
         let damage = damage.map(ToString::to_string);
-        // etcd records that an entry is committed only with the next one, so the database can be the only evidence. The
-        // database can also be later than the log, and have other entries with the same indexes.
+        // etcd records a commit only with the next entry, so the database may be the only proof that an entry was committed. But
+        // the database may also be newer than the log and have different entries at the same indexes, so check that first.
         let applied = member.as_ref().and_then(|member| {
             let index = member.index.min(content.last_index);
             let has_same_entries = match member.term {
@@ -133,7 +133,7 @@ impl WriteAheadLog {
         self.committed
     }
 
-    /// How far back the log reaches.
+    /// Describes the log's range of entries, for messages.
     pub fn describe(&self) -> String {
         let (first, last) = (self.first_index(), self.content.last_index);
         if first > last {
@@ -158,7 +158,7 @@ impl WriteAheadLog {
         }))
     }
 
-    /// The index of the last entry to use: the one that the user asks for, or else the last committed one.
+    /// The index of the last entry to use: `until` if given, otherwise the last committed entry.
     pub fn end(&self, until: Option<u64>) -> Result<u64> {
         let (committed, last) = (self.committed, self.content.last_index);
         if until.is_none_or(|until| until > committed) {
@@ -180,7 +180,7 @@ impl WriteAheadLog {
         Ok(until.unwrap_or(committed))
     }
 
-    /// The index of the last entry. In a quiet cluster, that one is not recorded as committed.
+    /// The index of the very last entry, committed or not. In an idle cluster, that entry is never recorded as committed.
     pub fn end_with_tail(&self) -> Result<u64> {
         self.check_intact()?;
         Ok(self.content.last_index)

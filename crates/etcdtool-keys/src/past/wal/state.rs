@@ -1,4 +1,4 @@
-//! The keys at an entry of a log, and the doubts about them.
+//! Reconstructs the keys at a log entry, and records what is uncertain about them.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt::Display;
@@ -15,27 +15,27 @@ use super::{Doubt, LoggedHistory, LoggedWrite};
 use crate::past::deletion::{self, Deleted, LastDeletion};
 use crate::{KeyFile, KeySource, Purpose};
 
-/// What a log leaves open about the keys at an entry.
+/// What the log cannot determine about the keys at an entry.
 #[derive(Default)]
 pub struct Doubts {
     pub undecided: BTreeMap<Vec<u8>, Undecided>,
-    /// Whether the range can have had further keys, which are older than the log.
+    /// Whether the range may have had more keys, which were last written before the log starts.
     pub may_lack: bool,
     /// The time to live of each known lease.
     pub ttls: HashMap<i64, i64>,
 }
 
-/// A key whose state the log does not decide.
+/// A key whose state cannot be determined from the log.
 #[derive(Clone)]
 pub struct Undecided {
-    /// The most likely one first.
+    /// The possible states, most likely first.
     pub candidates: Vec<Candidate>,
     /// The index and the value of the next write, if that is a put.
     pub later: Option<(u64, Arc<[u8]>)>,
     pub chosen: Chosen,
 }
 
-/// What a state has of an undecided key.
+/// Which value the reconstructed state uses for an undecided key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Chosen {
     /// The most likely value.
@@ -44,29 +44,29 @@ pub enum Chosen {
     Outdated,
     /// The value of the next write.
     Later,
-    /// Nothing, although the key probably existed.
+    /// No value, although the key probably existed.
     Lacking,
-    /// Nothing, since the key probably did not exist.
+    /// No value, because the key probably did not exist.
     Absent,
 }
 
-/// What a command knows about its keys.
+/// Command-specific knowledge about keys, used to refine the reconstructed state.
 pub trait KeyRules: Send + Sync {
-    /// The index for this key, which is not before that of the state; none if the doubts about the key do not matter.
+    /// The log index at which to read this key, never before the state's own index. `None` if doubts about the key do not matter.
     fn index(&self, key: &[u8]) -> Option<u64>;
 
     /// Revises the choice for an undecided key.
     fn choose(&self, key: &[u8], undecided: &Undecided) -> Chosen;
 }
 
-/// The revisions of entries, by index, and the indexes of those that may not have been applied.
+/// The revision that each entry created, by index, and the indexes of entries that may not have been applied.
 #[derive(Default)]
 pub struct Entries {
     pub revisions: HashMap<u64, i64>,
     pub undecided: BTreeSet<u64>,
 }
 
-/// A key that an entry after its index may have changed.
+/// A key's state at the requested index, saved before a later entry changes it.
 struct Frozen {
     candidates: Vec<Candidate>,
     later: Option<(u64, Arc<[u8]>)>,
@@ -88,7 +88,7 @@ impl LoggedHistory {
                 format!("the snapshot is not used: its entry {later} is after entry {index}");
             self.log().reporter.warn_always(&message);
         }
-        // The condition of a later write shows the state of its key, so that the whole log is applied.
+        // Apply the whole log, because a later write's condition can reveal the earlier state of its key.
         let (mut frozen, mut lacks_keys) = (HashMap::new(), None);
         let end = self.log().content.last_index;
         let model = self.each_write_from(range, end, later_backup.is_none(), &mut |write| {
@@ -135,7 +135,7 @@ impl LoggedHistory {
             };
             let is_decided = matches!(chosen, Chosen::Likely | Chosen::Absent)
                 && candidates.iter().all(|it| it.has_same_content(&likely));
-            // Each key can be older than the log, which `may_lack` covers.
+            // Any key might predate the log. `may_lack` already covers that, so do not report these keys one by one.
             let is_unseen = !likely.exists && candidates.iter().all(|it| it.value.is_none());
             let is_reported = !is_decided && !is_unseen && index_of(key).is_some();
             let mut undecided = Undecided {
@@ -166,8 +166,8 @@ impl LoggedHistory {
         Ok((self.source(database)?, doubts))
     }
 
-    /// The likely changes of a range up to index `until`, in a source whose revisions are indexes. A key of the backup has the
-    /// index 1, which no write has.
+    /// Returns the likely changes in a range up to index `until`, as a source that uses log indexes as revisions. Keys from the
+    /// backup get index 1, which no write uses.
     pub fn changes(&self, range: &KeyRange, until: u64) -> Result<(KeySource, Entries)> {
         let mut database = TemporaryDatabase::new().map_err(unwritable)?;
         if let Some(backup) = self.backup_keys() {
@@ -212,8 +212,8 @@ impl LoggedHistory {
         Ok((self.source(database)?, entries))
     }
 
-    /// The last deletion in a range up to index `until`. Its revisions are indexes. Also returns the index of the last
-    /// deletion that can have removed keys which the log does not name, and the indexes of those that etcd may have refused.
+    /// Finds the last deletion in a range up to index `until`, using log indexes as revisions. Also returns the index of the last
+    /// deletion that may have removed keys unknown to the log, and the indexes of deletions that etcd may have refused.
     pub fn last_deletion(
         &self,
         range: &KeyRange,
@@ -228,7 +228,7 @@ impl LoggedHistory {
             } else if !write.deletes_key() {
                 return Ok(());
             }
-            // The last entry of a quiet cluster is never recorded as committed.
+            // An idle cluster never records its last entry as committed, so that alone is no reason for doubt.
             let is_usual = write.doubt() == Some(Doubt::Uncommitted) && write.user.is_empty();
             if write.doubt().is_some() && !is_usual {
                 undecided.insert(write.index);

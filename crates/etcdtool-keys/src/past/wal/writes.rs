@@ -1,4 +1,4 @@
-//! A write of keys in a log.
+//! A key write as recorded in a write-ahead log.
 
 use etcd_files::model::{Change, Keys, Reason, Truth, Verdict};
 use schemars::JsonSchema;
@@ -8,16 +8,16 @@ use serde::Serialize;
 #[derive(Clone, Copy)]
 pub struct LoggedWrite<'a> {
     pub index: u64,
-    /// Empty for none.
+    /// The user who sent the request; empty if there was none.
     pub user: &'a [u8],
     pub key: &'a [u8],
     pub change: Change<'a>,
-    /// The selected keys that it changes if it is applied, as far as they are known.
+    /// The known keys in the selected range that this write changes if it is applied.
     pub keys: &'a [&'a [u8]],
     pub verdict: Verdict,
-    /// The revision that it has made, if that is known.
+    /// The revision that this write created, if known.
     pub revision: Option<i64>,
-    /// All keys before its entry.
+    /// The state of all keys before this write's entry.
     pub before: &'a Keys,
 }
 
@@ -82,9 +82,9 @@ impl<'a> LoggedWrite<'a> {
         })
     }
 
-    /// The outcome in words; none if the write was applied.
+    /// Describes a doubtful or failed outcome. `None` if the write was certainly applied.
     pub fn describe(&self) -> Option<String> {
-        let (doubt, obstacle) = match self.verdict.reason? {
+        let (doubt, blocker) = match self.verdict.reason? {
             Reason::Lease => ("if its lease existed", "no such lease"),
             Reason::Condition => ("if its condition held", "conflict"),
             Reason::Otherwise => ("if a condition failed", "no condition failed"),
@@ -94,12 +94,12 @@ impl<'a> LoggedWrite<'a> {
         };
         Some(match self.verdict.applied {
             Truth::Yes | Truth::Likely => doubt.to_owned(),
-            Truth::Unlikely => format!("probably not applied: {obstacle}"),
-            Truth::No => format!("not applied: {obstacle}"),
+            Truth::Unlikely => format!("probably not applied: {blocker}"),
+            Truth::No => format!("not applied: {blocker}"),
         })
     }
 
-    /// The value of a put, unless the key keeps its own.
+    /// The value of a put. `None` for deletions, and for puts that keep the existing value.
     pub fn value(&self) -> Option<&'a [u8]> {
         match self.change {
             Change::Put { value, .. } => value,

@@ -45,35 +45,35 @@ impl<R: Read> Json<R> {
     }
 
     fn event(&mut self) -> Result<Option<(Event, u64)>, ReaderError> {
-        let place = self.open.last().copied();
-        // has_next fails before the first value, and between a name and its value.
-        let can_end = self.has_begun && place != Some(NextPart::Value);
+        let next_part = self.open.last().copied();
+        // `has_next` fails before the first value and between a name and its value, so do not call it there.
+        let can_end = self.has_begun && next_part != Some(NextPart::Value);
         if can_end && !self.reader.has_next()? {
-            return self.end(place);
+            return self.end(next_part);
         }
         self.has_begun = true;
-        if place == Some(NextPart::Name) {
+        if next_part == Some(NextPart::Name) {
             let line = self.line();
             let name = self.reader.next_name_owned()?;
-            self.set_place(NextPart::Value);
+            self.set_next_part(NextPart::Value);
             return Ok(Some((Event::Name(name.into_bytes()), line)));
         }
         let kind = self.reader.peek()?;
         let line = self.line();
-        if place == Some(NextPart::Value) {
-            self.set_place(NextPart::Name);
+        if next_part == Some(NextPart::Value) {
+            self.set_next_part(NextPart::Name);
         }
         Ok(Some((self.value(kind)?, line)))
     }
 
-    fn set_place(&mut self, place: NextPart) {
+    fn set_next_part(&mut self, next_part: NextPart) {
         if let Some(last) = self.open.last_mut() {
-            *last = place;
+            *last = next_part;
         }
     }
 
-    fn end(&mut self, place: Option<NextPart>) -> Result<Option<(Event, u64)>, ReaderError> {
-        match place {
+    fn end(&mut self, next_part: Option<NextPart>) -> Result<Option<(Event, u64)>, ReaderError> {
+        match next_part {
             None => return Ok(None),
             Some(NextPart::Item) => self.reader.end_array()?,
             Some(_) => self.reader.end_object()?,
@@ -171,10 +171,10 @@ fn reason(kind: SyntaxErrorKind) -> &'static str {
     }
 }
 
-/// Whether a document that begins like this is JSON. YAML can have braces and brackets, too, but rarely has names in double
-/// quotes; TOML has tables in brackets.
+/// Whether a document that starts like this is JSON. YAML also uses braces and brackets but rarely double-quotes its names, and
+/// TOML uses brackets for tables.
 pub(in crate::records) fn is_json(start: &[u8]) -> bool {
-    // The JSON reader reports curly quotes as a mistake.
+    // Treat curly quotes as JSON too, so that the JSON reader can report them as a mistake.
     const QUOTES: [&str; 4] = ["\"", "\u{201c}", "\u{201d}", "\u{201e}"];
     let begins = |text: &[u8], words: &[&str]| {
         text.is_empty() || words.iter().any(|word| text.starts_with(word.as_bytes()))

@@ -70,7 +70,7 @@ pub(super) fn open_json_or_yaml<'r>(
 ) -> Result<Box<dyn Document + 'r>, RecordError> {
     let start = input.fill_buf();
     let is_json = is_json(start.map_err(|error| RecordError::unreadable(1, error))?);
-    // Reports text that is not UTF-8 with its line.
+    // Decode even UTF-8, so that invalid bytes are reported with their line.
     let input = Decoded::new(input, UTF_8);
     Ok(if is_json {
         Box::new(Json::new(input))

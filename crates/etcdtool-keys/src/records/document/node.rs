@@ -1,4 +1,4 @@
-//! A small JSON or YAML document in memory, with the line of each part. It may have secrets, so the types lack `Debug`.
+//! A small JSON or YAML document in memory, with line numbers. It may contain secrets, so the types do not implement `Debug`.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ pub struct Node {
 
 pub enum Content {
     Null,
-    /// A value as it is written, also a number or a boolean.
+    /// A scalar exactly as written, including numbers and booleans.
     Text(Vec<u8>),
     List(Vec<Node>),
     /// No name occurs twice.
@@ -24,12 +24,12 @@ pub enum Content {
 
 pub struct Field {
     pub name: Vec<u8>,
-    /// Has the line of the name.
+    /// The value. Its `line` is the line of the field's name.
     pub value: Node,
 }
 
 impl Node {
-    /// Reads the only document of a text. That of an empty text is null.
+    /// Parses a text that has a single document. An empty text gives a null node.
     pub fn parse(text: &str) -> Result<Self, RecordError> {
         let mut document = open_json_or_yaml(Box::new(text.as_bytes()))?;
         let content = Content::Null;

@@ -50,7 +50,7 @@ pub(in crate::records) fn open_toml(text: &[u8]) -> Result<Box<dyn Document>, Re
     let mut events = Events {
         text,
         events: Vec::new(),
-        place: 0,
+        offset: 0,
         line: 1,
     };
     events.table(document.as_table());
@@ -66,7 +66,7 @@ struct Events<'a> {
     text: &'a str,
     events: Vec<(Event, u64)>,
     /// The position of the last event, and its line.
-    place: usize,
+    offset: usize,
     line: u64,
 }
 
@@ -74,12 +74,12 @@ impl Events<'_> {
     fn add(&mut self, event: Event, span: Option<Range<usize>>) {
         if let Some(span) = span {
             let bytes = self.text.as_bytes();
-            if span.start < self.place {
-                (self.place, self.line) = (0, 1);
+            if span.start < self.offset {
+                (self.offset, self.line) = (0, 1);
             }
-            let between = bytes.get(self.place..span.start).unwrap_or_default();
+            let between = bytes.get(self.offset..span.start).unwrap_or_default();
             self.line += memchr_iter(b'\n', between).count() as u64;
-            self.place = span.start;
+            self.offset = span.start;
         }
         self.events.push((event, self.line));
     }
@@ -116,7 +116,7 @@ impl Events<'_> {
                 return self.add(Event::End, None);
             }
             Value::String(text) => (text.value().as_str(), false),
-            // Numbers and dates as they are written.
+            // Keep numbers and dates exactly as written.
             other => {
                 let written = other.span().and_then(|span| self.text.get(span));
                 (written.unwrap_or_default(), true)
@@ -132,7 +132,7 @@ pub(in crate::records) fn is_toml(sample: &Sample<'_>) -> bool {
     let first = sample.first_line();
     let is_like = first.starts_with(b"[") || memchr::memmem::find(first, b" = ").is_some();
     let text = String::from_utf8_lossy(sample.text);
-    // The table at the end of a sample may be cut off.
+    // The sample may end in the middle of a table, so leave out the last table.
     let end = if sample.is_whole() {
         None
     } else {

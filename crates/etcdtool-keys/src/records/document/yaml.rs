@@ -20,11 +20,11 @@ const CURLY: &[char] = &[
 
 pub(super) struct Yaml<R: BufRead> {
     parser: Parser<'static, BufferedInput<Chars<R>>>,
-    /// The error that ended the input. The parser takes characters only.
+    /// The I/O error that ended the input. Stored here, because the parser's character iterator cannot return errors.
     failure: Failure,
     /// The last line with a no-break space; 0 if there is none.
     no_break_space: Arc<AtomicU64>,
-    /// For each open map, whether a name comes next; none for lists.
+    /// For each open map, whether a name comes next; `None` for an open list.
     open: Vec<Option<bool>>,
 }
 
@@ -37,7 +37,7 @@ impl<R: BufRead> Yaml<R> {
         let chars = Chars {
             input,
             part: String::new(),
-            place: 0,
+            offset: 0,
             failure: Arc::clone(&failure),
             line: 1,
             no_break_space: Arc::clone(&no_break_space),
@@ -98,12 +98,12 @@ impl<R: BufRead + Send> Document for Yaml<R> {
     fn next(&mut self) -> Result<Option<(Event, u64)>, RecordError> {
         loop {
             let next = self.parser.next();
-            let place = match &next {
+            let position = match &next {
                 Some(Ok((_, span))) => span.start,
                 Some(Err(error)) => *error.marker(),
                 None => return Ok(None),
             };
-            let line = u64::try_from(place.line()).unwrap_or(u64::MAX);
+            let line = u64::try_from(position.line()).unwrap_or(u64::MAX);
             if let Some(error) = self.failure() {
                 return Err(RecordError::unreadable(line, error));
             }
@@ -158,7 +158,7 @@ fn bytes(text: &str, tag: Option<&Tag>) -> Result<Vec<u8>, String> {
 struct Chars<R> {
     input: R,
     part: String,
-    place: usize,
+    offset: usize,
     failure: Failure,
     /// The line of the next character.
     line: u64,
@@ -168,10 +168,10 @@ struct Chars<R> {
 impl<R: BufRead> Chars<R> {
     /// Reads the next part; false at the end.
     fn refill(&mut self) -> io::Result<bool> {
-        self.place = 0;
+        self.offset = 0;
         self.part.clear();
         let bytes = self.input.fill_buf()?;
-        // Decoded text is not split within a character.
+        // The decoder never splits a character, so each buffer is valid UTF-8.
         self.part.push_str(from_utf8(bytes).unwrap_or_default());
         let read = bytes.len();
         self.input.consume(read);
@@ -183,7 +183,7 @@ impl<R: BufRead> Iterator for Chars<R> {
     type Item = char;
 
     fn next(&mut self) -> Option<char> {
-        if self.place == self.part.len() {
+        if self.offset == self.part.len() {
             match self.refill() {
                 Ok(true) => {}
                 Ok(false) => return None,
@@ -193,8 +193,8 @@ impl<R: BufRead> Iterator for Chars<R> {
                 }
             }
         }
-        let next = self.part.get(self.place..)?.chars().next()?;
-        self.place += next.len_utf8();
+        let next = self.part.get(self.offset..)?.chars().next()?;
+        self.offset += next.len_utf8();
         match next {
             '\n' => self.line += 1,
             '\u{a0}' => self.no_break_space.store(self.line, Relaxed),

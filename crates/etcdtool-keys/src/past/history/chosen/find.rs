@@ -1,4 +1,4 @@
-//! Collects the facts for the choice of a history, and prints its warnings.
+//! Collects the facts needed to choose a history, and prints the resulting warnings.
 
 use etcdtool_backups::changes::Selection;
 use etcdtool_client::base::error::{Kind, Result};
@@ -43,12 +43,12 @@ impl ChosenHistory {
     }
 }
 
-/// A cluster without a majority counts as unreachable.
+/// Asks the live cluster for its ID and position. A cluster without a majority counts as unreachable.
 async fn ask(access: &Access<'_>) -> Result<Connected> {
     let current = Some(access.current_cluster().await?);
     match Position::ask(&access.connector.endless_connection()).await {
         Err(error) if error.kind() == Kind::Unreachable => Err(error),
-        // Some versions allow the status only for root.
+        // Some etcd versions allow only root to read the status, so the position is optional.
         position => Ok(Connected {
             current,
             position: position.ok(),

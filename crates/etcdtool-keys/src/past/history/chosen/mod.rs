@@ -1,5 +1,5 @@
-//! The history in a location that `history` and `kube log` show. A restored cluster reuses revisions, so they show one history at
-//! a time, and name the flags that select the others.
+//! Chooses which history in a backup location `history` and `kube log` show. A restored cluster reuses revision numbers, so these
+//! commands show one history at a time and print the flags that select the others.
 
 mod database;
 mod find;
@@ -17,35 +17,35 @@ use crate::past::backups::{AllBackups, CurrentCluster, OwnBackups};
 pub struct Start {
     /// A Unix time.
     pub at: Option<i64>,
-    /// The first revision, without a time; 0 for all.
+    /// The first revision to show if `at` is not set; 0 for all.
     pub revision: i64,
-    /// Whether the time also selects the history. Otherwise that is the present one.
+    /// Whether `at` also selects the history. If false, the current history is shown.
     pub selects: bool,
 }
 
 pub struct ChosenHistory {
-    /// Its timeline ends with this history.
+    /// The cluster's backups, with the timeline cut off at the end of this history.
     pub backups: OwnBackups,
     pub lineage: Lineage,
-    /// The way to the time of the start, if `lineage` has that time.
+    /// The route to the start time, if `lineage` covers that time.
     pub route: Option<Route>,
     /// Whether the connected cluster continues this history. Otherwise the backups alone are read.
     pub is_live: bool,
-    /// The backups up to this Unix second are of an earlier history.
+    /// Backups up to this Unix time belong to an earlier history.
     pub restored_after: Option<i64>,
-    /// The changes up to this revision were made before the start.
+    /// The last revision before the start.
     pub after: i64,
     at: Option<i64>,
-    /// Why the cluster's own changes are left out, unless the flags ask for that.
+    /// Why the live cluster's changes are left out. `None` if they are included, or if `--last-file` excluded them.
     why_alone: Option<String>,
 }
 
-/// The connected cluster's response. The cluster is not asked if the flags name the last file.
+/// What the live cluster reported. Empty with `--last-file`, because the cluster is not contacted then.
 #[derive(Default)]
 struct Connected {
     current: Option<CurrentCluster>,
     position: Option<Position>,
-    /// Why it is unreachable.
+    /// Why the cluster is unreachable.
     failure: Option<Error>,
 }
 
@@ -56,14 +56,14 @@ impl Connected {
     }
 }
 
-/// The end of a history that the cluster has left.
+/// The end of a history that the cluster no longer continues, for example after a restore.
 struct End {
     /// A Unix time.
     second: i64,
     last_file: Option<ChangeFile>,
 }
 
-/// The backups of the cluster to show, and whether a warning should name those of the others.
+/// Chooses the cluster whose backups are shown. Also returns whether to warn about other clusters' backups.
 fn choose_cluster(
     all: &AllBackups,
     start: Start,
@@ -82,7 +82,7 @@ fn choose_cluster(
     Ok((own, !is_obvious))
 }
 
-/// The end of the history that has this Unix time, which `route` leads to. None for the present history.
+/// Finds the end of the history that contains the Unix time `at`; `route` leads to that time. `None` for the current history.
 fn end_after(
     at: i64,
     own: &OwnBackups,
@@ -109,7 +109,7 @@ fn end_after(
 }
 
 impl ChosenHistory {
-    /// Chooses among the histories of one cluster. `file` is the ID of the last file of changes, if the flags name one.
+    /// Chooses among one cluster's histories. `file` is the change file ID from `--last-file`, if given.
     fn choose(
         mut own: OwnBackups,
         file: Option<u64>,
@@ -189,7 +189,7 @@ impl ChosenHistory {
         }
     }
 
-    /// The backups that the names show to be of this history, the oldest first.
+    /// The backups that belong to this history, judging by their names. Oldest first.
     pub fn own_times(&self) -> impl DoubleEndedIterator<Item = &KnownTime> {
         let timeline = &self.backups.timeline;
         timeline.times().iter().filter(move |it| {
@@ -198,13 +198,14 @@ impl ChosenHistory {
         })
     }
 
-    /// The last snapshot before the start. It has the previous values, so that earlier backups are not needed.
+    /// The last snapshot before the start. It supplies the previous values, so earlier backups need not be read.
     pub fn base(&self) -> Option<&KnownTime> {
         let mut snapshots = self.own_times().filter(|it| it.snapshot.is_some());
         snapshots.rfind(|it| it.revision <= self.after && it.name.is_until(self.at))
     }
 
-    /// Whether the files have each change from the start to the newest snapshot and to a revision. No snapshot adds one then.
+    /// Whether the change files cover everything from the start up to both the newest snapshot and `revision`. If so, snapshots
+    /// add no further changes.
     pub fn is_complete(&self, revision: i64) -> bool {
         let newest = self.own_times().next_back().map_or(0, |it| it.revision);
         (self.at.is_none() || self.route.is_some())

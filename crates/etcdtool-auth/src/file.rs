@@ -151,7 +151,7 @@ fn user(node: &Node, file: &Definitions) -> Result<User> {
             },
         };
         if user.password.replace(source).is_some() {
-            return Err(at(value, "the user has a second source of a password"));
+            return Err(at(value, "the user has more than one password source"));
         }
     }
     Ok(user)
@@ -164,7 +164,7 @@ fn known_role(node: &Node, file: &Definitions) -> Result<String> {
     }
     let advice = match nearest(name, file.roles.keys()) {
         Some(meant) => format!("did you mean '{}'?", printable(meant.as_bytes())),
-        None => "define it below 'roles' with all its permissions: if the role exists, it loses those that the file lacks".to_owned(),
+        None => "define it below 'roles' with all its permissions: an existing role loses any permission that is not in the file".to_owned(),
     };
     let name = printable(name.as_bytes());
     Err(at(node, &format!("unknown role '{name}': {advice}")))

@@ -262,9 +262,9 @@ impl Planner<'_> {
             "this command runs as that user"
         };
         let user = printable(user.as_bytes());
-        let message = format!("the file takes the role root from {user}, and {reason}");
+        let message = format!("the file revokes the root role from {user}, and {reason}");
         Err(Error::new(Kind::ConditionNotMet, message).hint(
-            "nothing was changed: give the user the role root in the file, or use --user root",
+            "nothing was changed: give the user the root role in the file, or use --user root",
         ))
     }
 }

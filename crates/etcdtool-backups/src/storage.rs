@@ -66,7 +66,11 @@ impl Storage {
             self.warn_if_mistyped(address);
             return Ok(None);
         };
-        let missing = || Error::usage(format!("{url}: this command uses no object stores"));
+        let missing = || {
+            Error::usage(format!(
+                "{url}: this command does not support object stores"
+            ))
+        };
         let stores = self.settings.stores.as_ref().ok_or_else(missing)?;
         if self.settings.checked_settings.set(()).is_ok()
             && let Some(warning) = settings_warning(url, stores)
@@ -84,7 +88,7 @@ impl Storage {
             && self.settings.mistyped_address.set(()).is_ok()
         {
             self.reporter.warn_always(&format!(
-                "the path is a local one: write {url} for an object store, or begin a local path with ./"
+                "this is a local path: write {url} for an object store, or begin a local path with ./"
             ));
         }
     }

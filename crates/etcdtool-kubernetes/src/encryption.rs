@@ -131,7 +131,7 @@ fn read_on_host(tunnel: &Tunnel, path: &str) -> Result<EncryptionKeys> {
             .block_on(tunnel.read_on_host(path, &[path]))
     };
     let content = std::thread::scope(|scope| scope.spawn(read).join());
-    let content = content.map_err(|_| Error::failed(format!("reading {path} has failed")))??;
+    let content = content.map_err(|_| Error::failed(format!("reading {path} failed")))??;
     parse(Path::new(path), &SavedFile::new(path, content))
 }
 

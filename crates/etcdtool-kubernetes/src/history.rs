@@ -25,7 +25,7 @@ pub fn add(history: &mut History, object: StoredObject) -> Result<()> {
     let content = object.content.map_err(|error| {
         Error::failed(format!("{name} could not be decoded"))
             .local_cause(error.to_string())
-            .hint("--encryption-config names the file with the API server's keys")
+            .hint("pass the file with the API server's keys to --encryption-config")
     })?;
     history.insert(object.revision, Some(content));
     Ok(())

@@ -51,7 +51,7 @@ impl Selection {
             };
             words.iter().map(split).collect()
         } else {
-            let message = "KIND/NAME cannot be mixed with other words";
+            let message = "KIND/NAME cannot be mixed with other arguments";
             return Err(Error::usage(message)
                 .hint("write KIND/NAME for each object, or one KIND and its names"));
         };

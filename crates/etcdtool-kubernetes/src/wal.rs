@@ -60,12 +60,12 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
     let Some([(index, time), later @ ..]) = later else {
         let message = match times.first() {
             Some((_, first)) => format!(
-                "the write-ahead log has no time before {}: its first one is {}",
+                "the write-ahead log has no timestamp before {}: the earliest is {}",
                 time::date_and_time(at),
                 time::date_and_time(*first)
             ),
             None => {
-                "the write-ahead log has no times: only the Lease objects of Kubernetes have them"
+                "the write-ahead log has no timestamps: only Kubernetes Lease objects contain them"
                     .to_owned()
             }
         };

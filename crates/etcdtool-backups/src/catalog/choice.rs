@@ -73,7 +73,7 @@ impl Catalog {
         let error = Error::usage(format!("there are backups of {} clusters", newest.len()));
         let error = newest.values().fold(error, |error, name| {
             let (cluster, time) = (name.cluster, name.timestamp());
-            let last = format!("the newest of {cluster:x} is of {time}");
+            let last = format!("the newest backup of {cluster:x} is from {time}");
             error.cause(Stage::Settings, None, last)
         });
         Err(error.hint("select one with --cluster-id; a cluster gets a new ID when it is restored"))

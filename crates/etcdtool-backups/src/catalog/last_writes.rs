@@ -18,14 +18,14 @@ const MIN_MATCHES: usize = 2;
 /// Short hashes of the last writes up to a revision.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 pub struct LastWrites {
-    /// That revision.
+    /// The last revision that is hashed.
     revision: i64,
-    /// Whether all hashes include the value. Beside an encrypted snapshot, many such hashes would confirm a guess of a value.
+    /// Whether all hashes include the value. False for an encrypted snapshot, since the hashes could confirm a guessed value.
     with_values: bool,
-    /// A word for each revision, from that one backwards, with two hex digits for each of its first writes; `--` for a write that
+    /// One word per revision, from `revision` backwards, with two hex digits for each of its first writes; `--` for a write that
     /// the snapshot lacks.
     short_hashes: String,
-    /// A bit for each revision, from that one backwards, whose first write has changed an existing key. Only the sample of a new
+    /// One bit per revision, from `revision` backwards, set if its first write changed an existing key. Only the sample of a new
     /// snapshot for an earlier backup has these bits.
     #[serde(skip)]
     updates: u64,

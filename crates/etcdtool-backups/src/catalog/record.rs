@@ -26,15 +26,15 @@ pub struct BackupRecord {
     pub time: String,
     /// Endpoint that sent the snapshot.
     pub endpoint: String,
-    /// Version of its etcd.
+    /// etcd version of that endpoint.
     pub etcd_version: String,
-    /// Revision of the snapshot. In files of earlier releases without `keys`, it can be higher.
+    /// Revision of the snapshot. It can be higher in files that earlier releases wrote without `keys`.
     pub revision: i64,
     /// Number of keys; null if the snapshot was piped, uploaded, compressed or encrypted.
     pub keys: Option<u64>,
     /// Size of the snapshot in bytes, before compression and encryption.
     pub size: u64,
-    /// SHA-256 in hex at the end of the snapshot, of the bytes before it.
+    /// The SHA-256 checksum at the end of the snapshot, in hex. It covers all preceding bytes.
     pub sha256: String,
     /// Whether `--pipe` passed the snapshot to a command, so that it is not in this directory.
     pub piped: bool,
@@ -44,19 +44,19 @@ pub struct BackupRecord {
     /// Number of the cluster's history: it grows by one with each restore that was noticed.
     #[serde(default)]
     pub history: u32,
-    /// True if `history` is from a comparison with the newest backup at that time, or there was none; absent otherwise.
+    /// True if `history` comes from a comparison with the previous backup, or if there was none; absent otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub compared: bool,
-    /// The raft log right before the snapshot, which shows a restore; null without a quorum. Earlier releases have not recorded it.
+    /// Raft position just before the snapshot, used to detect a restore; null without a quorum. Earlier releases omit it.
     #[serde(default)]
     pub(super) raft: Option<RaftPosition>,
-    /// Shows a restore that the revision and the raft log hide. Earlier releases have not recorded it.
+    /// Used to detect a restore that the revision and the raft position do not reveal. Earlier releases omit it.
     #[serde(default)]
     pub last_writes: Option<LastWrites>,
     /// The backup that this one continues; null for the first backup of a history, and in files of version 1.0.0.
     #[serde(default)]
     pub predecessor: Option<Predecessor>,
-    /// Time of the last check of all pages, in UTC. Earlier releases have not recorded it, and checked only snapshots with `keys`.
+    /// Time of the last check of all pages, in UTC. Earlier releases did not record it, and checked only snapshots with `keys`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checked: Option<String>,
     /// The damage that a check or a restore has found; absent without any.
@@ -75,7 +75,7 @@ struct StoredFile {
     size: u64,
     /// The last 32 bytes in hex.
     end: String,
-    /// SHA-256 in hex of the bytes before them, which shows damage without a private key.
+    /// SHA-256 in hex of all but the last 32 bytes, used to detect damage without a private key.
     sha256: String,
     /// The public keys for which it is encrypted; absent in files of earlier releases.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -85,11 +85,11 @@ struct StoredFile {
 /// The previous backup of the same history.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 pub struct Predecessor {
-    /// Its name.
+    /// Name of the previous backup.
     pub(crate) name: String,
     /// Revision of the first backup of this history. No other history has the writes after it.
     pub(crate) history_start: i64,
-    /// Whether there was evidence for one history: the same writes after `history_start`, or files between the two backups.
+    /// Whether both backups are proven to share a history, by equal writes after `history_start` or by files between them.
     pub(crate) is_confirmed: bool,
 }
 
@@ -100,7 +100,7 @@ pub struct RaftPosition {
     term: Option<u64>,
     /// A lower bound of the raft index minus the revision.
     min_surplus: Option<i64>,
-    /// An upper bound of the same.
+    /// An upper bound of the raft index minus the revision.
     max_surplus: Option<i64>,
 }
 

@@ -111,7 +111,7 @@ impl Backup {
                     format!("the store has lost {record} in a failed write: save a new backup");
                 reporter.warn_always(&warning);
             }
-            let message = format!("the result is not recorded, so retention ignores it: {error}");
+            let message = format!("cannot record the result, so retention ignores it: {error}");
             reporter.status(&message);
         }
     }

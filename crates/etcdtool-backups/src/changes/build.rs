@@ -34,7 +34,7 @@ impl Route {
         let base = match (self.read_base(damage, storage), &self.detour) {
             (Err(error), Some(detour)) if error.kind() == Kind::Unhealthy => {
                 reporter.warn_always(&format!(
-                    "{}; the keys are built from the snapshot before it, whose users and roles can be older",
+                    "{}; rebuilding the keys from the previous snapshot, whose users and roles may be older",
                     error.message()
                 ));
                 return detour.open(max_size, damage, storage);
@@ -147,7 +147,7 @@ impl Route {
                     folder.display()
                 ))
                 .local_cause(system_reason(&error))
-                .hint("the variable TMPDIR names another directory")
+                .hint("set TMPDIR to use another directory")
             }
         }
     }

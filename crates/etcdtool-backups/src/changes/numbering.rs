@@ -8,7 +8,7 @@ use super::{ChangeFile, ChangeListing, Changes};
 use crate::catalog::{Backup, BackupName, Catalog, LastWrites, Predecessor, number_histories_with};
 
 const QUESTION: &str = "was the cluster restored or started empty";
-const CONSEQUENCE: &str = "Earlier backups are kept as those of another cluster";
+const CONSEQUENCE: &str = "Earlier backups are kept as if they belonged to another cluster";
 
 /// The history to which a new backup belongs.
 #[derive(Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ impl Catalog {
                 Continuity::Yes | Continuity::Unknown => return None,
             };
             Some(format!(
-                "{evidence}: {QUESTION}, or has another one the same ID? {CONSEQUENCE}"
+                "{evidence}: {QUESTION}, or does another cluster have the same ID? {CONSEQUENCE}"
             ))
         });
         // A cluster that was restored from the last snapshot is not behind that snapshot, so compare it with the later changes

@@ -55,7 +55,7 @@ impl Changes {
             }
             storage
                 .reporter()
-                .status("files were removed meanwhile: checking the changes again");
+                .status("files were removed during the check: checking the changes again");
             (catalog, listing) = (later, names);
         }
     }
@@ -83,7 +83,7 @@ impl Changes {
                 .record_check(file, found.damaged.contains(&file.id))
         };
         if let Err(error) = changed.try_for_each(record) {
-            let message = format!("the result is not recorded, so the status ignores it: {error}");
+            let message = format!("cannot record the result, so the status ignores it: {error}");
             storage.reporter().warn_always(&message);
         }
         Ok(found.problems)
@@ -183,7 +183,7 @@ impl Changes {
         }
         storage
             .reporter()
-            .status(&format!("{base} with its changes gives {next}"));
+            .status(&format!("{base} with its changes matches {next}"));
         Ok(())
     }
 

@@ -105,7 +105,7 @@ impl<'a> ChosenBackup<'a> {
             && file.until / 1000 > name.time.as_second()
         {
             warnings.push(format!(
-                "the changes of the history before it continue after this backup, as if the restore was taken back: {}",
+                "the previous history's changes continue after this backup, as if the restore had been rolled back: {}",
                 file.choice()
             ));
         }
@@ -116,7 +116,7 @@ impl<'a> ChosenBackup<'a> {
                 .is_some_and(|version| version.starts_with("3.4."))
         {
             warnings.push(format!(
-                "the users and roles are those of {}: etcd 3.4 does not report their changes",
+                "the users and roles are as of {}: etcd 3.4 does not report changes to them",
                 base.name.timestamp()
             ));
         }

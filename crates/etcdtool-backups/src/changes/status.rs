@@ -17,7 +17,7 @@ const CLOCK_TOLERANCE: u64 = 5;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Doubt {
-    /// The follower has received the changes late, so the state can lack some.
+    /// The follower received the changes late, so some may be missing from the state.
     Outage,
     /// The follower's clock was set back, so the time has occurred twice.
     Clock,
@@ -55,7 +55,7 @@ impl Changes {
         let ahead = ahead.filter(|ahead| is_far_ahead || *ahead > CLOCK_TOLERANCE);
         let (ahead, problem) = (ahead.map(Duration::from_secs), self.problem());
         let unknown_age = ahead.map(go_duration).map(|ahead| {
-            format!("the time of the newest changes is {ahead} in the future, so their age is unknown: check the clocks")
+            format!("the newest changes are dated {ahead} in the future, so their age is unknown: check the clocks")
         });
         let stopped = "`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure";
         Some(ChangeStatus {

@@ -35,7 +35,7 @@ fn newest_snapshot(database: &Path) -> Option<PathBuf> {
 /// The error for a database that can't be copied, because etcd changes it meanwhile.
 pub fn in_use(path: &Path) -> Error {
     Error::failed(format!("etcd is running on {}", path.display())).hint(message!(
-        "use a copy that `{}` makes",
+        "make a copy with `{}`, and use that",
         Suggestion::on_cluster("snapshot save")
     ))
 }

@@ -192,7 +192,7 @@ impl Snapshot {
             path.display()
         );
         Err(Error::failed(message).hint(message!(
-            "read a copy that `{}` makes",
+            "make a copy with `{}`, and read that",
             Suggestion::on_cluster("snapshot save")
         )))
     }
@@ -214,7 +214,7 @@ pub fn check_complete(path: &Path, file: &MappedFile) -> Result<()> {
     file.check_complete().map_err(|error| {
         Error::failed(format!("reading {} failed", path.display()))
             .local_cause(system_reason(&error))
-            .hint("if the file is being copied or downloaded, wait for the end")
+            .hint("if the file is being copied or downloaded, wait until that has finished")
     })
 }
 

@@ -203,7 +203,7 @@ fn unpack(
         let message = format!("cannot write a temporary file to {}", folder.display());
         Error::failed(message)
             .local_cause(system_reason(&error))
-            .hint("the variable TMPDIR names another directory")
+            .hint("set TMPDIR to use another directory")
     };
     let mut file = tempfile::tempfile().map_err(unwritable)?;
     let mut buffer = vec![0; BUFFER];
@@ -245,7 +245,7 @@ fn wrong_key(path: &Path, identities: &Identities) -> Error {
     let reason = format!("no key in {} fits", identities.file().display());
     Error::usage(format!("{CANNOT_DECRYPT} {}", name_of(path)))
         .cause(Stage::Settings, None, reason)
-        .hint("--identity needs a private key for one of the public keys of --encrypt-to; its one file can have several keys")
+        .hint("--identity needs a private key for one of the public keys of --encrypt-to; the file can contain several keys")
 }
 
 /// The error of a decoder. Only errors in the data are damage.

@@ -97,7 +97,7 @@ pub(super) fn with_credentials(
     if !is_metadata_service_on(settings)? {
         return Err(Error::usage("there are no credentials for the object store").hint(
             message!(
-                "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or AWS_EC2_METADATA_DISABLED=false for the role of this machine; `{}` has the other ways",
+                "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or AWS_EC2_METADATA_DISABLED=false to use this machine's role; `{}` lists the other options",
                 Suggestion::local("help object-stores")
             ),
         ));

@@ -294,7 +294,7 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
     if settings.switch("AZURE_USE_MANAGED_IDENTITY")? != Some(true) {
         return Err(Error::usage("there are no credentials for the object store").hint(
             message!(
-                "set AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, or AZURE_USE_MANAGED_IDENTITY=true for the identity of this machine; `{}` has the other ways",
+                "set AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, or AZURE_USE_MANAGED_IDENTITY=true to use this machine's identity; `{}` lists the other options",
                 Suggestion::local("help object-stores")
             ),
         ));

@@ -122,7 +122,7 @@ impl Connections {
     fn not_connected(&self, origin: &str, error: SocketError) -> Failure {
         let (address, prefix) = (self.dialect.address_hint, self.dialect.prefix);
         let trust =
-            format!("{address}; {prefix}CA_BUNDLE names a file with the authorities to trust");
+            format!("{address}; set {prefix}CA_BUNDLE to a file with the CA certificates to trust");
         match error {
             SocketError::Address(error) => Failure::permanent(error),
             SocketError::Authorities(error) => Failure::permanent(error.hint(trust)),

@@ -130,7 +130,7 @@ pub(super) fn ignored(settings: &StoreSettings) -> Option<String> {
     variables.dedup();
     (!variables.is_empty()).then(|| {
         let variables = variables.join(" and ");
-        format!("the AWS profile {name} is ignored, because variables have credentials: set {variables}, too")
+        format!("the AWS profile {name} is ignored, because credentials are set in the environment: set {variables}, too")
     })
 }
 

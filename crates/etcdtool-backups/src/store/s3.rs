@@ -22,8 +22,7 @@ use super::http::{Http, no_retries};
 use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
 use super::{profile, xml};
 
-pub(super) const URL_HINT: &str =
-    "write s3://BUCKET/PATH; the variable AWS_ENDPOINT_URL names the server";
+pub(super) const URL_HINT: &str = "write s3://BUCKET/PATH; set the server in AWS_ENDPOINT_URL";
 
 const DIALECT: Dialect = Dialect {
     prefix: "AWS_",
@@ -280,7 +279,7 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
         "NoSuchBucket" => (Kind::Usage, "create the bucket, or check its name and AWS_ENDPOINT_URL".into()),
         "NoSuchKey" => (Kind::NotFound, message!("`{}` shows the backups below a path", list)),
         "NoSuchUpload" => (Kind::Failed, "the store has discarded the upload: try again".into()),
-        "RequestTimeTooSkewed" => (Kind::Refused, "set the clock of this machine".into()),
+        "RequestTimeTooSkewed" => (Kind::Refused, "correct this machine's clock".into()),
         _ if refusal.status.is_redirection() => (Kind::Failed, REGION.into()),
         _ if is_about_encryption && refusal.status == 403 => (Kind::Refused, method()),
         _ if is_about_encryption => (Kind::Failed, method()),

@@ -105,7 +105,7 @@ impl Upload {
                 Ok(Occupant::Own) => {}
                 Ok(Occupant::Foreign) if !self.may_replace => return Err(self.exists()),
                 Err(_) if error.kind() == Kind::Unreachable => {
-                    return Err(error.hint("the store may have completed the object all the same"));
+                    return Err(error.hint("the store may still have completed the upload"));
                 }
                 _ => return Err(error),
             }

@@ -23,13 +23,13 @@ pub enum Problem {
     Unreadable,
     /// The API server's configuration cannot decrypt the values, or does not accept plain ones.
     NoKey,
-    /// The definition of custom resources lacks the version in which they are stored.
+    /// Custom resources are stored in a version that their definition does not list.
     NoVersion,
     /// The service of a webhook or of an aggregated API has no endpoints.
     NoEndpoints,
     /// The address of an API server has no lease, so that it never expires.
     NoLease,
-    /// The object is too large for the write with which its deletion begins.
+    /// The object is too large to delete, because the write that starts its deletion would exceed the size limit.
     TooLarge,
     /// The object was deleted some time ago, and still exists.
     Terminating,
@@ -39,7 +39,7 @@ pub enum Problem {
     NoNamespace,
     /// The owner of the object no longer exists, so the garbage collector will delete it. This is only a warning.
     NoOwner,
-    /// Custom resources are stored in another version than the storage version of their definition.
+    /// Custom resources are stored in a version other than their definition's storage version.
     OldVersion,
     /// It is unknown whether the API server can read the objects.
     Unchecked,

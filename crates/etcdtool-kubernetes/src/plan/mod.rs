@@ -170,7 +170,7 @@ impl Plan {
         };
         let message = format!("nothing to restore: {name}: {reason}");
         Error::new(Kind::ConditionNotMet, message)
-            .hint("an object that is named is always restored")
+            .hint("to restore an object anyway, name it explicitly")
     }
 }
 

@@ -140,9 +140,10 @@ fn tls(values: &Values) -> Result<TlsSettings> {
     if cert.is_some() != key.is_some() {
         let (key, cert) = (key.unwrap_or_default(), cert.unwrap_or_default());
         return Err(
-            Error::usage("--cert and --key go together: one of them is missing").etcdctl_message(
-                format!("KeyFile and CertFile must both be present[key: {key}, cert: {cert}]"),
-            ),
+            Error::usage("--cert and --key must be used together: one of them is missing")
+                .etcdctl_message(format!(
+                    "KeyFile and CertFile must both be present[key: {key}, cert: {cert}]"
+                )),
         );
     }
     Ok(TlsSettings {

@@ -181,7 +181,7 @@ impl Context {
                 Password::Asked => self.ask_secret(
                     "Password: ",
                     &format!(
-                        "--password-file, --password-stdin or ETCDTOOL_PASSWORD give that of {name}"
+                        "set the password for {name} with --password-file, --password-stdin or ETCDTOOL_PASSWORD"
                     ),
                 )?,
                 Password::Command(command) => command.run()?,

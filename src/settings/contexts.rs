@@ -177,7 +177,7 @@ impl Contexts {
         }
         let confirmed = confirmed.escape_debug();
         let error = Error::usage(format!(
-            "--confirm-context {confirmed} names no context in use"
+            "--confirm-context {confirmed} does not match a context in use"
         ));
         Err(match &self.chosen {
             Some(chosen) => error.hint(format!("the context in use is {chosen}")),

@@ -109,7 +109,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("endpoints", Endpoints, "127.0.0.1:2379", ALL, "Endpoints of the cluster, separated by commas"),
         setting("via", Tunnel, "", OURS, "Connect through ssh://[USER@]HOST or kube://NAMESPACE/SERVICE\nIt runs your ssh or kubectl. kube:// needs no --endpoints, and kube://NAMESPACE/pod/NAME reaches one pod. Each form can end with :PORT."),
         setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records name the endpoints\nOn Windows, the DNS server must be given, too."),
-        setting("discovery-srv-name", Text("NAME"), "", ALL, "Suffix of the service name in the SRV records\nThe records are those of _etcd-client-NAME._tcp.DOMAIN."),
+        setting("discovery-srv-name", Text("NAME"), "", ALL, "Suffix of the service name in the SRV records\nThe lookup is for _etcd-client-NAME._tcp.DOMAIN."),
         setting("dns-server", Address, "", OURS, "DNS server for the SRV records, instead of the system's"),
         setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\n=false also checks that the certificates are for the domain."),
         setting("endpoint-map", EndpointMap, "", OURS, "Connect to REACHABLE instead of the advertised address ADVERTISED\nFor members whose advertised addresses cannot be reached from here."),
@@ -121,13 +121,13 @@ const SECTIONS: &[(&str, &[Setting])] = &[
     ]),
     ("TLS", &[
         setting("cacert", Path, "", ALL, "Trusted CA certificates (PEM file), instead of the system's\nIt can also be a server's self-signed certificate. Without the flag, SSL_CERT_FILE and SSL_CERT_DIR apply."),
-        setting("cert", Path, "", ALL, "Client certificate (PEM file)\nIntermediate certificates follow it in the file."),
+        setting("cert", Path, "", ALL, "Client certificate (PEM file)\nPut any intermediate certificates after it in the same file."),
         setting("key", Path, "", ALL, "Private key of the client certificate (PEM file)\nPKCS#1, PKCS#8 or SEC1; RSA with 2048, 3072 or 4096 bits, P-256, P-384, P-521 or Ed25519."),
         setting("key-passphrase", Secret("PASSPHRASE"), "", VARIABLE, "Passphrase of the key"),
         setting("key-passphrase-file", Path, "", OURS, "File whose first line is the passphrase of the key\nETCDTOOL_KEY_PASSPHRASE can hold the passphrase itself. Without either, the command prompts."),
         setting("key-passphrase-command", Command, "", FILE, "Program that prints the passphrase of the key"),
         setting("key-passphrase-command-timeout", Duration, "1m", FILE, "Timeout for the program that prints the passphrase"),
-        setting("tls-server-name", Text("NAME"), "", OURS, "Host name in the server certificate, if not that of the endpoint\nFor a Unix socket, the default is the file name up to a colon."),
+        setting("tls-server-name", Text("NAME"), "", OURS, "Host name to verify in the server certificate, if different\nFor a Unix socket, the default is the file name up to a colon."),
         setting("insecure-transport", Switch, "true", ALL, "Connect without TLS unless an endpoint or TLS flag asks for it"),
         setting("insecure-skip-tls-verify", Switch, "false", ALL, "Don't verify the server certificate (insecure)"),
     ]),
@@ -140,7 +140,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("password-command-timeout", Duration, "1m", FILE, "Timeout for the program that prints the password"),
         setting("auth-jwt-token", Secret("TOKEN"), "", NO_FILE, "JSON web token, instead of a user; visible in the process list"),
         setting("auth-jwt-token-file", Path, "", OURS, "File whose first line is a JSON web token"),
-        setting("token-cache", Switch, "false", OURS, "Reuse the token of a log-in for up to an hour\nThe tokens are in files that are encrypted with the password."),
+        setting("token-cache", Switch, "false", OURS, "Reuse the login token for up to an hour\nTokens are stored in files, encrypted with the password."),
         setting("protected", Switch, "false", FILE, "Prompt for the name of the context before each write"),
     ]),
     (BACKUPS, &[
@@ -336,12 +336,12 @@ impl Setting {
             return Err("it is empty".to_owned());
         }
         match self.kind {
-            Path if value.contains('\0') => Err("no file name contains a NUL byte".to_owned()),
+            Path if value.contains('\0') => Err("a file name cannot contain a NUL byte".to_owned()),
             Path if value.strip_prefix('~').is_some_and(|rest| !rest.starts_with(is_separator)) => {
-                Err("only ~/ is supported, not the home of another user".to_owned())
+                Err("only ~/ is supported, not another user's home directory".to_owned())
             }
             Text(_) if self.name == "user" && value.contains(':') => Err(
-                "the config file holds no passwords: write the name alone, and password-file or password-command beside it"
+                "passwords cannot be stored in the config file: give only the user name, and set password-file or password-command"
                     .to_owned(),
             ),
             Endpoints => match Endpoint::parse(value, false) {

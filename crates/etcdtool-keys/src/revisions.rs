@@ -75,7 +75,7 @@ impl FromStr for Revisions {
             let (first, last) = span.split_once('-').unwrap_or((span, span));
             match (first.parse(), last.parse()) {
                 (Ok(first @ 1..), Ok(last)) if first <= last => revisions.add_span(first, last),
-                _ => return Err("expected revisions from 1 on, such as 12-14,17"),
+                _ => return Err("expected revisions of 1 or higher, such as 12-14,17"),
             }
         }
         if revisions.is_full() {

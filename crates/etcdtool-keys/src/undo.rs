@@ -28,8 +28,9 @@ pub async fn find_undo(
     if last > current {
         let message = format!("revision {last} does not exist: the current one is {current}");
         let kind = expected.map_or(Kind::NotFound, |_| Kind::ConditionNotMet);
-        return Err(Error::new(kind, message)
-            .hint("is this the right cluster, and was it not restored since?"));
+        return Err(Error::new(kind, message).hint(
+            "check that this is the right cluster, and that it has not been restored since",
+        ));
     }
     let mut keys = WrittenKeys::new(revisions);
     while let Some(events) = history.next().await? {

@@ -101,9 +101,9 @@ pub(super) fn text_of(path: &Path) -> Result<Option<String>> {
             io::ErrorKind::NotFound | io::ErrorKind::NotADirectory => return Ok(None),
             io::ErrorKind::PermissionDenied => {
                 let hint = if cfg!(windows) {
-                    "name another file by --config".to_owned()
+                    "choose another file with --config".to_owned()
                 } else {
-                    format!("run `chmod u+r {shown}`, or name another file by --config")
+                    format!("run `chmod u+r {shown}`, or choose another file with --config")
                 };
                 return Err(unreadable("permission denied").hint(hint));
             }

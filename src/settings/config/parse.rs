@@ -167,15 +167,15 @@ fn mistake(line: usize, reason: impl Into<String>) -> Mistake {
 const INSTEAD: &[(&str, &str)] = &[
     (
         "password",
-        "the config file holds no passwords: name their source by password-file or password-command, or type them when asked",
+        "passwords cannot be stored in the config file: set password-file or password-command, or type the password when prompted",
     ),
     (
         "key-passphrase",
-        "the config file holds no passphrases: set key-passphrase-file or key-passphrase-command",
+        "passphrases cannot be stored in the config file: set key-passphrase-file or key-passphrase-command",
     ),
     (
         "auth-jwt-token",
-        "the config file holds no tokens: name the file of the token by auth-jwt-token-file",
+        "tokens cannot be stored in the config file: set auth-jwt-token-file",
     ),
     (
         "password-stdin",
@@ -231,12 +231,12 @@ fn in_toml(kind: Kind) -> &'static str {
         Kind::Bytes | Kind::Count => "a number, without quotes",
         Kind::Endpoints => r#"endpoints, as in ["a:2379", "b:2379"]"#,
         Kind::Command => {
-            r#"a program and its arguments, as in ["pass", "show", "etcd"]; no shell reads them"#
+            r#"a program and its arguments, as in ["pass", "show", "etcd"]; they are not run through a shell"#
         }
         Kind::EndpointMap => {
             r#"a table of addresses, as in { "10.0.0.1:2379" = "127.0.0.1:12379" }"#
         }
-        _ => "a text in quotes",
+        _ => "a quoted string",
     }
 }
 

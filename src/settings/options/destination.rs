@@ -18,7 +18,7 @@ pub struct DestinationOptions {
     /// Private key of that certificate (PEM file)
     #[arg(long, value_name = "FILE")]
     pub dest_key: Option<PathBuf>,
-    /// Trusted CA certificates (PEM file) [default: those of the system]
+    /// Trusted CA certificates (PEM file) [default: the system's]
     #[arg(long, value_name = "FILE")]
     pub dest_cacert: Option<PathBuf>,
     /// Connect without TLS unless a URL or a TLS flag asks for it [default: true]

@@ -13,7 +13,7 @@ use etcdtool_keys::KeyFilter;
 pub struct FilterOptions {
     /// Only keys that match GLOB, or with !GLOB the others
     ///
-    /// GLOB must match the whole key. * and ? match no /, and ** matches any characters; [a-f] and {tls,ssl} are choices.
+    /// GLOB must match the whole key. * and ? do not match /, but ** does; [a-f] and {tls,ssl} match one of the alternatives.
     #[arg(long = "match", value_name = "GLOB", value_parser = OsStringValueParser::new().try_map(Glob::parse))]
     glob: Option<Glob>,
     /// Only keys with a value that matches REGEX

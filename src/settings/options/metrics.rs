@@ -5,7 +5,7 @@ use etcdtool_client::base::error::Result;
 /// Where the members serve their metrics.
 #[derive(Args, Clone, Debug)]
 pub struct MetricsOptions {
-    /// Addresses of the metrics, if not the client URLs, separated by commas
+    /// Comma-separated metrics URLs, if different from the client URLs
     #[arg(long, value_name = "URL", value_delimiter = ',')]
     metrics_url: Vec<String>,
 }

@@ -15,7 +15,7 @@ pub enum OutputChoice {
     Plain,
     /// One JSON document
     Json,
-    /// One JSON object a line
+    /// One JSON object per line
     Jsonl,
     /// YAML
     Yaml,
@@ -32,7 +32,7 @@ pub enum OutputChoice {
 pub enum WriteOut {
     /// Lines of text
     Simple,
-    /// One field a line
+    /// One field per line
     Fields,
     /// The message as JSON
     Json,
@@ -47,7 +47,7 @@ pub enum WriteOut {
 pub enum ColorChoice {
     /// On a terminal
     Auto,
-    /// Also without one
+    /// Even without a terminal
     Always,
     /// Not at all
     Never,

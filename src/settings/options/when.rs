@@ -49,10 +49,10 @@ fn last_file(text: &str) -> std::result::Result<LastFile, String> {
 /// Selects one of the histories in `--backups`, which the command has, too.
 #[derive(Args, Clone, Debug)]
 pub struct HistoryOptions {
-    /// Use the backups of the cluster with this ID, as a hint names it
+    /// Read the backups of the cluster with this ID
     #[arg(long, value_name = "ID", value_parser = cluster_id, requires = "backups")]
     cluster_id: Option<u64>,
-    /// Use the history up to this file, as a hint names it
+    /// Read the history that ends with this file
     #[arg(long, value_name = "ID", value_parser = last_file, requires = "backups")]
     last_file: Option<LastFile>,
 }
@@ -109,8 +109,8 @@ impl WhenOptions {
 pub struct TimeOptions {
     /// Read the last state before TIME, in UTC by default
     ///
-    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For another zone than UTC, write
-    /// '14:02 local' or 14:02+01:00. A backup's name selects it.
+    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For a zone other than UTC, write
+    /// '14:02 local' or 14:02+01:00. A backup name selects that backup.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse, requires = "backups")]
     pub at: Option<TypedTime>,
     /// Directory or bucket with backups, for --at and --rev
@@ -151,7 +151,7 @@ pub struct LogOptions {
     wal_dir: Option<PathBuf>,
     /// Apply the write-ahead log to this earlier snapshot
     ///
-    /// Exit code 5 for a snapshot of another cluster; a restore begins another cluster.
+    /// Exits with code 5 if the snapshot is from another cluster. A restored cluster counts as another one.
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, requires = "wal")]
     base: Option<Address>,
 }
@@ -186,7 +186,7 @@ pub struct WalOptions {
     /// Take the values as of entry INDEX [default: before the last deletion]
     #[arg(long, value_name = "INDEX", requires = "wal", conflicts_with_all = ["rev", "at"])]
     until_index: Option<u64>,
-    /// Leave out each value that the write-ahead log does not decide
+    /// Skip keys whose value is uncertain in the write-ahead log
     #[arg(long, requires = "wal", conflicts_with_all = ["rev", "backups"])]
     pub certain: bool,
 }

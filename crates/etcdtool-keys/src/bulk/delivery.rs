@@ -90,7 +90,8 @@ impl Delivery {
                     continue;
                 }
                 Ok(_) if self.is_guarded => {
-                    let message = "writing keys has ended: a key that they depend on has changed";
+                    let message =
+                        "stopped writing keys: a key that the writes depend on has changed";
                     return Err(Error::new(Kind::ConditionNotMet, message));
                 }
                 Ok(_) => WriteResult::Unmet { may_be_written },

@@ -19,7 +19,7 @@ use crate::{PrefixRewrite, ScanOptions, SortedKeys};
 /// The number of keys by difference.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Differences {
-    /// Revision of the source: its keys are as of this revision.
+    /// Source revision at which the keys were compared.
     pub revision: i64,
     /// Number of keys that the destination lacks.
     pub new: u64,

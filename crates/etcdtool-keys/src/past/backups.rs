@@ -155,7 +155,7 @@ impl AllBackups {
     fn lacks(&self, object: &str) -> Error {
         let list = Suggestion::local("backup list").operand(self.location.to_string());
         Error::new(Kind::NotFound, format!("{} has no {object}", self.location))
-            .hint(message!("`{}` shows what it has", list))
+            .hint(message!("`{}` lists the available backups", list))
     }
 
     /// The cluster that the flags select, or the only one in the location. `None` if the choice depends on the connected cluster.
@@ -291,7 +291,7 @@ impl OwnBackups {
                 other.name.cluster
             )),
             _ => error.hint(format!(
-                "{} is the last snapshot before that time, of another history",
+                "{} is the last snapshot before that time, but belongs to another history",
                 shell_word(&last.to_string())
             )),
         }

@@ -295,7 +295,7 @@ impl<R: BufRead> Rows<R> {
 }
 
 fn misplaced_quote(line: u64) -> RecordError {
-    let reason = "a quote in this row is unclosed or misplaced: quotes go around a whole cell, and one inside is written twice";
+    let reason = "a quote in this row is unclosed or misplaced: quotes go around a whole cell, and a quote inside a cell must be doubled";
     RecordError::file(line, reason)
 }
 

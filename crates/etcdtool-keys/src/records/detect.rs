@@ -72,7 +72,7 @@ type Unsupported = (&'static str, &'static str);
 const DETECTORS: &[(Detector, Result<RecordFormat, Unsupported>)] = &[
     // The magic number of bbolt.
     (Content(|sample| sample.text.get(16..20) == Some(&[0xed, 0xda, 0x0c, 0xed])), Err(("an etcd snapshot",
-        "name the file, instead of standard input"))),
+        "pass the file name instead of using standard input"))),
     // The spreadsheet format from before 2007. Newer spreadsheets are zip archives.
     (Content(|sample| sample.text.starts_with(b"\xd0\xcf\x11\xe0")), Err(("a spreadsheet",
         "save the sheet as CSV, and import that"))),
@@ -109,7 +109,7 @@ const DETECTORS: &[(Detector, Result<RecordFormat, Unsupported>)] = &[
     (Content(|sample| sample.is_json()), Ok(RecordFormat::Tree)),
     (Content(document::is_toml), Ok(RecordFormat::Toml)),
     (Content(is_ini), Err(("an INI file",
-        "put its texts in quotes, which makes it TOML, and import it with --format toml"))),
+        "put its strings in quotes, which makes it TOML, and import it with --format toml"))),
     (Content(is_env), Ok(RecordFormat::Env)),
     (Content(|sample| is_properties(sample) && may_be_pairs(sample)), Err(("ambiguous: NAME=VALUE lines, or output of `etcdctl get` with = in a key",
         "--format properties reads NAME=VALUE lines, --format lines a line with the key and a line with the value"))),

@@ -61,10 +61,7 @@ impl<R: BufRead> Env<R> {
                 return Ok(());
             }
         }
-        Err(RecordError::file(
-            number,
-            "the quote that begins this value is not closed",
-        ))
+        Err(RecordError::file(number, "this value has no closing quote"))
     }
 }
 

@@ -62,7 +62,7 @@ impl Remedy {
             }
             Self::NameFormat => {
                 let help = Suggestion::local("import --help");
-                message!("name its format with --format; `{}` lists them", help)
+                message!("specify the format with --format; `{}` lists them", help)
             }
         }
     }

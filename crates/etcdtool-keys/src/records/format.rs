@@ -14,9 +14,9 @@ pub enum RecordFormat {
     Csv,
     /// Nested maps of a JSON or YAML document: their names, joined by slashes, are the keys
     Tree,
-    /// The same for TOML
+    /// Like tree, for a TOML document
     Toml,
-    /// NAME=VALUE lines with the quotes and comments of shells
+    /// NAME=VALUE lines with shell-style quotes and comments
     Env,
     /// Java properties
     Properties,

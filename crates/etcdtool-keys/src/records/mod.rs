@@ -147,7 +147,9 @@ impl<'r> Records<'r> {
             RecordFormat::EtcdV2 => Box::new(V2Keys::open(input, options.format.is_some())?),
             RecordFormat::EtcdctlFields => Box::new(Fields::new(input)),
             // Snapshot files never get here: they are read through `Feed::of_snapshot`.
-            RecordFormat::Snapshot => return Err(RecordError::file(1, "this is no snapshot file")),
+            RecordFormat::Snapshot => {
+                return Err(RecordError::file(1, "this is not a snapshot file"));
+            }
             RecordFormat::Tree | RecordFormat::Toml | RecordFormat::EtcdctlGet => {
                 let text = tree::read_text(input)?;
                 let open = || -> Result<Box<dyn Reader>, RecordError> {

@@ -107,7 +107,7 @@ impl Tree {
             Event::List if self.lists == Lists::Json && !self.levels.is_empty() => {
                 list_to_json(&mut *self.document, line).map(Some)
             }
-            _ if self.levels.len() == MAX_DEPTH => invalid("maps and lists are nested too deep"),
+            _ if self.levels.len() == MAX_DEPTH => invalid("maps and lists are nested too deeply"),
             event => {
                 self.levels.push(Level {
                     length: self.path.len(),
@@ -140,7 +140,7 @@ impl Reader for Tree {
             }
             if let Some(first) = self.lines.insert(self.hasher.hash_one(&self.path), line) {
                 let key = String::from_utf8_lossy(&self.path);
-                let reason = format!("the key {key:?} is on line {first} already");
+                let reason = format!("duplicate key {key:?} (first seen on line {first})");
                 return Err(RecordError::file(line, reason));
             }
             return Ok(Some(Record {
@@ -182,7 +182,7 @@ fn list_to_json(document: &mut dyn Document, line: u64) -> Result<Vec<u8>, Recor
     let mut ends = vec![b']'];
     while let Some(&end) = ends.last() {
         let Some((event, line)) = document.next()? else {
-            return Err(RecordError::file(line, "the list does not end"));
+            return Err(RecordError::file(line, "the list is not closed"));
         };
         let invalid = |reason| RecordError::file(line, reason);
         let is_first = matches!(text.last(), Some(b'[' | b'{' | b':'));

@@ -12,7 +12,7 @@ use super::{ReadOptions, RecordFormat, Records, yaml_scalar};
 const INDENT: &str = "  ";
 /// The maximum nesting depth. Deeper levels are kept together in a single name.
 const MAX_DEPTH: usize = 32;
-const HINT: &str = "an export as JSON lines, such as keys.jsonl, holds any keys";
+const HINT: &str = "export as JSON lines instead, such as keys.jsonl, which can hold any key";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TreeSyntax {

@@ -330,7 +330,7 @@ impl Reader {
         Error::failed("reading keys failed half-way")
             .cause(Stage::ServerRefusal, error.endpoint.clone(), cause)
             .with_server_error(ServerError::Compacted)
-            .hint("let the servers keep more of their history")
+            .hint("configure the servers to keep more history")
             .etcdctl_message(Error::from(error).etcdctl_text())
     }
 }

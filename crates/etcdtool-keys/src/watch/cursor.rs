@@ -99,9 +99,12 @@ impl CursorFile {
         Draft::beside(path)?;
         let file = Locked::take(path).map_err(|failure| match failure.error {
             Some(error) => unusable(&failure.lock, &error.to_string()),
-            None => Error::new(Kind::ConditionNotMet, "another process uses this cursor")
-                .local_cause(format!("{} is locked", failure.lock.display()))
-                .hint("each watch needs a cursor file of its own"),
+            None => Error::new(
+                Kind::ConditionNotMet,
+                "another process is using this cursor",
+            )
+            .local_cause(format!("{} is locked", failure.lock.display()))
+            .hint("each watch needs its own cursor file"),
         })?;
         let bytes = file
             .read()
@@ -127,7 +130,7 @@ impl CursorFile {
             let path = self.file.path().display();
             Error::failed(format!("cannot save the cursor {path}"))
                 .because(&error)
-                .hint("it has the previous position: the next watch repeats the events since then")
+                .hint("the file still has the previous position: the next watch repeats the events since then")
         })
     }
 
@@ -158,7 +161,10 @@ impl CursorFile {
         let path = self.file.path();
         if position.cluster_id != format!("{:x}", now.cluster) {
             let of = &position.cluster_id;
-            let reason = format!("it is of cluster {of}, and this is {:x}", now.cluster);
+            let reason = format!(
+                "it belongs to cluster {of}, but this is cluster {:x}",
+                now.cluster
+            );
             return Err(unusable(path, &reason));
         }
         let reason = match now.continues(&position.position()) {

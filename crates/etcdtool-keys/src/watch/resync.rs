@@ -26,7 +26,7 @@ pub struct Missing {
 pub struct Gap {
     /// First missing revision.
     pub from_revision: i64,
-    /// Last missing revision, which the synthetic events are as of.
+    /// Last missing revision. The synthetic events show the state at this revision.
     pub to_revision: i64,
     /// Oldest revision that the cluster still has; 0 if it is not known.
     pub compact_revision: i64,

@@ -23,8 +23,9 @@ pub fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> 
     if pruned.is_empty() {
         let error =
             Error::usage("--prune needs a prefix: it would delete all other keys in the store");
-        return Err(error
-            .hint("name it with --prefix, or with --add-prefix if the keys of the file lack it"));
+        return Err(error.hint(
+            "set it with --prefix, or with --add-prefix if the keys in the file do not have it",
+        ));
     }
     Ok(pruned)
 }

@@ -18,11 +18,11 @@ impl CheckpointFile {
         let locked = Locked::take(path).map_err(|not| match not.error {
             Some(error) => unusable(path, format!("{}: {error}", not.lock.display())),
             None => {
-                let message = "another process uses this checkpoint";
+                let message = "another process is using this checkpoint";
                 let cause = format!("{} is locked", not.lock.display());
                 Error::new(Kind::ConditionNotMet, message)
                     .local_cause(cause)
-                    .hint("each mirror needs a checkpoint file of its own")
+                    .hint("each mirror needs its own checkpoint file")
             }
         })?;
         let file = Self(locked);
@@ -38,7 +38,7 @@ impl CheckpointFile {
         };
         let data = CheckpointData::parse(&bytes).and_then(|data| match data.destination {
             Some(_) => Ok(data),
-            None => Err("it names no destination".to_owned()),
+            None => Err("the destination is missing".to_owned()),
         });
         let not_checkpoint = |reason| self.unusable(format!("it is not a checkpoint: {reason}"));
         data.map(Some).map_err(not_checkpoint)

@@ -157,7 +157,7 @@ impl<'a> Following<'a> {
             }
             Committed::TooLarge => {
                 return Err(Error::failed("a change is too large for the destination")
-                    .hint("increase --max-request-bytes of its servers"));
+                    .hint("increase --max-request-bytes on the destination's servers"));
             }
             Committed::TakenOver => return Err(self.checkpoint.taken_over()),
         }

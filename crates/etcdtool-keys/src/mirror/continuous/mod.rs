@@ -199,7 +199,7 @@ impl ContinuousMirror {
         let reverse = source.reverse_mirror(destination, &self.options.rewrite);
         if let Some(OtherMirror { key, description }) = reverse.await? {
             self.reporter.warn(&message!(
-                "the source has been the destination of a mirror, {description}: is this the right direction? If that one is still running, both repeat each change without end. If it is not, remove its checkpoint at the source: `{}`",
+                "the source has been the destination of a mirror, {description}: is this the right direction? If that mirror is still running, the two will copy each change back and forth forever. If it is not, remove its checkpoint at the source: `{}`",
                 Suggestion::on_cluster("del").operand(key)
             ));
         }
@@ -385,7 +385,8 @@ impl ContinuousMirror {
         let differences = match compared {
             Ok(None) => return Ok(None),
             Ok(Some(differences)) if differences.unmet > 0 => {
-                let message = "comparing again: keys at the destination have changed meanwhile";
+                let message =
+                    "comparing again: keys at the destination changed during the comparison";
                 self.reporter.detail(message);
                 return Ok(None);
             }

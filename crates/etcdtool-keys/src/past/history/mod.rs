@@ -291,7 +291,7 @@ impl History {
         let reason = no_response_within(limit);
         Error::new(Kind::Unreachable, message)
             .cause(Stage::Timeout, self.watcher.endpoint(), reason)
-            .hint("begin at a later --rev, or increase --command-timeout")
+            .hint("start at a later --rev, or increase --command-timeout")
     }
 }
 

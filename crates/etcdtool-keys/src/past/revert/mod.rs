@@ -100,7 +100,7 @@ impl Search {
             // Later writes repeated the value, so it is unclear whether the user wants the creation undone. Refuse to delete the
             // key.
             Ok(None) => {
-                let error = refusal("the key has had this value since its creation");
+                let error = refusal("the key has had this value since it was created");
                 let del = Suggestion::on_cluster("del");
                 return Err(error.hint(message!("`{}` deletes it", del)));
             }
@@ -146,7 +146,8 @@ pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
 pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChange>) -> Result<()> {
     // An empty earlier state probably means a wrong revision or prefix, so refuse to delete the whole store.
     if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
-        let error = Error::usage("no key existed then: this would delete every key in the store");
+        let error =
+            Error::usage("no keys existed at that point: this would delete every key in the store");
         let del = Suggestion::on_cluster("del")
             .arg("")
             .words("--prefix --all");

@@ -44,7 +44,7 @@ fn last_change_skips_repeated_writes() {
 fn key_that_never_changed_is_not_deleted() {
     for states in [&["a", "a"][..], &["b", "-", "a", "a", "a"]] {
         let found = search(states, 0);
-        assert_fails(found, Kind::ConditionNotMet, "since its creation");
+        assert_fails(found, Kind::ConditionNotMet, "since it was created");
     }
 }
 

@@ -18,7 +18,7 @@ pub const LOG: Terms = Terms {
     step: "entry",
     steps: "entries",
     flag: "--until-index",
-    elsewhere: "it has only the keys that were written since its first entry; --base FILE adds those of a snapshot",
+    elsewhere: "the log only has keys written since its first entry; --base FILE adds the keys from a snapshot",
 };
 
 /// The warning if the deletion includes one of the entries that etcd may have refused.
@@ -167,7 +167,7 @@ fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> V
     }
     if !undecided.is_empty() {
         notices.push(Notice::Status(
-            "-o json lists the candidates of these keys; --base FILE decides more with a snapshot, and --certain restores only decided keys".to_owned(),
+            "-o json lists the candidates of these keys; --base FILE uses a snapshot to resolve more of them, and --certain restores only keys whose value is certain".to_owned(),
         ));
     }
     notices

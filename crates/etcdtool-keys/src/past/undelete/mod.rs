@@ -68,7 +68,7 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
         ),
         LastDeletion::Compacted(first) => (
             Kind::ConditionNotMet,
-            "nothing was restored: the beginning of the last deletion is compacted".to_owned(),
+            "nothing was restored: the start of the last deletion was compacted".to_owned(),
             format!(
                 "--from FILE restores all keys from a snapshot, and --rev {} the remaining ones",
                 first - 1
@@ -81,7 +81,7 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
                 printable(range.key())
             ),
             format!(
-                "most of them have expired; {flag} {} restores those of that {step}",
+                "most of them have expired; {flag} {} restores the keys deleted in that {step}",
                 revision - 1
             ),
         ),
@@ -105,7 +105,7 @@ fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {
     if let Some((first, last)) = deletion.previous {
         let before = first - 1;
         message +=
-            &format!("; the one before is {step} {last}: {flag} {before} also restores that");
+            &format!("; the previous one is {step} {last}: {flag} {before} also restores that");
     }
     Notice::Status(message)
 }

@@ -132,7 +132,7 @@ fn only_a_clear_deletion_is_accepted() {
     let cases = [
         (LastDeletion::Unclear { earliest, last }, ConditionNotMet, "--rev 9 restores its keys; if it is revision 12 alone, --rev 11 does"),
         (LastDeletion::Compacted(10), ConditionNotMet, "--rev 9 the remaining ones"),
-        (LastDeletion::OnlyWithLease(10), NotFound, "--rev 9 restores those of that revision"),
+        (LastDeletion::OnlyWithLease(10), NotFound, "--rev 9 restores the keys deleted in that revision"),
         (LastDeletion::None, NotFound, "the history has no deletion of keys with the prefix 'a/'"),
     ];
     for (found, kind, text) in cases {
@@ -142,7 +142,7 @@ fn only_a_clear_deletion_is_accepted() {
         previous: Some((5, 7)),
         ..deletion("a/1")
     });
-    let status = "last deletion: entries 10 to 12; the one before is entry 7: --until-index 4 also restores that";
+    let status = "last deletion: entries 10 to 12; the previous one is entry 7: --until-index 4 also restores that";
     let (_, notice) = accept(found, &range, &LOG).unwrap();
     assert_eq!(notice, Notice::Status(status.into()));
 }

@@ -161,7 +161,7 @@ impl WriteAheadLog {
 
     pub(super) fn of_other_cluster(&self, reason: String) -> Error {
         self.does_not_continue(reason)
-            .hint("use another snapshot of the same cluster; a restore begins another cluster, whose write-ahead log continues only later snapshots")
+            .hint("use another snapshot of the same cluster; a restore starts a new cluster, whose write-ahead log only continues snapshots taken after the restore")
     }
 
     /// The indexes of the committed entries after `index` that can create a revision. Each entry creates at most one.
@@ -231,7 +231,7 @@ impl WriteAheadLog {
         let database = self.database.as_ref().unwrap_or(&self.path).display();
         let message = format!("the replay differs from {database} in revision {revision}");
         let remedy = if can_end_before {
-            format!("--until-rev {} ends before that", revision - 1)
+            format!("--until-rev {} stops before that revision", revision - 1)
         } else {
             "use another snapshot, and the cluster's version of etcd".to_owned()
         };

@@ -41,10 +41,10 @@ impl LogPaths<'_> {
                 Ok((wal_dir.to_owned(), Some(database_path(path))))
             }
             Some(_) => Err(Error::usage(format!(
-                "--wal-dir needs a data directory, and {} is none",
+                "--wal-dir needs a data directory, and {} is not one",
                 path.display()
             ))
-            .hint("without the data directory, name the directory of the write-ahead log in its place")),
+            .hint("if you have no data directory, pass the write-ahead log's directory instead")),
             None if is_data_dir => Ok((path.join("member/wal"), Some(database_path(path)))),
             None => Ok((path.to_owned(), None)),
         }
@@ -213,11 +213,11 @@ fn unreadable(error: &FileError) -> Error {
     let reason = match &error.error {
         etcd_files::Error::Io(cause) if cause.kind() == ErrorKind::NotFound => {
             return Error::usage(format!("there is no log in {path}"))
-                .hint("name the data directory of a member; if etcd runs with --wal-dir, use that flag here, too");
+                .hint("pass a member's data directory; if etcd runs with --wal-dir, use that flag here too");
         }
         etcd_files::Error::Io(cause) if cause.kind() == ErrorKind::NotADirectory => {
             return Error::usage(format!("there is no log in {path}: it is a file"))
-                .hint("name the data directory of a member; unpack an archive first");
+                .hint("pass a member's data directory; if this is an archive, unpack it first");
         }
         etcd_files::Error::Io(cause) => system_reason(cause),
         etcd_files::Error::Damage(damage) => damage.to_string(),

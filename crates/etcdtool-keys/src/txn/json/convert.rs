@@ -88,10 +88,10 @@ impl TryFrom<PutInput> for PutRequest {
     fn try_from(input: PutInput) -> Result<Self, String> {
         let value = bytes("value", input.value, input.value_base64)?;
         if input.ignore_value && value.is_some() {
-            return Err("value and ignore_value exclude each other".to_owned());
+            return Err("value and ignore_value cannot be used together".to_owned());
         }
         if input.ignore_lease && input.lease.is_some() {
-            return Err("lease and ignore_lease exclude each other".to_owned());
+            return Err("lease and ignore_lease cannot be used together".to_owned());
         }
         Ok(Self {
             key: key(input.key, input.key_base64)?,
@@ -152,7 +152,7 @@ fn range(
         (true, false, None) => Ok(KeyRange::prefix(key)),
         (false, true, None) => Ok(KeyRange::from_key(key)),
         (false, false, Some(end)) => Ok(KeyRange::between(key, end)),
-        _ => Err("prefix, from_key and range_end exclude each other".to_owned()),
+        _ => Err("prefix, from_key and range_end cannot be used together".to_owned()),
     }
 }
 
@@ -188,7 +188,9 @@ fn bytes(
     base64: Option<String>,
 ) -> Result<Option<Vec<u8>>, String> {
     match (text, base64) {
-        (Some(_), Some(_)) => Err(format!("{field} and {field}_base64 exclude each other")),
+        (Some(_), Some(_)) => Err(format!(
+            "{field} and {field}_base64 cannot be used together"
+        )),
         (Some(text), None) => Ok(Some(text.into_bytes())),
         (None, Some(base64)) => STANDARD
             .decode(base64)

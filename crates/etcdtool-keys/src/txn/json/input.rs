@@ -23,7 +23,7 @@ pub(super) struct CompareInput {
 
 /// Text or a number.
 #[derive(Deserialize, JsonSchema)]
-#[serde(untagged, expecting = "expected text or a whole number of 64 bits")]
+#[serde(untagged, expecting = "expected text or a 64-bit integer")]
 pub(super) enum Scalar {
     Integer(i64),
     Text(String),
@@ -113,7 +113,7 @@ pub(super) struct GetInput {
     pub(super) sort_by: SortByInput,
     /// The sort order.
     pub(super) order: Option<OrderInput>,
-    /// Accept a response of a member that may lag behind.
+    /// Accept a response from a member that may lag behind.
     pub(super) serializable: bool,
     /// Return no values.
     pub(super) keys_only: bool,

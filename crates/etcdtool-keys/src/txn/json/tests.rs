@@ -102,7 +102,7 @@ const ERRORS: &str = r#"
 {"success":[{"put":{"key":"a"}}]} => missing field `value`
 {"success":[{"put":{"key":"a","value":"","ignore_value":true}}]} => value and ignore_value
 {"success":[{"put":{"key":"a","value":"","lease":"1","ignore_lease":true}}]} => lease and ignore_lease
-{"success":[{"get":{"key":"a","key_base64":""}}]} => key and key_base64 exclude
+{"success":[{"get":{"key":"a","key_base64":""}}]} => key and key_base64 cannot be used together
 {"success":[{"get":{"key_base64":"?"}}]} => key_base64: 
 {"success":[{"delete":{"key":"a","prefix":true,"range_end":"z"}}]} => prefix, from_key and
 "#;

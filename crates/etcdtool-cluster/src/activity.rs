@@ -15,19 +15,20 @@ const FAILURES: [&str; 7] = [
     "DeadlineExceeded",
 ];
 pub(super) const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
-/// A single slow sync must not decide the mean.
+/// Minimum number of syncs for a mean, so that a single slow sync does not dominate it.
 const MIN_SYNCS: f64 = 5.0;
 pub(super) const REQUESTS: &str = "grpc_server_handled_total";
 
-/// A value is `None` if the member lacks the metric, has restarted, or if there was no event. Percentiles are in seconds.
+/// A member's latencies and request rates between two samples. Percentiles are in seconds. A value is `None` if the member lacks
+/// the metric, has restarted, or recorded no event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Activity {
     pub wal_fsync_p99: Option<f64>,
-    /// `None` also for fewer than five syncs.
+    /// Mean sync time. Also `None` if there were fewer than five syncs.
     #[serde(default)]
     pub wal_fsync_mean: Option<f64>,
     pub backend_commit_p99: Option<f64>,
-    /// The member measures it every 30 seconds.
+    /// The member measures round trips only every 30 seconds.
     pub peer_round_trip_p99: Option<f64>,
     pub requests_per_second: Option<f64>,
     pub failed_requests_per_second: Option<f64>,
@@ -38,10 +39,10 @@ pub struct Activity {
 }
 
 impl Activity {
-    /// The activity since an earlier sample; without one, only what a single sample shows.
+    /// Computes the activity since `earlier`. Without an earlier sample, only the gauges are set.
     pub fn new(sample: &Sample, earlier: Option<&Sample>) -> Self {
         let p99 = |name| sample.quantile_since(earlier?, name, 0.99);
-        // Streams end when their client does, which is no failure.
+        // Count only unary calls, because a stream ends when its client exits, which is not a failure.
         let is_request = |labels: &str| labels.contains("grpc_type=\"unary\"");
         let is_failure = |labels: &str| {
             let mut codes = FAILURES.iter();

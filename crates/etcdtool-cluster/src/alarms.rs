@@ -1,9 +1,9 @@
-//! Alarms in the status of a member. Requesting them would need a quorum, and a status must not.
+//! Reads alarms from a member's status, because listing alarms needs a quorum and a status must work without one.
 
 use std::collections::BTreeSet;
 
-/// An alarm that the cluster stores, and that every member reports. It counts even if its member has left, or has never
-/// been there: a restored backup has the alarms of its old members.
+/// An alarm that the cluster stores and every member reports. It stays in effect even if its member is not in the cluster: a
+/// restored backup keeps the alarms of its old members.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Alarm {
     /// ID of the member that raised it.
@@ -12,12 +12,12 @@ pub struct Alarm {
     pub name: String,
 }
 
-/// The alarms among the errors of statuses, which contain them as Go's text, each once.
+/// Extracts the distinct alarms from status errors, which contain them in Go's text format.
 pub fn alarms<'a>(errors: impl IntoIterator<Item = &'a String>) -> Vec<Alarm> {
     let alarms = errors.into_iter().filter_map(|error| {
         let id = field(error, "memberID:").and_then(|id| id.parse().ok());
         Some(Alarm {
-            // Go leaves out a zero.
+            // Go omits a member ID of zero.
             member: id.unwrap_or(0),
             name: field(error, "alarm:")?.to_owned(),
         })

@@ -16,10 +16,9 @@ use serde::Serialize;
 use crate::naming::Names;
 
 const MAX_ATTEMPTS: usize = 6;
-/// Longer than a heartbeat, after which a follower usually applies a compaction.
+/// Pause between attempts. It is longer than a heartbeat, by which time a follower has usually applied a compaction.
 const PAUSE: Duration = Duration::from_millis(150);
 
-/// The hashes of the members.
 #[derive(Debug)]
 pub struct Hashes {
     /// Each endpoint in the order given, with its hash or error.
@@ -36,16 +35,16 @@ impl Hashes {
         endpoints.filter_map(|(endpoint, hash)| Some((endpoint.as_str(), hash.as_ref().ok()?)))
     }
 
-    /// The hashes, each with the place of its endpoint.
+    /// The returned hashes, each with the index of its endpoint.
     pub fn by_place(&self) -> impl Iterator<Item = (usize, &PbHashKvResponse)> {
         let endpoints = self.endpoints.iter().enumerate();
-        endpoints.filter_map(|(place, (_, hash))| Some((place, hash.as_ref().ok()?)))
+        endpoints.filter_map(|(position, (_, hash))| Some((position, hash.as_ref().ok()?)))
     }
 
     /// The name of a member, or its endpoint.
-    pub fn label(&self, place: usize) -> &str {
-        let endpoint = self.endpoints.get(place).map(|(it, _)| it.as_str());
-        self.names.get(place).or(endpoint).unwrap_or_default()
+    pub fn label(&self, position: usize) -> &str {
+        let endpoint = self.endpoints.get(position).map(|(it, _)| it.as_str());
+        self.names.get(position).or(endpoint).unwrap_or_default()
     }
 
     /// Why hashes are missing: a phrase for each endpoint without one.
@@ -56,16 +55,17 @@ impl Hashes {
         })
     }
 
-    /// The places of two endpoints with different hashes of the same revisions, and the revision of their keys.
+    /// Finds two endpoints whose hashes differ although they cover the same revisions. Returns their indexes and
+    /// the hashed revision.
     pub fn different(&self) -> Option<([usize; 2], i64)> {
         let revisions =
             |hash: &PbHashKvResponse| (hashed_revision(hash, self.rev), compacted_at(hash));
-        self.by_place().find_map(|(place, hash)| {
+        self.by_place().find_map(|(position, hash)| {
             let differs = |(_, other): &(usize, &PbHashKvResponse)| {
                 revisions(hash) == revisions(other) && hash.hash != other.hash
             };
             let (other, _) = self.by_place().find(differs)?;
-            Some(([place, other], revisions(hash).0))
+            Some(([position, other], revisions(hash).0))
         })
     }
 }
@@ -135,14 +135,14 @@ pub async fn compare(
             None if attempt == MAX_ATTEMPTS => return (hashes, Verdict::NotComparable),
             None => {}
         }
-        // Alternates: members keep no hash of the current revision, but may not all have reached it.
+        // Alternate between two revisions: the current one has no cached hash, but some members may not have reached it yet.
         rev = pinned.unwrap_or(if rev == 0 { last_common(&hashes) } else { 0 });
         attempt += 1;
         tokio::time::sleep(PAUSE).await;
     }
 }
 
-/// Returns `None` if another attempt may give a result.
+/// Returns the verdict, or `None` if the hashes are inconclusive and another attempt may help.
 fn judge(hashes: &Hashes) -> Option<Verdict> {
     if hashes.different().is_some() {
         return Some(Verdict::Differ);
@@ -161,9 +161,9 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
         .endpoints
         .iter()
         .filter_map(|(_, hash)| hash.as_ref().err());
-    // Learners can't be queried.
+    // Learners cannot return a hash, so ignore their errors.
     let errors = errors.filter(|error| !error.is(ServerError::Learner));
-    // The member is behind the revision or has compacted it.
+    // These errors mean that the member has not reached the revision or has compacted it, so a retry may work.
     let is_transient =
         |error: &Error| error.is(ServerError::FutureRevision) || error.is(ServerError::Compacted);
     if answered.is_empty() || !errors.clone().all(is_transient) {
@@ -184,14 +184,14 @@ fn last_common(hashes: &Hashes) -> i64 {
     revisions(hashes).min().unwrap_or(0)
 }
 
-/// Whether a member has applied the whole log, and is still below a revision of another one, as after its restore from an
-/// older backup. The hashes of the last common revision are then equal.
+/// Whether a member has applied the whole log but still has a lower revision than another, as after a restore from an older
+/// backup. Hashes miss this, because they match at the last common revision.
 async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], connector: &Connector) -> bool {
     let highest = revisions(hashes).max().unwrap_or(0);
     if highest == last_common(hashes) {
         return false;
     }
-    // A linearizable read waits for all earlier writes.
+    // A linearizable read waits for all earlier writes, so it rules out a member that merely lags.
     let read = async |connection: Connection| {
         let response = connection.kv().await?.get(HEALTH_KEY, None).await?;
         Ok::<_, Error>(response.0.header)

@@ -1,6 +1,6 @@
-//! Defragments members one after the other.
+//! Defragments members one at a time.
 //!
-//! A member that defragments answers no reads, and can't be stopped: after a lost connection the server continues.
+//! A member serves no reads while it defragments. This cannot be cancelled: the server continues even if the connection is lost.
 
 use std::str::FromStr;
 use std::time::Duration;
@@ -16,10 +16,9 @@ use tokio::time::{Instant, sleep};
 use crate::{Survey, Twins, naming};
 
 const PAUSE: Duration = Duration::from_millis(500);
-/// A member may be restarted: after this time without a listening server, it counts as down.
+/// How long to wait for a server that accepts no connections, in case it is restarting, before treating it as down.
 const MAX_ABSENCE: Duration = Duration::from_secs(15);
 
-/// A member to defragment.
 #[derive(Clone, Debug)]
 pub struct Target {
     pub endpoint: Endpoint,
@@ -32,17 +31,17 @@ pub struct Target {
 /// The members to defragment, and those that can't be.
 #[derive(Debug, Default)]
 pub struct Targets {
-    /// The leader is the last: the cluster accepts no writes while the leader defragments, and may elect another leader.
+    /// The leader comes last, because the cluster accepts no writes while the leader defragments, and may elect a new one.
     pub members: Vec<Target>,
     pub failed: Vec<(String, Error)>,
-    /// The names of learners, which can't be requested to defragment.
+    /// The names of learners, which reject defragmentation requests.
     pub learners: Vec<String>,
 }
 
 /// The free space that makes a defragmentation worthwhile.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum MinFree {
-    /// Part of the database file.
+    /// Percentage of the database file.
     Percent(f64),
     Bytes(f64),
 }
@@ -108,7 +107,7 @@ impl Targets {
         {
             connector.reporter().warn(several.message());
         }
-        // Without this list, only the names are missing.
+        // The list only supplies names, so continue without it if the call fails.
         let listed = cluster::list_members(&connector.connection_within(deadline), false).await;
         let listed = listed.map_or_else(|_| Vec::new(), |listed| listed.members);
         let mut targets = Self::default();
@@ -135,7 +134,7 @@ impl Targets {
         targets
     }
 
-    /// Whether another endpoint of the same server was added. Warns if only the IDs show that.
+    /// Whether the same server was already added under another endpoint. Warns if equal IDs are the only evidence.
     async fn has_server(&self, endpoint: &Endpoint, connector: &Connector) -> bool {
         let known = self.members.iter().map(|it| &it.endpoint);
         for first in known.filter(|it| it.member() == endpoint.member()) {
@@ -231,8 +230,8 @@ impl Target {
         Ok(())
     }
 
-    /// Reads a key: with a majority, or from the member alone. A member that refuses is healthy, as one with an alarm or
-    /// without permission for this user.
+    /// Checks that the member serves a read, which is serializable if `alone` is set. A rejection, such as for an alarm or a
+    /// missing permission, still counts as healthy.
     async fn read(&self, connector: &Connector, alone: bool) -> Result<()> {
         let connection =
             connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());

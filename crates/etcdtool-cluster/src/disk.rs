@@ -14,7 +14,7 @@ use crate::thresholds::RECOMMENDED_WAL_FSYNC;
 /// The size of a write in the fio command that is commonly used for etcd.
 pub const WRITE_BYTES: usize = 2300;
 const MAX_WRITES: usize = 10_000;
-/// Fewer writes have no 99th percentile.
+/// The minimum number of writes for a meaningful 99th percentile.
 const MIN_WRITES: usize = 100;
 
 pub struct DiskCheck {
@@ -28,7 +28,7 @@ impl DiskCheck {
     pub async fn run(directory: &Path, limit: Duration) -> Result<Self> {
         let cannot_write = format!("cannot write in {}", directory.display());
         let failed = |error: Error, why| error.local_cause(system_reason(&why));
-        // The file needs a name: some file systems skip the sync of a deleted file.
+        // Use a named file, because some file systems skip syncing a deleted file.
         let folder = TemporaryFolder::create(directory, "etcdtool-check-disk-")
             .map_err(|why| failed(Error::usage(&cannot_write), why))?;
         let unwritable = |why| failed(Error::failed(&cannot_write), why);
@@ -47,7 +47,7 @@ impl DiskCheck {
         self.syncs.percentile(99.0) < RECOMMENDED_WAL_FSYNC
     }
 
-    /// A sync in memory shows nothing about a disk.
+    /// Whether the disk is fast enough. An in-memory file system never passes, because it says nothing about a disk.
     pub fn has_passed(&self) -> bool {
         self.is_fast() && !self.is_in_memory
     }
@@ -62,7 +62,7 @@ fn measure(mut file: File, limit: Duration, mut syncs: Measured) -> io::Result<M
         if written >= MIN_WRITES && start.elapsed() >= limit {
             break;
         }
-        // A file system could compress or deduplicate other data.
+        // Write random data, so that the file system cannot compress or deduplicate it.
         fastrand::fill(&mut entry);
         file.write_all(&entry)?;
         let before = Instant::now();
@@ -87,7 +87,7 @@ fn preallocate(file: &File, bytes: u64) -> io::Result<()> {
 fn is_in_memory(file: &File) -> bool {
     const TMPFS: u32 = 0x0102_1994;
     const RAMFS: u32 = 0x8584_58f6;
-    // The type of the field depends on the platform; the numbers have 32 bits.
+    // The field's type depends on the platform, but the magic numbers are 32 bits wide.
     let kind = rustix::fs::fstatfs(file).map(|it| i128::from(it.f_type) as u32);
     matches!(kind, Ok(TMPFS | RAMFS))
 }

@@ -83,7 +83,7 @@ impl Progress {
     }
 }
 
-/// The step before a downgrade is enabled.
+/// Returns the next step when no downgrade is enabled.
 fn first_step(survey: &Survey) -> Message {
     let versions = survey.members.iter().filter_map(version);
     match (versions.clone().min(), versions.max()) {

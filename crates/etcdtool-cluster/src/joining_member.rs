@@ -11,7 +11,8 @@ use crate::member_url::{MemberUrl, is_loopback};
 use crate::new_members::listen_urls;
 
 const NAME: &str = "ETCD_NAME";
-/// etcd warns of an unknown variable with its prefix, and a comment would break `env $(cat FILE)`.
+/// This variable has no `ETCD_` prefix, because etcd warns about unknown ones. It is not a comment, because a
+/// comment would break `env $(cat FILE)`.
 const CLUSTER_ID: &str = "MEMBER_REPLACE_CLUSTER_ID";
 const MEMBERS: &str = "ETCD_INITIAL_CLUSTER";
 const PEER_URLS: &str = "ETCD_INITIAL_ADVERTISE_PEER_URLS";
@@ -24,25 +25,26 @@ const LISTEN_CLIENT_URLS: &str = "ETCD_LISTEN_CLIENT_URLS";
 pub struct JoiningMember {
     pub name: String,
     pub peer_urls: Vec<String>,
-    /// Empty in the file of `member add`.
+    /// Empty if the member was read from a file that `member add` wrote.
     pub client_urls: Vec<String>,
-    /// The values in a file, which the user may have corrected. `None` derives them from the advertised URLs.
+    /// Listen URLs from an existing file, which the user may have corrected. If `None`, they are derived from
+    /// the advertised URLs.
     listen_peer_urls: Option<String>,
     listen_client_urls: Option<String>,
 }
 
-/// A file with the text of [`JoiningMember::environment`] or of `member add`.
+/// A file written by [`JoiningMember::environment`] or by `member add`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EnvironmentFile {
     pub member: JoiningMember,
-    /// In hex. `None` in the files of `member add` and of earlier versions.
+    /// Cluster ID in hex. `None` in files written by `member add` or by older versions.
     cluster_id: Option<String>,
     /// The peer URLs of the other members.
     other_urls: Vec<String>,
 }
 
 impl EnvironmentFile {
-    /// None if the file has no variables of a member.
+    /// Reads the file. Returns `None` if it does not define a member.
     pub fn read(path: &Path) -> Result<Option<Self>> {
         Ok(Self::parse(&SavedFile::open(path)?.lossy_text()))
     }
@@ -71,7 +73,8 @@ impl EnvironmentFile {
         })
     }
 
-    /// Whether the file is for this cluster. Without an ID in the file, the cluster must have all its other members.
+    /// Whether the file belongs to this cluster. If the file has no cluster ID, all other members that it lists
+    /// must be in the cluster.
     pub fn is_for<'a>(&self, cluster_id: u64, members: impl Iterator<Item = &'a PbMember>) -> bool {
         if let Some(id) = &self.cluster_id {
             return *id == format!("{cluster_id:x}");
@@ -93,8 +96,8 @@ pub fn initial_cluster(others: &[PbMember], name: &str, urls: &[String]) -> Stri
 }
 
 impl JoiningMember {
-    /// A member whose client URLs have the hosts of its peer URLs, and the scheme and port of `model`, the client URL of
-    /// another member.
+    /// Creates a member and derives its client URLs: the hosts come from `peer_urls`, and the scheme and port from `model`,
+    /// another member's client URL.
     pub fn like(model: &str, name: &str, peer_urls: &[String]) -> Self {
         let (is_tls, port) =
             MemberUrl::parse(model).map_or((false, 2379), |it| (it.is_tls, it.port));
@@ -110,7 +113,8 @@ impl JoiningMember {
         }
     }
 
-    /// Keeps the addresses on which `earlier`, at the same peer URLs, listens, except those for other client URLs.
+    /// Copies the listen URLs from `earlier`, which has the same peer URLs. Skips the client listen URLs if the
+    /// advertised client URLs have changed.
     pub fn keep_listen_urls(&mut self, earlier: Self) {
         self.listen_peer_urls = earlier.listen_peer_urls;
         if earlier.client_urls.is_empty() || earlier.client_urls == self.client_urls {
@@ -118,13 +122,13 @@ impl JoiningMember {
         }
     }
 
-    /// The client URLs to listen on. An address that other members advertise, too, is a balancer or `localhost`: then the
-    /// member needs the host of its peer URLs. Each machine has its own `localhost`, so the member listens there, too.
+    /// Returns the client URLs to listen on. A URL that other members also advertise is a load balancer or `localhost`, so the
+    /// member uses the host of its peer URLs instead. It listens on `localhost` as well, because each machine has its own.
     fn own_client_urls(&self, others: &[PbMember]) -> Vec<String> {
         let is_shared = |url: &String| others.iter().any(|it| it.client_ur_ls.contains(url));
         let (shared, mut urls): (Vec<_>, Vec<_>) =
             self.client_urls.iter().cloned().partition(is_shared);
-        // Beside a loopback URL of its own, a shared one is a balancer on the machine of all members.
+        // If the member has its own loopback URL, all members share one machine, so a shared URL must be a load balancer.
         let has_loopback = urls.iter().any(|url| is_loopback(url));
         if let Some(model) = shared.first().filter(|_| urls.is_empty()) {
             urls = Self::like(model, "", &self.peer_urls).client_urls;

@@ -27,7 +27,7 @@ pub struct MemberFiles {
     /// The types of the alarms in the database.
     pub alarms: Vec<i32>,
     pub history: History,
-    /// A path that contradicts etcd's layout, so that `member/` or the directory of the write-ahead log can be something else.
+    /// A path that does not fit etcd's layout, which suggests that `member/` or the log directory is really something else.
     pub stray_path: Option<PathBuf>,
 }
 
@@ -36,9 +36,9 @@ pub struct MemberFiles {
 pub enum History {
     /// The cluster has each of the newest writes.
     Shared(String),
-    /// The cluster has some of them. The others cannot be compared, for example after a compaction.
+    /// The cluster has some of the newest writes. The rest cannot be compared, for example after a compaction.
     Incomplete(String),
-    /// The cluster lacks a write of the write-ahead log. The files do not show whether that request has succeeded.
+    /// The cluster lacks a write from the write-ahead log, but the files do not show whether that request succeeded.
     Unconfirmed(String),
     /// The member has applied a write that the cluster lacks.
     Differs(String),
@@ -64,13 +64,13 @@ pub struct Ids {
 #[derive(Debug, PartialEq, Eq)]
 pub enum State {
     Sound,
-    /// etcd runs on the files, so they have not prevented its start.
+    /// etcd is running on the files, so they did not prevent its start.
     InUse,
     /// Why a file can't be read.
     Unreadable(String),
     /// No `member/`.
     Empty,
-    /// No directory for the write-ahead log: it can be elsewhere.
+    /// The write-ahead log's directory is missing; the log may be stored elsewhere.
     NoWalDir,
     NoWalFiles,
     WalDamaged(String),
@@ -78,19 +78,19 @@ pub enum State {
     Mismatch(Mismatch),
 }
 
-/// What the file system shows. All is unknown on Windows.
+/// Free space and ownership of a member's files. Not available on Windows.
 #[derive(Debug, Default)]
 pub struct Disk {
     /// The bytes that the owner of the files may still write.
     pub free: Option<u64>,
     /// User and group of `member/`.
     pub owner: (u32, u32),
-    /// A file that this owner can't write, and the user to whom it belongs.
+    /// A file that `owner` cannot write, and the ID of the user who owns it.
     pub foreign_file: Option<(PathBuf, u32)>,
 }
 
 impl MemberFiles {
-    /// Fails only if a path is not a directory.
+    /// Reads and checks the files. Fails only if a path cannot be opened as a directory; damage is reported in `state`.
     pub fn read(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self> {
         let mut data_dir = directory(data_dir)?;
         if data_dir.ends_with("member") && !data_dir.join("member").exists() {
@@ -149,20 +149,21 @@ impl MemberFiles {
             let (wal, inside) = (self.wal_dir.as_ref()?, member.join("wal"));
             let is_of_log = |path: &PathBuf| {
                 let extension = path.extension().and_then(|it| it.to_str());
-                // `--in-place` keeps an earlier log in `wal.old`.
+                // Allow `wal.old`, where `--in-place` keeps an earlier log.
                 let is_aside = path.is_dir() && path.file_stem().is_some_and(|it| it == "wal");
                 path.ends_with("lost+found")
                     || is_aside
                     || (path.is_file() && matches!(extension, Some("wal" | "tmp" | "broken")))
             };
-            // A second log has the ID and the writes that would not be checked.
+            // Also report a second log in `member/wal`, because its ID and writes would go unchecked.
             let second =
                 paths(&inside).filter(|_| !inside.canonicalize().is_ok_and(|it| it == *wal));
             paths(wal).filter(|it| !is_of_log(it)).chain(second).next()
         })
     }
 
-    /// A database that is missing or empty is no error: etcd can fill it from the write-ahead log.
+    /// Reads and checks the database. A missing or empty one is not an error, because etcd can rebuild it from
+    /// the write-ahead log.
     fn read_database(&mut self) -> std::result::Result<(), State> {
         let path = self.database();
         let file = match MappedFile::open(&path) {
@@ -245,7 +246,8 @@ fn paths(directory: &Path) -> impl Iterator<Item = PathBuf> + use<> {
     entries.flatten().map(|entry| entry.path())
 }
 
-/// The members of the cluster as the stopped member would find them at its start. `backend` is none for a damaged database.
+/// Returns the cluster's members as the stopped member would load them at startup. `backend` is `None` if the
+/// database is damaged.
 pub(super) fn read_members(
     backend: Option<&Backend<'_>>,
     data_dir: &Path,
@@ -273,7 +275,7 @@ pub(super) fn read_members(
     members
 }
 
-/// Each file of the log begins with the IDs, so they are found in a damaged log, too.
+/// Reads the member and cluster IDs. Every log file starts with them, so this also works on a damaged log.
 pub fn read_ids(wal: &Path) -> Option<Ids> {
     let mut files =
         paths(wal).filter(|it| it.extension().is_some_and(|it| it == "wal") && it.is_file());
@@ -301,7 +303,7 @@ impl Disk {
         let free = [data_dir, wal].into_iter().filter_map(|path| {
             let it = rustix::fs::statvfs(path).ok()?;
             let blocks = if user == 0 { it.f_bfree } else { it.f_bavail };
-            // A copy on a medium that is read-only has no free blocks, either.
+            // Ignore read-only media, because a copy stored there also has no free blocks.
             let is_writable = !it.f_flag.contains(rustix::fs::StatVfsMountFlags::RDONLY);
             (is_writable && it.f_blocks > 0).then_some(blocks.saturating_mul(it.f_frsize))
         });

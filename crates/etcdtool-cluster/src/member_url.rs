@@ -5,7 +5,7 @@ use std::net::IpAddr;
 
 use etcdtool_client::{Address, Endpoint};
 
-/// The URL of a TCP port. Its text is `SCHEME://HOST:PORT`.
+/// An HTTP or HTTPS URL, displayed as `SCHEME://HOST:PORT`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct MemberUrl {
     pub(crate) is_tls: bool,
@@ -15,7 +15,7 @@ pub(crate) struct MemberUrl {
 }
 
 impl MemberUrl {
-    /// None for a Unix socket, and for text that is no URL.
+    /// Parses a URL. Returns `None` for a Unix socket or for invalid text.
     pub(crate) fn parse(url: &str) -> Option<Self> {
         let endpoint = http_endpoint(url)?;
         let Address::Tcp(host, port) = endpoint.address().clone() else {
@@ -56,7 +56,7 @@ pub fn is_loopback(url: &str) -> bool {
     http_endpoint(url).is_some_and(|endpoint| endpoint.address().is_loopback())
 }
 
-/// An endpoint may lack its scheme, but etcd requires one in a member's URL.
+/// Parses a URL that has an HTTP scheme. An endpoint may omit the scheme, but etcd requires it in a member's URL.
 fn http_endpoint(url: &str) -> Option<Endpoint> {
     let has_scheme = url.starts_with("http://") || url.starts_with("https://");
     Endpoint::parse(url, false).ok().filter(|_| has_scheme)

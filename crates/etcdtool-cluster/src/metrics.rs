@@ -39,7 +39,7 @@ impl Sample {
         self.member
     }
 
-    /// Clock of the member minus that of this machine, in seconds: the lowest and the highest possible value.
+    /// Lower and upper bound for the member's clock minus the local clock, in seconds.
     pub fn clock_difference(&self) -> Option<[f64; 2]> {
         self.clock_difference
     }
@@ -53,8 +53,8 @@ impl Sample {
         self.value_where(name, |_| true)
     }
 
-    /// The sum of the series with matching labels, such as `{grpc_code="OK",grpc_type="unary"}`. 0 if the member has the
-    /// metric, but none of these.
+    /// Sums the series whose labels match, such as `{grpc_code="OK",grpc_type="unary"}`. Returns 0 if the metric
+    /// exists but no series matches.
     pub(crate) fn value_where(&self, name: &str, matches: impl Fn(&str) -> bool) -> Option<f64> {
         let series = self.series(name);
         series.fold(None, |sum, (labels, value)| {
@@ -83,7 +83,7 @@ impl Sample {
         self.rate_since_where(earlier, name, |_| true)
     }
 
-    /// The same for the series with matching labels.
+    /// Like `rate_since`, but only for the series whose labels match.
     pub(crate) fn rate_since_where(
         &self,
         earlier: &Self,
@@ -123,7 +123,7 @@ impl Sample {
         let (mut from, mut counted) = (0.0, 0.0);
         for (to, count) in buckets {
             if count >= rank {
-                // The last bucket has no upper limit.
+                // The last bucket has no upper limit, so return its lower limit instead of interpolating.
                 let part = (rank - counted) / (count - counted);
                 return Some(if to.is_finite() {
                     from + (to - from) * part

@@ -10,8 +10,8 @@ use etcdtool_client::base::printable;
 pub struct Names(pub Vec<Option<String>>);
 
 impl Names {
-    pub fn get(&self, place: usize) -> Option<&str> {
-        self.0.get(place)?.as_deref()
+    pub fn get(&self, position: usize) -> Option<&str> {
+        self.0.get(position)?.as_deref()
     }
 }
 

@@ -9,7 +9,7 @@ use crate::member_url::MemberUrl;
 use crate::peer_urls;
 
 const CLIENT_PORT: u16 = 2379;
-/// Between the client ports of members on the same host.
+/// The step between the client ports of members on the same host.
 const PORT_DISTANCE: u16 = 10;
 
 /// Parses `NAME=URL,…`. A member with several URLs has its name before each.
@@ -34,9 +34,9 @@ pub fn parse(flag: &str, list: &str) -> Result<Vec<(String, Vec<String>)>> {
     Ok(members)
 }
 
-/// The command that starts one of the members on its restored directory. `old` are the members in the snapshot.
+/// Builds the command that starts a member on its restored directory. `old` are the members in the snapshot.
 ///
-/// In the state `existing`, etcd does not start a new cluster without data if the directory is a wrong one.
+/// The command uses the state `existing`, so that etcd does not bootstrap an empty cluster if the directory is wrong.
 pub fn start_command(
     member: &Member,
     members: &[Member],
@@ -60,7 +60,8 @@ pub fn start_command(
     command
 }
 
-/// Those of the old member with the same peer URLs, or the usual port on the same host.
+/// Chooses a member's client URLs. Reuses the URLs of the old member with the same peer URLs, or else uses the
+/// default port on the peer's host.
 pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -> Vec<String> {
     let same = old.iter().find(|it| it.peer_urls == member.peer_urls);
     if let Some(same) = same.filter(|same| !same.client_urls.is_empty()) {
@@ -80,7 +81,7 @@ pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -
     urls.collect()
 }
 
-/// etcd listens on addresses, not on names.
+/// Converts advertised URLs to listen URLs. Host names become `0.0.0.0`, because etcd listens only on IP addresses.
 pub(super) fn listen_urls(urls: &[String]) -> String {
     let on_all_addresses = |url: MemberUrl| url.with_host("0.0.0.0").to_string();
     let urls = urls.iter().map(|url| match MemberUrl::parse(url) {
@@ -88,19 +89,19 @@ pub(super) fn listen_urls(urls: &[String]) -> String {
         _ => url.clone(),
     });
     let urls: Vec<_> = urls.collect();
-    // etcd does not start if it listens twice on a port.
+    // Drop duplicates, because etcd fails to start if it listens on a port twice.
     let address = |url: &str| url.replace("://localhost:", "://127.0.0.1:");
-    let is_covered = |place: usize, url: &String| {
+    let is_covered = |position: usize, url: &String| {
         let all = MemberUrl::parse(url).map(on_all_addresses);
         urls.iter()
-            .take(place)
+            .take(position)
             .any(|it| address(it) == address(url))
             || all.is_some_and(|all| all != *url && urls.contains(&all))
     };
     let needed = urls
         .iter()
         .enumerate()
-        .filter(|(place, url)| !is_covered(*place, url));
+        .filter(|(position, url)| !is_covered(*position, url));
     needed
         .map(|(_, url)| url.as_str())
         .collect::<Vec<_>>()

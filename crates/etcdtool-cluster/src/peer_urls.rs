@@ -7,7 +7,7 @@ use etcdtool_client::base::{Suggestion, exit, message};
 
 use crate::naming;
 
-/// Splits a list that is separated by commas. etcd would also accept URLs that no peer can reach, so they are checked here.
+/// Splits and validates a comma-separated list. The check is done here because etcd would accept URLs that no peer can reach.
 pub fn parse(list: &str) -> Result<Vec<String>> {
     if list.is_empty() {
         return Err(
@@ -40,12 +40,12 @@ pub fn check_unused<'a>(
     )))
 }
 
-/// The first of the URLs that has the address of a member's client URL, and that member.
+/// Finds the first of `urls` that has the same address as a member's client URL, and returns it with that member.
 pub(crate) fn find_client_url<'a>(
     urls: &'a [String],
     members: &[&'a PbMember],
 ) -> Option<(&'a str, &'a PbMember)> {
-    // One port cannot serve both, whatever the scheme is.
+    // Ignore the scheme, because one port cannot serve both peers and clients.
     let address = |url: &str| url.trim().rsplit("://").next().map(str::to_ascii_lowercase);
     urls.iter().find_map(|url| {
         let has_address = |it: &&PbMember| {

@@ -24,7 +24,7 @@ pub enum PlannedChange {
     Remove(u64),
     /// Remove the member and add a learner, which gets a vote later.
     Replace(u64),
-    /// Other peer URLs.
+    /// Change the member's peer URLs.
     Update(u64),
     Promote(u64),
 }
@@ -60,8 +60,8 @@ impl Quorum {
         self.healthy >= self.needed()
     }
 
-    /// Whether etcd adds a member. etcd counts the new one, even a learner, as a voter that is down. Older versions need all
-    /// voters instead.
+    /// Whether etcd would accept a new member. etcd counts it as a voter that is down, even if it is a learner. With `needs_all`,
+    /// as in older versions, all voters must be up instead.
     pub(crate) fn admits_member(&self, needs_all: bool) -> bool {
         let needed = if needs_all || self.voters == 1 {
             self.voters
@@ -80,7 +80,7 @@ impl Quorum {
 /// The reason why a change is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// The cluster has no quorum already.
+    /// The cluster has already lost its quorum.
     NoQuorum,
     LastVoter,
     QuorumLost,
@@ -88,7 +88,7 @@ pub enum Refusal {
     Responds,
     /// Another voter is down. Older versions of etcd then refuse to add a member.
     OtherVoterDown,
-    /// etcd accepts no further member while these voters are down, so the command would wait without end.
+    /// Too many voters are down for etcd to accept a new member, so the command would wait forever.
     TooFewVoters,
     /// There is another learner. By default, etcd refuses a second one.
     OtherLearner,
@@ -123,11 +123,11 @@ pub struct Assessment {
     pub warnings: Vec<Warning>,
 }
 
-/// `needs_all` is whether etcd adds a member only while all voters are connected.
+/// Predicts how a change affects the quorum. `needs_all` means that etcd adds a member only while all voters are connected.
 pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> Assessment {
     let before = Quorum::of(peers);
     let after = Quorum::of(&applied(peers, change));
-    // Changes of learners are safe.
+    // A change that affects only learners cannot cost the quorum.
     let same_voters = (before.voters, before.healthy) == (after.voters, after.healthy);
     let refusal = if after.voters == 0 {
         Some(Refusal::LastVoter)
@@ -154,7 +154,7 @@ pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> 
 
 fn applied(peers: &[Peer], change: PlannedChange) -> Vec<Peer> {
     let mut after = peers.to_vec();
-    // A single member works without its peer URLs.
+    // A single member does not need its peer URLs, so updating them leaves it healthy.
     let alone = peers.len() == 1;
     if let PlannedChange::Remove(id) | PlannedChange::Replace(id) = change {
         after.retain(|peer| peer.id != id);

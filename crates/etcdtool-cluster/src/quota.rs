@@ -12,14 +12,14 @@ const METRIC: &str = "etcd_server_quota_backend_bytes";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quota {
-    /// The member does not report its quota, which can be any value, not only etcd's default.
+    /// The member does not report its quota. Do not assume etcd's default, because any value is possible.
     Unknown,
     Unlimited,
     Bytes(u64),
 }
 
 impl Quota {
-    /// The part of the quota that a database of this size uses, if there is a known one.
+    /// The fraction of the quota that a database of this size uses; `None` if the quota is unknown or unlimited.
     pub fn used(self, size: u64) -> Option<f64> {
         match self {
             Self::Bytes(bytes) => Some(size as f64 / bytes as f64),
@@ -28,12 +28,12 @@ impl Quota {
     }
 }
 
-/// The quotas that only the members' metrics have, as before etcd 3.6: by member ID.
+/// Quotas from the metrics, by member ID. Before etcd 3.6, the status does not include the quota.
 #[derive(Debug)]
 pub struct Quotas(HashMap<u64, f64>);
 
 impl Quotas {
-    /// Reads the metrics of these members if they are needed: at `addresses` or, without any, at the members' endpoints.
+    /// Reads the metrics if any member's status lacks the quota. Uses `addresses`, or the members' endpoints if that is empty.
     pub async fn read(
         members: impl IntoIterator<Item = (&Endpoint, &PbStatusResponse)>,
         addresses: &[Endpoint],

@@ -7,38 +7,38 @@ use etcdtool_client::base::{message, shell_bytes};
 use crate::causes::safety::{self, Obstacle};
 use crate::member_files::{History, MemberFiles, State};
 
-/// The files do not show the flags of the next start. The first member of kubeadm lists only itself.
+/// Warning for every move, because the files do not show the flags of the next start. For example, the first member of a kubeadm
+/// cluster lists only itself.
 pub const EMPTY_CLUSTER: &str = "without its data, the member can bootstrap an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
 const NO_WAL: &str = "the data directory has no write-ahead log: if the member has --wal-dir, that directory must be moved, too, or the member starts on its old log";
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Plan {
     pub moves: Vec<Move>,
-    /// Why the files can have writes that the cluster lacks.
+    /// The reason why the files may hold writes that the cluster lacks, if there is one.
     pub doubt: Option<String>,
     pub warnings: Vec<&'static str>,
 }
 
-/// The renaming of a directory.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Move {
     pub from: PathBuf,
     pub to: PathBuf,
 }
 
-/// Plans the moves for files that have passed [`safety::check_member`], and were compared with the cluster.
+/// Plans the moves for files that have passed [`safety::check_member`] and were compared with the cluster.
 ///
-/// `force` turns an objection of the comparison into a warning. `exists` is whether a path is taken.
+/// `force` turns a failed comparison into a warning. `exists` checks whether a path is taken.
 pub fn plan(
     files: &MemberFiles,
     force: bool,
     exists: impl Fn(&Path) -> bool,
 ) -> Result<Plan, Obstacle> {
     let doubt = match (&files.history, safety::check_history(files)) {
-        // Both are common for a member that is only behind, so they must not stop a script.
+        // Both results are common for a member that merely lags, so warn instead of stopping a script.
         (History::Incomplete(reason) | History::Unconfirmed(reason), _) => Some(reason.clone()),
         (_, Ok(_)) => None,
-        (_, Err(obstacle)) if force => Some(obstacle.reason),
+        (_, Err(blocker)) if force => Some(blocker.reason),
         (_, Err(Obstacle { reason, next })) => {
             let next = message!("{}; --force moves the data anyway", next);
             return Err(Obstacle { reason, next });
@@ -67,7 +67,7 @@ pub fn plan(
 }
 
 impl Plan {
-    /// A line for a Unix shell that brings all directories back. It deletes nothing, and a second run changes nothing.
+    /// Builds a Unix shell command that moves all directories back. The command deletes nothing and is safe to repeat.
     pub fn undo(&self, database: &Path) -> String {
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
         let (aside, database) = (
@@ -89,7 +89,7 @@ impl Plan {
         commands.join(" && ")
     }
 
-    /// The moves that undo the first `done` ones, after the next one has failed: etcd must not start on a part of its files.
+    /// Returns the moves that undo the first `done` moves after a failure, so that etcd does not start on only some of its files.
     pub fn rollback(&self, done: usize) -> impl Iterator<Item = Move> {
         let done = self.moves.iter().take(done).rev();
         done.map(|Move { from, to }| Move {
@@ -99,7 +99,7 @@ impl Plan {
     }
 }
 
-/// `PATH.old`, `PATH.old2` and so on.
+/// Returns the first unused name among `PATH.old`, `PATH.old2` and so on.
 pub fn free_name(path: &Path, exists: impl Fn(&Path) -> bool) -> PathBuf {
     let numbered = |number: u32| {
         let mut name = path.as_os_str().to_owned();
@@ -177,8 +177,8 @@ mod tests {
             assert!(forced.doubt.as_ref().unwrap().contains("REASON"));
             match plan(&files, false, |_| false) {
                 Ok(plan) => assert!(!needs_force && plan == forced, "{files:?}"),
-                Err(obstacle) => {
-                    assert!(needs_force && obstacle.next.without_flags().contains("--force"))
+                Err(blocker) => {
+                    assert!(needs_force && blocker.next.without_flags().contains("--force"))
                 }
             }
         }

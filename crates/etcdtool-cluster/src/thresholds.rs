@@ -8,7 +8,7 @@ pub enum Severity {
     Critical,
 }
 
-/// The values from which on a measurement is a warning, and critical.
+/// The values at which a measurement becomes a warning or critical.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Threshold {
     pub warning: f64,

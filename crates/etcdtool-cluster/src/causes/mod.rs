@@ -16,18 +16,18 @@ use etcdtool_client::base::{Message, Suggestion, message};
 use crate::health::{Finding, Level, MEMBERS, Member, Observation, QUORUM};
 use crate::quorum::majority;
 
-/// The ID of a member that does not respond. Its log or its files can show why.
+/// The cause ID for a member that does not respond. Its log or its files can show why.
 pub(crate) const MEMBER_DOWN: &str = "member-down";
-/// The ID of a cluster without a majority.
+/// The cause ID for a cluster without a majority.
 pub(crate) const NO_QUORUM: &str = "no-quorum";
 
-/// The remedy for load. On Kubernetes all requests come from the API servers, which the whole cluster needs.
+/// The remedy for overload. On Kubernetes all requests come from the API servers, which must keep running.
 const THROTTLE: &str = "throttle the client; if it is a Kubernetes API server, leave that running and throttle its caller";
 
 /// A reason why the cluster is slow, or why a member does not work.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// Stable, and listed in docs/causes.md.
+    /// A stable identifier, listed in docs/causes.md.
     pub id: &'static str,
     /// Name of the member, or its ID; `None` for the whole cluster, or if it is unknown.
     pub member: Option<String>,
@@ -35,9 +35,9 @@ pub struct Cause {
     pub summary: String,
     /// The measurements or log lines that show the cause.
     pub evidence: Vec<String>,
-    /// What helps at once.
+    /// Steps that help immediately.
     pub now: Vec<Step>,
-    /// What helps for good.
+    /// Steps that fix the problem permanently.
     pub then: Vec<Step>,
 }
 
@@ -46,7 +46,7 @@ pub struct Cause {
 pub enum Step {
     /// A command of this program.
     Tool(Suggestion),
-    /// A command of this program whose conditions were not all checked. It is printed so that pasting it runs nothing.
+    /// A command of this program whose preconditions were not all checked. It is printed in a form that does nothing if pasted.
     Unchecked(Suggestion),
     /// Any other command, quoted for the shell.
     Shell(String),
@@ -107,7 +107,7 @@ pub struct Gap {
     pub subject: String,
     /// The source or flag that would close the gap, as an instruction.
     pub needs: Message,
-    /// Whether "nothing found" would be unfounded with this gap.
+    /// Whether this gap prevents the verdict "nothing found".
     pub is_essential: bool,
 }
 
@@ -124,7 +124,7 @@ pub struct LogNote {
     pub last: Option<i64>,
     /// The number of lines.
     pub count: u64,
-    /// The last message; empty if it can have keys or values.
+    /// The last message; empty if it could contain keys or values.
     pub line: String,
 }
 
@@ -143,22 +143,22 @@ pub enum NoteKind {
 /// The result of all sources.
 #[derive(Clone, Debug, Default)]
 pub struct Diagnosis {
-    /// The most likely first.
+    /// Ordered by likelihood, the most likely first.
     pub causes: Vec<Cause>,
     pub gaps: Vec<Gap>,
-    /// For each log, the oldest first.
+    /// Notes on each log, oldest first.
     pub notes: Vec<LogNote>,
     /// What `health` finds in the same measurements.
     findings: Vec<Finding>,
 }
 
 impl Diagnosis {
-    /// What the measurements of a cluster show. `seen.members` is an error if the cluster was not reached.
+    /// Diagnoses a cluster from its measurements. `seen.members` is an error if the cluster was not reached.
     pub fn of(seen: &Observation) -> Self {
         live::diagnose(seen)
     }
 
-    /// The findings of `health` that need attention, and that no cause and no gap names.
+    /// Returns the `health` findings that need attention and are not already covered by a cause or a gap.
     pub fn further_findings(&self) -> Vec<Finding> {
         let is_named = |finding: &Finding| {
             let restates = |cause: &Cause| match cause.id {

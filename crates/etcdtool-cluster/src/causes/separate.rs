@@ -4,16 +4,16 @@ use etcdtool_client::base::{Suggestion, message};
 
 use super::{Cause, Step};
 use crate::health::Observation;
-use crate::logs::{LogOutput, Sign};
+use crate::logs::{LogEvent, LogOutput};
 
 pub(super) const ID: &str = "separate-clusters";
 
-/// The cause if the endpoints lead to several clusters, and the checked one has a single member.
+/// Returns a cause if the endpoints lead to several clusters and the checked cluster has a single member.
 pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
     let [member] = seen.members.as_deref().ok()? else {
         return None;
     };
-    // Members that were restored with the same name and peer URL even have the same IDs.
+    // Include servers with equal IDs, because restores with the same name and peer URL produce the same IDs.
     let copies = seen.copies.iter().map(|[_, other]| other.as_str());
     let others = Vec::from_iter(seen.other_clusters.iter().map(String::as_str).chain(copies));
     if others.is_empty() {
@@ -32,11 +32,11 @@ pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
     Some(with_remedy(cause))
 }
 
-/// The cause if a member runs without any peer, although its flags list another member that runs alone, too.
+/// Returns a cause if a member runs without peers, although its flags list another member that also runs alone.
 pub(super) fn of_logs(logs: &[LogOutput]) -> Option<Cause> {
     let alone = logs
         .iter()
-        .filter(|log| log.has(Sign::Ready) && log.others().next().is_none());
+        .filter(|log| log.has(LogEvent::Ready) && log.others().next().is_none());
     let alone =
         alone.filter_map(|log| Some((log, log.flags.name.as_ref()?, log.cluster_id.as_ref()?)));
     let mut pairs = alone

@@ -9,7 +9,7 @@ use crate::quorum::majority;
 use crate::survey::describe_copy;
 use crate::thresholds::{ELECTIONS, READ};
 
-/// The time in seconds that the threshold for elections is about.
+/// The time window, in seconds, that the `ELECTIONS` threshold applies to.
 const UNSTABLE_WITHIN: f64 = 15.0 * 60.0;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
@@ -29,7 +29,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         findings.extend(notable(members.iter().filter_map(read)));
     }
     if !seen.other_clusters.is_empty() {
-        // Clients read and write in any of the clusters.
+        // This is critical, because clients may read from and write to any of the clusters.
         let message = format!(
             "the endpoints belong to several clusters, and that of {} was not checked",
             seen.other_clusters.join(", ")
@@ -51,7 +51,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     findings
 }
 
-/// The finding if not even the members are known.
+/// Returns the finding for a cluster whose members could not be listed.
 fn unlisted(problem: &Problem) -> Finding {
     let reason = &problem.reason;
     let finding = match problem.kind {
@@ -75,7 +75,7 @@ fn with_log_in(finding: Finding, problem: &Problem) -> Finding {
     }
 }
 
-/// The findings about the quorum and the members if only one of them is known.
+/// Returns the quorum and member findings when the gRPC proxy hides all members but one.
 fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
     let quorum = match members.iter().find_map(|it| it.read_seconds.as_ref().err()) {
         None => Finding::new(Level::Ok, QUORUM, "the cluster has a quorum"),
@@ -238,8 +238,7 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         return Finding::new(Level::Warn, LEADER, message)
             .command(Suggestion::on_cluster("endpoint status --cluster"));
     }
-    // Metrics have no times. So the rate is known only for a process that started recently.
-    // The first one is the election at the start.
+    // Metrics have no timestamps, so the rate is known only for a recently started process. Subtract the initial election.
     let young = metrics().filter_map(|it| Some((it.leader_changes? - 1.0, it.started?)));
     let young = young.filter(|(_, started)| seen.taken as f64 - started < UNSTABLE_WITHIN);
     let most = young.max_by(|one, other| one.0.total_cmp(&other.0));

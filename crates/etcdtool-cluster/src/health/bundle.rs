@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::observation::Observation;
 
 const FORMAT: &str = "etcdtool-health";
-/// A change that older programs cannot read needs a new version.
+/// Increase this for any change that older versions of etcdtool cannot read.
 const FORMAT_VERSION: u32 = 1;
 
 #[derive(Serialize)]
@@ -19,7 +19,7 @@ struct Bundle<'a> {
     observation: &'a Observation,
 }
 
-/// Read first, because the rest depends on the version.
+/// The fields that are parsed first, because the rest of the file depends on the version.
 #[derive(Deserialize)]
 struct Head {
     format: String,

@@ -1,4 +1,4 @@
-//! The remaining time of the certificates that clients and members use.
+//! Checks how soon client and member certificates expire.
 
 use etcdtool_client::base::{counted, time};
 
@@ -7,7 +7,7 @@ use super::observation::Observation;
 
 const CERTIFICATES: &str = "certificates";
 const DAY: i64 = 24 * 3600;
-/// In days.
+/// Warn if a certificate expires within this many days.
 const EXPIRES_SOON: i64 = 30;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
@@ -36,7 +36,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         );
         Some(Finding::new(Level::Unknown, CERTIFICATES, message))
     });
-    // The one that expires first counts most.
+    // Negate the time, so that the certificate that expires first ranks highest.
     let all = of_servers.chain(of_client).chain(others);
     let mut findings = notable(all.map(|(end, finding)| (-end as f64, finding)));
     findings.extend(unchecked);

@@ -1,13 +1,13 @@
-//! The difference between the members' clocks.
+//! Checks the difference between the members' clocks.
 //!
-//! A member's clock is the `Date` header of its metrics, which has full seconds. So each clock is known to about a second,
-//! and a difference of more than three seconds is always found.
+//! A member's time comes from the `Date` header of its metrics response, which has whole seconds. So each clock is known to about
+//! a second, and a difference of more than three seconds is always found.
 
 use super::findings::{Finding, Level};
 use super::observation::{Member, Observation};
 
 const CLOCK: &str = "clock";
-/// In seconds. Members log a warning from the same difference on.
+/// The largest tolerated difference, in seconds. etcd logs a warning at the same threshold.
 pub(crate) const MAX_CLOCK_DIFFERENCE: f64 = 1.0;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {

@@ -32,10 +32,10 @@ pub struct Scope {
     pub metrics: Vec<Endpoint>,
     /// Whether to compare the data of the members, which reads all of it.
     pub data: bool,
-    /// The place of the cluster's backups.
+    /// Where the cluster's backups are stored.
     pub backups: Option<Location>,
-    /// Whether to add what only the search for causes needs: writes that change no key, and the metrics of members that are
-    /// connected and silent.
+    /// Whether to add the measurements that only `diagnose` needs: writes that change no key, and the metrics of members that
+    /// accept connections but do not respond.
     pub causes: bool,
 }
 
@@ -51,7 +51,8 @@ pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation
 }
 
 impl Observation {
-    /// Behind a tunnel that is not open, nothing is known about the members.
+    /// Replaces a failed observation with the tunnel's error if the tunnel is broken, because then nothing is
+    /// known about the members.
     pub async fn unless_tunnel_is_broken(self, connector: &Connector) -> Self {
         let works = self.members.as_deref().is_ok_and(has_quorum);
         let Some(tunnel) = connector.settings().tunnel.as_ref().filter(|_| !works) else {
@@ -121,7 +122,8 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
     Ok(seen)
 }
 
-/// The twins that may be separate servers. Both must be given: a balancer without metrics is the twin of an advertised URL.
+/// Returns endpoint pairs with equal IDs that may be separate servers. Both must be in --endpoints, because otherwise a load
+/// balancer without metrics would be paired with an advertised URL.
 fn undecided(survey: &Survey, connector: &Connector) -> Vec<[String; 2]> {
     let given = &connector.settings().endpoints;
     let twins = survey.twins.iter().filter(|it| !it.are_separate);
@@ -149,8 +151,8 @@ impl Target<'_> {
         self.0.endpoint().map_err(|error| Problem::from(&error))
     }
 
-    /// Duration of a linearizable read in seconds. A member without a leader is not asked: it would count each retry as a failed
-    /// request.
+    /// Times a linearizable read, in seconds. Skips a member without a leader, because it would count each retry
+    /// as a failed request.
     pub async fn time_of_read(&self, connection: &Connection) -> Reading<f64> {
         if self.0.status().is_some_and(|status| status.leader == 0) {
             let (kind, reason) = (ProblemKind::NoQuorum, "quorum: no leader".to_owned());
@@ -181,7 +183,7 @@ impl Target<'_> {
             .0
             .status()
             .is_some_and(|it| it.leader == self.0.member.id);
-        // A read otherwise waits longer for a member that seems busy, which is the very case to explain.
+        // Use a fixed timeout, because a read normally waits longer for a busy member, which is exactly the case to diagnose.
         let bounded = connection.with_fixed_timeout(connection.command_timeout());
         let probes = Probes {
             reads: !self.0.member.is_learner && self.0.is_healthy(),
@@ -261,7 +263,7 @@ fn hex(id: u64) -> String {
     format!("{id:x}")
 }
 
-/// Only a broken server reports a negative size.
+/// Converts a size, treating a negative one as 0. Only a broken server reports that.
 fn unsigned(size: i64) -> u64 {
     u64::try_from(size).unwrap_or(0)
 }
@@ -289,7 +291,7 @@ async fn late_twins(survey: &Survey, connector: &Connector) -> Vec<Endpoint> {
     join_all(found).await.into_iter().flatten().collect()
 }
 
-/// Compares the data of the voters and their twins. Those that respond can differ, but only all can be equal.
+/// Compares the data of the voters and their twins. Any two responses can prove a difference, but equality needs all of them.
 async fn data(survey: &Survey, connector: &Connector) -> Data {
     let voters = survey.members.iter().filter(|it| !it.member.is_learner);
     let endpoints = voters.clone().filter_map(|it| it.endpoint().ok());

@@ -1,4 +1,5 @@
-//! Reads when certificates expire. An open connection outlives its certificates, so that nothing fails before the next restart.
+//! Reads when certificates expire. Open connections outlive their certificates, so an expiry may go unnoticed
+//! until the next restart.
 
 use std::time::Duration;
 
@@ -9,7 +10,7 @@ use etcdtool_client::{Certificate, Connector, Deadline};
 use super::observation::{CertificateEnd, Problem};
 use crate::naming;
 
-/// Firewalls often drop the packets of clients to a peer port.
+/// A short timeout, because firewalls often drop client packets to a peer port.
 const MAX_PEER_DIAL: Duration = Duration::from_secs(1);
 /// The subject of the certificates of `--peer-auto-tls`, which members do not verify.
 const AUTOMATIC: &str = "O=etcd";

@@ -153,8 +153,8 @@ impl Finding {
     }
 }
 
-/// Findings of one check about several members, each with the measured value: those that need attention or, if there are
-/// none, the one with the highest value.
+/// Selects which of one check's per-member findings to report: all that need attention, or else the one with the
+/// highest measured value.
 pub(super) fn notable(findings: impl Iterator<Item = (f64, Finding)>) -> Vec<Finding> {
     let (good, bad): (Vec<_>, Vec<_>) = findings.partition(|(_, it)| it.level == Level::Ok);
     let highest = good

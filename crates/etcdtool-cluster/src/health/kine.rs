@@ -17,7 +17,7 @@ const MISSING: &str = "kine lacks this feature";
 pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Observation {
     let connection = connector.connection_within(connector.fresh_deadline());
     let read = async {
-        // The first read also recognises kine.
+        // Time only the second read, because the first one also has to detect kine.
         kv::read_from_majority(&connection).await?;
         let start = Instant::now();
         kv::read_from_majority(&connection).await?;

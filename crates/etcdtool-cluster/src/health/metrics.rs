@@ -9,13 +9,13 @@ use crate::metrics::Sample;
 const LEADER_CHANGES: &str = "etcd_server_leader_changes_seen_total";
 const IN_USE: &str = "etcd_mvcc_db_total_size_in_use_in_bytes";
 
-/// Values of the last sample, and changes since the first one. A value is `None` if the member lacks the metric, and a change
-/// also if there was one sample.
+/// Values from the last sample, and changes since the first one. A field is `None` if the member lacks the metric; a change is
+/// also `None` if there was only one sample.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Metrics {
     /// Unix time at which the process started.
     pub started: Option<f64>,
-    /// Number of leader changes since then.
+    /// Number of leader changes since the process started.
     pub leader_changes: Option<f64>,
     /// Number of leader changes between the samples.
     pub recent_leader_changes: Option<f64>,
@@ -23,7 +23,7 @@ pub struct Metrics {
     pub raft_snapshots: Option<f64>,
     /// Growth of the space in use, in bytes per second.
     pub growth: Option<f64>,
-    /// Clock of the member minus that of this machine, in seconds: the lowest and the highest possible value.
+    /// Lower and upper bound for the member's clock minus the local clock, in seconds.
     pub clock_difference: Option<[f64; 2]>,
     pub activity: Activity,
     #[serde(default)]

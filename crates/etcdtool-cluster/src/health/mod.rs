@@ -66,8 +66,8 @@ pub fn judge(seen: &Observation) -> Vec<Finding> {
     findings
 }
 
-/// Like [`judge`], but marks the findings of the `excluded` checks. The quorum always counts. So do its substitutes: a failed
-/// read of kine, which has no quorum, and endpoints of another cluster, whose quorum was not checked.
+/// Like [`judge`], but marks the findings of the `excluded` checks. The quorum check cannot be excluded. Neither can a failed
+/// read of kine, which has no quorum, or endpoints of another cluster, whose quorum was not checked.
 pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> {
     let mut findings = judge(seen);
     for finding in &mut findings {
@@ -79,12 +79,12 @@ pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> 
     findings
 }
 
-/// The members that have responded, and the checks that have a complete result and are not `excluded`, as in
-/// `3 members: quorum, leader`.
+/// Summarizes what was checked, as in `3 members: quorum, leader`. Counts the members that responded, and lists the checks that
+/// completed and are not `excluded`.
 pub fn describe_checks(seen: &Observation, excluded: &[String]) -> String {
     let mut findings = judge_excluding(seen, excluded);
     findings.retain(|finding| !finding.is_excluded);
-    // Stable: the checks without a problem keep the order in which they run.
+    // The sort is stable, so checks without a problem stay in the order in which they ran.
     findings.sort_by_key(|it| it.level);
     let is_open = |check| {
         let mut findings = findings.iter();

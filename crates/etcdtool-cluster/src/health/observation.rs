@@ -1,4 +1,4 @@
-//! The measurements that the checks need. They have no keys, values or secrets.
+//! The measurements that the checks need. They contain no keys, values or secrets.
 
 use std::time::Duration;
 
@@ -21,17 +21,17 @@ pub type Reading<T> = Result<T, Problem>;
 pub struct Observation {
     /// Unix time in seconds.
     pub taken: i64,
-    /// In hex; `None` if no member responds.
+    /// Cluster ID in hex; `None` if no member responds.
     #[serde(default)]
     pub cluster_id: Option<String>,
     /// Time between the two metrics samples; 0 for a single sample.
     pub sample_seconds: f64,
     #[serde(with = "ReadingForm")]
     pub members: Reading<Vec<Member>>,
-    /// The endpoint of the gRPC proxy, if it hides the members. Then the list has only one that has answered through it.
+    /// The endpoint of the gRPC proxy, if one hides the members. `members` then holds only the member that answered through it.
     #[serde(default)]
     pub proxy: Option<String>,
-    /// Whether the server is kine. Then the list has only it.
+    /// Whether the server is kine. `members` then holds only kine.
     #[serde(default)]
     pub is_kine: bool,
     /// The given endpoints that belong to another cluster than the one that was checked.
@@ -43,7 +43,7 @@ pub struct Observation {
     /// Pairs of given endpoints that have the same IDs, and may be one server or two. Empty if their data was compared.
     #[serde(default)]
     pub undecided: Vec<[String; 2]>,
-    /// A warning for each given endpoint that has not returned its status, and is in no finding.
+    /// A warning for each given endpoint that did not return its status and is not covered by a finding.
     #[serde(skip)]
     pub unanswered: Vec<String>,
     /// Alarms of members that the cluster does not have.
@@ -51,7 +51,7 @@ pub struct Observation {
     pub stray_alarms: Vec<StrayAlarm>,
     /// Unix time at which the client certificate expires.
     pub client_certificate_end: Option<i64>,
-    /// The certificates of authorities, and those with which the members serve each other.
+    /// The CA certificates and the members' peer certificates.
     #[serde(default)]
     pub certificates: Vec<CertificateEnd>,
     /// Whether all members have the same data; `None` if that was not requested.
@@ -63,7 +63,7 @@ pub struct Observation {
 /// A member as the cluster lists it, and its own responses.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Member {
-    /// In hex.
+    /// Member ID in hex.
     pub id: String,
     /// Empty if the member has never started.
     pub name: String,
@@ -82,7 +82,7 @@ pub struct Member {
     pub metrics: Reading<Metrics>,
     /// Unix time at which the server certificate expires.
     pub certificate_end: Option<i64>,
-    /// Median time that the member needs for a response beyond its shortest one.
+    /// The member's median response time minus its fastest one.
     #[serde(default)]
     pub delay_seconds: Option<f64>,
     /// Shortest time that the member needs to have a read confirmed by other members.
@@ -90,7 +90,7 @@ pub struct Member {
     pub confirmation_seconds: Option<f64>,
     #[serde(default)]
     pub latency: Latency,
-    /// What another member shows about it, if it does not respond.
+    /// Whether the member appears to be up according to another member, if it does not respond here.
     #[serde(default)]
     pub presence: Presence,
 }
@@ -98,7 +98,7 @@ pub struct Member {
 /// The time at which a certificate expires.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CertificateEnd {
-    /// As in `the peer certificate of m1`.
+    /// A description such as `the peer certificate of m1`.
     pub name: String,
     /// Unix time.
     #[serde(with = "ReadingForm")]
@@ -127,7 +127,7 @@ impl Observation {
         }
     }
 
-    /// The same with what the survey has found.
+    /// Like `new`, but also includes what the survey found.
     pub fn of(survey: &Survey, members: Vec<Member>, sample: Duration) -> Self {
         let strays = survey.alarms().into_iter();
         let strays = strays.filter(|alarm| !survey.has_member(alarm.member));
@@ -155,7 +155,8 @@ impl Observation {
     }
 }
 
-/// Whether a majority confirms requests: a linearizable read needs it, whichever members can be reached from here.
+/// Whether the cluster has a quorum. One successful linearizable read proves it, no matter how many members are
+/// reachable from here.
 pub fn has_quorum(members: &[Member]) -> bool {
     members.iter().any(|member| member.read_seconds.is_ok())
 }
@@ -176,27 +177,27 @@ impl Member {
             0 => self.metrics.as_ref().ok()?.activity.quota?,
             quota => quota as f64,
         };
-        // A negative quota is none.
+        // A negative quota means unlimited.
         (quota > 0.0).then_some(quota)
     }
 
-    /// `None` without two samples of its metrics.
+    /// The member's work during the sample; `None` without two samples of its metrics.
     pub fn work(&self) -> Option<&Work> {
         self.metrics.as_ref().ok()?.work.as_ref()
     }
 
-    /// Whether the settings forbid to contact it, so that nothing is known about it.
+    /// Whether the settings forbid contacting the member, so that its state is unknown.
     pub fn is_untried(&self) -> bool {
         let is_untried = |problem: &Problem| problem.kind == ProblemKind::Untried;
         self.status.as_ref().is_err_and(is_untried)
     }
 
-    /// Whether it does not respond here, although it is up or may be.
+    /// Whether the member does not respond here, although it is or may be up.
     pub fn is_unreached(&self) -> bool {
         self.presence != Presence::Down && !self.is_up() && !self.is_untried()
     }
 
-    /// Whether it responds, even if it refuses the user.
+    /// Whether the member responds, even if it rejects the user.
     pub fn is_up(&self) -> bool {
         let is_refusal = |problem: &Problem| problem.kind == ProblemKind::Refused;
         match &self.status {
@@ -215,7 +216,6 @@ pub struct StrayAlarm {
     pub name: String,
 }
 
-/// The status of a member.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Status {
     pub version: String,
@@ -227,7 +227,7 @@ pub struct Status {
     /// Size of the database file in bytes.
     pub db_size: u64,
     pub db_size_in_use: u64,
-    /// 0 before etcd 3.6.
+    /// The quota in bytes; 0 before etcd 3.6, which does not report it.
     pub db_size_quota: u64,
     /// Target version of a downgrade in progress.
     pub downgrade_target: Option<String>,
@@ -265,7 +265,7 @@ pub enum ProblemKind {
     Refused,
     /// The member has no leader, or a majority does not respond.
     NoQuorum,
-    /// The settings forbid to contact the member.
+    /// The settings forbid contacting the member.
     Untried,
     Failed,
 }

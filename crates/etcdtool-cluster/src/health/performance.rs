@@ -13,7 +13,7 @@ use crate::thresholds::{
 const METRICS: &str = "metrics";
 const REQUESTS: &str = "requests";
 
-/// A 99th percentile in seconds.
+/// A check on a 99th-percentile latency, measured in seconds.
 struct Percentile {
     check: &'static str,
     purpose: &'static str,
@@ -42,7 +42,7 @@ const PERCENTILES: [Percentile; 3] = [
     },
 ];
 
-/// A few failed requests in a short time are normal.
+/// Ignore fewer failed requests than this, because a few failures are normal.
 const MIN_FAILED: f64 = 10.0;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
@@ -68,7 +68,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         })));
     }
     findings.extend(notable(measured.clone().filter_map(proposals)));
-    // Without a quorum, the requests of this command fail, too.
+    // Skip this without a quorum, because this command's own requests then fail too.
     if has_quorum(members) {
         findings.extend(notable(measured.filter_map(|(member, activity)| {
             requests(member, activity, seen.sample_seconds)
@@ -106,7 +106,8 @@ fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, 
     ))
 }
 
-/// The level of the failed requests in this time. A learner refuses requests by design, and clients then ask another member.
+/// Rates the failed requests over `seconds`. Learners are exempt, because they reject requests by design and
+/// clients then try another member.
 pub fn failure_level(member: &Member, activity: &Activity, seconds: f64) -> Level {
     let all = activity.requests_per_second.unwrap_or_default();
     let failed = activity.failed_requests_per_second.unwrap_or_default();

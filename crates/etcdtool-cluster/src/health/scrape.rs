@@ -11,11 +11,11 @@ use super::observation::{Problem, Reading};
 use crate::metrics::Sample;
 use crate::{MemberStatus, client_urls};
 
-/// The time for the metrics of a member that has not returned its status.
+/// The timeout for reading the metrics of a member that did not return its status.
 const SILENT_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(super) struct Scrape<'a> {
-    /// Those of `--metrics-url`; empty for the members' own endpoints.
+    /// The addresses from `--metrics-url`; empty to use the members' own endpoints.
     pub(super) addresses: &'a [Endpoint],
     /// Time between the samples; zero for one sample.
     pub(super) pause: Duration,
@@ -64,7 +64,7 @@ impl Scrape<'_> {
         members.iter().map(of_member).collect()
     }
 
-    /// The address of a member, with a timeout if that of the command does not apply.
+    /// Returns the member's metrics address, with a timeout if the command timeout does not apply.
     fn own_address(
         &self,
         member: &MemberStatus,
@@ -101,7 +101,7 @@ impl Scrape<'_> {
         let last = sample().await?;
         let id = last.member();
         let id = id.ok_or_else(|| Error::failed("these are not the metrics of an etcd member"))?;
-        // Behind a balancer, the samples can be those of two members.
+        // Drop a first sample from another member, which can happen behind a load balancer.
         let first = first.filter(|first| first.member() == Some(id));
         Ok((id, Metrics::new(first.as_ref(), &last)))
     }

@@ -1,7 +1,7 @@
-//! Members that slow requests down. Each finding names a cause that was measured by itself: the CPU, the disk or the network.
-//! The rules of `diagnose` use the same comparisons.
+//! Finds members that slow requests down. Each finding names a cause that was measured separately: CPU, disk or network. The
+//! rules of `diagnose` use the same comparisons.
 //!
-//! Every write waits for the leader, so that a slow leader is a warning. A follower slows only its own clients.
+//! Every write waits for the leader, so a slow leader is a warning. A follower slows only its own clients.
 
 use etcdtool_client::base::Suggestion;
 
@@ -10,9 +10,10 @@ use super::observation::{Member, Observation};
 use super::replication;
 use crate::thresholds::{DELAY, PEER_ROUND_TRIP, Severity, WAL_FSYNC_MEAN};
 
-/// A member stands out if it needs this many times as long as any other. On a busy machine with all members they are all slow.
+/// A member is an outlier if it is this many times slower than every other. This is a ratio because all members
+/// are slow if they share a busy machine.
 const MIN_RATIO: f64 = 4.0;
-/// With more log entries to apply, reads wait for those.
+/// The number of unapplied log entries above which reads are assumed to wait for them.
 const MAX_BACKLOG: u64 = 100;
 
 type Measure = fn(&Member) -> Option<f64>;
@@ -35,7 +36,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     checks.flatten().flatten().collect()
 }
 
-/// A member among all.
+/// A member together with the members that it is compared with.
 #[derive(Clone, Copy)]
 pub(crate) struct Compared<'a> {
     pub(crate) member: &'a Member,
@@ -44,7 +45,8 @@ pub(crate) struct Compared<'a> {
 }
 
 impl Compared<'_> {
-    /// The delay of its responses and that of most others, if it lacks CPU. Among five members, two can be slow at once.
+    /// Returns the member's response delay and the others' median if it is short of CPU. Uses the median because two of five
+    /// members can be slow at once.
     pub(crate) fn cpu_shortage(&self) -> Option<[f64; 2]> {
         let mut others: Vec<_> = self.others(CPU).map(|(_, it)| it).collect();
         others.sort_by(f64::total_cmp);
@@ -57,7 +59,7 @@ impl Compared<'_> {
         is_short.then_some([delay, others])
     }
 
-    /// The mean duration of its syncs if they are slow, and whether they stand out from those of the others.
+    /// Returns the member's mean sync time if it is slow, and whether it is an outlier among the members.
     pub(crate) fn slow_syncs(&self) -> Option<(f64, bool)> {
         let sync = DISK(self.member).filter(|it| *it >= WAL_FSYNC_MEAN.warning)?;
         let stands_out = self
@@ -70,8 +72,8 @@ impl Compared<'_> {
         self.slowest_other(DISK)
     }
 
-    /// The duration of a round trip and its other end. The leader confirms a read with one round trip to a majority, and a
-    /// follower asks the leader. The members' own measurement is taken only every 30 seconds.
+    /// Estimates the round-trip time from read times, and names the other end. The leader confirms a read with one round trip to
+    /// a majority, and a follower asks the leader. etcd's own metric is updated only every 30 seconds.
     pub(crate) fn round_trip(&self) -> Option<(f64, &'static str)> {
         let own = self.member.confirmation_seconds?;
         Some(if self.leads() {
@@ -122,7 +124,7 @@ impl Compared<'_> {
         let level = if self.leads() {
             Level::Warn
         } else {
-            // A read can also wait for the round trip of an earlier one.
+            // Halve the time, because a read may also wait for an earlier read's round trip.
             Level::from(PEER_ROUND_TRIP.severity(own / 2.0 - (own - time))).max(Level::Note)
         };
         let message = format!(
@@ -166,7 +168,7 @@ pub(crate) fn has_backlog(member: &Member) -> bool {
     status.is_ok_and(|it| it.raft_index.saturating_sub(it.raft_applied_index) > MAX_BACKLOG)
 }
 
-/// Whether reads can wait for something else than the network.
+/// Whether something other than the network may be delaying the member's reads.
 fn is_slow_by_itself(member: &Member) -> bool {
     has_backlog(member)
         || member.status.is_ok() && member.metrics.is_err()

@@ -11,12 +11,12 @@ const ALARMS: &str = "alarms";
 const SPACE: &str = "space";
 const FRAGMENTATION: &str = "fragmentation";
 
-/// Maximum unused part of a database file with more than `SMALL` bytes in use.
+/// The largest acceptable unused fraction of a database file, if more than `SMALL` bytes are in use.
 const MAX_UNUSED: f64 = 0.5;
 const SMALL: u64 = 100 << 20;
 
-/// The forecast covers at most this many seconds, and this many times the time between the samples: a short burst of
-/// writes is no trend.
+/// Forecast at most `HORIZON` seconds ahead, and at most `EXTRAPOLATION` times the sample's length, because a
+/// short burst of writes is not a trend.
 const HORIZON: f64 = 4.0 * 3600.0;
 const EXTRAPOLATION: f64 = 50.0;
 
@@ -58,7 +58,8 @@ fn alarms(member: &Member) -> impl Iterator<Item = Finding> {
     })
 }
 
-/// It has the effect of any other alarm, but its cause is gone: a member that is full raises one of its own.
+/// Reports an alarm of a member that is not in the cluster. It still blocks writes, but its cause is gone, because a member that
+/// is really full raises its own alarm.
 fn stray_alarm(StrayAlarm { member, name }: &StrayAlarm, seen: &Observation) -> Finding {
     if seen.proxy.is_some() {
         let message =

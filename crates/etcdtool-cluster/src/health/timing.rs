@@ -8,29 +8,30 @@ use etcdtool_client::kv;
 use etcdtool_client::maintenance;
 use serde::{Deserialize, Serialize};
 
-/// A CPU limit has a period of 100 ms. Fixed pauses would lock on to it, so that all requests are equally slow.
+/// The upper limit for a random pause between requests. A fixed pause would synchronize with the 100 ms period of a CPU limit,
+/// and make all requests equally slow.
 const MAX_PAUSE_MS: u64 = 100;
-/// Each write is an entry in the logs of all members.
+/// Writes pause for longer, because each one adds an entry to every member's log.
 const MAX_WRITE_PAUSE_MS: u64 = 200;
-/// The number of responses from which on their median has a meaning.
+/// The minimum number of responses for a meaningful median.
 const MIN_RESPONSES: usize = 4;
-/// In seconds: TCP sends a lost packet again after this time at the earliest.
+/// TCP's minimum retransmission timeout, in seconds.
 const RETRANSMISSION: f64 = 0.2;
 
-/// The requests that are timed beside those that need only the member's CPU.
+/// Which requests to time in addition to the CPU-only request.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Probes {
     pub(super) reads: bool,
-    /// `alarm list` passes through raft and all disks, and changes no key.
+    /// Whether to time `alarm list` as a write: it passes through raft and all disks, but changes no key.
     pub(super) writes: bool,
 }
 
-/// In seconds; `None` if the sample is too short, or if a request fails.
+/// A member's timings in seconds. A value is `None` if the sample is too short or a request fails.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Timing {
-    /// How much longer than at best the member typically takes for a request that needs only its CPU.
+    /// The median minus the fastest time of a request that needs only the member's CPU.
     pub(super) delay: Option<f64>,
-    /// How much longer than that request a linearizable read takes at best.
+    /// The fastest linearizable read minus the fastest CPU-only request.
     pub(super) confirmation: Option<f64>,
     pub(super) latency: Latency,
 }
@@ -39,7 +40,7 @@ pub(super) struct Timing {
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Latency {
-    /// The longest request that needs only its CPU.
+    /// The slowest CPU-only request.
     pub slowest_check: Option<f64>,
     /// The mean of the linearizable reads.
     pub read: Option<f64>,
@@ -47,11 +48,11 @@ pub struct Latency {
     pub reads: usize,
     /// Number of reads that took 200 ms more than the fastest one.
     pub late_reads: usize,
-    /// The median of how much more they took.
+    /// The median extra time of the late reads.
     pub late_by: Option<f64>,
     /// Whether a read got no response.
     pub has_stalled: bool,
-    /// The median of the writes. Only the leader has it.
+    /// The median write time. Measured only at the leader.
     pub write: Option<f64>,
 }
 
@@ -87,7 +88,7 @@ impl Timing {
             write: median(&writes),
         };
         let shortest = checks.first().filter(|_| checks.len() >= MIN_RESPONSES);
-        // A single slow response changes neither the median nor the minimum of two.
+        // Require two reads, so that a single slow response cannot determine the minimum.
         let read = reads.first().filter(|_| reads.len() > 1);
         Self {
             delay: median(&checks)
@@ -103,7 +104,7 @@ fn median(sorted: &[f64]) -> Option<f64> {
     sorted.get(sorted.len() / 2).copied()
 }
 
-/// The sorted durations of a request that is repeated until the end.
+/// Repeats a request until `end`, and returns the sorted durations.
 async fn times(
     end: Instant,
     max_pause_ms: u64,

@@ -3,7 +3,7 @@
 use super::findings::{Finding, LEADER, VERSIONS};
 use super::observation::Observation;
 
-/// These have a finding also if all is well.
+/// Checks that produce a finding even if all is well.
 const OF_EACH_CLUSTER: [&str; 10] = [
     LEADER,
     "alarms",
@@ -18,7 +18,7 @@ const OF_EACH_CLUSTER: [&str; 10] = [
 ];
 const OF_SEVERAL_MEMBERS: [&str; 2] = ["network", "clock"];
 
-/// The names of the checks that have none of the `findings`.
+/// Returns the names of the applicable checks that produced no finding.
 pub fn unmeasured(seen: &Observation, findings: &[Finding]) -> Vec<&'static str> {
     let members = seen.members.as_deref().unwrap_or_default();
     let of_several = OF_SEVERAL_MEMBERS.into_iter().filter(|_| members.len() > 1);

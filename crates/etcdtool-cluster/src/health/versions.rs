@@ -10,7 +10,7 @@ use super::observation::Observation;
 /// The date of the newest releases that were searched for faults: 3.5.37, 3.6.18 and 3.7.5.
 const KNOWN_UNTIL: &str = "2026-12-16";
 
-/// The first patch of each minor version with the fix, and the fault in all earlier ones. The worst fault comes first.
+/// Known faults, worst first: the first fixed patch of each minor version, the level, and a description.
 const FAULTS: &[(&[[u32; 3]], Level, &str)] = &[
     (
         &[[3, 5, 3], [3, 6, 0]],
@@ -92,7 +92,7 @@ pub fn risks_of_defragmenting<'a>(versions: impl IntoIterator<Item = &'a str>) -
         let faults = FAULTS.iter().filter(|(.., it)| it.contains("defragment"));
         let faults = faults.filter(|(fixes, ..)| !has_fix(version, fixes));
         let fixes = faults.clone().flat_map(|(fixes, ..)| fixes.iter());
-        // The faults were not searched in the versions without fixes.
+        // Skip minor versions that have no fix, because they were not checked for these faults.
         let fixed = fixes.filter(|fix| fix.starts_with(&[major, minor])).max()?;
         let fixed = fixed.map(|number| number.to_string()).join(".");
         let faults = Vec::from_iter(faults.map(|(.., fault)| *fault)).join(", and ");

@@ -9,11 +9,11 @@ use crate::metrics::Sample;
 
 /// A shorter sample can fall between two heartbeats.
 const MIN_SECONDS: f64 = 0.9;
-/// The size of the messages in which a member sends a snapshot.
-const SNAPSHOT_PIECE: f64 = 32768.0;
+/// The size of each message in a snapshot stream, in bytes.
+const SNAPSHOT_CHUNK: f64 = 32768.0;
 const START: &str = "process_start_time_seconds";
 
-/// Rates are per second. A metric that the member lacks counts as 0.
+/// A member's workload during the sample. Rates are per second. A metric that the member lacks counts as 0.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Work {
@@ -28,25 +28,25 @@ pub struct Work {
     pub event_rate: f64,
     /// Bytes that are sent to clients, without events and snapshots.
     pub read_byte_rate: f64,
-    /// Only the leader counts expired leases.
+    /// Expired leases. Only the leader counts them.
     pub lease_expiry_rate: f64,
-    /// Proposals that wait: the higher number of both samples.
+    /// Pending proposals: the higher value of the two samples.
     pub pending_proposals: f64,
-    /// Watchers that are behind: the lower number of both samples.
+    /// Lagging watchers: the lower value of the two samples.
     pub slow_watchers: f64,
-    /// Events that wait for their clients: the lower number of both samples.
+    /// Events waiting to be sent: the lower value of the two samples.
     pub unsent_events: f64,
     /// Log entries that the member has saved and seen committed during the sample.
     pub committed_entries: f64,
     /// Syncs of the log during the sample.
     pub syncs: f64,
-    /// Those of them that took more than 16 ms.
+    /// Syncs during the sample that took more than 16 ms.
     pub slow_syncs: f64,
-    /// Their mean duration in seconds.
+    /// Mean duration of all syncs during the sample, in seconds.
     pub sync_seconds: f64,
     /// Syncs since the start of the process that took more than a second.
     pub stalled_syncs: f64,
-    /// The part of the time in which a compaction has locked the database.
+    /// The fraction of the time for which a compaction locked the database.
     pub compaction_share: f64,
     /// Whether a defragmentation ran during the sample. etcd 3.4 shows only one that has ended.
     pub is_defragmenting: bool,
@@ -73,10 +73,10 @@ impl Work {
         let writes = ["Put", "DeleteRange", "Txn"].map(|method| calls(REQUESTS, method));
         let put_rate = rate("etcd_mvcc_put_total");
         let event_rate = rate("etcd_debugging_mvcc_events_total");
-        // An event can have the previous value, too.
+        // Double the size, because an event may also include the previous value.
         let event_size =
             2.0 * rate("etcd_debugging_mvcc_total_put_size_in_bytes") / put_rate.max(0.1);
-        let snapshot_bytes = calls("grpc_server_msg_sent_total", "Snapshot") * SNAPSHOT_PIECE;
+        let snapshot_bytes = calls("grpc_server_msg_sent_total", "Snapshot") * SNAPSHOT_CHUNK;
         let sent = rate("etcd_network_client_grpc_sent_bytes_total");
         let [pending_before, pending] = both("etcd_server_proposals_pending");
         let [slow_before, slow] = both("etcd_debugging_mvcc_slow_watcher_total");

@@ -4,7 +4,7 @@ use etcdtool_client::base::printable;
 
 use super::tail::{Change, Source, Write};
 
-/// The key of a write in the cluster at one revision; for a range, its first key.
+/// The cluster's state of a written key at one revision. For a range deletion, the first key in the range is read.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reading {
     pub revision: i64,
@@ -15,7 +15,7 @@ pub(super) struct Reading {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Readings {
     pub current: Reading,
-    /// At [`earlier_revision`], unless that is compacted.
+    /// The reading at [`earlier_revision`]; `None` if it is not needed or that revision was compacted.
     pub earlier: Option<Reading>,
 }
 
@@ -32,11 +32,12 @@ pub(super) enum Outcome {
     Present,
     /// The cluster has not applied the write.
     Missing,
-    /// The key has a later state, or cannot be read.
+    /// The write cannot be verified, because its key changed later or cannot be read.
     Hidden,
 }
 
-/// The revision to read if the current state does not decide: the earliest at which an equal state is not that of an earlier write.
+/// Returns the revision to read when the key's current state is inconclusive. This is the earliest revision at which a matching
+/// state cannot come from an earlier write.
 pub(super) fn earlier_revision(write: &Write, current: Reading) -> Option<i64> {
     let is_open = outcome(write, current) == Outcome::Hidden;
     let earlier = write.max_revision.filter(|max| *max < current.revision);
@@ -44,7 +45,7 @@ pub(super) fn earlier_revision(write: &Write, current: Reading) -> Option<i64> {
 }
 
 pub(super) fn outcome(write: &Write, reading: Reading) -> Outcome {
-    // The revision since which the cluster is known to have had another state.
+    // The revision since which the key's state in the cluster is known to differ from the write.
     let differs_since = match (write.change, reading.found) {
         (Change::Delete, None) => return Outcome::Present,
         (Change::Delete, Some(key)) => key.create_revision,
@@ -110,7 +111,7 @@ impl<'a> Comparison<'a> {
         is_applied && self.outcome == Outcome::Missing
     }
 
-    /// Whether the cluster has not applied the write, or lacks the key at a revision that can be that of the write.
+    /// Whether the write is missing, or its key is absent at a revision at which the write may have happened.
     pub(crate) fn seems_missing(&self) -> bool {
         let is_absent = self.readings.map(Readings::nearest).is_some_and(|reading| {
             reading.found.is_none() && Some(reading.revision) <= self.write.max_revision

@@ -5,7 +5,7 @@ use etcd_files::{Action, Backend, LogContent, MappedFile, Request, V2Data};
 use super::tail::{LoggedWrites, NewestRecords, Tail};
 use crate::member_files::{MemberFiles, State};
 
-/// Returns `None` if neither the database nor the write-ahead log is intact.
+/// Reads the member's newest writes. Returns `None` if neither the database nor the write-ahead log is intact.
 pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     let is_damaged = matches!(files.state, State::DatabaseDamaged(_));
     let mut tail = Tail {
@@ -32,7 +32,7 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     } else {
         (0, 0)
     };
-    // The log of a restored member begins at the first entry, but not at the first revision.
+    // A restored member's log starts at the first entry but not at the first revision, so it is not a full history.
     let is_continuous = log.start_index <= after && (after > 0 || log.restore_index().is_none());
     let may_refuse = has_auth == Some(true) || !files.alarms.is_empty();
     let mut writes = LoggedWrites::new(revision, is_continuous, may_refuse);
@@ -47,7 +47,7 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     (read.is_ok() || log.damage.is_some()).then_some(tail)
 }
 
-/// Whether the files have data that makes no revision: keys of the v2 API, users, roles or leases. `None` if they cannot be read.
+/// Whether the files hold data that creates no revision: v2 keys, users, roles or leases. `None` if they cannot be read.
 pub(super) fn has_other_data(files: &MemberFiles) -> Option<bool> {
     let v2 = V2Data::find(&files.data_dir, files.wal_dir.as_deref()).ok()?;
     let file = MappedFile::open(files.database()).ok()?;
@@ -65,7 +65,8 @@ pub(super) fn has_other_data(files: &MemberFiles) -> Option<bool> {
     Some(v2.in_snapshot || v2.in_log || is_stored || is_logged)
 }
 
-/// Returns whether authentication is enabled; `None` if the database is missing or damaged.
+/// Adds the database's revision and newest writes to `tail`, and returns whether authentication is enabled. Returns `None` if the
+/// database is missing or damaged.
 fn read_database(files: &MemberFiles, is_damaged: bool, tail: &mut Tail) -> Option<bool> {
     let file = MappedFile::open(files.database()).ok()?;
     let backend = Backend::parse(&file).ok()?;

@@ -1,7 +1,7 @@
 //! Checks that a cluster has the writes in the files of a stopped member.
 //!
-//! The IDs do not show that: a restore with the same peer URLs and token has the same ones. `files.rs` reads the newest writes
-//! into a `Tail`, this file reads their keys from the cluster, and `verdict.rs` has the rule.
+//! Equal IDs do not prove this, because a restore with the same peer URLs and token produces the same IDs. `files.rs` reads the
+//! newest writes into a `Tail`, this file reads their keys from the cluster, and `verdict.rs` decides.
 
 mod comparison;
 mod files;
@@ -23,7 +23,7 @@ use crate::member_files::{History, MemberFiles, State};
 
 const CONCURRENT_READS: usize = 16;
 
-/// Compares the files with the cluster that has this ID, in hex. It only reads.
+/// Compares the files with the cluster whose hex ID is `cluster_id`. Changes nothing.
 pub async fn compare(files: &MemberFiles, cluster_id: &str, connection: &Connection) -> History {
     if matches!(files.state, State::InUse | State::Unreadable(_)) {
         return History::default();
@@ -53,7 +53,7 @@ pub fn is_unwritten(files: &MemberFiles) -> bool {
 }
 
 async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) -> Result<History> {
-    // After this read the member's status is current.
+    // Do a linearizable read first, so that the status below is up to date.
     kv::read_from_majority(&connection.with_command_timeout()).await?;
     let status = maintenance::status(&connection.with_command_timeout()).await?;
     let header = status.header.unwrap_or_default();
@@ -75,7 +75,7 @@ async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) ->
     Ok(verdict::of_readings(tail, position, &readings))
 }
 
-/// Reads the key of a write. Returns `None` without the permission for it.
+/// Reads the written key from the cluster. Returns `None` if the user may not read it.
 async fn read(write: &Write, connection: &Connection) -> Result<Option<Readings>> {
     let current = match read_at(write, 0, connection).await {
         Err(error) if error.is(ServerError::PermissionDenied) => return Ok(None),
@@ -91,7 +91,7 @@ async fn read(write: &Write, connection: &Connection) -> Result<Option<Readings>
     Ok(Some(Readings { current, earlier }))
 }
 
-/// Revision 0 is the current one.
+/// Reads the written key at `revision`, or at the current revision if that is 0.
 async fn read_at(write: &Write, revision: i64, connection: &Connection) -> Result<Reading> {
     let request = GetRequest {
         revision,

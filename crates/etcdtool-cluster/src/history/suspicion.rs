@@ -1,8 +1,8 @@
-//! Decides whether writes without evidence are a reason to refuse.
+//! Decides whether writes that cannot be verified are a reason to refuse.
 //!
-//! A member that is only behind often has such writes: the cluster has overwritten and compacted them, or a transaction has
-//! failed. They are a warning if the newest puts look like the past of the cluster. This is an estimate, and scripts depend on it
-//! in both directions: a change either stops them, or moves data that was protected.
+//! A member that merely lags often has unverifiable writes: the cluster has overwritten and compacted them, or a transaction has
+//! failed. They cause only a warning if the newest puts look like part of the cluster's history. This is a heuristic that scripts
+//! depend on: a stricter rule would stop them, and a looser one would move data that is protected today.
 
 use std::collections::HashSet;
 
@@ -11,10 +11,10 @@ use etcdtool_client::base::printable;
 use super::comparison::{Comparison, Outcome, outcome};
 use super::tail::{Change, Source, Tail};
 
-/// After this number of equal keys, the older ones need not be readable. One equal key can be a heartbeat with a constant value.
+/// Stop comparing after this many matching keys. One match is too few, because it may be a heartbeat with a constant value.
 const ENOUGH_MATCHES: usize = 16;
 
-/// The reason to suspect that the cluster has another history. The newest write is the first.
+/// Returns a reason to suspect that the cluster has a different history. `comparisons` must be ordered newest first.
 pub(super) fn find(tail: &Tail, comparisons: &[Comparison<'_>]) -> Option<String> {
     let (stored, logged) = (stored_puts(comparisons), logged_puts(comparisons));
     match (count_matches(&stored), count_matches(&logged)) {
@@ -31,7 +31,7 @@ fn stored_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
     stored.filter(|own| own.write.is_put()).collect()
 }
 
-/// The committed puts of the write-ahead log that it does not delete again. Each request is taken to succeed.
+/// Returns the committed puts in the write-ahead log whose keys are not deleted later. Assumes that every request succeeded.
 fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>> {
     let (mut puts, mut deletions) = (Vec::new(), Vec::new());
     for own in comparisons {
@@ -47,7 +47,8 @@ fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
     puts
 }
 
-/// The number of puts that the cluster has, or the objection. Only the puts after the newest match need an explanation.
+/// Counts the puts that the cluster has, or returns a reason to refuse. Only a put that is newer than the newest
+/// match can count as lost.
 fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
     let (mut matches, mut overwritten) = (0, HashSet::new());
     for put in puts {
@@ -55,7 +56,7 @@ fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
         let Some(readings) = put.readings else {
             return Err(format!("this user may not read the key {}", printable(key)));
         };
-        // The log has no revisions, so the order of its puts counts, and not their time.
+        // Log entries carry no revisions, so judge a logged put by its order and the key's current state.
         let reading = if put.write.is_stored() {
             readings.nearest()
         } else {

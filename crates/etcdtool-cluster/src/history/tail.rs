@@ -1,4 +1,4 @@
-//! The newest writes in the files of a member, each with the revisions that it can have.
+//! The newest writes in a member's files, each with its range of possible revisions.
 
 use std::collections::HashSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -6,23 +6,23 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use etcd_files::{Action, Operation, Record, Request};
 use etcdtool_client::kv::KeyRange;
 
-/// The number of writes that are taken from the database, and from the write-ahead log. Repeated writes count once.
+/// How many writes to take from the database, and how many from the write-ahead log. Repeated writes count once.
 const MAX_WRITES: usize = 2000;
 
-/// The end of the history in the files.
+/// The most recent part of the history in a member's files.
 #[derive(Debug, Default)]
 pub(super) struct Tail {
-    /// The revision of the database; 0 if that cannot be read.
+    /// The database's revision, or 0 if it cannot be read.
     pub revision: i64,
     /// The last entry that the database has applied.
     pub applied_index: u64,
     /// The last entry that the write-ahead log records as committed.
     pub commit_index: u64,
-    /// The newest first.
+    /// Ordered newest first.
     pub writes: Vec<Write>,
-    /// Whether the files can have older writes.
+    /// Whether the files may hold older writes that are not in `writes`.
     pub is_partial: bool,
-    /// Whether the write-ahead log is missing or damaged, so that there can be newer writes.
+    /// Whether the write-ahead log is missing or damaged, so that newer writes may exist.
     pub has_unread_entries: bool,
 }
 
@@ -32,9 +32,9 @@ pub(super) struct Write {
     pub keys: KeyRange,
     pub change: Change,
     pub source: Source,
-    /// If the write was applied, its key has no other state that began at or before this revision.
+    /// If the write was applied, any different state of its key must have begun after this revision.
     pub min_revision: i64,
-    /// A revision at which the write, if it was applied, has happened; `None` if the files do not show one.
+    /// An upper bound for the write's revision, if it was applied; `None` if the files give no bound.
     pub max_revision: Option<i64>,
 }
 
@@ -48,23 +48,23 @@ pub(super) enum Change {
     Delete,
 }
 
-/// Where the files have a write, which decides whether it is known to be applied.
+/// Where in the files a write was found. This determines whether it is known to have been applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Source {
     /// The database, at this revision.
     Stored(i64),
     /// A committed entry that cannot fail.
     Committed,
-    /// A committed entry that can have failed: it depends on a condition, a lease, a permission or an alarm.
+    /// A committed entry that may have failed, because it depends on a condition, a lease, a permission or an alarm.
     Conditional,
     /// The branch of a committed transaction that runs only if a condition fails.
     Fallback,
-    /// An entry after the saved commit index. etcd saves that index late, so a client can have received a confirmation.
+    /// An entry after the saved commit index. etcd saves that index late, so the write may still have been acknowledged.
     Uncommitted,
 }
 
 impl Tail {
-    /// Whether the files have a put, or can have one.
+    /// Whether the files contain a put, or may contain one among the writes that were not kept.
     pub(crate) fn may_have_keys(&self) -> bool {
         self.is_partial || self.writes.iter().any(Write::is_put)
     }
@@ -80,9 +80,9 @@ impl Write {
     }
 }
 
-/// The last of a series of items, in constant memory. An item replaces an earlier one with the same ID.
+/// Keeps the newest `MAX_WRITES` items of a stream in bounded memory. An item replaces an earlier one with the same ID.
 struct Newest<T> {
-    /// The oldest first.
+    /// Ordered oldest first.
     items: Vec<(u64, T)>,
     is_partial: bool,
 }
@@ -111,7 +111,7 @@ impl<T> Newest<T> {
         self.items.reverse();
     }
 
-    /// Puts the items before the writes of the tail, which must be older.
+    /// Prepends the items to `tail.writes`, which must hold only older writes.
     fn finish(mut self, tail: &mut Tail, to_write: impl Fn(T) -> Write) {
         self.shrink();
         tail.is_partial |= self.is_partial;
@@ -125,15 +125,15 @@ impl<T> Newest<T> {
 pub(super) struct NewestRecords<'a>(Newest<Record<'a>>);
 
 impl<'a> NewestRecords<'a> {
-    /// Records must be added in the order of their revisions.
+    /// Adds a record. Records must be added in revision order.
     pub(super) fn add(&mut self, record: Record<'a>) {
-        // The empty key is the mark of a raised revision.
+        // A record with an empty key only marks a raised revision, so skip it.
         if !record.key.is_empty() {
             self.0.add(record.key, record);
         }
     }
 
-    /// Adds the changes to a tail that has the revision of the database.
+    /// Adds the collected changes to `tail`, whose `revision` must already be set.
     pub(super) fn finish(self, tail: &mut Tail) {
         let revision = tail.revision;
         self.0.finish(tail, |record| Write {
@@ -147,7 +147,7 @@ impl<'a> NewestRecords<'a> {
                 }
             },
             source: Source::Stored(record.revision.main),
-            // The key is unchanged from its last write to the revision of the database.
+            // This is the key's last write, so its state still holds at the database's revision.
             min_revision: revision,
             max_revision: Some(revision),
         });
@@ -156,10 +156,11 @@ impl<'a> NewestRecords<'a> {
 
 /// Collects the writes in the entries of a write-ahead log.
 ///
-/// The log has requests without their results. A request can have failed, so it replaces only an equal one from the same source.
+/// The log stores requests but not their results. Any request may have failed, so a write replaces an earlier one only if both
+/// are identical and have the same source.
 pub(super) struct LoggedWrites {
     writes: Newest<Write>,
-    /// The bounds of the revision after the last entry.
+    /// Lower and upper bound for the revision after the last added entry.
     min_revision: i64,
     max_revision: Option<i64>,
     /// Whether an alarm or a missing permission can make any write fail.
@@ -167,7 +168,8 @@ pub(super) struct LoggedWrites {
 }
 
 impl LoggedWrites {
-    /// `revision` is that of the database, or 0. `is_continuous` is false if there can be revisions between it and the first entry.
+    /// Starts at the database's `revision`, or at 0 without a database. `is_continuous` is false if there may be unseen revisions
+    /// between `revision` and the first entry.
     pub(super) fn new(revision: i64, is_continuous: bool, may_refuse: bool) -> Self {
         // A new cluster has revision 1.
         let revision = revision.max(1);
@@ -175,12 +177,12 @@ impl LoggedWrites {
             writes: Newest::default(),
             min_revision: revision,
             max_revision: is_continuous.then_some(revision),
-            // The missing entries can have raised an alarm.
+            // The missing entries may have raised an alarm, which would make later writes fail.
             may_refuse: may_refuse || !is_continuous,
         }
     }
 
-    /// Requests must be added in the order of their entries.
+    /// Adds the writes of a request. Requests must be added in log order.
     pub(super) fn add(&mut self, request: &Request<'_>, is_committed: bool) {
         self.may_refuse |= request.auth_revision > 1;
         match &request.action {
@@ -198,19 +200,19 @@ impl LoggedWrites {
                 };
                 self.add_unknown();
                 self.add_operation(operation, source);
-                // A deletion makes no revision if it finds no key.
+                // Only a put is sure to create a revision, because a deletion creates none if it finds no key.
                 if source == Source::Committed && matches!(operation, Operation::Put { .. }) {
                     self.min_revision = self.min_revision.saturating_add(1);
                 }
             }
-            // The cluster ends the lease by itself, so the deletion of its keys cannot be lost.
+            // The cluster expires the lease by itself, so the deletion of its keys cannot be lost.
             Action::RevokeLease(_) => self.add_unknown(),
             Action::RaiseAlarm(_) | Action::SetAuth(true) => self.may_refuse = true,
             _ => {}
         }
     }
 
-    /// Counts an entry that can have made a revision.
+    /// Raises the upper revision bound for an entry that may have created a revision.
     pub(crate) fn add_unknown(&mut self) {
         self.max_revision = self.max_revision.map(|max| max.saturating_add(1));
     }
@@ -253,7 +255,7 @@ impl LoggedWrites {
         self.writes.add(id, write);
     }
 
-    /// Adds the writes to a tail that has those of the database.
+    /// Adds the logged writes to `tail`, which must already hold the database's writes.
     pub(super) fn finish(self, tail: &mut Tail) {
         self.writes.finish(tail, |write| write);
     }

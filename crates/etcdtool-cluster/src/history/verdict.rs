@@ -1,8 +1,8 @@
 //! Decides whether a cluster has the writes of a [`Tail`].
 //!
-//! The rule: the cluster has a write if the key has the written state at the revision of the write, or at a later one. Each
-//! write needs its own evidence. A match shows nothing about earlier writes, because two histories can repeat the same value.
-//! If evidence is lacking but no write is shown to be lost, `suspicion.rs` decides between a refusal and a warning.
+//! The cluster has a write if the key has the written state at the write's revision or later. Each write must be verified
+//! separately: a match proves nothing about earlier writes, because two histories can repeat the same value. If some writes
+//! cannot be verified but none is provably lost, `suspicion.rs` decides whether to refuse or to warn.
 
 use etcdtool_client::base::printable;
 
@@ -11,14 +11,14 @@ use super::suspicion;
 use super::tail::Tail;
 use crate::member_files::History;
 
-/// The end of the cluster's history.
+/// The cluster's current revision and raft index.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Position {
     pub revision: i64,
     pub index: u64,
 }
 
-/// The verdict if it needs no cluster. `is_foreign` is whether the files have the ID of another cluster.
+/// Returns the verdict if the files alone decide it. `is_foreign` means that they carry another cluster's ID.
 pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<History> {
     if tail.may_have_keys() {
         is_foreign.then(|| History::Differs("its files have keys of another cluster".to_owned()))
@@ -29,7 +29,7 @@ pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<History> {
     }
 }
 
-/// The verdict if the cluster's position cannot follow that of the files.
+/// Returns `Differs` if the cluster's revision and raft index cannot be a continuation of the files.
 pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
     let (own, Position { revision, index }) = (tail.revision, position);
     if revision < own {
@@ -37,7 +37,8 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
             "its files have revision {own}, and the cluster only {revision}"
         )));
     }
-    // Each revision needs a log entry. A restore keeps the revision, and counts the entries from 1 again.
+    // Each revision needs a log entry, so too low an index reveals a restore, which keeps the revision but
+    // restarts the index at 1.
     let since = if own > 0 { revision.abs_diff(own) } else { 0 };
     let own_index = tail.commit_index.max(tail.applied_index);
     (index < own_index.max(tail.applied_index.saturating_add(since))).then(|| {
@@ -47,7 +48,8 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
     })
 }
 
-/// The verdict from the readings for each write of the tail; `None` for a key that may not be read.
+/// Returns the verdict from the cluster's `readings`, one per write in `tail`. A reading is `None` if the user
+/// may not read the key.
 pub(super) fn of_readings(
     tail: &Tail,
     position: Position,
@@ -59,10 +61,10 @@ pub(super) fn of_readings(
     if let Some(lost) = comparisons.iter().find(|own| own.is_lost()) {
         return History::Differs(format!("the cluster lacks {}", lost.subject()));
     }
-    // Each write without evidence, with the newer ones.
+    // Pair each unverified write with the writes that are newer.
     let open = comparisons.iter().enumerate();
     let open = open.filter(|(_, comparison)| comparison.outcome != Outcome::Present);
-    let open = Vec::from_iter(open.map(|(place, own)| (own, comparisons.split_at(place).0)));
+    let open = Vec::from_iter(open.map(|(index, own)| (own, comparisons.split_at(index).0)));
 
     let has_evidence = !tail.may_have_keys() || comparisons.iter().any(Comparison::is_present_put);
     let is_complete = open.is_empty() && has_evidence && !tail.has_unread_entries;

@@ -1,4 +1,4 @@
-//! Whether the directories are those of one stopped member.
+//! Checks that the directories belong to a single stopped member.
 
 use std::fs::{self, File, TryLockError};
 use std::io;
@@ -16,7 +16,7 @@ fn subdirectories(directory: &Path) -> Vec<PathBuf> {
     paths
 }
 
-/// The data directories within a directory, joined for a message: Debian's data is in `default`.
+/// Lists the data directories inside `directory` for a message. Debian, for example, keeps the data in `default`.
 fn members_below(directory: &Path) -> Option<String> {
     let found = subdirectories(directory).into_iter();
     let found = found.filter(|path| path.join("member/snap").is_dir());
@@ -24,7 +24,7 @@ fn members_below(directory: &Path) -> Option<String> {
     (!found.is_empty()).then(|| found.join(" and "))
 }
 
-/// The error for a directory without `member`, if one of its subdirectories has it.
+/// Returns an error if `directory` has no `member`, but one of its subdirectories is a data directory.
 pub fn member_below(directory: &Path) -> Option<Error> {
     let found = members_below(directory).filter(|_| !exists(&directory.join("member")))?;
     Some(Error::usage(format!("{} is no data directory of etcd", directory.display())).hint(format!(
@@ -32,8 +32,8 @@ pub fn member_below(directory: &Path) -> Option<Error> {
     )))
 }
 
-/// Refuses directories with which etcd would start on other data, or on a mixture of old and new files. `inside` is the default
-/// place of the log. Returns a doubt that remains.
+/// Rejects directories in which etcd would start on other data, or on a mix of old and new files. `inside` is the log's default
+/// directory. Returns a warning if the layout is accepted but suspicious.
 pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<String>> {
     let Layout { data_dir, wal_dir } = layout;
     let (data, wal) = (data_dir.display(), wal_dir.display());
@@ -78,7 +78,8 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
     Ok(doubt.map(|doubt| format!("{doubt}: check that etcd has {data} as its --data-dir")))
 }
 
-/// Fails with `WouldBlock` if etcd uses the log, or any database in the data directory: it keeps files that were renamed.
+/// Fails with `WouldBlock` if etcd is using the log or any database in the data directory. Other databases are checked too,
+/// because etcd keeps using a file after it is renamed.
 pub(super) fn check_unused(layout: &Layout) -> io::Result<()> {
     check_stopped(&layout.snap_dir().join("db"))?;
     let others = subdirectories(&layout.data_dir).into_iter();
@@ -99,8 +100,8 @@ fn check_stopped(database: &Path) -> io::Result<()> {
     }
 }
 
-/// Like [`check_stopped`], and also if a process has opened the database for writing. An etcd that is stalled before it has the lock would
-/// later serve that file, wherever it was moved.
+/// Like [`check_stopped`], but also fails if a process has the database open for writing. An etcd that stalled before taking the
+/// lock would later serve that file, wherever it was moved.
 pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
     #[cfg(target_os = "linux")]
     if let Ok(wanted) = database.metadata() {
@@ -108,8 +109,8 @@ pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
 
         let processes = subdirectories(Path::new("/proc")).into_iter();
         let mut descriptors = processes.flat_map(|process| subdirectories(&process.join("fd")));
-        // The link has the permissions with which the file was opened. Its text is compared first, since a hanging mount
-        // would block the request for the file itself.
+        // The link's permissions show how the file was opened. Compare the link's target name first, because reading the file's
+        // metadata would block on a hung mount.
         let is_writer = |link: PathBuf| {
             link.read_link()
                 .is_ok_and(|it| it.file_name() == database.file_name())
@@ -128,7 +129,7 @@ pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
 }
 
 fn is_locked(file: &File) -> bool {
-    // On Linux, etcd locks its log with fcntl, which flock does not see.
+    // On Linux, etcd locks its log with fcntl. flock does not detect those locks, so try both.
     #[cfg(target_os = "linux")]
     if rustix::fs::fcntl_lock(file, rustix::fs::FlockOperation::NonBlockingLockShared)
         == Err(rustix::io::Errno::AGAIN)

@@ -23,7 +23,8 @@ use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
 use self::swap::exists;
 use crate::member_files::{read_ids, read_members};
 
-/// An etcd that waits for the lock of a database tries again every 50 ms. It must get the lock while the blocker is there.
+/// How long to wait before checking the database. A waiting etcd retries the lock every 50 ms, and must get it
+/// while the blocker is still there.
 const LOCK_RETRY: Duration = Duration::from_millis(120);
 
 /// The directories of a member whose data is going to be replaced. Dropping it removes the files that were only staged.
@@ -34,16 +35,16 @@ pub struct InPlace {
     pub member: Option<Member>,
     /// All members of the old cluster.
     pub members: Vec<Member>,
-    /// Why etcd may have another data directory.
+    /// A reason to suspect that etcd uses a different data directory.
     pub doubt: Option<String>,
-    /// The directories that did not exist, parents first.
+    /// The directories that this run created, parents first.
     created: Vec<PathBuf>,
-    /// Keeps a second run away.
+    /// A lock on the data directory that prevents a concurrent run.
     lock: Option<File>,
 }
 
 impl InPlace {
-    /// Undoes an interrupted replacement, and checks that the directories are those of one stopped member, or unused.
+    /// Rolls back an interrupted replacement, and checks that the directories are unused or belong to a single stopped member.
     pub fn open(data_dir: &Path, wal_dir: Option<&Path>, reporter: &Reporter) -> Result<Self> {
         let fail = |error| refusal(data_dir, &error);
         let real = |path: &Path| path.canonicalize().or_else(|_| absolute(path));
@@ -85,7 +86,7 @@ impl InPlace {
         Backend::parse(&file).ok()?.revision().ok()
     }
 
-    /// Refuses to write the member `name` of a cluster where that would break the cluster. Returns a note about the way back.
+    /// Fails if writing member `name` here would break the cluster. May return a note on how to get the earlier data back.
     pub fn check_new(&self, cluster: &NewCluster, name: &str) -> Result<Option<&'static str>> {
         let (data_dir, wal_dir) = (self.layout.data_dir.display(), &self.layout.wal_dir);
         let old_name = self.member.as_ref().map(|it| it.name.as_str());
@@ -102,7 +103,7 @@ impl InPlace {
                 "the replaced data is that of an earlier restore, and has never run: to go back to the data before it, use the line that the earlier run has printed",
             ));
         }
-        // The member would join the others again, with another history.
+        // Refuse to reuse the cluster ID, because the member would rejoin the others with a different history.
         let is_same = read_ids(wal_dir).is_some_and(|ids| ids.cluster == cluster.id());
         if !is_same || cluster.members().len() == 1 {
             return Ok(None);
@@ -116,7 +117,8 @@ impl InPlace {
         ))
     }
 
-    /// `write` gets a data directory and a directory for the log, and creates both. The member's files do not change.
+    /// Writes the new data to staging directories, leaving the member's files unchanged. `write` receives a data directory and a
+    /// log directory, and must create both.
     pub fn stage(&mut self, write: impl FnOnce(&Path, &Path) -> Result<()>) -> Result<()> {
         let (data_dir, new) = (self.layout.data_dir.clone(), self.layout.new_data());
         let fail = |error| refusal(&data_dir, &error);
@@ -125,7 +127,7 @@ impl InPlace {
             data_dir.join("member"),
             data_dir.clone(),
         ];
-        // A restore by hand can have left files of root in the directory of another user.
+        // Prefer an owner other than root, because a manual restore may have left root's files in another user's directory.
         let owners = places.iter().filter_map(|path| path.metadata().ok());
         let owner = owners.min_by_key(is_of_root);
         for directory in [data_dir.join("member"), self.layout.wal_dir.clone()] {
@@ -166,7 +168,8 @@ impl InPlace {
         let Err(error) = swap::run(&plan, &mut swap::rename, check) else {
             return Ok(plan.old);
         };
-        // Without the blocker, only the last sync has failed, or the first rename.
+        // If the blocker is not in the log directory, either the first rename or the final sync failed. In the second case the
+        // new data is already in place.
         if exists(&plan.layout.block().from) && !exists(&plan.layout.new_data().snap_dir()) {
             let message = format!(
                 "{} has the new data, which may not be on the disk",
@@ -181,16 +184,17 @@ impl InPlace {
 
 impl Drop for InPlace {
     fn drop(&mut self) {
-        // After a failure, the next run removes the staged files.
+        // Ignore errors, because the next run also removes the staged files.
         let _ = swap::clean_up(&self.layout);
         for directory in self.created.iter().rev() {
-            // This removes only empty ones.
+            // `remove_dir` removes only empty directories, so no data is lost.
             let _ = fs::remove_dir(directory);
         }
     }
 }
 
-/// The member and its cluster. Fails if a separate log is that of a member which the database does not list.
+/// Returns the member and all members of its cluster. Fails if a separate log belongs to a member that the
+/// database does not list.
 fn old_members(layout: &Layout) -> Result<(Option<Member>, Vec<Member>)> {
     let Layout { data_dir, wal_dir } = layout;
     let file = MappedFile::open(layout.snap_dir().join("db")).ok();
@@ -208,7 +212,8 @@ fn old_members(layout: &Layout) -> Result<(Option<Member>, Vec<Member>)> {
     Ok((members.iter().find(|it| is_own(it)).cloned(), members))
 }
 
-/// None if the directory does not exist yet, or on Windows, which opens no directories.
+/// Locks the data directory against a concurrent run. Returns `None` if the directory does not exist yet, or on
+/// Windows, which cannot open directories.
 fn lock(data_dir: &Path) -> Result<Option<File>> {
     let directory = File::open(data_dir).ok();
     if let Some(Err(TryLockError::WouldBlock)) = directory.as_ref().map(File::try_lock) {
@@ -228,14 +233,14 @@ fn create_private(path: &Path) -> io::Result<()> {
 #[cfg(unix)]
 fn set_owner(path: &Path, owner: &fs::Metadata) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt, PermissionsExt, lchown};
-    // A pod with fsGroup, or with a user that changes, has access only through the group.
+    // Keep group access, because a pod with fsGroup or with a changing user has access only through the group.
     if owner.mode() & 0o060 == 0o060 {
         let mode = if path.is_dir() { 0o770 } else { 0o660 };
         fs::set_permissions(path, fs::Permissions::from_mode(mode))?;
         return lchown(path, Some(owner.uid()), Some(owner.gid()))
             .or_else(|_| lchown(path, None, Some(owner.gid())));
     }
-    // The group has no access, so another one does no harm.
+    // The group has no access, so it is harmless if the group cannot be set.
     lchown(path, Some(owner.uid()), Some(owner.gid()))
         .or_else(|_| lchown(path, Some(owner.uid()), None))
 }

@@ -1,7 +1,7 @@
-//! The renames that replace the data of a member, and the way back.
+//! Plans the renames that replace a member's data, and their undo.
 //!
-//! The database and the write-ahead log can be on different disks, so no single rename replaces both. The first rename
-//! therefore puts a blocker among the files of the log, with which etcd refuses to start, and the last one removes it.
+//! The database and the write-ahead log can be on different disks, so no single rename replaces both. The first rename therefore
+//! puts a blocker into the log directory, which keeps etcd from starting, and the last rename removes it.
 
 use std::path::{Path, PathBuf};
 
@@ -10,7 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::set_aside::free_name;
 
-/// A directory with the name of a file of the log. etcd cannot read or repair it, and does not found a new cluster beside it.
+/// A directory that is named like a log file. etcd can neither read nor repair it, and does not bootstrap a new
+/// cluster while it exists.
 const BLOCKER: &str = "ffffffffffffffff-ffffffffffffffff.wal";
 pub(super) const STAGING: &str = ".in-place";
 const LOG_STAGING: &str = ".in-place-wal";
@@ -28,7 +29,7 @@ pub(super) struct Layout {
 pub(super) struct Content {
     pub has_snap_dir: bool,
     pub log_files: Vec<PathBuf>,
-    /// Whether the files of the log can be renamed into the data directory.
+    /// Whether the log files can be renamed into the data directory.
     pub is_on_one_mount: bool,
 }
 
@@ -38,11 +39,11 @@ pub(super) struct Move {
     pub to: PathBuf,
 }
 
-/// It is saved before the first rename, so that another run can undo the renames.
+/// The renames of one replacement. The plan is saved before the first rename, so that a later run can undo them.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Plan {
     pub layout: Layout,
-    /// The renames between the two of the blocker.
+    /// The renames to make while the blocker is in place.
     pub moves: Vec<Move>,
     pub old: Option<OldData>,
 }
@@ -50,9 +51,9 @@ pub(super) struct Plan {
 /// The data that was replaced.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct OldData {
-    /// The first one has `snap`; a second one has a log from another disk.
+    /// The first directory holds `snap`. If the log is on another disk, a second directory holds the log.
     pub directories: Vec<PathBuf>,
-    /// A line for a Unix shell that brings the data back. It deletes nothing, and a second run changes nothing.
+    /// A Unix shell command that brings the old data back. It deletes nothing and is safe to repeat.
     pub undo: String,
 }
 
@@ -61,12 +62,12 @@ impl Layout {
         self.data_dir.join("member/snap")
     }
 
-    /// A private directory for work on the disk of the database.
+    /// A private staging directory on the database's disk.
     pub(super) fn staging(&self) -> PathBuf {
         self.data_dir.join(STAGING)
     }
 
-    /// The same on the disk of the log.
+    /// A private staging directory on the log's disk.
     pub(crate) fn log_staging(&self) -> PathBuf {
         self.wal_dir.join(LOG_STAGING)
     }
@@ -92,8 +93,8 @@ impl Layout {
 }
 
 impl Plan {
-    /// `exists` is whether a path is taken. Each staging directory has an empty `old`; on one mount, that of the log has
-    /// become `old/wal` of the other.
+    /// Plans the renames. `exists` checks whether a path is taken. Expects an empty `old` in each staging directory; on a single
+    /// mount, the log's `old` must already have been moved to `old/wal` in the other staging directory.
     pub(super) fn new(layout: &Layout, content: &Content, exists: impl Fn(&Path) -> bool) -> Self {
         let mut moves = Vec::new();
         let mut add = |from: PathBuf, to: PathBuf| moves.push(Move { from, to });
@@ -126,7 +127,7 @@ impl Plan {
         Self { layout, moves, old }
     }
 
-    /// The renames that undo one of the moves, after all later ones were undone; none if it was not made.
+    /// Returns the renames that undo one move, or none if the move never happened. All later moves must be undone first.
     pub(super) fn undo(
         &self,
         Move { from, to }: &Move,
@@ -140,7 +141,8 @@ impl Plan {
             (_, false) => Vec::new(),
             (false, true) => vec![renamed(to, from)],
             (true, true) if self.layout.is_staged(from) => Vec::new(),
-            // etcd creates an empty database before it finds the blocker. A person may have put something there, too.
+            // Move whatever is in the way aside first: etcd creates an empty database before it finds the blocker, and a user may
+            // have put something there.
             (true, true) => vec![renamed(from, &free_name(from, &exists)), renamed(to, from)],
         }
     }

@@ -11,10 +11,10 @@ use super::plan::{Content, Layout, Move, Plan, STAGING};
 
 const JOURNAL: &str = "moves.json";
 
-/// [`rename`], or that of a simulation.
+/// The rename function: [`rename`], or a replacement in simulations.
 pub(super) type Rename<'a> = &'a mut dyn FnMut(&Path, &Path) -> io::Result<()>;
 
-/// The renames must reach the disk in their order.
+/// Renames and syncs both parent directories, because the renames must reach the disk in order.
 pub(super) fn rename(from: &Path, to: &Path) -> io::Result<()> {
     let renamed = fs::rename(from, to).and_then(|()| sync_folder_of(to));
     renamed
@@ -29,7 +29,7 @@ pub(super) fn exists(path: &Path) -> bool {
     path.symlink_metadata().is_ok()
 }
 
-/// The files of the log in a directory.
+/// Lists the `.wal` files in a directory, sorted by name.
 pub(super) fn log_files(directory: &Path) -> io::Result<Vec<PathBuf>> {
     let entries = match directory.read_dir() {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
@@ -51,7 +51,7 @@ pub(super) fn prepare(layout: &Layout) -> io::Result<Plan> {
     let content = Content {
         has_snap_dir: exists(&layout.snap_dir()),
         log_files: log_files(&layout.wal_dir)?,
-        // Only a rename shows that: two mounts of one file system have the same device.
+        // Test this with a rename, because two mounts of one file system report the same device.
         is_on_one_mount: fs::rename(&old_log, old.join("wal")).is_ok(),
     };
     let plan = Plan::new(layout, &content, exists);
@@ -65,8 +65,8 @@ pub(super) fn prepare(layout: &Layout) -> io::Result<Plan> {
     Ok(plan)
 }
 
-/// `check` can stop it before the first move and after the last one, while etcd cannot start. Its argument is the path of
-/// the old database.
+/// Carries out the plan. `check` receives the old database's path before the first move and after the last, while etcd is blocked
+/// from starting, and can abort the run.
 pub(super) fn run(
     plan: &Plan,
     rename: Rename<'_>,
@@ -99,13 +99,13 @@ pub(super) fn roll_back(plan: &Plan, rename: Rename<'_>) -> io::Result<()> {
     rename(&block.to, &block.from)
 }
 
-/// The plan of a run that has left its blocker.
+/// Returns the saved plan if an earlier run was interrupted and left its blocker behind.
 pub(super) fn interrupted(data_dir: &Path) -> io::Result<Option<Plan>> {
     let journal = match File::open(data_dir.join(STAGING).join(JOURNAL)) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
         journal => journal?,
     };
-    // The user of etcd must not be able to make root rename any file.
+    // Trust only a journal of the current user. Otherwise etcd's user could make root rename arbitrary files.
     #[cfg(unix)]
     if std::os::unix::fs::MetadataExt::uid(&journal.metadata()?)
         != rustix::process::geteuid().as_raw()
@@ -129,7 +129,7 @@ pub(super) fn interrupted(data_dir: &Path) -> io::Result<Option<Plan>> {
     Ok(exists(&plan.layout.block().to).then_some(plan))
 }
 
-/// Removes the staging directories. Only `new` is removed with its content, which never was the data of a member.
+/// Removes the staging directories. Only `new` is removed recursively, because it never held a member's live data.
 pub(super) fn clean_up(layout: &Layout) -> io::Result<()> {
     if exists(&layout.block().to) {
         return Err(io::Error::other(format!(

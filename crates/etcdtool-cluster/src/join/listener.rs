@@ -1,7 +1,7 @@
-//! Whether a new member certainly does not listen at its peer URL.
+//! Detects a new member that is certainly not listening at its peer URL.
 //!
-//! Such a member still catches up, because it connects to the others itself. But two of them cannot reach each other, so the cluster
-//! would stop when one other member fails.
+//! The member still catches up, because it opens connections to the others. But two members with this fault cannot reach each
+//! other, so the cluster would stop when one other member fails.
 
 use std::net::IpAddr;
 
@@ -13,17 +13,18 @@ use crate::new_members::listen_urls;
 
 const FLAG: &str = "listen-peer-urls";
 
-/// The peer URLs of a running member, at which its own machine gets no connection.
+/// A running member whose peer URLs accept no connection, even from its own machine.
 pub struct ClosedPeerPort<'a> {
     pub urls: &'a [String],
     pub settings: &'a Settings,
-    /// Whether a program listens at etcd's default peer URL. A setting that the file lacks can also be given elsewhere.
+    /// Whether anything listens at etcd's default peer URL. This is needed because a setting that the file lacks
+    /// may be given elsewhere.
     pub has_default_listener: bool,
 }
 
 impl ClosedPeerPort<'_> {
-    /// Why no other member can connect either. None if that is unclear, as behind NAT, where only this machine may be refused.
-    /// `is_own` is whether this machine has an IP address.
+    /// Explains why other members cannot connect either. Returns `None` if they might, as behind NAT, where only this machine may
+    /// be refused. `is_own` checks whether an IP address belongs to this machine.
     pub fn reason(&self, is_own: impl Fn(IpAddr) -> bool) -> Option<String> {
         let configured = self.settings.value(FLAG);
         let is_default = self.settings.leaves_unset(FLAG) && self.has_default_listener;

@@ -1,4 +1,5 @@
-//! The rules of `member replace` on the member's own machine: which member is replaced, what its old files are, and which settings change.
+//! Rules for running `member replace` on the member's own machine: which member to replace, what to do with its old files, and
+//! which settings to change.
 
 mod listener;
 mod settings;
@@ -24,11 +25,11 @@ pub struct Facts<'a> {
     pub cluster_id: u64,
     pub revision: i64,
     pub members: &'a [PbMember],
-    /// None if the directories have no data.
+    /// The member's existing files; `None` if the directories hold no data.
     pub files: Option<&'a MemberFiles>,
-    /// The revision of their database; 0 if that cannot be read.
+    /// The revision of the database in `files`, or 0 if it cannot be read.
     pub own_revision: i64,
-    /// Whether their database and their write-ahead log are known to have no write.
+    /// Whether the database and the write-ahead log in `files` are known to contain no writes.
     pub is_unwritten: bool,
     /// The peer URLs of the cluster that the settings describe.
     pub configured_urls: Vec<String>,
@@ -37,13 +38,13 @@ pub struct Facts<'a> {
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum OldData {
-    /// There are no files, or they are those of the new member.
+    /// Nothing to move: there are no files, or they belong to the new member.
     Stays,
-    /// Files without any write, as a failed start or the first start of Debian's package leaves them.
+    /// Files without any write, such as those left by a failed start or by the first start of Debian's package.
     Blank,
-    /// The files of a cluster that a recovery has replaced. Their writes cannot be compared, so a person must agree.
+    /// Files from a cluster that a recovery has replaced. Their writes cannot be compared, so the user must confirm.
     OfEarlierCluster,
-    /// The checks of `member set-aside` for this ID decide.
+    /// Files of the member with this ID. The checks of `member set-aside` decide whether they may be moved.
     OfMember(u64),
 }
 
@@ -81,7 +82,7 @@ impl Facts<'_> {
             .iter()
             .filter(|it| ![old, new].contains(&Some(it)));
         peer_urls::check_unused(self.urls, others)?;
-        // The settings have the members at the time of the member's first start, and its files the later ones.
+        // The settings list only the members at the time of the first start, so also check the later ones in the files.
         let stored = self.files.iter().flat_map(|it| &it.members);
         let stored = Vec::from_iter(stored.flat_map(|it| &it.peer_urls));
         let mut configured = self
@@ -111,13 +112,14 @@ impl Facts<'_> {
         })
     }
 
-    /// The member to which the files belong, if they are of this cluster.
+    /// The ID of the member that wrote the files, if they belong to this cluster.
     fn owner(&self) -> Option<u64> {
         let ids = self.files?.ids.filter(|ids| ids.cluster == self.cluster_id);
         Some(ids?.member)
     }
 
-    /// A learner can continue on its own files. A voter counts only while it runs on them: otherwise it is the dead one.
+    /// Whether `member` is the replacement that an earlier run added. A learner can resume from its own files. A voter counts
+    /// only while it is running on them, because otherwise it is the dead member.
     fn is_new(&self, member: &PbMember) -> bool {
         let state = self
             .files
@@ -166,14 +168,14 @@ impl Facts<'_> {
             Some(ids) => ids.cluster != self.cluster_id,
             None => !files.members.is_empty() && !files.members.iter().any(|it| is_current(it.id)),
         };
-        Ok(if is_foreign && self.succeeds(files) {
+        Ok(if is_foreign && self.is_successor_of(files) {
             OldData::OfEarlierCluster
         } else {
             OldData::OfMember(id.or(old.map(|it| it.id)).unwrap_or_default())
         })
     }
 
-    /// The refusal of files that belong to another member, of this cluster or of another one.
+    /// Builds the error for files that belong to another member, whether of this cluster or of another one.
     fn other_member(&self, reason: &str, files: &MemberFiles) -> Error {
         let name = printable(self.name.as_bytes());
         let error = Error::new(
@@ -205,8 +207,9 @@ impl Facts<'_> {
         ))
     }
 
-    /// Whether the cluster can come from that of the files: one of their machines votes in it, and it has reached their revision.
-    fn succeeds(&self, files: &MemberFiles) -> bool {
+    /// Whether this cluster can be the successor of the cluster in the files: one of the old machines is a voter in it, and it
+    /// has reached the files' revision.
+    fn is_successor_of(&self, files: &MemberFiles) -> bool {
         let known = files
             .members
             .iter()

@@ -1,7 +1,7 @@
-//! The settings of a member in a file, and their changes for a start that joins a cluster.
+//! Finds a member's settings in a file, and works out the changes needed to join a cluster.
 //!
-//! A file of variables is rewritten line by line, so that all else stays. In any other file, such as a manifest, a unit or etcd's
-//! own YAML, the settings are only found.
+//! An environment file is edited line by line, so that everything else is preserved. Other files, such as a manifest, a systemd
+//! unit or etcd's own YAML, are only read.
 
 use std::collections::BTreeSet;
 
@@ -16,10 +16,10 @@ const STATE: &str = "initial-cluster-state";
 const NAME: &str = "name";
 const PEER_URLS: &str = "initial-advertise-peer-urls";
 const FORCE: &str = "force-new-cluster";
-/// The words before a variable in a script, a unit, and `docker run`.
-const INTRODUCTIONS: [&str; 5] = ["export ", "Environment=", "-e ", "--env ", "--env="];
-/// etcd refuses them beside --initial-cluster, or leaves the cluster.
-const OBSTACLES: [&str; 5] = [
+/// Text that can precede a variable in a script, a systemd unit or `docker run`.
+const VARIABLE_PREFIXES: [&str; 5] = ["export ", "Environment=", "-e ", "--env ", "--env="];
+/// Settings to remove before joining: etcd rejects them together with --initial-cluster, or they make it leave the cluster.
+const CONFLICTING_FLAGS: [&str; 5] = [
     "discovery",
     "discovery-srv",
     "discovery-endpoints",
@@ -29,19 +29,19 @@ const OBSTACLES: [&str; 5] = [
 
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    /// With their ends.
+    /// The file's lines, including their line endings.
     lines: Vec<String>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Change {
     flag: &'static str,
-    /// None removes the setting.
+    /// The new value, or `None` to remove the setting.
     value: Option<String>,
 }
 
-/// Where a setting has its value.
-struct Place<'a> {
+/// One occurrence of a setting in the file.
+struct Occurrence<'a> {
     line: usize,
     value: &'a str,
     syntax: Syntax,
@@ -51,9 +51,9 @@ struct Place<'a> {
 enum Syntax {
     Flag,
     Variable,
-    /// As Compose has them.
+    /// `ETCD_NAME: value`, as in a Compose file.
     VariableInYaml,
-    /// As the `env` of a pod has them, with the value in the next line or in braces.
+    /// `name: ETCD_NAME`, as in a pod's `env`, with the value on the next line or in the same braces.
     NamedVariable,
     Yaml,
 }
@@ -74,20 +74,20 @@ fn assignment(line: &str) -> Option<&str> {
         && name
             .bytes()
             .all(|it| it.is_ascii_alphanumeric() || it == b'_');
-    // A value that continues in the next line has an open quote, or ends with a backslash.
+    // Reject a value that continues on the next line: it has an open quote or ends with a backslash, so splitting fails.
     let mut others = shlex::split(value.trim_end())?.into_iter().skip(1);
-    // An edit of the line would lose a second variable or a command.
+    // Reject a line with a second variable or a command, because editing the line would lose it.
     let is_lost =
         |word: String| name.starts_with("ETCD_") || word.contains('=') && !word.starts_with('-');
     (is_name && !others.any(is_lost)).then_some(name)
 }
 
 fn without_comment(line: &str) -> &str {
-    let before = |line, mark| str::split(line, mark).next().unwrap_or_default();
+    let before = |line, marker| str::split(line, marker).next().unwrap_or_default();
     before(before(line, " #"), "\t#")
 }
 
-/// The first word, without the quotes and the punctuation of a list around it.
+/// Returns the first word, without surrounding quotes or list punctuation.
 fn first_word(text: &str) -> &str {
     let text = text.trim_start_matches(['"', '\'']);
     let mut words = text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'');
@@ -97,15 +97,16 @@ fn first_word(text: &str) -> &str {
         .trim_end_matches([',', ']', '}', '\\'])
 }
 
-impl Place<'_> {
-    /// Whether the setting is certainly off. A flag needs no value, and that of a pod's variable can be anywhere.
+impl Occurrence<'_> {
+    /// Whether the setting is certainly off. An empty value proves nothing for a flag, which needs no value, or for a pod's
+    /// variable, whose value may be elsewhere.
     fn is_off(&self) -> bool {
         yaml::boolean(self.value.as_bytes()) == Some(false)
             || self.value.is_empty()
                 && ![Syntax::Flag, Syntax::NamedVariable].contains(&self.syntax)
     }
 
-    /// False for a value that a shell or systemd completes.
+    /// Whether the value is used as written, with nothing for a shell or systemd to expand.
     fn is_literal(&self) -> bool {
         !self.value.contains(['$', '%', '`'])
     }
@@ -126,16 +127,20 @@ impl Settings {
 
     /// Whether the file has only variables, and nothing in it overrides them.
     pub fn is_editable(&self) -> bool {
-        let mut changed = [MEMBERS, STATE].into_iter().chain(OBSTACLES);
+        let mut changed = [MEMBERS, STATE].into_iter().chain(CONFLICTING_FLAGS);
         self.used_lines()
             .all(|(_, line)| assignment(line).is_some())
-            && !changed.any(|flag| self.places(flag).iter().any(|it| it.syntax == Syntax::Flag))
+            && !changed.any(|flag| {
+                self.occurrences(flag)
+                    .iter()
+                    .any(|it| it.syntax == Syntax::Flag)
+            })
             && self.lines_that_set("config-file").is_empty()
     }
 
-    fn places(&self, flag: &str) -> Vec<Place<'_>> {
+    fn occurrences(&self, flag: &str) -> Vec<Occurrence<'_>> {
         let variable = variable(flag);
-        // etcd takes a flag with one dash, too.
+        // etcd also accepts flags with a single dash.
         let forms = [
             (
                 Syntax::Flag,
@@ -152,10 +157,10 @@ impl Settings {
             ),
             (Syntax::Yaml, format!(r"^{flag}:[ \t]*")),
         ];
-        let mut places = Vec::new();
+        let mut occurrences = Vec::new();
         for (syntax, name) in forms {
             let pattern = Regex::new(&name).ok();
-            places.extend(self.used_lines().filter_map(|(line, text)| {
+            occurrences.extend(self.used_lines().filter_map(|(line, text)| {
                 let text = without_comment(text);
                 let name = pattern.as_ref()?.find_iter(text).last()?;
                 let value = first_word(text.get(name.end()..)?);
@@ -167,17 +172,17 @@ impl Settings {
                     .then(|| self.value_after(line, syntax))
                     .flatten();
                 let value = later.unwrap_or(value);
-                Some(Place {
+                Some(Occurrence {
                     line,
                     value,
                     syntax,
                 })
             }));
         }
-        places
+        occurrences
     }
 
-    /// The value of a setting whose own line has none.
+    /// Looks on the next line for the value of a setting that has none on its own line.
     fn value_after(&self, line: usize, syntax: Syntax) -> Option<&str> {
         let indentation = |text: &str| text.len() - text.trim_start().len();
         let (_, text) = self.used_lines().find(|(later, _)| *later > line)?;
@@ -198,12 +203,15 @@ impl Settings {
             variable(flag)
         ))
         .ok();
-        let places = self.places(flag);
+        let occurrences = self.occurrences(flag);
         let lines = self.used_lines().filter(|(line, text)| {
-            let mut own = places.iter().filter(|place| place.line == *line).peekable();
+            let mut own = occurrences
+                .iter()
+                .filter(|occurrence| occurrence.line == *line)
+                .peekable();
             match own.peek() {
-                Some(_) => !own.all(Place::is_off),
-                // The other settings have names that are ordinary words.
+                Some(_) => !own.all(Occurrence::is_off),
+                // Match a bare name only for `FORCE`, because the other settings' names are ordinary words.
                 None => {
                     flag == FORCE
                         && pattern
@@ -215,27 +223,27 @@ impl Settings {
         lines.map(|(line, _)| line).collect()
     }
 
-    /// The places that keep the setting from having this value. None if no place gives it a value at all.
-    fn wrong_places(&self, flag: &str, value: &str) -> Option<Vec<Place<'_>>> {
+    /// Returns the occurrences that keep the setting from having `value`, or `None` if the file never sets it.
+    fn wrong_occurrences(&self, flag: &str, value: &str) -> Option<Vec<Occurrence<'_>>> {
         let parts = |text: &'_ str| BTreeSet::from_iter(text.split(',').map(str::to_owned));
-        let mut places = self.places(flag);
-        // In any other file than one of variables, it is unknown which place etcd gets.
+        let mut occurrences = self.occurrences(flag);
+        // In an environment file only the last occurrence counts. In other files, any of them may be the one that etcd gets.
         if self.is_editable() {
-            places.drain(..places.len().saturating_sub(1));
+            occurrences.drain(..occurrences.len().saturating_sub(1));
         }
         let (literal, completed): (Vec<_>, Vec<_>) =
-            places.into_iter().partition(Place::is_literal);
+            occurrences.into_iter().partition(Occurrence::is_literal);
         if literal.is_empty() {
             return (!completed.is_empty()).then_some(completed);
         }
-        let is_wrong = |place: &Place<'_>| {
-            parts(place.value) != parts(value) || self.lacks_export(flag, place)
+        let is_wrong = |occurrence: &Occurrence<'_>| {
+            parts(occurrence.value) != parts(value) || self.lacks_export(flag, occurrence)
         };
         Some(literal.into_iter().filter(is_wrong).collect())
     }
 
-    /// Whether a script exports other variables of etcd, and not this one.
-    fn lacks_export(&self, flag: &str, place: &Place<'_>) -> bool {
+    /// Whether this variable is not exported, although the script exports other etcd variables.
+    fn lacks_export(&self, flag: &str, occurrence: &Occurrence<'_>) -> bool {
         let name = variable(flag);
         let exports = self
             .used_lines()
@@ -245,15 +253,15 @@ impl Settings {
             .peekable();
         let is_bare = self
             .lines
-            .get(place.line)
+            .get(occurrence.line)
             .is_some_and(|line| assignment(line) == Some(&name) && !line.contains("export "));
         is_bare && words.peek().is_some() && !words.any(|word| word == name)
     }
 
-    /// The last one counts. etcd refuses a flag beside its variable, so such a flag is that of another program, such as Docker.
-    /// A key of YAML beside either is that of Compose.
-    fn place(&self, flag: &str) -> Option<Place<'_>> {
-        self.places(flag).into_iter().max_by_key(|it| {
+    /// Returns the occurrence that takes effect, normally the last one. A variable wins over a flag: etcd rejects having both, so
+    /// the flag must belong to another program, such as Docker. Both win over a YAML key, which then belongs to Compose.
+    fn occurrence(&self, flag: &str) -> Option<Occurrence<'_>> {
+        self.occurrences(flag).into_iter().max_by_key(|it| {
             (
                 it.syntax != Syntax::Yaml,
                 it.syntax != Syntax::Flag,
@@ -262,23 +270,24 @@ impl Settings {
         })
     }
 
-    /// None also for an empty value, and for one that a shell or systemd completes.
+    /// Returns the setting's value, or `None` if it is missing, empty, or expanded by a shell or systemd.
     pub fn value(&self, flag: &str) -> Option<&str> {
-        let place = self.place(flag).filter(Place::is_literal)?;
-        Some(place.value).filter(|value| !value.is_empty())
+        let occurrence = self.occurrence(flag).filter(Occurrence::is_literal)?;
+        Some(occurrence.value).filter(|value| !value.is_empty())
     }
 
     /// Whether the file lacks a setting, although the member's peer URLs are in this file.
     pub(super) fn leaves_unset(&self, flag: &str) -> bool {
-        self.place(PEER_URLS).is_some() && self.places(flag).iter().all(Place::is_off)
+        self.occurrence(PEER_URLS).is_some()
+            && self.occurrences(flag).iter().all(Occurrence::is_off)
     }
 
-    /// The name of a setting, as a variable if the file uses variables.
+    /// Spells a setting's name in the file's syntax: as a flag, a YAML key or a variable.
     pub(super) fn name_of(&self, flag: &str) -> String {
         let model = [flag, PEER_URLS, NAME]
             .into_iter()
-            .find_map(|it| self.place(it));
-        match model.map_or(Syntax::Flag, |place| place.syntax) {
+            .find_map(|it| self.occurrence(it));
+        match model.map_or(Syntax::Flag, |occurrence| occurrence.syntax) {
             Syntax::Flag => format!("--{flag}"),
             Syntax::Yaml => flag.to_owned(),
             _ => variable(flag),
@@ -321,21 +330,27 @@ impl Settings {
             .collect()
     }
 
-    /// Fails unless these are the settings of this member, as far as they show that.
+    /// Fails if the settings cannot be used for the member with this name and these peer URLs.
     pub fn check_member(&self, name: &str, urls: &[String]) -> Result<()> {
         let refuse = |reason: String, hint: &str| {
             let message = format!("{}; nothing was changed", printable(reason.as_bytes()));
             Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
         };
-        let mut files = self.places("config-file").into_iter();
-        if let Some(Place { value: file, .. }) = files.find(|place| !place.is_off()) {
+        let mut files = self.occurrences("config-file").into_iter();
+        if let Some(Occurrence { value: file, .. }) = files.find(|occurrence| !occurrence.is_off())
+        {
             return refuse(
                 format!("etcd ignores all other settings beside {file}"),
                 "name that file in --settings",
             );
         }
-        let peers = self.places(PEER_URLS).into_iter().filter(Place::is_literal);
-        if !self.is_editable() && BTreeSet::from_iter(peers.map(|place| place.value)).len() > 1 {
+        let peers = self
+            .occurrences(PEER_URLS)
+            .into_iter()
+            .filter(Occurrence::is_literal);
+        if !self.is_editable()
+            && BTreeSet::from_iter(peers.map(|occurrence| occurrence.value)).len() > 1
+        {
             return refuse(
                 "the file has the settings of several members".to_owned(),
                 "leave out --settings and the start: the command then prints the settings",
@@ -365,25 +380,26 @@ impl Settings {
         refuse(format!("the settings are for {own}, not for {given}"), hint)
     }
 
-    /// `members` is the value of --initial-cluster.
+    /// Returns the changes that make the member join the cluster. `members` is the value for --initial-cluster.
     pub fn changes(&self, name: &str, urls: &[String], members: &str) -> Vec<Change> {
         let mut wanted = vec![
             (MEMBERS, members.to_owned()),
             (STATE, "existing".to_owned()),
         ];
-        // Settings that list the member have its name and URLs elsewhere, as Debian's unit has the name.
+        // If --initial-cluster already lists the member, its name and URLs are set elsewhere (Debian's unit sets
+        // the name), so do not add them.
         if !self
             .members()
             .any(|(own, url)| own == name && urls.iter().any(|it| it == url))
         {
             let own = [(NAME, name.to_owned()), (PEER_URLS, urls.join(","))].into_iter();
-            wanted.extend(own.filter(|(flag, _)| self.place(flag).is_none()));
+            wanted.extend(own.filter(|(flag, _)| self.occurrence(flag).is_none()));
         }
         wanted.retain(|(flag, value)| {
-            self.wrong_places(flag, value)
-                .is_none_or(|places| !places.is_empty())
+            self.wrong_occurrences(flag, value)
+                .is_none_or(|occurrences| !occurrences.is_empty())
         });
-        let removed = OBSTACLES
+        let removed = CONFLICTING_FLAGS
             .into_iter()
             .filter(|flag| !self.lines_that_set(flag).is_empty())
             .map(|flag| (flag, None));
@@ -430,7 +446,7 @@ impl Settings {
         lines.concat()
     }
 
-    /// What a person has to do for a change, in the syntax of that setting or else of the most similar one.
+    /// Describes how to make a change by hand, in the syntax that the file uses for this setting or for a similar one.
     pub fn instruction(&self, Change { flag, value }: &Change) -> String {
         let Some(value) = value else {
             let lines = self
@@ -443,11 +459,11 @@ impl Settings {
             );
         };
         let wrong = self
-            .wrong_places(flag, value)
-            .and_then(|mut places| places.pop());
-        let line = wrong.as_ref().map(|place| place.line + 1);
+            .wrong_occurrences(flag, value)
+            .and_then(|mut occurrences| occurrences.pop());
+        let line = wrong.as_ref().map(|occurrence| occurrence.line + 1);
         let mut others = [MEMBERS, STATE, PEER_URLS, NAME].into_iter();
-        let model = wrong.or_else(|| others.find_map(|flag| self.place(flag)));
+        let model = wrong.or_else(|| others.find_map(|flag| self.occurrence(flag)));
         let setting = match model.as_ref().map_or(Syntax::Flag, |it| it.syntax) {
             Syntax::Flag => format!("--{flag}={value}"),
             Syntax::Variable => format!("{}={value}", variable(flag)),
@@ -456,7 +472,7 @@ impl Settings {
             Syntax::Yaml => format!("{flag}: {value}"),
         };
         if let Some(line) = line {
-            let export = if model.is_some_and(|place| self.lacks_export(flag, &place)) {
+            let export = if model.is_some_and(|occurrence| self.lacks_export(flag, &occurrence)) {
                 "export "
             } else {
                 ""
@@ -465,19 +481,19 @@ impl Settings {
                 "replace the whole setting that begins in line {line} with {export}{setting}"
             );
         }
-        let model = model.filter(|place| place.syntax == Syntax::Variable);
-        let model = model.and_then(|place| self.lines.get(place.line));
+        let model = model.filter(|occurrence| occurrence.syntax == Syntax::Variable);
+        let model = model.and_then(|occurrence| self.lines.get(occurrence.line));
         let is_before_variable = |words: &&str| {
             let forms = ["", "\"", "'"].map(|quote| format!("{words}{quote}ETCD_"));
             model.is_some_and(|line| forms.iter().any(|form| line.contains(form)))
         };
-        let introduction = INTRODUCTIONS.into_iter().find(is_before_variable);
+        let introduction = VARIABLE_PREFIXES.into_iter().find(is_before_variable);
         format!("add {}{setting}", introduction.unwrap_or_default())
     }
 }
 
 impl Change {
-    /// The name of its variable.
+    /// The name of the setting's environment variable.
     pub fn variable(&self) -> String {
         variable(self.flag)
     }

@@ -8,10 +8,9 @@ use etcdtool_client::maintenance;
 
 use super::Load;
 
-/// Timeout of one step of a clean-up, in command timeouts: deleting thousands of keys is slow.
+/// The timeout for one clean-up step, as a multiple of the command timeout. Deleting thousands of keys is slow.
 const TIMEOUTS: u32 = 6;
 
-/// The result of a clean-up.
 #[derive(Clone, Debug, Default)]
 pub struct Cleaned {
     /// The reason why something is left.
@@ -25,8 +24,8 @@ pub struct Cleaned {
 }
 
 impl Load<'_> {
-    /// Waits for `work`, which returns the revision at which the keys were gone. Another signal cancels it. `left` turns a
-    /// failure into an error that names what is left.
+    /// Runs the clean-up `work`, which returns the revision at which the keys were gone. Another signal cancels it. `left` turns
+    /// a failure into an error that names what remains.
     pub async fn clean_up(
         &mut self,
         work: impl Future<Output = Result<i64>>,

@@ -1,4 +1,4 @@
-//! The events that watchers receive during a load, measured from the sending of their puts.
+//! Measures the watch events of a load test, from sending a put to receiving its event.
 
 use std::cell::{Cell, RefCell};
 use std::time::Duration;
@@ -22,7 +22,7 @@ pub struct Events {
 }
 
 impl Events {
-    /// The length of the time in a value, in bytes.
+    /// The size of the timestamp in a value, in bytes.
     pub const STAMP: usize = size_of::<u64>();
 
     pub fn new() -> Result<Self> {
@@ -43,7 +43,7 @@ impl Events {
         }
     }
 
-    /// Adds a put that succeeded, which this many watchers receive.
+    /// Records a successful put, which should produce one event for each of `watchers`.
     pub fn expect(&self, watchers: u64) {
         self.expected.set(self.expected.get() + watchers);
     }

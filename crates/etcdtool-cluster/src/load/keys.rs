@@ -11,7 +11,7 @@ use etcdtool_client::base::{Suggestion, message};
 
 use super::clean_up::step;
 
-/// Keys are deleted in pages of about this many bytes, because members do nothing else meanwhile.
+/// Delete keys in pages of about this many bytes, because a deletion blocks the members.
 const PAGE: usize = 4 << 20;
 const MAX_PAGE_KEYS: usize = 10_000;
 /// Size of a key's metadata in a response, in bytes.
@@ -108,7 +108,7 @@ impl Keys {
 
     /// The end of the range of all keys.
     pub fn end(&self) -> Vec<u8> {
-        // ':' comes after '9'.
+        // ':' follows '9' in ASCII, so it sorts after every numbered key.
         format!("{}:", self.prefix).into_bytes()
     }
 

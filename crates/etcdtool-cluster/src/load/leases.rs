@@ -14,10 +14,10 @@ use super::clean_up::step;
 /// Maximum number of leases that are granted or revoked at once.
 pub const MAX_CONCURRENT: usize = 256;
 
-/// Leases that may exist.
+/// Tracks the leases that may still exist, so that they can be revoked.
 #[derive(Debug)]
 pub struct Leases {
-    /// In seconds.
+    /// The leases' TTL in seconds.
     ttl: i64,
     open: RefCell<BTreeSet<i64>>,
 }

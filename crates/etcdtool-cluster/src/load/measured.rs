@@ -40,7 +40,7 @@ impl Measured {
         })
     }
 
-    /// Adds a request.
+    /// Records a request's latency or its failure.
     pub fn note(&mut self, latency: Duration, answer: Result<()>) {
         if let Err(error) = answer {
             let failed = self.failed.entry(error.etcdctl_text());
@@ -94,8 +94,8 @@ impl Measured {
         self.latencies.max() as f64 * MICROSECOND
     }
 
-    /// A histogram: each power of two microseconds, as a time, with the number of latencies below it and not below the one
-    /// before; from the first bucket that has any.
+    /// Returns a histogram with power-of-two buckets, as pairs of upper limit in seconds and count. Leading
+    /// empty buckets are omitted.
     pub fn buckets(&self) -> Vec<(f64, u64)> {
         let buckets = self.latencies.iter_log(1, 2.0).map(|bucket| {
             let limit = bucket.value_iterated_to().saturating_add(1);
@@ -115,7 +115,7 @@ pub struct Part {
     pub measured: Measured,
 }
 
-/// Measures a step that each request consists of.
+/// Measures one step of a multi-step request.
 #[derive(Debug)]
 pub struct Step(RefCell<Measured>);
 

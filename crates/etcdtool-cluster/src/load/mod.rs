@@ -1,4 +1,4 @@
-//! A load on the cluster: clients that send requests at a rate, each request measured, and everything removed at the end.
+//! Load tests: clients send requests at a given rate, every request is measured, and all data is removed at the end.
 
 mod clean_up;
 mod events;
@@ -29,24 +29,24 @@ use etcdtool_client::{Connection, Connector};
 use futures_util::future::{LocalBoxFuture, join_all};
 use tokio::time::{self, Instant};
 
-/// Time for requests in flight at the end of a load: longer than a dead server or connection takes to fail.
+/// How long to wait for requests in flight when a load ends. This is longer than a dead server or connection takes to fail.
 const GRACE: Duration = Duration::from_secs(10);
-/// A connection carries many requests at once: more of them load this machine rather than the cluster.
+/// One connection carries many requests at once, so more connections would load this machine rather than the cluster.
 const MAX_CONNECTIONS: usize = 100;
 
 /// The connections that the clients of a load share.
 pub struct Load<'a> {
     connector: &'a Connector,
     connections: Vec<(Connection, KvClient)>,
-    /// Signals don't end the process: the load has to be cleaned up first.
+    /// Signals are caught, so that the load is cleaned up before the process exits.
     signals: Signals,
-    /// Whether a load without an end stops when the cluster does not respond any more.
+    /// Whether a load without a time limit gives up when the cluster stops responding.
     has_limit: bool,
 }
 
 /// One of the concurrent clients of a load.
 pub struct Client<'a> {
-    /// From 0.
+    /// The client's index, starting at 0.
     pub number: usize,
     pub connection: &'a Connection,
     pub kv: KvClient,
@@ -80,7 +80,7 @@ impl<'a> Load<'a> {
         let answers = connector
             .ask_each_within(connector.deadline(), endpoints, ask)
             .await;
-        // Only one of the clusters would be cleaned up.
+        // Reject endpoints of several clusters, because only one of them would be cleaned up.
         etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;
         let mut alive = Vec::new();
         let mut failure = Error::usage("there is no endpoint");
@@ -113,7 +113,7 @@ impl<'a> Load<'a> {
         })
     }
 
-    /// Waits for a cluster that does not respond.
+    /// Makes the load keep waiting for an unresponsive cluster instead of giving up.
     #[must_use]
     pub fn without_limit(self) -> Self {
         Self {
@@ -203,7 +203,7 @@ impl<'a> Load<'a> {
                 error = unreachable(self.connector, &last_answer), if gives_up => return Err(error),
                 signal = self.signals.next() => {
                     schedule.stop();
-                    // Requests in flight may still write something, which has to be removed.
+                    // Wait for requests in flight, because they may still write keys that the clean-up must remove.
                     let _ = time::timeout(GRACE, clients).await;
                     Some(signal)
                 }
@@ -220,7 +220,7 @@ impl<'a> Load<'a> {
     }
 }
 
-/// The request of any load, so that all loads share the code of their clients.
+/// A type-erased request, so that all loads share one copy of the client code.
 trait Request {
     fn send<'a>(&'a self, client: Client<'a>) -> LocalBoxFuture<'a, Result<()>>;
 }
@@ -241,7 +241,7 @@ fn unanswered() -> Error {
     Error::new(Kind::Unreachable, "the request timed out").cause(Stage::Timeout, None, cause)
 }
 
-/// Returns the error once neither the requests of the load nor a read are answered within the command's time.
+/// Waits until neither the load's requests nor a test read get a response within the command timeout, then returns the error.
 async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Error {
     let read = async || -> Result<()> {
         let mut kv = connector
@@ -263,8 +263,8 @@ async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Erro
     }
 }
 
-/// The number of keys in the cluster, with a warning if there are any: other clients will be slower. None if the user may not
-/// read it.
+/// Counts the cluster's keys, and warns that other clients will slow down if there are any. Returns `None` if
+/// the user may not count them.
 pub async fn count_all_keys(connector: &Connector) -> Result<Option<i64>> {
     let mut kv = connector.connection().kv().await?;
     let count = GetOptions::new().with_count_only().with_all_keys();

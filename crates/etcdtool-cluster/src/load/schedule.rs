@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use tokio::time::{self, Instant};
 
-/// Maximum delay of a request that counts as punctual: timers are not exact.
+/// How late a request may start and still count as on time, because timers are not exact.
 const SLACK: Duration = Duration::from_millis(10);
 
 /// The size of a load.
@@ -16,8 +16,8 @@ pub struct Plan {
     /// Requests per second; without a limit if `None`.
     pub rate: Option<u32>,
     pub until: Until,
-    /// Only with a rate. If true, late requests are still sent, and their latency starts when they were due: a cluster
-    /// that hangs is measured as slow. If false, requests without a free client are skipped.
+    /// What to do with late requests when a rate is set. If true, they are still sent, and their latency counts from when they
+    /// were due, so a hung cluster is measured as slow. If false, requests without a free client are skipped.
     pub catches_up: bool,
 }
 

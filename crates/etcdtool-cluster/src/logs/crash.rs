@@ -1,7 +1,7 @@
 //! The stack that Go prints after a crash.
 
 use super::entry::{Entry, Origin, has_any};
-use super::signs::Sign;
+use super::signs::LogEvent;
 
 const MAX_LINES: usize = 60;
 /// The functions that parse the write-ahead log.
@@ -10,7 +10,7 @@ const WAL_READERS: [&str; 4] = [").ReadAll(", "ecoder).", "wal.ValidSnap", "walp
 /// A crash whose stack is being read.
 #[derive(Debug)]
 pub(super) struct Crash {
-    /// Its first line.
+    /// The crash's first line.
     pub text: String,
     lines: usize,
     goroutines: usize,
@@ -30,8 +30,8 @@ impl Crash {
         self.lines < MAX_LINES && self.goroutines < 2
     }
 
-    /// Returns the meaning of the crash at its first function of etcd or bbolt.
-    pub(super) fn read(&mut self, entry: &Entry<'_>, is_ready: bool) -> Option<Sign> {
+    /// Reads the next stack line. Classifies the crash once the stack reaches a function of etcd or bbolt.
+    pub(super) fn read(&mut self, entry: &Entry<'_>, is_ready: bool) -> Option<LogEvent> {
         let line = entry.message.as_str();
         self.lines += 1;
         self.goroutines += usize::from(line.contains("goroutine ") && line.ends_with("]:"));
@@ -42,15 +42,15 @@ impl Crash {
         if !is_function || !has_any(line, &["go.etcd.io/", "coreos/etcd/", "bolt."]) {
             return None;
         }
-        // A running member also crashes for bugs. At its start it only reads files.
+        // Blame the files for a runtime error only during startup, because a running member can also crash from a bug.
         let is_bad_read = self.text.ends_with("fatal error: fault")
             || (!is_ready
                 && self.text.contains("runtime error")
                 && !self.text.contains("nil pointer"));
         Some(match () {
-            () if is_bad_read && has_any(line, &["bolt.", "bolt/"]) => Sign::DatabaseCorrupt,
-            () if is_bad_read && has_any(line, &WAL_READERS) => Sign::WalCorrupt,
-            () => Sign::Fatal,
+            () if is_bad_read && has_any(line, &["bolt.", "bolt/"]) => LogEvent::DatabaseCorrupt,
+            () if is_bad_read && has_any(line, &WAL_READERS) => LogEvent::WalCorrupt,
+            () => LogEvent::Fatal,
         })
     }
 }

@@ -1,6 +1,6 @@
-//! One line of a log, without the prefix of the program that has collected it.
+//! Parses one log line, without the prefix that the log collector added.
 //!
-//! Fields are searched, and the line is not parsed as a whole: so it may be cut off, and may have any prefix.
+//! Fields are found by searching rather than by parsing the whole line, so the line may be truncated and may have any prefix.
 
 use std::borrow::Cow;
 use std::sync::LazyLock;
@@ -14,7 +14,7 @@ use super::prefix::{self, Pattern, Precision};
 
 /// The first line of a crash, which Go writes itself.
 const CRASHES: [&str; 2] = ["panic: ", "fatal error: "];
-/// The messages after which etcd ends, although their level is lower.
+/// Messages after which etcd exits, although it does not log them as fatal.
 const LAST_WORDS: [&str; 3] = [
     "failed to start:",
     "failed to start etcd",
@@ -28,14 +28,15 @@ const PACKAGES: &[&str] = &[
 ];
 /// The beginning of a line in JSON.
 const JSON_START: &str = r#"{"level":"#;
-/// The words by which a line of k3s or RKE2 is about etcd.
+/// Words that show that a k3s or RKE2 line is about etcd.
 const OF_ETCD: [&str; 4] = ["etcd", "managed database", "wal: ", "walpb: "];
-/// The clients of etcd log in the same form.
+/// Text that identifies lines of etcd's client library, which logs in the same format as the server.
 const CLIENTS: [&str; 2] = [r#""logger":"etcd-client""#, "retry_interceptor.go"];
 /// The processes in which etcd runs, as the kernel names them.
 const PROCESSES: [&str; 3] = ["(etcd)", "(k3s)", "(k3s-server)"];
-/// The paths and the prefix in the log of a pod.
-pub(super) const POD_MARKS: [&str; 3] = ["/etc/kubernetes/pki/etcd", "/bitnami/etcd", " stderr F "];
+/// Paths and a line prefix that identify a pod's log.
+pub(super) const POD_MARKERS: [&str; 3] =
+    ["/etc/kubernetes/pki/etcd", "/bitnami/etcd", " stderr F "];
 
 /// `DATE TIME W | package: text`, up to etcd 3.4.
 static TEXT: Pattern =
@@ -51,7 +52,7 @@ static CONSOLE: Pattern = LazyLock::new(|| {
 /// `DATE TIME etcdmain: text`, before etcd had levels.
 static NO_LEVEL: Pattern =
     LazyLock::new(|| Regex::new(r"^([0-9/]{10} [0-9:]{8} )?etcd(?:main)?: ").ok());
-/// The forms of Kubernetes, and of containerd, k3s and RKE2.
+/// The log formats of Kubernetes, containerd, k3s and RKE2.
 static OTHER_FORMS: Pattern = LazyLock::new(|| {
     Regex::new(r"[IWEF][0-9]{4} [0-9:]{8}\.|level=([a-z]+) msg=|(FATA|ERRO|WARN|INFO)\[|^Error: ")
         .ok()
@@ -69,18 +70,18 @@ pub(super) enum Level {
     Unknown,
 }
 
-/// What shows that a line is one of etcd.
+/// The evidence that a line comes from etcd.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Origin {
     /// It names a package of etcd.
     Package,
-    /// It has a form that etcd uses.
+    /// The line has one of etcd's log formats.
     Form,
     /// The collector names etcd as the program.
     Name,
-    /// It is a report of systemd about any service, or of the kernel about etcd.
+    /// The line is a systemd report about any service, or a kernel report about etcd.
     System,
-    /// Only its words can.
+    /// Only the message text can show whether the line comes from etcd.
     #[default]
     Words,
 }
@@ -98,9 +99,9 @@ pub(super) struct Entry<'a> {
     pub origin: Origin,
     /// The program that the collector names.
     pub program: Option<String>,
-    /// Whether the prefix is that of the journal, so that the program is a service of the host.
+    /// Whether the line has a journal prefix, which means that the program is a service on the host.
     pub is_of_service: bool,
-    /// Whether a pager has cut off its message, or the reason of a fatal error.
+    /// Whether a pager has truncated the message or the reason of a fatal error.
     pub is_cut: bool,
     /// Whether it has a path or a prefix of Kubernetes.
     pub is_of_pod: bool,
@@ -109,13 +110,13 @@ pub(super) struct Entry<'a> {
 }
 
 impl<'a> Entry<'a> {
-    /// Returns `None` for a line in the form of another program.
+    /// Parses a line. Returns `None` if it has another program's format.
     pub(super) fn parse(line: &'a [u8]) -> Option<Self> {
         let line = match str::from_utf8(line) {
             Ok(line) => Cow::Borrowed(line),
             Err(_) => String::from_utf8_lossy(line),
         };
-        // Forums replace the quotes.
+        // Restore straight quotes, because forums turn them into curly ones.
         let line = if line.contains('“') {
             Cow::Owned(line.replace(['“', '”'], "\""))
         } else {
@@ -137,7 +138,7 @@ impl<'a> Entry<'a> {
         }
         let (program, prefix, rest) = prefix::split(&line).unwrap_or(("", "", &line));
         let program = named.or_else(|| (!program.is_empty()).then(|| program.to_owned()));
-        let is_of_pod = has_any(&line, &POD_MARKS);
+        let is_of_pod = has_any(&line, &POD_MARKERS);
         let mut entry = match string(rest, "\"msg\":") {
             Some(message) => Self::of_json(line.clone(), message)?,
             None => Self::of_cut(rest, program.as_deref())
@@ -172,7 +173,7 @@ impl<'a> Entry<'a> {
         Some(Self::with_fields(json, message, &level, &caller, time))
     }
 
-    /// A line in JSON that ends before its message. The pager of journalctl marks the cut with `>`.
+    /// Parses a JSON line that is truncated before its message. journalctl's pager marks the cut with `>`.
     fn of_cut(line: &str, program: Option<&str>) -> Option<Self> {
         let line = line.get(line.find(JSON_START)?..)?.trim_end();
         let level = Level::of(&string(line, JSON_START)?);
@@ -191,7 +192,7 @@ impl<'a> Entry<'a> {
         let (_, [time, level, caller]) = found.extract();
         let rest = line.get(found.get(0)?.end()..)?;
         let (message, json) = rest.split_at_checked(rest.find("{\"").unwrap_or(rest.len()))?;
-        // The message `Running: ` ends with a space.
+        // Do not trim spaces, because the phrase `Running: ` ends with one.
         let message = message.trim_end_matches(['\t', '\r', '\n']).to_owned();
         let (json, time) = (Cow::Owned(json.to_owned()), exact_time(time));
         Some(Self::with_fields(json, message, level, caller, time))
@@ -231,7 +232,7 @@ impl<'a> Entry<'a> {
         })
     }
 
-    /// A line without a form of etcd. As a service of systemd, etcd 3.4 leaves out the time, the level and the package.
+    /// Parses a line that has none of etcd's formats. Under systemd, etcd 3.4 omits the time, the level and the package.
     fn of_plain(line: &str, program: Option<&str>) -> Option<Self> {
         if let Some(found) = OTHER_FORMS.as_ref()?.captures(line) {
             let level = found.iter().skip(1).flatten().next()?.as_str();
@@ -266,7 +267,7 @@ impl<'a> Entry<'a> {
     /// A line of k3s or RKE2 about the etcd that runs in it.
     fn of_host(rest: &str, level: &str) -> Option<Self> {
         let message = value(rest).unwrap_or_else(|| rest.to_owned());
-        // The loss of a lock in etcd is the symptom of a slow cluster.
+        // Ignore lost leader elections, because losing a lock in etcd is only a symptom of a slow cluster.
         if !has_any(&message, &OF_ETCD) || message.contains("leaderelection") {
             return None;
         }
@@ -297,7 +298,7 @@ impl<'a> Entry<'a> {
         self.field_ending(&format!("\"{name}"))
     }
 
-    /// The first field whose name has this end: etcd has many names for the ID of a peer.
+    /// Returns the first field whose name ends with `end`. etcd uses many different names for a peer's ID.
     pub(super) fn field_ending<T: DeserializeOwned>(&self, end: &str) -> Option<T> {
         value(after(&self.json, &format!("{end}\":"))?)
     }
@@ -370,7 +371,8 @@ fn after<'t>(text: &'t str, start: &str) -> Option<&'t str> {
     text.get(memmem::find(text.as_bytes(), start.as_bytes())? + start.len()..)
 }
 
-/// The string after a key with its quotes and its colon. A key can't be a part of a string, where quotes are escaped.
+/// Returns the string value after `key`, which includes its quotes and colon. The key cannot match inside a string, because
+/// quotes are escaped there.
 fn string(json: &str, key: &str) -> Option<String> {
     let rest = after(json, key)?;
     let cut_off = || value(&format!("{}\"", rest.trim_end().trim_end_matches('\\')));

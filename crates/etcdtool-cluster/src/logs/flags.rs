@@ -2,7 +2,7 @@
 
 use super::entry::Entry;
 
-/// The flags of the member. A start that fails early does not log them, so they can be of an earlier one.
+/// The member's flags. A start that fails early does not log them, so they may come from an earlier start.
 #[derive(Clone, Debug, Default)]
 pub struct Flags {
     pub name: Option<String>,
@@ -17,7 +17,7 @@ pub struct Flags {
 }
 
 impl Flags {
-    /// Whether a start without data would need other members, and so not found a cluster; `None` if the log does not show it.
+    /// Whether a start without data would join other members rather than bootstrap a cluster; `None` if the log does not show it.
     pub(crate) fn joins(&self) -> Option<bool> {
         if self.forces_new_cluster {
             return Some(false);
@@ -44,10 +44,10 @@ impl Flags {
         };
         let value = |flag: &str| {
             let mut words = arguments.iter().enumerate().rev();
-            words.find_map(|(place, word)| {
+            words.find_map(|(position, word)| {
                 let rest = word.strip_prefix('-')?.trim_start_matches('-');
                 match rest.strip_prefix(flag)? {
-                    "" => arguments.get(place + 1).cloned(),
+                    "" => arguments.get(position + 1).cloned(),
                     rest => rest.strip_prefix('=').map(str::to_owned),
                 }
             })
@@ -62,7 +62,7 @@ impl Flags {
         if let Some(state) = entry.field("initial-cluster-state") {
             self.initial_state = Some(state);
             self.forces_new_cluster = entry.field("force-new-cluster") == Some(true);
-            // A member that has data logs an empty list.
+            // A member that has data logs an empty list, so keep the earlier value.
             let list = entry.field("initial-cluster");
             let list = list.filter(|it: &String| !it.is_empty());
             self.initial_cluster = list.or(self.initial_cluster.take());

@@ -12,7 +12,7 @@ const BLOCK: usize = 256 << 10;
 /// Decompresses and decodes the input, and passes its lines to `visit`, many at a time.
 pub(super) fn read_blocks(input: impl Read + Send, visit: &mut dyn FnMut(&[u8])) -> io::Result<()> {
     let mut input = open(input)?;
-    // The line that the previous block has begun.
+    // Holds a partial line from the previous block.
     let mut line = Vec::new();
     let result = loop {
         let block = match input.fill_buf() {
@@ -54,8 +54,8 @@ fn open<'r>(input: impl Read + Send + 'r) -> io::Result<Box<dyn BufRead + 'r>> {
         None => Box::new(input),
     };
     let (start, mut input) = peek(input, SAMPLE)?;
-    let (encoding, mark) = encoding_of(&start).unwrap_or((UTF_8, 0));
-    input.consume(mark);
+    let (encoding, bom_length) = encoding_of(&start).unwrap_or((UTF_8, 0));
+    input.consume(bom_length);
     // PowerShell redirects output as UTF-16.
     Ok(if encoding == UTF_8 {
         Box::new(input)

@@ -1,4 +1,4 @@
-//! What the log of a member shows about its last start. It reads any amount in constant memory, and judges nothing.
+//! Extracts facts about a member's last start from its log. Reads logs of any size in constant memory, and draws no conclusions.
 
 mod crash;
 mod entry;
@@ -34,19 +34,19 @@ pub(crate) use self::refusals::{Refusal, Refusals, Side};
 pub use self::requests::Requests;
 pub(crate) use self::resets::Resets;
 pub(crate) use self::restarts::Restarts;
-pub use self::signs::Sign;
+pub use self::signs::LogEvent;
 pub(crate) use self::tally::Tally;
 pub(crate) use self::unexplained::Unexplained;
 
-/// Slowness that ended longer before the end of the log, in seconds, is no longer of interest.
+/// Ignore slowness that ended more than this many seconds before the end of the log.
 const RECENT: i64 = 3600;
-/// etcd repeats a warning about a peer at least twice in this number of seconds, as long as it applies.
+/// While a peer problem lasts, etcd repeats its warning at least twice within this many seconds.
 const CURRENT: i64 = 90;
 /// A client or a supervisor tries again within this number of seconds.
 const RETRY: i64 = 600;
 /// The largest difference between a local time and UTC, in seconds.
 const MAX_OFFSET: i64 = 14 * 3600;
-/// A log without a start and with at most this number of lines is a selection.
+/// A log with no start and at most this many lines is treated as a hand-picked excerpt.
 const MAX_EXCERPT: u64 = 60;
 
 /// The log of one member, from its last start on.
@@ -54,32 +54,32 @@ const MAX_EXCERPT: u64 = 60;
 pub struct LogOutput {
     /// The name of the file, for messages.
     pub source: String,
-    /// Whether any line is one of etcd.
+    /// Whether any line comes from etcd.
     pub has_entries: bool,
     /// Why the end of the log is missing.
     pub read_error: Option<io::Error>,
     /// Unix time of the last line.
     pub end: Option<i64>,
     pub flags: Flags,
-    /// In hex.
+    /// Member ID in hex.
     pub id: Option<String>,
-    /// In hex.
+    /// Cluster ID in hex.
     pub cluster_id: Option<String>,
-    /// The ID at the last earlier start that has logged one. A start that fails early logs none.
+    /// The member ID from the most recent earlier start that logged one. A start that fails early logs none.
     pub earlier_id: Option<String>,
-    /// Whether members with different names have written it.
+    /// Whether the log has lines from members with different names.
     pub is_mixed: bool,
     /// The members that the log mentions, by ID. It can include this member.
     pub peers: BTreeMap<String, Peer>,
     pub requests: Requests,
-    signs: Signs,
+    events: LogEvents,
     pub refusals: Refusals,
     pub unexplained: Unexplained,
     /// The last request to a peer that has failed before the member was ready.
     pub failed_request: Option<Tally>,
-    /// By the ID of the receiver; none for the log's own member.
+    /// Database transfers by receiver ID. The key is `None` for transfers to the log's own member.
     pub transfers: BTreeMap<Option<String>, Transfers>,
-    /// Covers the earlier starts, too.
+    /// The incidents in the whole log, including earlier starts.
     incidents: Incidents,
     pub restarts: Restarts,
     pub resets: Resets,
@@ -87,13 +87,13 @@ pub struct LogOutput {
     pub is_cut: bool,
     /// The service of the host that runs etcd, if the journal shows one.
     pub service: Option<String>,
-    /// How much of the time the lines have.
+    /// Whether the timestamps include a year and a zone.
     pub precision: Precision,
     /// Whether Kubernetes runs the member.
     pub is_of_pod: bool,
     /// The number of lines of all programs and starts.
     pub lines: u64,
-    /// Whether this is the start before the last one.
+    /// Whether this value describes the previous start, because the last one has no result yet.
     pub is_of_earlier_start: bool,
     pub order: Order,
     /// systemd's report that a unit has failed after the last line of etcd, if that unit may be the one of etcd.
@@ -102,11 +102,11 @@ pub struct LogOutput {
     has_other_programs: bool,
     /// The previous start, if it has failed.
     earlier_failure: Option<Box<Self>>,
-    /// Whether the log has the level at which a start shows.
+    /// Whether the log includes the info level, at which starts are logged.
     has_info: bool,
     /// The name of etcd in the prefix of the lines.
     program: Option<String>,
-    /// Whether etcd writes the time itself. That of the collector can be in another zone.
+    /// Whether etcd's lines have their own timestamps. The collector's timestamps may be in another zone.
     has_own_time: bool,
     crash: Option<Crash>,
 }
@@ -114,20 +114,20 @@ pub struct LogOutput {
 /// What the log shows about another member.
 #[derive(Debug, Default)]
 pub struct Peer {
-    /// Empty if the log does not show that it is a member.
+    /// The peer's URLs; empty if the log does not show that it is a member.
     pub urls: Vec<String>,
     /// Whether it is connected at the end of the log.
     pub is_active: bool,
-    /// The signs since it has last connected.
-    pub signs: Signs,
-    /// The connections to it that have failed since then.
+    /// The events since the peer last connected.
+    pub events: LogEvents,
+    /// The failed dials since the peer last connected.
     pub last_dial: Option<Tally>,
 }
 
-pub type Signs = BTreeMap<Sign, Tally>;
+pub type LogEvents = BTreeMap<LogEvent, Tally>;
 
 impl LogOutput {
-    /// Reads a log, which may be compressed. After an error it has what was read until then.
+    /// Reads a log, which may be compressed. After a read error, the result covers the lines read so far.
     pub fn read(source: &str, input: impl Read + Send) -> Self {
         let (mut log, mut parts) = (Self::default(), Parts::default());
         let read_error = input::read_blocks(input, &mut |lines| log.scan(lines, &mut parts)).err();
@@ -150,7 +150,7 @@ impl LogOutput {
         }
         (log.source, log.read_error) = (source.to_owned(), read_error);
         if log.is_excerpt() {
-            // The gaps between its lines show nothing.
+            // Time gaps in an excerpt do not mean that a warning has ended, so keep warnings for longer.
             log.expire(log.end, RECENT, RECENT);
         } else {
             log.expire(log.end, CURRENT, RETRY);
@@ -159,7 +159,7 @@ impl LogOutput {
     }
 
     fn end_scan(&mut self) {
-        // Without its stack, the crash can be that of another program.
+        // Without its stack, the crash may come from another program, so record it as unexplained.
         if let Some(crash) = self.crash.take() {
             self.unexplained.add_crash(&crash.text, self.end);
         }
@@ -178,20 +178,23 @@ impl LogOutput {
         }
     }
 
-    /// Drops the warnings that have ended: those that etcd repeats after `current` seconds, those about retries after `retry`.
+    /// Drops stale warnings. Warnings that etcd repeats expire after `current` seconds, and warnings about
+    /// retries after `retry` seconds.
     fn expire(&mut self, end: Option<i64>, current: i64, retry: i64) {
         let is_recent = |tally: &Tally| !tally.is_older(RECENT, end);
         let is_current = |tally: &Tally| !tally.is_older(current, end);
         let is_retried = |tally: &Tally| !tally.is_older(retry, end);
-        self.signs.retain(|sign, it| match sign {
-            Sign::SlowSync | Sign::LateHeartbeat | Sign::WalRepaired => is_recent(it),
-            Sign::Delay | Sign::Timeout | Sign::LowSpace | Sign::NoDescriptors => is_recent(it),
-            Sign::Blocked => is_recent(it),
-            Sign::ForeignRequest | Sign::Handshake | Sign::Campaign => is_current(it),
-            // From 3.6 on, etcd does not log the end of an alarm.
-            Sign::Quota | Sign::HashMismatch => is_recent(it),
-            Sign::RemovedPeer | Sign::NotListed | Sign::QueueFull => is_current(it),
-            Sign::Unresolved | Sign::Incompatible => is_retried(it),
+        self.events.retain(|event, it| match event {
+            LogEvent::SlowSync | LogEvent::LateHeartbeat | LogEvent::WalRepaired => is_recent(it),
+            LogEvent::Delay | LogEvent::Timeout | LogEvent::LowSpace | LogEvent::NoDescriptors => {
+                is_recent(it)
+            }
+            LogEvent::Blocked => is_recent(it),
+            LogEvent::ForeignRequest | LogEvent::Handshake | LogEvent::Campaign => is_current(it),
+            // From 3.6 on, etcd does not log the end of an alarm, so expire alarms by age.
+            LogEvent::Quota | LogEvent::HashMismatch => is_recent(it),
+            LogEvent::RemovedPeer | LogEvent::NotListed | LogEvent::QueueFull => is_current(it),
+            LogEvent::Unresolved | LogEvent::Incompatible => is_retried(it),
             _ => true,
         });
         self.requests.retain(is_recent);
@@ -201,21 +204,22 @@ impl LogOutput {
             self.restarts = Restarts::default();
         }
         for peer in self.peers.values_mut() {
-            peer.signs.retain(|_, it| is_current(it));
+            peer.events.retain(|_, it| is_current(it));
         }
     }
 
-    /// Returns to the previous start if that has just failed, and the log ends before the result of the last one.
+    /// Switches to the previous start if it failed recently and the log ends before the last start has a result.
     pub fn use_failed_start(&mut self) {
-        let has_result = self.has_failed() || self.has(Sign::Ready) || self.has(Sign::Waits);
+        let has_result =
+            self.has_failed() || self.has(LogEvent::Ready) || self.has(LogEvent::Waits);
         let Some(mut earlier) = self.earlier_failure.take() else {
             return;
         };
         let times = self.end.zip(earlier.end);
         let is_recent = times.is_none_or(|(end, earlier)| end - earlier <= RETRY);
-        // Without a start, the later lines are of another member, or show that another program has crashed.
-        let is_crash = (earlier.get(Sign::Fatal)).is_some_and(|it| entry::is_crash(&it.text));
-        let is_unsolved = self.has(Sign::Start) || (self.has_info && !is_crash);
+        // Without a new start, the later lines either come from another member, or show that it was another program that crashed.
+        let is_crash = (earlier.get(LogEvent::Fatal)).is_some_and(|it| entry::is_crash(&it.text));
+        let is_unsolved = self.has(LogEvent::Start) || (self.has_info && !is_crash);
         if is_recent && is_unsolved && !has_result {
             earlier.expire(earlier.end, CURRENT, RETRY);
             earlier.incidents = std::mem::take(&mut self.incidents);
@@ -226,12 +230,13 @@ impl LogOutput {
         }
     }
 
-    /// Whether it is a few lines that a person has selected. A single warning in them is no accident.
+    /// Whether the log is a few hand-picked lines, in which even a single warning is significant.
     pub(crate) fn is_excerpt(&self) -> bool {
-        self.lines <= MAX_EXCERPT && !self.has(Sign::Start)
+        self.lines <= MAX_EXCERPT && !self.has(LogEvent::Start)
     }
 
-    /// Whether it is an excerpt that was selected for these messages. etcd logs up to three further lines for one event.
+    /// Whether the log is an excerpt that was picked for these messages. Allows for the up to three extra lines
+    /// that etcd logs per event.
     pub(crate) fn is_mostly(&self, tally: &Tally) -> bool {
         self.is_excerpt() && tally.count * 4 >= self.lines
     }
@@ -241,12 +246,12 @@ impl LogOutput {
         !tally.is_older(CURRENT, self.end)
     }
 
-    pub fn get(&self, sign: Sign) -> Option<&Tally> {
-        self.signs.get(&sign)
+    pub fn get(&self, event: LogEvent) -> Option<&Tally> {
+        self.events.get(&event)
     }
 
-    pub fn has(&self, sign: Sign) -> bool {
-        self.signs.contains_key(&sign)
+    pub fn has(&self, event: LogEvent) -> bool {
+        self.events.contains_key(&event)
     }
 
     /// The peers without this member.
@@ -258,11 +263,15 @@ impl LogOutput {
 
     /// Whether the start has ended with an error.
     pub fn has_failed(&self) -> bool {
-        self.signs.keys().any(|it| {
+        self.events.keys().any(|it| {
             it.is_failure()
                 || matches!(
                     it,
-                    Sign::Fatal | Sign::Removed | Sign::BadFlags | Sign::Platform | Sign::Discovery
+                    LogEvent::Fatal
+                        | LogEvent::Removed
+                        | LogEvent::BadFlags
+                        | LogEvent::Platform
+                        | LogEvent::Discovery
                 )
         })
     }

@@ -1,16 +1,16 @@
-//! A log whose parts are not in the order of time, as after `cat etcd.log*`, which begins with the newest file.
+//! Handles logs that are not in time order, as after `cat etcd.log*`, which starts with the newest file.
 //!
-//! The lines that count are kept, and are read again in the order of time. A clock that was set back gives the same picture,
-//! so a difference between the two readings is reported.
+//! The relevant lines are kept and scanned a second time in time order. A clock that was set back looks the same, so any
+//! difference between the two scans is reported.
 //!
-//! Lines without a time keep their place, and so do files that begin within the same second.
+//! Lines without a timestamp keep their position, and so do files that begin within the same second.
 
 use super::entry::Entry;
-use super::{LogOutput, Precision, Sign};
+use super::{LogEvent, LogOutput, Precision};
 
 /// Lines of different threads can be out of order by this number of seconds.
 const SLACK: i64 = 1;
-/// In bytes. Only warnings, errors and starts count.
+/// The maximum number of bytes to keep for sorting. Only warnings, errors and starts are kept.
 const MAX_SIZE: usize = 32 << 20;
 
 /// How the order of the lines affects the result.
@@ -33,7 +33,7 @@ pub(super) struct Parts {
     /// The time of the first line, and the lines.
     all: Vec<(Option<i64>, Vec<u8>)>,
     size: usize,
-    /// That of the first time. Other precisions can be in other zones.
+    /// The precision of the first timestamp. Timestamps with another precision are ignored, because they may be in another zone.
     precision: Option<Precision>,
     /// The first time of the last part.
     begin: Option<i64>,
@@ -42,7 +42,7 @@ pub(super) struct Parts {
 
 impl Parts {
     pub(super) fn add(&mut self, line: &[u8], entry: &Entry<'_>, is_start: bool) {
-        // systemd's reports have only the time of the journal.
+        // Prefer the collector's time, because systemd's reports have no other.
         let time = entry
             .collected
             .or(entry.time.map(|it| (it, entry.precision)));
@@ -70,7 +70,8 @@ impl Parts {
         }
     }
 
-    /// The parts in the order of time; none if they are in order. Empty if they were too large.
+    /// Returns the parts sorted by time, or `None` if they were already in order. The list is empty if they were
+    /// too large to keep.
     pub(super) fn sorted(mut self) -> Option<Vec<Vec<u8>>> {
         self.all.sort_by_key(|(time, _)| *time);
         let parts = self.all.into_iter().map(|(_, lines)| lines);
@@ -79,12 +80,12 @@ impl Parts {
 }
 
 impl LogOutput {
-    /// Chooses between this reading, which is by position, and that by time.
+    /// Chooses between this scan, made in file order, and `by_time`, made in time order.
     pub(super) fn or_by_time(self, mut by_time: Self) -> Self {
-        let has_ended = |log: &Self| log.has_failed() || log.has(Sign::Killed);
+        let has_ended = |log: &Self| log.has_failed() || log.has(LogEvent::Killed);
         let is_other = self.id.is_some() && by_time.id.is_some() && self.id != by_time.id;
-        // A failure is past only after a later start of the same member with a result.
-        let has_result = has_ended(&by_time) || (by_time.has(Sign::Ready) && !is_other);
+        // A failure is resolved only by a later start of the same member that has a result.
+        let has_result = has_ended(&by_time) || (by_time.has(LogEvent::Ready) && !is_other);
         // The logs of several members have no common order.
         if self.is_mixed || (has_ended(&self) && !has_result) {
             return self;

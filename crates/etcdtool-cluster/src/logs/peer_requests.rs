@@ -2,7 +2,7 @@
 
 use super::entry::{Entry, has_any};
 use super::scan::MAX_PEERS;
-use super::{LogOutput, Sign, Tally};
+use super::{LogEvent, LogOutput, Tally};
 
 /// A member that starts asks its peers for the members, their versions and their hashes.
 const FAILED_REQUESTS: [&str; 5] = [
@@ -25,13 +25,13 @@ const TRANSFERRED: [&str; 3] = [
     "] sent out successfully",
     "received and saved database snapshot",
 ];
-/// These lines are about the sender's own pipe, and repeat the result of the transfer.
+/// Identifies lines about the sender's own pipe. They are skipped, because they repeat the transfer's result.
 const TO_WRITER: &str = "to writer";
 
 /// The transfers of the database to one member.
 #[derive(Debug, Default)]
 pub struct Transfers {
-    /// Those that have failed since the last success. Hours can pass between two of them.
+    /// The transfers that failed since the last success. They can be hours apart.
     pub failed: Tally,
     /// Unix time of the last success.
     pub succeeded: Option<i64>,
@@ -41,7 +41,7 @@ impl LogOutput {
     /// Records a line that is about a request to a peer.
     pub(super) fn add_peer_request(&mut self, entry: &Entry<'_>) {
         let message = entry.message.as_str();
-        if has_any(message, &FAILED_REQUESTS) && !self.has(Sign::Ready) {
+        if has_any(message, &FAILED_REQUESTS) && !self.has(LogEvent::Ready) {
             let tally = self.failed_request.get_or_insert_default();
             tally.add(self.end, 0.0, message);
         }

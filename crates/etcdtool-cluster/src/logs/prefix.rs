@@ -23,13 +23,13 @@ static PROGRAM: Pattern = LazyLock::new(|| {
 static DATE: Pattern = LazyLock::new(|| Regex::new("[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:]{8}").ok());
 static DAY: Pattern = LazyLock::new(|| Regex::new("[A-Z][a-z]{2} +[0-9]{1,2} [0-9:]{8}").ok());
 
-/// How much of a time the log has.
+/// How complete a log's timestamps are.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Precision {
-    /// The last year in which the day is not in the future is assumed.
+    /// No year. Assumes the latest year in which the date is not in the future.
     #[default]
     NoYear,
-    /// UTC is assumed.
+    /// No zone. Assumes UTC.
     NoZone,
     Exact,
 }
@@ -55,7 +55,7 @@ pub(super) fn time_of(prefix: &str) -> Option<(i64, Precision)> {
         return Some((time, Precision::NoZone));
     }
     let day = DAY.as_ref()?.find(prefix)?.as_str();
-    // The zone of the log can be ahead.
+    // Allow one extra day, because the log's zone may be ahead of UTC.
     let latest = time::now() + 86_400;
     let year = Offset::UTC.to_datetime(Timestamp::from_second(latest).ok()?);
     let mut times = (0..=4).filter_map(|back| {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::entry::{Entry, has_any};
 use super::tally::Tally;
 
-/// The reason, the most specific first.
+/// Why a handshake failed, ordered from most to least specific.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fault {
     Expired,
@@ -25,7 +25,7 @@ pub enum Fault {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Side {
     Peer,
-    /// Older versions do not log the port.
+    /// Peer or client; older versions do not log which port was used.
     Unknown,
     /// A peer to which this member connects.
     Dialed,
@@ -54,12 +54,12 @@ pub struct Refusal {
 
 #[derive(Debug, Default)]
 pub struct Refusals {
-    /// With the host of the last connection, if the log has it.
+    /// The failures of each kind, with the host of the last connection if the log has it.
     all: BTreeMap<Refusal, (Tally, Option<String>)>,
 }
 
 impl Refusals {
-    /// Returns `None` if the line is about something else.
+    /// Records a failed handshake. Returns `None` if the line is about something else.
     pub(super) fn add(&mut self, entry: &Entry<'_>, time: Option<i64>) -> Option<()> {
         let message = entry.message.as_str();
         let has = |words: &[&str]| has_any(message, words);
@@ -71,7 +71,7 @@ impl Refusals {
         let side = match () {
             () if !is_incoming => Side::Dialed,
             () if has(&["on client endpoint"]) => Side::Client,
-            // etcd checks only the names of peers.
+            // etcd checks certificate names only for peers, so a name error implies a peer.
             () if has(&["on peer endpoint"]) || fault == Fault::Name => Side::Peer,
             () => Side::Unknown,
         };

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::entry::Entry;
 use super::tally::Tally;
 
-/// A response of this size keeps a member busy. Smaller slow reads are mostly victims of another cause.
+/// The response size in bytes that keeps a member busy. Smaller slow reads usually suffer from some other cause.
 const LARGE: f64 = 10e6;
-/// After this number of seconds, a page belongs to another list.
+/// A page that comes more than this many seconds after the first one starts a new listing.
 const MAX_LIST_TIME: i64 = 300;
 const MAX_GROUPS: usize = 1000;
 const MAX_PREFIX: usize = 200;
@@ -68,7 +68,8 @@ impl Requests {
     }
 }
 
-/// Whether a read is not a further page of a list. Such a page has a limit, and begins after the first one.
+/// Whether a read starts a new listing rather than continuing one. A continuation has a limit and starts after
+/// the first page's key.
 fn begins_list(lists: &mut BTreeMap<String, Tally>, request: &str, time: Option<i64>) -> bool {
     let key = quoted(request, "key:\"").unwrap_or_default();
     let key = String::from_iter(key.chars().take(MAX_PREFIX));

@@ -1,6 +1,6 @@
-//! The starts that have replaced the data or the members of a cluster. They matter after later starts, too.
+//! Tracks starts that replaced a cluster's data or members. They still matter after later restarts.
 
-use super::{LogOutput, Sign, Tally};
+use super::{LogEvent, LogOutput, Tally};
 
 /// What the starts before the last one show.
 #[derive(Clone, Debug, Default)]
@@ -10,7 +10,7 @@ pub struct Resets {
     pub empty: Option<Tally>,
     /// See [`LogOutput::forced_start`].
     pub forced: Option<Tally>,
-    /// The last start without data. An earlier log can show that it was a loss.
+    /// The last start without data. An older log may later reveal that data was lost.
     new: Option<NewStart>,
 }
 
@@ -22,21 +22,21 @@ struct NewStart {
 }
 
 impl Resets {
-    /// Those of the start that follows `log`.
+    /// Returns the resets to carry over to the start that follows `log`.
     pub(super) fn after(log: &LogOutput) -> Self {
         if log.is_of_copy() {
             return log.resets.clone();
         }
-        let is_new = log.has(Sign::NoData);
-        // A member that joins with new data has nothing of its earlier starts.
+        let is_new = log.has(LogEvent::NoData);
+        // Forget the earlier starts if the member joined with new data.
         let earlier = Some(log.resets.clone()).filter(|_| !is_new);
         let earlier = earlier.unwrap_or_default();
         let has_data =
-            log.has(Sign::Ready) || ((log.id.is_some() || log.has(Sign::Stop)) && !is_new);
-        let new = log.get(Sign::NoData).map(|line| NewStart {
+            log.has(LogEvent::Ready) || ((log.id.is_some() || log.has(LogEvent::Stop)) && !is_new);
+        let new = log.get(LogEvent::NoData).map(|line| NewStart {
             line: line.clone(),
             id: log.id.clone(),
-            has_founded: log.has(Sign::Founded),
+            has_founded: log.has(LogEvent::Founded),
         });
         Self {
             new: new.or(earlier.new),
@@ -67,7 +67,7 @@ impl LogOutput {
     /// Adds the starts of an older log to those before the last start of this one.
     fn continue_after(&mut self, older: &Self) {
         let before = Resets::after(older);
-        // Two copies of one log overlap: the data in the older one is then from after the start without data.
+        // Skip overlapping copies of one log, because the data in the older copy was then written after the empty start.
         let start = Resets::after(self).new.and_then(|it| it.line.time);
         let is_shared =
             start < older.end || start == before.new.as_ref().and_then(|it| it.line.time);
@@ -89,20 +89,21 @@ impl LogOutput {
         self.earlier_id = self.earlier_id.take().or(old_id);
     }
 
-    /// The line of a start without the data of an earlier one. A replacement has a new ID and joins a cluster, and does not count.
+    /// Returns the log line of a start that lost an earlier start's data. A replacement does not count, because
+    /// it has a new ID and joins a cluster.
     pub(crate) fn empty_start(&self) -> Option<&Tally> {
         let has_old_id = self.id.is_some() && self.id == self.earlier_id;
-        let is_loss = self.resets.has_had_data && (has_old_id || self.has(Sign::Founded));
-        self.get(Sign::NoData)
+        let is_loss = self.resets.has_had_data && (has_old_id || self.has(LogEvent::Founded));
+        self.get(LogEvent::NoData)
             .filter(|_| is_loss && !self.is_mixed && !self.is_of_copy())
     }
 
     /// The line of a start with `--force-new-cluster`.
     pub(crate) fn forced_start(&self) -> Option<&Tally> {
-        self.get(Sign::Forced).filter(|_| !self.is_of_copy())
+        self.get(LogEvent::Forced).filter(|_| !self.is_of_copy())
     }
 
-    /// k3s and RKE2 run etcd on a copy of the data before each start.
+    /// Whether this start ran on the temporary copy of the data that k3s and RKE2 use before each real start.
     pub(super) fn is_of_copy(&self) -> bool {
         (self.flags.data_dir.as_ref()).is_some_and(|it| it.ends_with("db/etcd-tmp"))
     }

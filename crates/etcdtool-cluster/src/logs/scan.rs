@@ -6,12 +6,14 @@ use memchr::{memchr, memchr_iter, memrchr};
 use super::crash::Crash;
 use super::entry::{Entry, Level, Origin, has_any};
 use super::order::Parts;
-use super::{CURRENT, LogOutput, MAX_EXCERPT, RETRY, Resets, Side, Sign, Signs, Tally, signs};
+use super::{
+    CURRENT, LogEvent, LogEvents, LogOutput, MAX_EXCERPT, RETRY, Resets, Side, Tally, events,
+};
 
 /// The number of lines at the end of each block that are searched for the time.
 const TAIL: usize = 32;
 pub(super) const MAX_PEERS: usize = 64;
-/// A response of this size can be slow on any disk.
+/// The response size in bytes at which a request can be slow on any disk.
 const LARGE_RESPONSE: f64 = 1e6;
 /// The words of a request that has timed out.
 const TIMEOUTS: [&str; 3] = [
@@ -26,23 +28,24 @@ impl LogOutput {
     /// Reads whole lines, and adds those that count to `parts`.
     pub(super) fn scan(&mut self, lines: &[u8], parts: &mut Parts) {
         self.lines += memchr_iter(b'\n', lines).count() as u64;
-        // `untimed` begins after the last line that has given the time.
+        // `untimed` holds the lines after the last one that supplied a timestamp.
         let (mut rest, mut untimed) = (lines, lines);
-        // Each line of a crash is read.
-        while let Some(place) = match self.crash {
+        // Read every line during a crash; otherwise skip ahead to the next candidate line.
+        while let Some(offset) = match self.crash {
             Some(_) => (!rest.is_empty()).then_some(0),
             None => signs::find_candidate(rest),
         } {
-            let (before, after) = rest.split_at(place);
+            let (before, after) = rest.split_at(offset);
             let start = memrchr(b'\n', before).map_or(0, |end| end + 1);
-            let end = place + memchr(b'\n', after).unwrap_or(after.len());
+            let end = offset + memchr(b'\n', after).unwrap_or(after.len());
             let line = rest.get(start..end).unwrap_or_default();
             let from_line = rest.len() - start;
             rest = rest.get(end + 1..).unwrap_or_default();
             let Some(entry) = self.own_entry(line) else {
                 continue;
             };
-            // These lines have no time. With too early a time, the lines before them would count as another start.
+            // These lines have no timestamp, so take it from the skipped lines. With a stale time, those lines
+            // would count as another start.
             if entry.is_crash() || entry.origin == Origin::System {
                 let skipped = untimed.len() - from_line;
                 self.advance_past(untimed.get(..skipped).unwrap_or_default(), parts);
@@ -50,16 +53,16 @@ impl LogOutput {
             if entry.is_crash() || entry.origin != Origin::Words {
                 untimed = rest;
             }
-            let sign = Sign::of(&entry.message);
-            parts.add(line, &entry, sign == Some(Sign::Start));
-            if entry.origin != Origin::System || self.is_about_own_unit(&entry, sign) {
-                self.add(&entry, sign);
+            let event = LogEvent::of(&entry.message);
+            parts.add(line, &entry, event == Some(LogEvent::Start));
+            if entry.origin != Origin::System || self.is_about_own_unit(&entry, event) {
+                self.add(&entry, event);
             }
         }
         self.advance_past(untimed, parts);
     }
 
-    /// Takes the time from the last of these lines that is one of etcd.
+    /// Advances the time to the last of these lines that certainly comes from etcd.
     fn advance_past(&mut self, lines: &[u8], parts: &mut Parts) {
         let mut tail = lines.rsplit(|byte| *byte == b'\n').take(TAIL);
         let is_certain = |it: &Entry<'_>| !matches!(it.origin, Origin::Words | Origin::System);
@@ -70,7 +73,7 @@ impl LogOutput {
         }
     }
 
-    /// The entry of a line, unless it is one of another program.
+    /// Parses a line, unless it comes from another program.
     fn own_entry<'a>(&mut self, line: &'a [u8]) -> Option<Entry<'a>> {
         let mut entry = Entry::parse(line)?;
         if entry.origin == Origin::Package {
@@ -94,15 +97,16 @@ impl LogOutput {
         Some(entry)
     }
 
-    /// Takes from any line what it shows about the time and the member.
+    /// Updates the current time and the member's IDs from any line.
     fn advance(&mut self, entry: &Entry<'_>) {
-        // With `--log-level warn`, only a later line shows that there was another start.
-        let is_after = |sign, seconds| {
-            let tally: Option<&Tally> = self.get(sign);
+        // `--log-level warn` hides starts, so infer a restart from a line that comes after the process ended.
+        let is_after = |event, seconds| {
+            let tally: Option<&Tally> = self.get(event);
             tally.is_some_and(|it| it.is_older(seconds, entry.time))
         };
-        let has_ended = |sign| is_after(sign, CURRENT);
-        if is_after(Sign::Fatal, 1) || has_ended(Sign::Stop) || has_ended(Sign::Removed) {
+        let has_ended = |event| is_after(event, CURRENT);
+        if is_after(LogEvent::Fatal, 1) || has_ended(LogEvent::Stop) || has_ended(LogEvent::Removed)
+        {
             self.restart();
         }
         self.has_entries = true;
@@ -113,7 +117,7 @@ impl LogOutput {
             self.ended_unit = None;
             (self.end, self.precision) = (entry.time, entry.precision);
         }
-        // Both are 0 in the first lines of a start.
+        // Skip "0", which both IDs have in the first lines of a start.
         let id = |name| entry.field(name).filter(|id: &String| id != "0");
         self.id = self.id.take().or_else(|| id("local-member-id"));
         let cluster_id = || id("cluster-id").or_else(|| id("local-member-cluster-id"));
@@ -147,133 +151,139 @@ impl LogOutput {
         };
         let last = std::mem::replace(self, next);
         self.earlier_failure = match () {
-            () if last.has_failed() || last.has(Sign::Waits) => Some(Box::new(last)),
-            () if last.has(Sign::Ready) => None,
-            // A start has several first lines.
+            () if last.has_failed() || last.has(LogEvent::Waits) => Some(Box::new(last)),
+            () if last.has(LogEvent::Ready) => None,
+            // Several lines can each mark the same start, so keep the failure from before it.
             () => earlier_failure,
         };
     }
 
-    fn add(&mut self, entry: &Entry<'_>, sign: Option<Sign>) {
+    fn add(&mut self, entry: &Entry<'_>, event: Option<LogEvent>) {
         self.follow_crash(entry);
         self.is_of_pod |= entry.is_of_pod && entry.origin != Origin::Words;
         let is_about_etcd = match entry.origin {
-            Origin::Words => self.is_about_etcd(sign, entry),
-            Origin::System => sign.is_some(),
+            Origin::Words => self.is_about_etcd(event, entry),
+            Origin::System => event.is_some(),
             _ => true,
         };
         if !is_about_etcd {
             return;
         }
         self.advance(entry);
-        match sign {
-            Some(Sign::Start) => {
+        match event {
+            Some(LogEvent::Start) => {
                 self.restart();
-                self.note(Sign::Start, entry);
+                self.note(LogEvent::Start, entry);
                 self.flags.read_arguments(entry);
             }
-            Some(Sign::WrongFlags) => {
+            Some(LogEvent::WrongFlags) => {
                 self.restart();
-                self.note(Sign::BadFlags, entry);
-                self.note(Sign::Fatal, entry);
+                self.note(LogEvent::BadFlags, entry);
+                self.note(LogEvent::Fatal, entry);
             }
-            // A helper, such as that of a reload, can fail while etcd runs.
-            Some(Sign::NotLaunched)
-                if self.has(Sign::Ready)
-                    && !self.has(Sign::Stop)
+            // Ignore this while etcd runs, because a helper process, such as a reload command, may be what failed.
+            Some(LogEvent::NotLaunched)
+                if self.has(LogEvent::Ready)
+                    && !self.has(LogEvent::Stop)
                     && !entry.message.contains("Main process") => {}
-            Some(Sign::NotLaunched) if entry.origin == Origin::System => {
+            Some(LogEvent::NotLaunched) if entry.origin == Origin::System => {
                 self.restart();
-                self.note(Sign::NotLaunched, entry);
-                self.note(Sign::Fatal, entry);
+                self.note(LogEvent::NotLaunched, entry);
+                self.note(LogEvent::Fatal, entry);
             }
-            // An unknown flag ends etcd before its first line. Only the help shows that it is not another program's.
-            Some(Sign::UnknownFlag) if entry.origin == Origin::Name => {
+            // An unknown flag makes etcd exit before it logs anything. Unless the collector names etcd, only the
+            // usage text shows that the line is etcd's.
+            Some(LogEvent::UnknownFlag) if entry.origin == Origin::Name => {
                 self.restart();
-                self.note(Sign::UnknownFlag, entry);
-                self.note(Sign::Usage, entry);
+                self.note(LogEvent::UnknownFlag, entry);
+                self.note(LogEvent::Usage, entry);
             }
-            Some(Sign::UnknownFlag) => self.note(Sign::UnknownFlag, entry),
-            Some(Sign::Usage) if self.has(Sign::UnknownFlag) => {
-                let flag = self.signs.remove_entry(&Sign::UnknownFlag);
+            Some(LogEvent::UnknownFlag) => self.note(LogEvent::UnknownFlag, entry),
+            Some(LogEvent::Usage) if self.has(LogEvent::UnknownFlag) => {
+                let flag = self.events.remove_entry(&LogEvent::UnknownFlag);
                 self.restart();
-                self.signs.extend(flag);
-                self.note(Sign::Usage, entry);
+                self.events.extend(flag);
+                self.note(LogEvent::Usage, entry);
             }
-            Some(Sign::StartWarning) if self.has(Sign::Removed) => self.restart(),
-            _ if self.has(Sign::Stop) && entry.is_crash() => {
+            Some(LogEvent::StartWarning) if self.has(LogEvent::Removed) => self.restart(),
+            _ if self.has(LogEvent::Stop) && entry.is_crash() => {
                 self.unexplained.add_crash(&entry.message, self.end);
             }
-            _ if self.has(Sign::Stop) && entry.level == Level::Fatal => self.unexplained.add(entry),
-            // A member that stops logs errors of its own.
-            _ if self.has(Sign::Stop) => {}
+            _ if self.has(LogEvent::Stop) && entry.level == Level::Fatal => {
+                self.unexplained.add(entry)
+            }
+            // Ignore other errors after a stop signal, because shutting down causes them.
+            _ if self.has(LogEvent::Stop) => {}
             _ => {
-                let is_damage = entry.is_crash() && sign == Some(Sign::DatabaseCorrupt);
-                if (entry.level == Level::Fatal || is_damage) && !self.has(Sign::Fatal) {
-                    self.note(Sign::Fatal, entry);
+                let is_damage = entry.is_crash() && event == Some(LogEvent::DatabaseCorrupt);
+                if (entry.level == Level::Fatal || is_damage) && !self.has(LogEvent::Fatal) {
+                    self.note(LogEvent::Fatal, entry);
                 }
-                let is_request = matches!(sign, Some(Sign::SlowRequest | Sign::RequestStats));
+                let is_request =
+                    matches!(event, Some(LogEvent::SlowRequest | LogEvent::RequestStats));
                 let is_refusal = !is_request && self.refusals.add(entry, self.end).is_some();
                 let is_warning = matches!(entry.level, Level::Warning | Level::Unknown);
-                if sign.is_none() && is_warning && has_any(&entry.message, &TIMEOUTS) {
-                    self.note(Sign::Timeout, entry);
-                } else if matches!(sign, None | Some(Sign::Handshake)) && !is_refusal {
+                if event.is_none() && is_warning && has_any(&entry.message, &TIMEOUTS) {
+                    self.note(LogEvent::Timeout, entry);
+                } else if matches!(event, None | Some(LogEvent::Handshake)) && !is_refusal {
                     self.unexplained.add(entry);
                     if entry.level != Level::Fatal {
                         self.incidents.add_other(entry, self.end);
                     }
                 } else if is_refusal {
-                    (self.incidents).add_sign(Sign::Handshake, self.end, 0.0, &entry.message);
+                    (self.incidents).add_event(LogEvent::Handshake, self.end, 0.0, &entry.message);
                 }
                 if !is_request {
                     self.add_peer_request(entry);
                 }
-                sign.and_then(|sign| self.add_sign(sign, entry));
+                event.and_then(|event| self.add_event(event, entry));
             }
         }
     }
 
-    /// Whether the words of a line without a form or a program show that it is about this member.
-    fn is_about_etcd(&self, sign: Option<Sign>, entry: &Entry<'_>) -> bool {
-        let Some(sign) = sign else {
+    /// Whether a line with no known format or program is about this member, judging by its text.
+    fn is_about_etcd(&self, event: Option<LogEvent>, entry: &Entry<'_>) -> bool {
+        let Some(event) = event else {
             return false;
         };
         let has = |words: &[&str]| has_any(&entry.message, words);
-        match sign {
+        match event {
             _ if entry.is_crash() || (self.crash.is_some() && has(&["[signal "])) => true,
-            Sign::SlowRequest => has(&["took too long"]),
-            Sign::Unresolved => has(&["resolving host", "resolve URL Host", "Headless service"]),
-            // Scripts around etcd also miss files.
-            Sign::FileMissing => false,
-            Sign::BadFlags if self.has(Sign::Ready) => false,
-            _ if sign.is_distinct() => true,
-            _ if sign.is_failure() && !self.has(Sign::Ready) => {
+            LogEvent::SlowRequest => has(&["took too long"]),
+            LogEvent::Unresolved => {
+                has(&["resolving host", "resolve URL Host", "Headless service"])
+            }
+            // Scripts around etcd also report missing files, so this proves nothing.
+            LogEvent::FileMissing => false,
+            LogEvent::BadFlags if self.has(LogEvent::Ready) => false,
+            _ if event.is_distinct() => true,
+            _ if event.is_failure() && !self.has(LogEvent::Ready) => {
                 has(&["etcd", "wal: ", "walpb: ", ":2379", ":2380"])
             }
             _ => false,
         }
     }
 
-    /// Reads the stack of a crash, which shows the program and the kind of the file.
+    /// Follows a crash's stack trace, which shows which program crashed and which kind of file it was reading.
     fn follow_crash(&mut self, entry: &Entry<'_>) {
-        let is_ready = self.has(Sign::Ready);
+        let is_ready = self.has(LogEvent::Ready);
         let Some(mut crash) = self.crash.take() else {
-            self.crash = Crash::of(entry).filter(|_| !self.has(Sign::Stop));
+            self.crash = Crash::of(entry).filter(|_| !self.has(LogEvent::Stop));
             return;
         };
-        let Some(sign) = crash.read(entry, is_ready) else {
+        let Some(event) = crash.read(entry, is_ready) else {
             self.crash = Some(crash).filter(Crash::is_open);
             return;
         };
-        let has_reason = self.signs.keys().any(|it| it.is_failure());
-        for sign in [Sign::Fatal, sign] {
-            if !has_reason && !self.has(sign) {
-                self.count(sign, self.end, 0.0, &crash.text);
+        let has_reason = self.events.keys().any(|it| it.is_failure());
+        for event in [LogEvent::Fatal, event] {
+            if !has_reason && !self.has(event) {
+                self.count(event, self.end, 0.0, &crash.text);
             }
         }
     }
 
-    /// Counts a request that was slow although it is small, and notes one that the quota has refused.
+    /// Records a slow-request line as a quota rejection, a timeout, or a delay of a small request.
     fn add_request(&mut self, entry: &Entry<'_>) {
         const NO_SPACE: &str = "etcdserver: no space";
         let response: Option<String> = entry.field("response");
@@ -284,11 +294,11 @@ impl LogOutput {
             .and_then(|it| it.1.parse().ok());
         let has_failed = response.starts_with("error:") || entry.field::<String>("error").is_some();
         if entry.message.ends_with(NO_SPACE) || response.ends_with(NO_SPACE) {
-            // The message can have the request.
-            self.count(Sign::Quota, self.end, 0.0, NO_SPACE);
+            // Store a fixed text, because the message may contain the request.
+            self.count(LogEvent::Quota, self.end, 0.0, NO_SPACE);
         } else if has_failed && entry.mentions("etcdserver: request timed out") {
             self.count(
-                Sign::Timeout,
+                LogEvent::Timeout,
                 self.end,
                 0.0,
                 "etcdserver: request timed out",
@@ -301,158 +311,167 @@ impl LogOutput {
     fn add_delay(&mut self, seconds: f64) {
         if seconds > 0.0 {
             let is_blocked = self.was_defragmenting(seconds);
-            let sign = if is_blocked {
-                Sign::Blocked
+            let event = if is_blocked {
+                LogEvent::Blocked
             } else {
-                Sign::Delay
+                LogEvent::Delay
             };
-            let tally = self.signs.entry(sign).or_default();
-            // Single delays also happen in a healthy cluster, and must not add up.
+            let tally = self.events.entry(event).or_default();
+            // Discard a few old delays, because isolated delays also happen in a healthy cluster and must not add up.
             if tally.is_older(CURRENT, self.end) && tally.count < 10 && self.lines > MAX_EXCERPT {
                 *tally = Tally::default();
             }
-            self.count(sign, self.end, seconds, "");
+            self.count(event, self.end, seconds, "");
         }
     }
 
-    /// Whether a defragmentation has run within this number of seconds. One that has failed logs no end.
+    /// Whether a defragmentation ran within the last `seconds`. A failed one logs no end, so its start counts
+    /// only for `RETRY` seconds.
     fn was_defragmenting(&self, seconds: f64) -> bool {
-        let is_within = |sign, seconds| {
-            let tally: Option<&Tally> = self.get(sign);
+        let is_within = |event, seconds| {
+            let tally: Option<&Tally> = self.get(event);
             tally.is_some_and(|it| it.time.is_some() && !it.is_older(seconds, self.end))
         };
-        is_within(Sign::Defragments, RETRY) || is_within(Sign::Defragmented, seconds.ceil() as i64)
+        is_within(LogEvent::Defragments, RETRY)
+            || is_within(LogEvent::Defragmented, seconds.ceil() as i64)
     }
 
     /// Drops the warnings that a working connection to a peer disproves.
     fn forget_peer_faults(&mut self) {
         self.refusals.retain(|it, _| it.side == Side::Client);
-        self.signs.remove(&Sign::Unresolved);
+        self.events.remove(&LogEvent::Unresolved);
     }
 
-    fn add_sign(&mut self, sign: Sign, entry: &Entry<'_>) -> Option<()> {
-        let is_ready = self.has(Sign::Ready);
-        match sign {
-            Sign::SlowRequest => self.add_request(entry),
-            Sign::LateHeartbeat => {
+    fn add_event(&mut self, event: LogEvent, entry: &Entry<'_>) -> Option<()> {
+        let is_ready = self.has(LogEvent::Ready);
+        match event {
+            LogEvent::SlowRequest => self.add_request(entry),
+            LogEvent::LateHeartbeat => {
                 self.add_delay(seconds(entry, "exceeded-duration", (" for ", ",")).max(1e-3));
             }
-            Sign::Ready => {
+            LogEvent::Ready => {
                 self.forget_peer_faults();
                 let solved = [
-                    Sign::BadFlags,
-                    Sign::Discovery,
-                    Sign::Campaign,
-                    Sign::Timeout,
+                    LogEvent::BadFlags,
+                    LogEvent::Discovery,
+                    LogEvent::Campaign,
+                    LogEvent::Timeout,
                 ];
-                (self.signs).retain(|it, _| !it.is_failure() && !solved.contains(it));
+                (self.events).retain(|it, _| !it.is_failure() && !solved.contains(it));
             }
-            Sign::PeerActive => self.forget_peer_faults(),
+            LogEvent::PeerActive => self.forget_peer_faults(),
             _ => {}
         }
-        match sign {
-            Sign::Flags => {
+        match event {
+            LogEvent::Flags => {
                 let name = self.flags.name.clone();
                 self.flags.update(entry);
                 self.is_mixed |= name.is_some_and(|it| Some(it) != self.flags.name);
                 if entry.field("force-new-cluster") == Some(true) {
-                    let tally = self.signs.entry(Sign::Forced).or_default();
+                    let tally = self.events.entry(LogEvent::Forced).or_default();
                     tally.add(self.end, 0.0, "\"force-new-cluster\":true");
                 }
             }
-            Sign::Identity => {
+            LogEvent::Identity => {
                 if entry.message.contains("forcing restart") {
-                    self.note(Sign::Forced, entry);
+                    self.note(LogEvent::Forced, entry);
                 } else if !entry.message.contains("restarting") {
-                    self.note(Sign::NoData, entry);
+                    self.note(LogEvent::NoData, entry);
                 }
                 let mut ids = entry.ids();
                 (self.id, self.cluster_id) = (Some(ids.next()?), ids.next());
             }
-            Sign::Alarm | Sign::Disarmed => {
-                let kinds = [("NOSPACE", Sign::Quota), ("CORRUPT", Sign::HashMismatch)];
+            LogEvent::Alarm | LogEvent::Disarmed => {
+                let kinds = [
+                    ("NOSPACE", LogEvent::Quota),
+                    ("CORRUPT", LogEvent::HashMismatch),
+                ];
                 let (_, kind) = kinds.into_iter().find(|it| entry.mentions(it.0))?;
-                match sign {
-                    Sign::Alarm => self.note(kind, entry),
-                    _ => drop(self.signs.remove(&kind)),
+                match event {
+                    LogEvent::Alarm => self.note(kind, entry),
+                    _ => drop(self.events.remove(&kind)),
                 }
             }
-            Sign::Delay => self.add_delay(seconds(entry, "took", ("too long [", " "))),
-            Sign::Defragmented => {
-                self.signs.remove(&Sign::Defragments);
-                self.note(sign, entry);
+            LogEvent::Delay => self.add_delay(seconds(entry, "took", ("too long [", " "))),
+            LogEvent::Defragmented => {
+                self.events.remove(&LogEvent::Defragments);
+                self.note(event, entry);
             }
-            Sign::Elected => {
-                // Only the leader sends its database, so the log says no more about those transfers.
+            LogEvent::Elected => {
+                // Forget outgoing transfers after an election, because only the leader sends its database, so
+                // the log will not show their outcome.
                 self.transfers.retain(|to, _| to.is_none());
-                (self.signs).retain(|it, _| !matches!(it, Sign::Campaign | Sign::Timeout))
+                (self.events).retain(|it, _| !matches!(it, LogEvent::Campaign | LogEvent::Timeout))
             }
-            // Without levels, the last complaint is the reason.
-            Sign::Exited if !self.has_failed() && !self.has(Sign::Waits) => {
+            // In a log without levels, take the last error-like line as the reason for the exit.
+            LogEvent::Exited if !self.has_failed() && !self.has(LogEvent::Waits) => {
                 let last = self.unexplained.last_without_level.take();
                 match last.filter(|it| !it.is_older(1, self.end)) {
-                    Some(last) => drop(self.signs.insert(Sign::Fatal, last)),
-                    None => self.note(Sign::Fatal, entry),
+                    Some(last) => drop(self.events.insert(LogEvent::Fatal, last)),
+                    None => self.note(LogEvent::Fatal, entry),
                 }
             }
-            Sign::NoSpace if matches!(entry.level, Level::Error | Level::Warning) => {
-                self.note(Sign::LowSpace, entry);
+            LogEvent::NoSpace if matches!(entry.level, Level::Error | Level::Warning) => {
+                self.note(LogEvent::LowSpace, entry);
             }
-            Sign::PeerForeign if entry.message.contains("version incompatib") => {
-                self.note(Sign::Incompatible, entry);
+            LogEvent::PeerForeign if entry.message.contains("version incompatib") => {
+                self.note(LogEvent::Incompatible, entry);
             }
-            Sign::SlowRequest => self.requests.add_applied(entry)?,
-            Sign::RequestStats => self.requests.add_answered(entry)?,
-            Sign::Waits if is_ready => {}
-            Sign::Ready => {
-                self.signs.remove(&Sign::Waits);
+            LogEvent::SlowRequest => self.requests.add_applied(entry)?,
+            LogEvent::RequestStats => self.requests.add_answered(entry)?,
+            LogEvent::Waits if is_ready => {}
+            LogEvent::Ready => {
+                self.events.remove(&LogEvent::Waits);
                 if let Some(own) = self.transfers.get_mut(&None) {
                     (own.failed, own.succeeded) = (Tally::default(), self.end);
                 }
-                self.note(sign, entry);
+                self.note(event, entry);
             }
-            // Once etcd runs, these are more likely the words of another program, or about a client.
-            Sign::Fatal
-            | Sign::Denied
-            | Sign::PortInUse
-            | Sign::FileMissing
-            | Sign::KeyPairUnusable
-            | Sign::Locked
+            // Ignore these once etcd is running, because they probably come from another program or concern a client.
+            LogEvent::Fatal
+            | LogEvent::Denied
+            | LogEvent::PortInUse
+            | LogEvent::FileMissing
+            | LogEvent::KeyPairUnusable
+            | LogEvent::Locked
                 if is_ready && entry.level != Level::Fatal => {}
-            // A panic repeats the fatal line without the reason.
-            Sign::Fatal if self.has(Sign::Fatal) => {}
-            // Clients are rejected, too, and port scanners.
-            Sign::Handshake if !entry.message.contains("certificate") => {}
-            _ if sign.is_failure() && !matches!(entry.level, Level::Fatal | Level::Unknown) => {
+            // Keep the first fatal line, because a panic repeats it without the reason.
+            LogEvent::Fatal if self.has(LogEvent::Fatal) => {}
+            // Ignore rejections that do not mention a certificate, because clients and port scanners also cause them.
+            LogEvent::Handshake if !entry.message.contains("certificate") => {}
+            _ if event.is_failure() && !matches!(entry.level, Level::Fatal | Level::Unknown) => {
                 self.unexplained.add(entry);
             }
-            _ if sign.is_failure() && self.has(sign) && entry.is_crash() => {}
-            _ if (Sign::PeerListed..=Sign::PeerClock).contains(&sign) => {
-                self.add_peer(sign, entry)?
+            _ if event.is_failure() && self.has(event) && entry.is_crash() => {}
+            _ if (LogEvent::PeerListed..=LogEvent::PeerClock).contains(&event) => {
+                self.add_peer(event, entry)?
             }
-            _ => self.note(sign, entry),
+            _ => self.note(event, entry),
         }
         Some(())
     }
 
-    fn note(&mut self, sign: Sign, entry: &Entry<'_>) {
+    fn note(&mut self, event: LogEvent, entry: &Entry<'_>) {
         let took = seconds(entry, "took", ("duration of ", ","));
-        self.count(sign, entry.time.or(self.end), took, &entry.message);
+        self.count(event, entry.time.or(self.end), took, &entry.message);
     }
 
-    fn count(&mut self, sign: Sign, time: Option<i64>, amount: f64, text: &str) {
-        self.signs.entry(sign).or_default().add(time, amount, text);
-        // A member that starts before its peers begins elections until they are up.
-        let is_usual = sign == Sign::Campaign && !self.has(Sign::Ready);
+    fn count(&mut self, event: LogEvent, time: Option<i64>, amount: f64, text: &str) {
+        self.events
+            .entry(event)
+            .or_default()
+            .add(time, amount, text);
+        // Elections during startup are no incident, because a member that starts before its peers campaigns until they are up.
+        let is_usual = event == LogEvent::Campaign && !self.has(LogEvent::Ready);
         // `add` has counted the refused connections already.
-        if sign != Sign::Handshake && !is_usual {
-            self.incidents.add_sign(sign, time, amount, text);
+        if event != LogEvent::Handshake && !is_usual {
+            self.incidents.add_event(event, time, amount, text);
         }
     }
 
-    fn add_peer(&mut self, sign: Sign, entry: &Entry<'_>) -> Option<()> {
+    fn add_peer(&mut self, event: LogEvent, entry: &Entry<'_>) -> Option<()> {
         let id = entry.peer()?;
-        if sign == Sign::PeerUnlisted {
+        if event == LogEvent::PeerUnlisted {
             self.transfers.remove(&Some(id.clone()));
             return self.peers.remove(&id).map(drop);
         }
@@ -460,8 +479,8 @@ impl LogOutput {
             return None;
         }
         let peer = self.peers.entry(id).or_default();
-        match sign {
-            Sign::PeerListed => {
+        match event {
+            LogEvent::PeerListed => {
                 let in_text = || {
                     Some(
                         entry
@@ -473,10 +492,10 @@ impl LogOutput {
                 };
                 peer.urls = entry.field_ending("peer-urls").or_else(in_text)?;
             }
-            Sign::PeerActive => {
-                (peer.is_active, peer.signs, peer.last_dial) = (true, Signs::new(), None)
+            LogEvent::PeerActive => {
+                (peer.is_active, peer.events, peer.last_dial) = (true, LogEvents::new(), None)
             }
-            Sign::PeerInactive => {
+            LogEvent::PeerInactive => {
                 peer.is_active &= !entry.message.contains("became inactive");
                 if entry.message.contains("dial tcp") {
                     peer.last_dial
@@ -486,9 +505,9 @@ impl LogOutput {
             }
             _ => {
                 let drift = seconds(entry, "clock-drift", ("too high [", " "));
-                let tally = peer.signs.entry(sign).or_default();
+                let tally = peer.events.entry(event).or_default();
                 tally.add(entry.time, drift, &entry.message);
-                (self.incidents).add_sign(sign, entry.time, 0.0, &entry.message);
+                (self.incidents).add_event(event, entry.time, 0.0, &entry.message);
             }
         }
         Some(())

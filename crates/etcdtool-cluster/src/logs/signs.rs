@@ -4,11 +4,11 @@ use std::sync::LazyLock;
 
 use regex::bytes::Regex;
 
-use super::entry::POD_MARKS;
+use super::entry::POD_MARKERS;
 
-/// The meaning of a message.
+/// The event that a log message reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Sign {
+pub enum LogEvent {
     Start,
     /// The line has flags of the member.
     Flags,
@@ -20,7 +20,7 @@ pub enum Sign {
     Founded,
     /// The member has `--force-new-cluster`.
     Forced,
-    /// A warning of each start, which also shows with `--log-level warn`.
+    /// A warning that every start logs, even with `--log-level warn`.
     StartWarning,
     Ready,
     /// A signal ends the member.
@@ -60,7 +60,7 @@ pub enum Sign {
     DatabaseBehind,
     DatabaseCorrupt,
 
-    // etcd ends after these at any level.
+    // etcd exits after the next three events, whatever their log level.
     BadFlags,
     Platform,
     Discovery,
@@ -81,7 +81,7 @@ pub enum Sign {
     Elected,
     Quota,
     HashMismatch,
-    /// The line names the kind of the alarm.
+    /// An alarm was raised. The line names its type.
     Alarm,
     Disarmed,
 
@@ -118,259 +118,262 @@ pub enum Sign {
     Timeout,
 }
 
-const PHRASES: &[(&str, Sign)] = &[
-    ("Running: ", Sign::Start),
-    ("etcd Version: ", Sign::Start),
+const PHRASES: &[(&str, LogEvent)] = &[
+    ("Running: ", LogEvent::Start),
+    ("etcd Version: ", LogEvent::Start),
     // The first line of an etcd that is embedded, as in k3s.
-    ("configuring peer listeners", Sign::Start),
-    ("starting an etcd server", Sign::Flags),
-    ("closing etcd server", Sign::Flags),
-    ("name = ", Sign::Flags),
-    ("data dir = ", Sign::Flags),
-    ("dedicated WAL dir = ", Sign::Flags),
-    ("initial advertise peer URLs = ", Sign::Flags),
-    ("starting local member", Sign::Identity),
-    ("starting member ", Sign::Identity),
-    ("forcing restart", Sign::Identity),
-    ("force new cluster", Sign::Forced),
-    ("setting up initial cluster version", Sign::Founded),
-    ("setting up the initial cluster version", Sign::Founded),
-    ("simple token is not crypto", Sign::StartWarning),
-    ("ready to serve client requests", Sign::Ready),
-    ("serving client traffic", Sign::Ready),
-    ("signal; shutting down", Sign::Stop),
-    ("signal, shutting down", Sign::Stop),
-    ("failed to publish local member", Sign::Waits),
-    ("publish error", Sign::Waits),
-    ("etcd [flags]", Sign::Usage),
-    ("panic: ", Sign::Fatal),
-    ("fatal error: ", Sign::Fatal),
-    ("failed to verify flags", Sign::WrongFlags),
-    ("error verifying flags", Sign::WrongFlags),
-    ("flag provided but not defined", Sign::UnknownFlag),
-    ("address already in use", Sign::PortInUse),
-    (": permission denied", Sign::Denied),
-    ("no space left on device", Sign::NoSpace),
-    (".0\" is not supported", Sign::NewerData),
-    ("invalid downgrade", Sign::NewerData),
-    ("cluster cannot be downgraded", Sign::NewerData),
-    ("error validating peerURLs", Sign::WrongList),
-    ("has already been bootstrapped", Sign::Bootstrapped),
-    ("is out of range [lastIndex", Sign::LogTooShort),
-    ("crc mismatch", Sign::WalCorrupt),
-    ("wal: max entry size", Sign::WalCorrupt),
-    ("wal: file not found", Sign::WalNotFound),
-    ("find database snapshot file", Sign::DatabaseBehind),
-    ("Page expected to be", Sign::DatabaseCorrupt),
-    ("freepages: failed", Sign::DatabaseCorrupt),
-    ("invalid database", Sign::DatabaseCorrupt),
+    ("configuring peer listeners", LogEvent::Start),
+    ("starting an etcd server", LogEvent::Flags),
+    ("closing etcd server", LogEvent::Flags),
+    ("name = ", LogEvent::Flags),
+    ("data dir = ", LogEvent::Flags),
+    ("dedicated WAL dir = ", LogEvent::Flags),
+    ("initial advertise peer URLs = ", LogEvent::Flags),
+    ("starting local member", LogEvent::Identity),
+    ("starting member ", LogEvent::Identity),
+    ("forcing restart", LogEvent::Identity),
+    ("force new cluster", LogEvent::Forced),
+    ("setting up initial cluster version", LogEvent::Founded),
+    ("setting up the initial cluster version", LogEvent::Founded),
+    ("simple token is not crypto", LogEvent::StartWarning),
+    ("ready to serve client requests", LogEvent::Ready),
+    ("serving client traffic", LogEvent::Ready),
+    ("signal; shutting down", LogEvent::Stop),
+    ("signal, shutting down", LogEvent::Stop),
+    ("failed to publish local member", LogEvent::Waits),
+    ("publish error", LogEvent::Waits),
+    ("etcd [flags]", LogEvent::Usage),
+    ("panic: ", LogEvent::Fatal),
+    ("fatal error: ", LogEvent::Fatal),
+    ("failed to verify flags", LogEvent::WrongFlags),
+    ("error verifying flags", LogEvent::WrongFlags),
+    ("flag provided but not defined", LogEvent::UnknownFlag),
+    ("address already in use", LogEvent::PortInUse),
+    (": permission denied", LogEvent::Denied),
+    ("no space left on device", LogEvent::NoSpace),
+    (".0\" is not supported", LogEvent::NewerData),
+    ("invalid downgrade", LogEvent::NewerData),
+    ("cluster cannot be downgraded", LogEvent::NewerData),
+    ("error validating peerURLs", LogEvent::WrongList),
+    ("has already been bootstrapped", LogEvent::Bootstrapped),
+    ("is out of range [lastIndex", LogEvent::LogTooShort),
+    ("crc mismatch", LogEvent::WalCorrupt),
+    ("wal: max entry size", LogEvent::WalCorrupt),
+    ("wal: file not found", LogEvent::WalNotFound),
+    ("find database snapshot file", LogEvent::DatabaseBehind),
+    ("Page expected to be", LogEvent::DatabaseCorrupt),
+    ("freepages: failed", LogEvent::DatabaseCorrupt),
+    ("invalid database", LogEvent::DatabaseCorrupt),
     // etcd maps only its database into memory. A damaged page can lead beyond the end of that file.
-    ("[signal SIGBUS", Sign::DatabaseCorrupt),
-    ("invalid page type", Sign::DatabaseCorrupt),
-    ("already freed", Sign::DatabaseCorrupt),
-    ("above high water mark", Sign::DatabaseCorrupt),
-    ("invalid freelist page", Sign::DatabaseCorrupt),
-    ("invalid meta pages", Sign::DatabaseCorrupt),
-    ("invalid page allocation", Sign::DatabaseCorrupt),
-    ("cannot free page 0 or 1", Sign::DatabaseCorrupt),
-    ("misplaced bucket header", Sign::DatabaseCorrupt),
-    ("unexpected bucket header flag", Sign::DatabaseCorrupt),
-    ("unexpected type/flags", Sign::DatabaseCorrupt),
-    ("inline bucket non-zero page", Sign::DatabaseCorrupt),
-    ("put: zero-length", Sign::DatabaseCorrupt),
-    (": checksum error", Sign::DatabaseCorrupt),
-    ("file size too small", Sign::DatabaseCorrupt),
-    ("unmarshal mvccpb.KeyValue", Sign::DatabaseCorrupt),
-    ("cannot unmarshal event", Sign::DatabaseCorrupt),
-    ("unexpected smaller revision", Sign::DatabaseCorrupt),
-    ("failed to unmarshal lease", Sign::DatabaseCorrupt),
-    ("found data inconsistency", Sign::Inconsistent),
-    ("does not match with snapshot", Sign::DatabaseBehind),
-    ("of the backend is missing", Sign::DatabaseBehind),
-    ("snapshot file doesn't exist", Sign::DatabaseBehind),
-    ("wal: slice bounds out of range", Sign::WalCorrupt),
-    ("wal: snapshot mismatch", Sign::WalCorrupt),
-    ("wal: conflicting metadata", Sign::WalCorrupt),
-    ("do not increase continuously", Sign::WalCorrupt),
-    ("unexpected block type", Sign::WalCorrupt),
-    (" state.commit ", Sign::WalCorrupt),
-    ("wal: snapshot not found", Sign::WalNotFound),
-    (": Permission denied", Sign::Denied),
-    (": operation not permitted", Sign::Denied),
-    ("without desired file permission", Sign::Denied),
-    ("disk quota exceeded", Sign::NoSpace),
-    (": no such file or directory", Sign::FileMissing),
-    ("cannot find the path specified", Sign::FileMissing),
-    ("cannot find the file specified", Sign::FileMissing),
-    ("does not match public key", Sign::KeyPairUnusable),
-    ("failed to find any PEM data", Sign::KeyPairUnusable),
-    ("tls: failed to parse", Sign::KeyPairUnusable),
-    ("tls: failed to find", Sign::KeyPairUnusable),
-    ("tls: found a certificate rather", Sign::KeyPairUnusable),
-    ("bind: cannot assign requested", Sign::AddressMissing),
-    ("bind: can't assign requested", Sign::AddressMissing),
-    ("address is not valid in its context", Sign::AddressMissing),
-    ("Only one usage of each socket address", Sign::PortInUse),
-    ("input/output error", Sign::DiskError),
-    ("read-only file system", Sign::DiskError),
-    ("structure needs cleaning", Sign::DiskError),
-    (": no locks", Sign::DiskError),
-    ("out of memory", Sign::NoMemory),
-    ("Out of memory", Sign::NoMemory),
-    ("cannot allocate memory", Sign::NoMemory),
-    ("'oom-kill'", Sign::NoMemory),
-    ("by the OOM killer", Sign::NoMemory),
-    ("file already locked", Sign::Locked),
-    ("disallowed custom content in v2store", Sign::OldStore),
-    ("illegal v2store content", Sign::OldStore),
-    ("disallowed v2 WAL", Sign::OldStore),
-    ("couldn't find local name", Sign::BadFlags),
-    ("--initial-cluster must include", Sign::BadFlags),
-    ("but missing from --initial-", Sign::BadFlags),
-    ("has duplicate url", Sign::BadFlags),
-    ("is shadowed by corresponding", Sign::BadFlags),
-    ("is required when --listen", Sign::BadFlags),
-    ("expected IP in URL for binding", Sign::BadFlags),
-    ("must be provided for", Sign::BadFlags),
-    ("KeyFile and CertFile must both", Sign::BadFlags),
-    ("cannot listen on TLS for", Sign::BadFlags),
-    ("multiple discovery or bootstrap flags", Sign::BadFlags),
-    ("is not a valid flag", Sign::BadFlags),
-    ("\" for flag -", Sign::BadFlags),
-    ("URL scheme must be", Sign::BadFlags),
-    ("URL address does not have the form", Sign::BadFlags),
-    ("URL must not contain a path", Sign::BadFlags),
-    ("resolved urls: ", Sign::BadFlags),
-    ("etcd on unsupported platform without", Sign::Platform),
-    ("Refusing to run etcd on unsupported", Sign::Platform),
-    ("etcd: exec format error", Sign::Platform),
-    ("registered with discovery service", Sign::Discovery),
-    ("discovery token was already used", Sign::Discovery),
-    ("But etcd could not find valid cluster", Sign::Discovery),
-    ("member with duplicated name has", Sign::Discovery),
-    ("cannot find local etcd member", Sign::Discovery),
-    ("cluster status check: ", Sign::Discovery),
-    ("status=200/CHDIR", Sign::NotLaunched),
-    ("status=203/EXEC", Sign::NotLaunched),
-    ("status=216/GROUP", Sign::NotLaunched),
-    ("status=217/USER", Sign::NotLaunched),
-    ("code=exited, status=1/", Sign::Exited),
-    ("code=exited, status=2/", Sign::Exited),
-    ("code=killed, status=9/", Sign::Killed),
-    // `docker run` reports the kill of its container so.
-    ("code=exited, status=137/", Sign::Killed),
-    ("not a member of the etcd cluster", Sign::NotListed),
-    ("failed to resolve URL Host", Sign::Unresolved),
-    ("failed resolving host", Sign::Unresolved),
-    ("could not resolve host", Sign::Unresolved),
-    (": no such host", Sign::Unresolved),
-    (": server misbehaving", Sign::Unresolved),
-    ("Temporary failure in name resolution", Sign::Unresolved),
+    ("[signal SIGBUS", LogEvent::DatabaseCorrupt),
+    ("invalid page type", LogEvent::DatabaseCorrupt),
+    ("already freed", LogEvent::DatabaseCorrupt),
+    ("above high water mark", LogEvent::DatabaseCorrupt),
+    ("invalid freelist page", LogEvent::DatabaseCorrupt),
+    ("invalid meta pages", LogEvent::DatabaseCorrupt),
+    ("invalid page allocation", LogEvent::DatabaseCorrupt),
+    ("cannot free page 0 or 1", LogEvent::DatabaseCorrupt),
+    ("misplaced bucket header", LogEvent::DatabaseCorrupt),
+    ("unexpected bucket header flag", LogEvent::DatabaseCorrupt),
+    ("unexpected type/flags", LogEvent::DatabaseCorrupt),
+    ("inline bucket non-zero page", LogEvent::DatabaseCorrupt),
+    ("put: zero-length", LogEvent::DatabaseCorrupt),
+    (": checksum error", LogEvent::DatabaseCorrupt),
+    ("file size too small", LogEvent::DatabaseCorrupt),
+    ("unmarshal mvccpb.KeyValue", LogEvent::DatabaseCorrupt),
+    ("cannot unmarshal event", LogEvent::DatabaseCorrupt),
+    ("unexpected smaller revision", LogEvent::DatabaseCorrupt),
+    ("failed to unmarshal lease", LogEvent::DatabaseCorrupt),
+    ("found data inconsistency", LogEvent::Inconsistent),
+    ("does not match with snapshot", LogEvent::DatabaseBehind),
+    ("of the backend is missing", LogEvent::DatabaseBehind),
+    ("snapshot file doesn't exist", LogEvent::DatabaseBehind),
+    ("wal: slice bounds out of range", LogEvent::WalCorrupt),
+    ("wal: snapshot mismatch", LogEvent::WalCorrupt),
+    ("wal: conflicting metadata", LogEvent::WalCorrupt),
+    ("do not increase continuously", LogEvent::WalCorrupt),
+    ("unexpected block type", LogEvent::WalCorrupt),
+    (" state.commit ", LogEvent::WalCorrupt),
+    ("wal: snapshot not found", LogEvent::WalNotFound),
+    (": Permission denied", LogEvent::Denied),
+    (": operation not permitted", LogEvent::Denied),
+    ("without desired file permission", LogEvent::Denied),
+    ("disk quota exceeded", LogEvent::NoSpace),
+    (": no such file or directory", LogEvent::FileMissing),
+    ("cannot find the path specified", LogEvent::FileMissing),
+    ("cannot find the file specified", LogEvent::FileMissing),
+    ("does not match public key", LogEvent::KeyPairUnusable),
+    ("failed to find any PEM data", LogEvent::KeyPairUnusable),
+    ("tls: failed to parse", LogEvent::KeyPairUnusable),
+    ("tls: failed to find", LogEvent::KeyPairUnusable),
+    ("tls: found a certificate rather", LogEvent::KeyPairUnusable),
+    ("bind: cannot assign requested", LogEvent::AddressMissing),
+    ("bind: can't assign requested", LogEvent::AddressMissing),
+    (
+        "address is not valid in its context",
+        LogEvent::AddressMissing,
+    ),
+    ("Only one usage of each socket address", LogEvent::PortInUse),
+    ("input/output error", LogEvent::DiskError),
+    ("read-only file system", LogEvent::DiskError),
+    ("structure needs cleaning", LogEvent::DiskError),
+    (": no locks", LogEvent::DiskError),
+    ("out of memory", LogEvent::NoMemory),
+    ("Out of memory", LogEvent::NoMemory),
+    ("cannot allocate memory", LogEvent::NoMemory),
+    ("'oom-kill'", LogEvent::NoMemory),
+    ("by the OOM killer", LogEvent::NoMemory),
+    ("file already locked", LogEvent::Locked),
+    ("disallowed custom content in v2store", LogEvent::OldStore),
+    ("illegal v2store content", LogEvent::OldStore),
+    ("disallowed v2 WAL", LogEvent::OldStore),
+    ("couldn't find local name", LogEvent::BadFlags),
+    ("--initial-cluster must include", LogEvent::BadFlags),
+    ("but missing from --initial-", LogEvent::BadFlags),
+    ("has duplicate url", LogEvent::BadFlags),
+    ("is shadowed by corresponding", LogEvent::BadFlags),
+    ("is required when --listen", LogEvent::BadFlags),
+    ("expected IP in URL for binding", LogEvent::BadFlags),
+    ("must be provided for", LogEvent::BadFlags),
+    ("KeyFile and CertFile must both", LogEvent::BadFlags),
+    ("cannot listen on TLS for", LogEvent::BadFlags),
+    ("multiple discovery or bootstrap flags", LogEvent::BadFlags),
+    ("is not a valid flag", LogEvent::BadFlags),
+    ("\" for flag -", LogEvent::BadFlags),
+    ("URL scheme must be", LogEvent::BadFlags),
+    ("URL address does not have the form", LogEvent::BadFlags),
+    ("URL must not contain a path", LogEvent::BadFlags),
+    ("resolved urls: ", LogEvent::BadFlags),
+    ("etcd on unsupported platform without", LogEvent::Platform),
+    ("Refusing to run etcd on unsupported", LogEvent::Platform),
+    ("etcd: exec format error", LogEvent::Platform),
+    ("registered with discovery service", LogEvent::Discovery),
+    ("discovery token was already used", LogEvent::Discovery),
+    ("But etcd could not find valid cluster", LogEvent::Discovery),
+    ("member with duplicated name has", LogEvent::Discovery),
+    ("cannot find local etcd member", LogEvent::Discovery),
+    ("cluster status check: ", LogEvent::Discovery),
+    ("status=200/CHDIR", LogEvent::NotLaunched),
+    ("status=203/EXEC", LogEvent::NotLaunched),
+    ("status=216/GROUP", LogEvent::NotLaunched),
+    ("status=217/USER", LogEvent::NotLaunched),
+    ("code=exited, status=1/", LogEvent::Exited),
+    ("code=exited, status=2/", LogEvent::Exited),
+    ("code=killed, status=9/", LogEvent::Killed),
+    // `docker run` exits with this status when its container is killed.
+    ("code=exited, status=137/", LogEvent::Killed),
+    ("not a member of the etcd cluster", LogEvent::NotListed),
+    ("failed to resolve URL Host", LogEvent::Unresolved),
+    ("failed resolving host", LogEvent::Unresolved),
+    ("could not resolve host", LogEvent::Unresolved),
+    (": no such host", LogEvent::Unresolved),
+    (": server misbehaving", LogEvent::Unresolved),
+    ("Temporary failure in name resolution", LogEvent::Unresolved),
     // The start script of Bitnami's image.
-    ("domain does not have an IP per", Sign::Unresolved),
-    ("not adding self to cluster", Sign::JoinUnanswered),
-    ("==> Cluster not responding", Sign::JoinUnanswered),
-    ("too many open files", Sign::NoDescriptors),
-    ("limit of etcd process is too low", Sign::NoDescriptors),
-    ("80% of file descriptors", Sign::NoDescriptors),
-    ("80% of the file descriptor limit", Sign::NoDescriptors),
+    ("domain does not have an IP per", LogEvent::Unresolved),
+    ("not adding self to cluster", LogEvent::JoinUnanswered),
+    ("==> Cluster not responding", LogEvent::JoinUnanswered),
+    ("too many open files", LogEvent::NoDescriptors),
+    ("limit of etcd process is too low", LogEvent::NoDescriptors),
+    ("80% of file descriptors", LogEvent::NoDescriptors),
+    ("80% of the file descriptor limit", LogEvent::NoDescriptors),
     (
         "incompatible with current running cluster",
-        Sign::Incompatible,
+        LogEvent::Incompatible,
     ),
-    ("failed version compatibility check", Sign::Incompatible),
-    ("request version incompatibility", Sign::Incompatible),
+    ("failed version compatibility check", LogEvent::Incompatible),
+    ("request version incompatibility", LogEvent::Incompatible),
     (
         "request sent was ignored by remote peer due to server version",
-        Sign::Incompatible,
+        LogEvent::Incompatible,
     ),
-    ("peer because it was removed", Sign::RemovedPeer),
-    ("since it was removed", Sign::RemovedPeer),
-    ("is starting a new election", Sign::Campaign),
-    (" elected leader ", Sign::Elected),
-    (" changed leader from ", Sign::Elected),
-    (" became leader at ", Sign::Elected),
-    ("exceeded backend quota", Sign::Quota),
-    ("database space exceeded", Sign::Quota),
-    ("etcdserver: no space", Sign::Quota),
-    ("found different hash values", Sign::HashMismatch),
-    ("found hash mismatch", Sign::HashMismatch),
-    ("Detected compaction hash mismatch", Sign::HashMismatch),
-    ("mismatched hashes", Sign::HashMismatch),
-    ("etcdserver: corrupt cluster", Sign::HashMismatch),
-    ("alarm raised", Sign::Alarm),
-    ("alarm NOSPACE", Sign::Alarm),
-    ("alarm CORRUPT", Sign::Alarm),
-    ("due to an alarm", Sign::Alarm),
-    ("ALARM NOSPACE", Sign::Alarm),
-    ("ALARM CORRUPT", Sign::Alarm),
-    ("alarm:NOSPACE", Sign::Alarm),
-    ("alarm:CORRUPT", Sign::Alarm),
-    ("alarm disarmed", Sign::Disarmed),
+    ("peer because it was removed", LogEvent::RemovedPeer),
+    ("since it was removed", LogEvent::RemovedPeer),
+    ("is starting a new election", LogEvent::Campaign),
+    (" elected leader ", LogEvent::Elected),
+    (" changed leader from ", LogEvent::Elected),
+    (" became leader at ", LogEvent::Elected),
+    ("exceeded backend quota", LogEvent::Quota),
+    ("database space exceeded", LogEvent::Quota),
+    ("etcdserver: no space", LogEvent::Quota),
+    ("found different hash values", LogEvent::HashMismatch),
+    ("found hash mismatch", LogEvent::HashMismatch),
+    ("Detected compaction hash mismatch", LogEvent::HashMismatch),
+    ("mismatched hashes", LogEvent::HashMismatch),
+    ("etcdserver: corrupt cluster", LogEvent::HashMismatch),
+    ("alarm raised", LogEvent::Alarm),
+    ("alarm NOSPACE", LogEvent::Alarm),
+    ("alarm CORRUPT", LogEvent::Alarm),
+    ("due to an alarm", LogEvent::Alarm),
+    ("ALARM NOSPACE", LogEvent::Alarm),
+    ("ALARM CORRUPT", LogEvent::Alarm),
+    ("alarm:NOSPACE", LogEvent::Alarm),
+    ("alarm:CORRUPT", LogEvent::Alarm),
+    ("alarm disarmed", LogEvent::Disarmed),
     (
         "data-dir used by this member must be removed",
-        Sign::Removed,
+        LogEvent::Removed,
     ),
-    ("failed to reach the peer", Sign::PeerInactive),
-    ("failed to dial ", Sign::PeerInactive),
-    ("apply entries took too long", Sign::Delay),
-    ("db file is flocked by another", Sign::OpensDatabase),
-    ("another etcd process is using", Sign::OpensDatabase),
-    ("repaired WAL", Sign::WalRepaired),
-    ("has been permanently removed", Sign::Removed),
-    ("request cluster ID mismatch", Sign::ForeignRequest),
-    ("rejected connection", Sign::Handshake),
-    ("added member", Sign::PeerListed),
-    ("updated member", Sign::PeerListed),
-    ("removed member", Sign::PeerUnlisted),
-    ("became active", Sign::PeerActive),
-    ("became inactive", Sign::PeerInactive),
-    ("prober detected unhealthy", Sign::PeerUnreachable),
-    ("health check for peer", Sign::PeerUnreachable),
-    ("request sent was ignored", Sign::PeerForeign),
-    ("high clock drift", Sign::PeerClock),
-    ("clock difference against", Sign::PeerClock),
-    ("starting defragment", Sign::Defragments),
-    ("starting to defragment", Sign::Defragments),
-    ("finished defragment", Sign::Defragmented),
-    ("sending buffer is full", Sign::QueueFull),
-    ("slow fdatasync", Sign::SlowSync),
-    ("sync duration of", Sign::SlowSync),
-    ("send out heartbeat on time", Sign::LateHeartbeat),
-    ("request took too long", Sign::SlowRequest),
-    // This precedes the keys of a request, which can contain any other phrase.
-    ("request \"", Sign::SlowRequest),
-    ("request stats", Sign::RequestStats),
+    ("failed to reach the peer", LogEvent::PeerInactive),
+    ("failed to dial ", LogEvent::PeerInactive),
+    ("apply entries took too long", LogEvent::Delay),
+    ("db file is flocked by another", LogEvent::OpensDatabase),
+    ("another etcd process is using", LogEvent::OpensDatabase),
+    ("repaired WAL", LogEvent::WalRepaired),
+    ("has been permanently removed", LogEvent::Removed),
+    ("request cluster ID mismatch", LogEvent::ForeignRequest),
+    ("rejected connection", LogEvent::Handshake),
+    ("added member", LogEvent::PeerListed),
+    ("updated member", LogEvent::PeerListed),
+    ("removed member", LogEvent::PeerUnlisted),
+    ("became active", LogEvent::PeerActive),
+    ("became inactive", LogEvent::PeerInactive),
+    ("prober detected unhealthy", LogEvent::PeerUnreachable),
+    ("health check for peer", LogEvent::PeerUnreachable),
+    ("request sent was ignored", LogEvent::PeerForeign),
+    ("high clock drift", LogEvent::PeerClock),
+    ("clock difference against", LogEvent::PeerClock),
+    ("starting defragment", LogEvent::Defragments),
+    ("starting to defragment", LogEvent::Defragments),
+    ("finished defragment", LogEvent::Defragmented),
+    ("sending buffer is full", LogEvent::QueueFull),
+    ("slow fdatasync", LogEvent::SlowSync),
+    ("sync duration of", LogEvent::SlowSync),
+    ("send out heartbeat on time", LogEvent::LateHeartbeat),
+    ("request took too long", LogEvent::SlowRequest),
+    // This text precedes a request's keys, so matching it first keeps a key from matching another phrase.
+    ("request \"", LogEvent::SlowRequest),
+    ("request stats", LogEvent::RequestStats),
 ];
 
 const NO_SOCKET: &str = "socket: too many open files";
 
-/// The step that has failed. It counts only if the message has no phrase with the reason.
-const STEPS: &[(&str, Sign)] = &[
+/// Phrases that name the failed step. They are used only if no phrase in the message gives the reason.
+const STEPS: &[(&str, LogEvent)] = &[
     (
         "failed to recover v3 backend from snapshot",
-        Sign::DatabaseBehind,
+        LogEvent::DatabaseBehind,
     ),
     (
         "recovering backend from snapshot error",
-        Sign::DatabaseBehind,
+        LogEvent::DatabaseBehind,
     ),
-    ("cannot be repaired", Sign::WalCorrupt),
-    ("read wal error", Sign::WalCorrupt),
-    ("failed to repair WAL", Sign::WalCorrupt),
+    ("cannot be repaired", LogEvent::WalCorrupt),
+    ("read wal error", LogEvent::WalCorrupt),
+    ("failed to repair WAL", LogEvent::WalCorrupt),
     (
         "cannot fetch cluster info from peer urls",
-        Sign::JoinUnanswered,
+        LogEvent::JoinUnanswered,
     ),
     // etcd 3.4 leaves out the reason. A missing directory is no error there.
-    ("error listing data dir", Sign::Denied),
-    ("to match --initial-cluster", Sign::BadFlags),
-    ("error setting up initial cluster", Sign::BadFlags),
+    ("error listing data dir", LogEvent::Denied),
+    ("to match --initial-cluster", LogEvent::BadFlags),
+    ("error setting up initial cluster", LogEvent::BadFlags),
 ];
 
-/// What any warning, error or fatal line has, also without a level. Also a transfer of the database, and a slow request of
-/// etcd 3.4 whose quotes Docker has escaped.
-const OTHER_MARKS: [&str; 16] = [
+/// More text that makes a line worth parsing: words in warnings and errors, with or without a level; database transfers; and slow
+/// requests of etcd 3.4 whose quotes Docker has escaped.
+const OTHER_MARKERS: [&str; 16] = [
     "database snapshot",
     "Failed with result",
     "fatal",
@@ -397,45 +400,45 @@ fn phrases() -> impl Iterator<Item = &'static str> {
     PHRASES.iter().map(|(phrase, _)| *phrase)
 }
 
-/// The position in many lines at which the first one may have a sign. Only such lines are parsed.
+/// Returns the byte offset of the first text in `lines` that may belong to an event. Only matching lines are parsed.
 pub(super) fn find_candidate(lines: &[u8]) -> Option<usize> {
-    static MARKS: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    static MARKERS: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let steps = STEPS.iter().map(|(phrase, _)| *phrase);
         any_of(
             phrases()
                 .chain(steps)
-                .chain(OTHER_MARKS)
-                .chain(POD_MARKS.into_iter().take(2)),
+                .chain(OTHER_MARKERS)
+                .chain(POD_MARKERS.into_iter().take(2)),
         )
     });
-    Some(MARKS.as_ref()?.find(lines)?.start())
+    Some(MARKERS.as_ref()?.find(lines)?.start())
 }
 
-impl Sign {
-    /// The sign of the first phrase in a message. `Fatal` is taken only if no phrase follows it.
+impl LogEvent {
+    /// Returns the event for the first known phrase in a message. `Fatal` is returned only if no other phrase follows.
     pub(super) fn of(message: &str) -> Option<Self> {
         static ALL: LazyLock<Option<Regex>> = LazyLock::new(|| any_of(phrases()));
         let found = ALL.as_ref()?.find_iter(message.as_bytes());
-        let mut signs = found.filter_map(|found| {
+        let mut events = found.filter_map(|found| {
             let mut rows = PHRASES.iter();
             Some(rows.find(|row| row.0.as_bytes() == found.as_bytes())?.1)
         });
         let step = || Some(STEPS.iter().find(|it| message.contains(it.0))?.1);
-        match signs.next() {
-            Some(Self::Fatal) => signs.next().or_else(step).or(Some(Self::Fatal)),
+        match events.next() {
+            Some(Self::Fatal) => events.next().or_else(step).or(Some(Self::Fatal)),
             // The peer is not at fault if this member cannot open a socket.
             Some(Self::PeerInactive | Self::PeerUnreachable) if message.contains(NO_SOCKET) => {
                 Some(Self::NoDescriptors)
             }
-            sign => sign.or_else(step),
+            event => event.or_else(step),
         }
     }
 
-    /// Whether its phrases identify etcd in a line without a form or a program.
+    /// Whether the event's phrases are specific enough to identify etcd in a line with no known format or program.
     pub(super) fn is_distinct(self) -> bool {
-        use Sign::*;
+        use LogEvent::*;
         #[rustfmt::skip]
-        const DISTINCT: &[Sign] = &[
+        const DISTINCT: &[LogEvent] = &[
             Waits, Usage, WrongFlags, UnknownFlag, JoinUnanswered, OldStore, Inconsistent, NewerData, WrongList, Bootstrapped,
             LogTooShort, WalNotFound, DatabaseBehind, BadFlags, Platform, Discovery, NotListed, Quota, Alarm, Removed,
             ForeignRequest, Handshake, PeerUnreachable, PeerForeign, PeerClock, SlowSync, LateHeartbeat, Delay, Campaign, Elected,
@@ -444,7 +447,7 @@ impl Sign {
         DISTINCT.contains(&self)
     }
 
-    /// Whether it names the reason of a fatal error. Warnings have the same words, and show nothing.
+    /// Whether the event gives the reason for a fatal error. The same words in a warning prove nothing.
     pub(super) fn is_failure(self) -> bool {
         (Self::UnknownFlag..=Self::DatabaseCorrupt).contains(&self)
     }

@@ -1,6 +1,6 @@
-//! Sums of repeated messages.
+//! Counters for repeated log messages.
 
-/// A longer pause, in seconds, begins a new sum: a log can cover months.
+/// A pause of more than this many seconds starts a new series, because a log can cover months.
 const MAX_PAUSE: i64 = 600;
 
 /// The latest series of a message.

@@ -1,4 +1,4 @@
-//! The errors and warnings that have no sign.
+//! Collects errors and warnings that match no known event.
 
 use std::collections::BTreeMap;
 
@@ -7,20 +7,20 @@ use super::tally::Tally;
 
 pub(super) const MAX_KINDS: usize = 200;
 const MAX_TEXT: usize = 400;
-/// The number of letters by which messages are told apart.
+/// How many characters of a message are used to group it with similar ones.
 const KIND: usize = 60;
-/// The kind of all crashes.
+/// The group name for all crashes.
 const CRASH: &str = "crash";
 /// The words of an error in a line without a level.
 const COMPLAINTS: [&str; 5] = ["failed", "error", "cannot", "could not", "invalid"];
 
 #[rustfmt::skip]
 const HARMLESS: &[&str] = &[
-    // A start.
+    // Logged at startup.
     "single port", "schema version", "storage version", "failed to find local node", "recommended", "eprecated", "Type=notify",
     "ignored file", "ignoring ", "found invalid file", "skipped ", "configuration change failed", "detect default host",
     "was empty; using default", "no data-dir provided", "cannot monitor file descriptor", "failed to get file descriptor",
-    // A stop, also that of a peer.
+    // Logged when this member or a peer stops.
     "use of closed network connection", "erver closed", "server stopped", "server is stopping", "streaming connection",
     " on stream ", " on pipeline ", "failed to find member", "failed to find remote peer", "leadership transfer failed",
     "failed to get version", "cannot get the version",
@@ -51,7 +51,7 @@ pub(super) fn is_harmless(message: &str) -> bool {
     has_any(message, HARMLESS) || has_any(message, &BEFORE_SECRETS)
 }
 
-/// The beginning of a message, up to the place where a secret or a value can follow.
+/// Truncates a message where a secret or a value could follow.
 pub(super) fn without_secrets(message: &str) -> String {
     let ends = BEFORE_SECRETS.iter();
     let end = ends
@@ -61,8 +61,7 @@ pub(super) fn without_secrets(message: &str) -> String {
     shown.chars().take(MAX_TEXT).collect()
 }
 
-/// The letters by which messages are told apart. Words with digits are left out, because IDs, addresses and durations differ from
-/// line to line.
+/// Returns the key that groups similar messages. Words with digits are left out, because IDs, addresses and durations vary.
 pub(super) fn kind_of(message: &str) -> String {
     let words = message.split(' ');
     let words = words.filter(|word| !word.contains(|it: char| it.is_ascii_digit()));
@@ -71,7 +70,7 @@ pub(super) fn kind_of(message: &str) -> String {
 
 #[derive(Debug, Default)]
 pub struct Unexplained {
-    /// By whether it is a warning, and the letters of the message.
+    /// Keyed by whether the message is a warning, and by its `kind_of` key.
     all: BTreeMap<(bool, String), Tally>,
     pub(super) last_without_level: Option<Tally>,
 }
@@ -84,7 +83,7 @@ impl Unexplained {
         }
         let is_warning = !matches!(entry.level, Level::Fatal | Level::Error);
         let kind = (is_warning, kind_of(message));
-        // Warnings must not take the room of errors.
+        // Give warnings a lower limit, so that they cannot crowd out errors.
         let limit = if is_warning { MAX_KINDS / 2 } else { MAX_KINDS };
         if self.all.len() >= limit && !self.all.contains_key(&kind) {
             return;

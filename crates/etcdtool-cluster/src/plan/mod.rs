@@ -37,11 +37,11 @@ impl Plan {
         Self::new(survey, change, member, None)
     }
 
-    /// The learner of a replacement whose old member is gone, or has another name. `waits` is whether the user has asked to wait
-    /// until etcd accepts it.
+    /// Plans the learner for a replacement whose old member is gone or has another name. `waits` means that the user asked to
+    /// wait until etcd accepts the learner.
     pub fn add_replacement(survey: Survey, name: &str, peer_urls: &[String], waits: bool) -> Self {
         let mut plan = Self::add(survey, name, peer_urls, true);
-        // A member that only this machine cannot reach may well be up.
+        // Do not refuse because of members in an unknown state, since they may be unreachable only from this machine.
         let is_blocked = !plan.is_acceptable() && !plan.has_unknown_members();
         if is_blocked && !waits {
             plan.assessment.refusal.get_or_insert(Refusal::TooFewVoters);
@@ -57,13 +57,13 @@ impl Plan {
             PlannedChange::AddVoter | PlannedChange::AddLearner
         );
         let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == *name;
-        // With the same URL, too, the command is only repeated, which etcd refuses.
+        // If the URL is also taken, the command is just being repeated, and etcd rejects that itself.
         is_added && self.survey.members.iter().any(has_name) && self.check_peer_urls().is_ok()
     }
 
     /// Fails if another member has one of the new peer URLs, which etcd refuses.
     pub fn check_peer_urls(&self) -> Result<(), Error> {
-        // A replacement that is continued finds its own new member.
+        // Skip this for a replacement, because a resumed run would find its own new member.
         if matches!(self.change, PlannedChange::Replace(_)) {
             return Ok(());
         }
@@ -89,7 +89,7 @@ impl Plan {
         plan
     }
 
-    /// `unreachable` are the healthy voters that can't be reached at their peer URLs.
+    /// Plans a change of peer URLs. `unreachable` are the healthy voters that cannot be reached at their peer URLs.
     pub fn update(
         survey: Survey,
         member: PbMember,
@@ -123,11 +123,11 @@ impl Plan {
         after.healthy < before.healthy && after.healthy < after.needed() + unreachable.len()
     }
 
-    /// `is_awaited`: the command would wait for a learner that has not started.
+    /// Plans a promotion. `is_awaited` means that the command will wait for a learner that has not started.
     pub fn promote(survey: Survey, member: PbMember, is_awaited: bool) -> Self {
         let mut plan = Self::new(survey, PlannedChange::Promote(member.id), member, None);
         let is_down = plan.assessment.warnings.contains(&Warning::LearnerDown);
-        // A member gets its name at its first start.
+        // A member gets its name at its first start, so an empty name means that it never started.
         if is_down && plan.member.name.is_empty() && !is_awaited {
             plan.assessment.refusal = Some(Refusal::NotStarted);
         }

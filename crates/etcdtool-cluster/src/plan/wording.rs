@@ -99,7 +99,7 @@ impl Plan {
     pub fn advice(&self) -> Message {
         let problems = self.survey.members.iter().filter(|it| !it.is_healthy());
         let mut problems = problems.filter_map(|it| it.answer.as_ref().err());
-        // A member that the settings keep from being asked may be healthy.
+        // If the settings kept a member from being contacted, it may be healthy, so show that error's hint instead.
         if let Some(hint) = problems
             .find(|it| it.is_untried())
             .and_then(Error::hint_message)
@@ -172,7 +172,7 @@ impl Plan {
         members.any(|it| it.presence == Presence::Unknown)
     }
 
-    /// The question of the prompt.
+    /// The text of the confirmation prompt.
     pub fn question(&self) -> String {
         let headline = self.headline();
         let mut letters = headline.chars();

@@ -10,7 +10,7 @@ use rcgen::{
 
 use super::folder;
 
-/// PEM files.
+/// PEM files for the authority, the members and the clients.
 #[derive(Clone, Debug)]
 pub(super) struct TlsFiles {
     pub(super) authority: PathBuf,
@@ -31,7 +31,7 @@ impl TlsFiles {
             client_certificate: folder.join("client.pem"),
             client_key: folder.join("client-key.pem"),
         };
-        // The key of the client is written last.
+        // The client key is written last, so if it exists, all the files do.
         if !files.client_key.try_exists()? {
             folder::create_private_folder(&folder)?;
             files.create().context("cannot create certificates")?;
@@ -39,11 +39,12 @@ impl TlsFiles {
         Ok(files)
     }
 
-    /// The key of the authority is not stored: it signs nothing else.
+    /// Creates the certificates. The CA's key is not stored, because it never signs anything else.
     fn create(&self) -> anyhow::Result<()> {
         let authority = authority()?;
         folder::write_private(&self.authority, &authority.pem())?;
-        // Members also use it as clients of each other, and etcd's gateway as a client of its own server.
+        // The server certificate also needs client usage: members connect to each other, and etcd's gateway
+        // connects to its own server.
         let server = certificate("server", &["127.0.0.1", "::1", "localhost"], BOTH)?;
         sign(
             &server,
@@ -79,7 +80,8 @@ fn authority() -> anyhow::Result<Authority> {
     Ok(CertifiedIssuer::self_signed(params, KeyPair::generate()?)?)
 }
 
-/// It has no common name: etcd would use that as the user name of a client without a password.
+/// Builds certificate parameters without a common name, because etcd would use that as the user name of a client
+/// without a password.
 fn certificate(
     unit: &str,
     names: &[&str],

@@ -18,14 +18,14 @@ use super::readiness::Probe;
 use super::spec::Spec;
 use super::{auth, environment, log};
 
-/// Killed members lose nothing that etcd has confirmed. More time would not help: a leader tries for 7 seconds to hand
-/// over to members that are ending, too.
+/// How long to wait after SIGTERM before killing the members, which loses no acknowledged write. Waiting longer would not help: a
+/// leader spends 7 seconds trying to hand over to members that are also stopping.
 const END_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Dropping it kills the members and removes a temporary folder.
+/// A running local cluster. Dropping it kills the members and removes a temporary folder.
 #[derive(Debug)]
 pub struct Cluster {
-    // The first field, because fields are dropped in order: the members write to the folder.
+    // Keep this field first, so that the members are killed before the folder that they write to is dropped.
     processes: Processes,
     folder: Folder,
     members: Vec<Member>,
@@ -62,8 +62,8 @@ impl Cluster {
         prepare: impl FnOnce(&[Member]) -> Result<()>,
     ) -> Result<Self> {
         let deadline = Instant::now() + spec.start_timeout;
-        // A new member first asks the others for an existing cluster. If all start at once, none can answer, which takes up
-        // to 7 seconds. So the first one starts alone.
+        // Start the first member alone. A new member first asks the others for an existing cluster, and if all start at once,
+        // none can answer, which costs up to 7 seconds.
         let mut cluster = Self::start_first(spec, prepare).await?;
         for index in 1..spec.size {
             cluster.spawn(index, spec)?;
@@ -119,7 +119,7 @@ impl Cluster {
     /// Waits until each member has a leader and has caught up with it.
     async fn wait_until_healthy(&mut self, deadline: Instant) -> Result<()> {
         let ports = self.ports.iter().map(|ports| ports.client).collect();
-        // A member with an alarm answers all the same.
+        // Exclude alarms, so that a member with an alarm still counts as ready.
         let path = "/health?exclude=NOSPACE&exclude=CORRUPT";
         self.wait_until_ready(ports, path, deadline).await
     }

@@ -29,11 +29,12 @@ pub(super) const CONNECTION: [&str; 22] = [
     "INSECURE_DISCOVERY",
     "INSECURE_SKIP_TLS_VERIFY",
     "INSECURE_TRANSPORT",
-    // etcdctl since 3.4 warns about it.
+    // Removed because etcdctl 3.4 and later warns about it.
     "API",
 ];
 
-/// The variable with the process ID of a member. etcd, etcdctl and etcdtool warn of unknown variables with their prefixes.
+/// The name of the variable that holds a member's process ID. It avoids the prefixes of etcd, etcdctl and
+/// etcdtool, which warn about unknown variables.
 pub fn pid_variable(member: &str) -> String {
     format!("PLAYGROUND_{}_PID", member.to_uppercase())
 }

@@ -16,7 +16,7 @@ use super::spec::Spec;
 /// This file is also the lock of a kept folder.
 const RECORD: &str = "playground.json";
 
-/// The options of the cluster in a kept folder, which its members have in their data, too.
+/// The options of a kept cluster. They are also part of the members' data, so they cannot change.
 #[derive(Serialize, Deserialize)]
 struct Record {
     tls: bool,
@@ -31,7 +31,7 @@ pub(super) struct Folder {
     root: PathBuf,
     temporary: Option<TempDir>,
     lock: Option<File>,
-    /// A kept folder is emptied if the first start of its cluster fails.
+    /// Whether to keep the contents. False until a new cluster has started, so that a failed first start empties the folder.
     is_kept: bool,
 }
 
@@ -142,7 +142,7 @@ impl Drop for Folder {
     fn drop(&mut self) {
         let _ = self.close();
         if let Some(lock) = &self.lock {
-            // Closing the file is not enough: a process that was just forked has it open, too.
+            // Unlock explicitly, because a just-forked process may still have the file open.
             let _ = lock.unlock();
         }
     }

@@ -35,7 +35,7 @@ impl Member {
     /// The command that starts the member as one of `members`.
     pub(super) fn command(&self, members: &[Self], tls: Option<&TlsFiles>, spec: &Spec) -> Command {
         let mut command = bound_to_this_process(spec);
-        // etcd would read its variables as flags; the others may hold passwords.
+        // Remove these variables: etcd would read `ETCD_` ones as flags, and the others may hold passwords.
         for (name, _) in std::env::vars_os() {
             let prefixes = ["ETCD_", "ETCDTOOL_", "ETCDCTL_"];
             let text = name.to_string_lossy();
@@ -60,7 +60,7 @@ impl Member {
             &self.peer_url,
             "--initial-cluster",
             &cluster,
-            // Differs between the clusters of this machine, so that their members refuse each other.
+            // Use a token that is unique on this machine, so that members of different clusters reject each other.
             "--initial-cluster-token",
             &format!("etcdtool-playground-{cluster}"),
             "--initial-cluster-state",

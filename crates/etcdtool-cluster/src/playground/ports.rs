@@ -15,8 +15,8 @@ pub(super) struct Ports {
     pub(super) peer: u16,
 }
 
-/// Half of the first port that is tried, which is even. Below these ports are services. Above them are the ports that the tests
-/// reserve, and then those of outgoing connections: either could be taken between the check and the start of a member.
+/// The range for the first port, halved so that the port is even. Lower ports belong to services. Higher ports are reserved by
+/// the tests or used for outgoing connections, and could be taken between the check and a member's start.
 const SEARCH: std::ops::Range<u16> = 5_120..9_990;
 const MAX_ATTEMPTS: usize = 200;
 

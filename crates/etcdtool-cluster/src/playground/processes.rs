@@ -1,4 +1,4 @@
-//! The processes of the members.
+//! Starts, watches and stops the members' processes.
 
 use std::fs::File;
 use std::path::Path;
@@ -12,7 +12,7 @@ use futures_util::future;
 use tokio::process::{Child, Command};
 use tokio::time;
 
-/// A killed process needs time only if it hangs in the kernel.
+/// How long to wait for a killed process. It takes this long only if it hangs in the kernel.
 const KILL_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Running processes, each with the index of its member. Dropping it kills them.
@@ -27,7 +27,7 @@ impl Processes {
             .stdin(Stdio::null())
             .stdout(log.try_clone()?)
             .stderr(log);
-        // In a process group of its own, it doesn't receive Ctrl-C from the terminal.
+        // Use a separate process group, so that the member does not receive Ctrl-C from the terminal.
         #[cfg(unix)]
         command.process_group(0);
         let child = command.spawn().context("cannot run etcd")?;

@@ -8,7 +8,7 @@ use clap::Args;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::process::check_command;
 
-/// More voters would only slow etcd down.
+/// The maximum number of members. More voters would only slow etcd down.
 const MAX_SIZE: usize = 9;
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 

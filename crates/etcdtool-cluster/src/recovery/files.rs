@@ -21,17 +21,17 @@ const MAX_LISTED: usize = 1000;
 const MAX_CHECKSUMS: u64 = 1000;
 const MAX_KEYS_OF_TXN: usize = 5;
 
-/// While it exists, etcd cannot start on the database.
+/// A survivor's opened files. etcd cannot start on the database while this value exists.
 pub struct SurvivorFiles {
     pub survivor: Survivor,
     pub database: Arc<MappedFile>,
     pub log: LogContent,
     pub members: Vec<Member>,
-    /// Version of the cluster; a new one has none.
+    /// The cluster version; `None` for a new cluster.
     pub version: Option<Minor>,
-    /// The first entry with a write that the database lacks.
+    /// Index of the first log entry with a write that the database lacks.
     pub first_logged_write: Option<u64>,
-    /// Whether the log changes members after the database, so that `members` can lack one.
+    /// Whether the log has membership changes that the database has not applied, so that `members` may be incomplete.
     pub has_logged_members: bool,
 }
 
@@ -43,13 +43,13 @@ struct Applied {
     keys: u64,
     version: Option<Minor>,
     members: Vec<Member>,
-    /// The IDs in the database, which can have earlier members, too.
+    /// Member IDs in the database, which may include former members.
     ids: Vec<u64>,
     alarms: Vec<Alarm>,
 }
 
 impl SurvivorFiles {
-    /// Checks all pages of the database, and the log from the database's last entry on.
+    /// Reads the files, and verifies all database pages and the log from the last applied entry on.
     pub fn read(data_dir: &Path, wal_dir: Option<&Path>, reporter: &Reporter) -> Result<Self> {
         let wal = wal_dir.map_or_else(|| data_dir.join("member/wal"), Path::to_owned);
         let (database, applied) = read_database(data_dir, &wal, reporter)?;
@@ -72,7 +72,8 @@ impl SurvivorFiles {
                 log.last_index
             ));
         }
-        // etcd records a commit only with the next entry, so the database can be the only evidence.
+        // etcd records a commit only with the next entry, so the database's applied index may be the only proof
+        // of the last commit.
         let commit_index = log.commit_index.min(last_index).max(applied.index);
         let term_at = |index: u64| {
             let stored = applied.term.filter(|_| index == applied.index);
@@ -191,7 +192,7 @@ fn read_database(
     snapshot.inspect(Verify::PagesRead, read)?.sound()
 }
 
-/// The last entry that continues the database, and the reason if the log may have later ones.
+/// Returns the index of the last usable log entry, and the reason if later entries may exist but cannot be used.
 fn usable_end(log: &LogContent, applied: &Applied) -> (u64, Option<String>) {
     let index = applied.index;
     let terms = log.term_of(index).zip(applied.term);
@@ -212,7 +213,7 @@ fn usable_end(log: &LogContent, applied: &Applied) -> (u64, Option<String>) {
     }
 }
 
-/// Whether etcd will replace the database by a later one at its next start.
+/// Whether the member has received a newer database, which etcd will switch to at its next start.
 fn has_received_database(data_dir: &Path, applied: u64) -> bool {
     let index_of = |path: PathBuf| {
         let index = path.file_name()?.to_str()?.strip_suffix(".snap.db")?;
@@ -227,7 +228,7 @@ fn has_received_database(data_dir: &Path, applied: u64) -> bool {
     entries.any(|entry| index_of(entry.path()) > Some(applied))
 }
 
-/// [`Survivor::checksums`]
+/// Computes [`Survivor::checksums`].
 fn checksums(log: &LogContent, commit_index: u64) -> std::result::Result<String, FileError> {
     let mut checksums = String::new();
     if commit_index <= log.last_index {
@@ -267,7 +268,7 @@ fn add_writes(
     Ok(first)
 }
 
-/// None for a request that changes no keys, leases, alarms, users or roles.
+/// Describes a request in words. Returns `None` if it changes no keys, leases, alarms, users or roles.
 fn describe(request: &[u8]) -> Option<String> {
     let Some(request) = Request::decode(request) else {
         return Some("an unknown request".to_owned());

@@ -1,8 +1,8 @@
-//! How etcd runs on this machine. The other members are assumed to run alike.
+//! How etcd runs on this machine. The other members are assumed to be set up the same way.
 
 use std::path::Path;
 
-/// The files of variables of Debian, of Fedora and of Kubespray.
+/// The environment files that Debian, Fedora and Kubespray use.
 const SETTINGS_FILES: [&str; 3] = ["/etc/default/etcd", "/etc/etcd/etcd.conf", "/etc/etcd.env"];
 
 pub fn settings_file() -> Option<&'static Path> {
@@ -12,14 +12,14 @@ pub fn settings_file() -> Option<&'static Path> {
         .find(|it| it.is_file())
 }
 
-/// The user and the group of a member's files, by name if they have one: their numbers differ between machines.
+/// The user and group that own a member's files. Names are preferred, because numeric IDs differ between machines.
 pub struct Owner {
     pub user: String,
     group: String,
 }
 
 impl Owner {
-    /// None unless root works on the data of another user.
+    /// Returns the owner of the data, but only if this process runs as root and the data belongs to another user.
     #[cfg(unix)]
     pub fn of(data_dir: &Path) -> Option<Self> {
         use std::os::unix::fs::MetadataExt;
@@ -36,7 +36,7 @@ impl Owner {
         None
     }
 
-    /// The words before a command that runs as this user.
+    /// The command prefix that runs a command as this user.
     pub(super) fn words(&self) -> Vec<String> {
         let words = [
             "setpriv",

@@ -1,4 +1,4 @@
-//! Continues a cluster that has lost its majority from the files of one member.
+//! Rebuilds a cluster that has lost its majority, using one member's files.
 
 mod files;
 mod machine;

@@ -1,4 +1,5 @@
-//! Looks for members that still run. Silence proves nothing: a member can be hidden from this machine.
+//! Looks for members that are still running. Getting no response proves nothing, because a member may be
+//! unreachable only from this machine.
 
 use etcd_client::proto::PbMember;
 use etcd_files::Member;
@@ -10,21 +11,21 @@ use futures_util::future::join_all;
 
 use crate::client_urls;
 
-/// An address at which something responds, or may run.
+/// Evidence that a server is, or may be, running at an address.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Sighting {
     /// A majority has confirmed a read.
     Quorum(String),
-    /// The address of an old member, and why it has shown no quorum.
+    /// An old member responds but shows no quorum. Holds its address and the reason.
     Member(String, String),
-    /// The same for another address, which can be that of a balancer.
+    /// Like `Member`, but at an address that no old member advertises, such as a load balancer's.
     Server(String, String),
     /// The name of an old member that neither responds nor refuses connections, and the reason.
     Silent(String, String),
 }
 
-/// Reads at the `given` endpoints and at the client URLs of the `others`, and probes their peer URLs: a member can advertise only
-/// `localhost` to clients.
+/// Tries a read at the `given` endpoints and at the client URLs of the `others`. Also probes their peer URLs, because a member
+/// may advertise only `localhost` to clients.
 pub async fn look_for_members<'a>(
     given: &[Endpoint],
     others: impl Iterator<Item = &'a Member>,
@@ -34,7 +35,7 @@ pub async fn look_for_members<'a>(
     let peers = join_all(others.iter().map(|member| ask_peer_port(member, connector)));
     let (mut sightings, peers) = tokio::join!(ask_clients(given, &others, connector), peers);
     for (member, peer) in others.iter().zip(peers) {
-        // One sighting for each member, so that one URL in --ignore-endpoints exempts it.
+        // Report each member only once, so that a single URL in --ignore-endpoints exempts it.
         let is_seen = endpoints_of(member, connector).iter().any(|own| {
             let is_own = |it: &Sighting| matches!(it, Sighting::Quorum(at) | Sighting::Member(at, _) if at == own.as_str());
             sightings.iter().any(is_own)
@@ -98,7 +99,7 @@ async fn ask_clients(
     let sightings = answers
         .into_iter()
         .filter_map(|(endpoint, answer)| match answer {
-            // etcd looks at the user only after a majority has confirmed the read.
+            // etcd checks the user only after a majority has confirmed the read, so `NoUser` also proves a quorum.
             Err(error) if !error.is(ServerError::NoUser) => {
                 let is_member = of_members.contains(&endpoint);
                 let sighting = if is_member {

@@ -24,19 +24,19 @@ pub struct Step {
     pub command: String,
 }
 
-/// The places of a member's files.
+/// The directories that hold a member's files.
 #[derive(Clone, Copy)]
 pub struct Directories<'a> {
     pub data_dir: &'a Path,
     pub wal_dir: Option<&'a Path>,
 }
 
-/// The members of a recovery.
+/// The members involved in a recovery, and the connection flags for the suggested commands.
 pub struct Site<'a> {
     pub new: (&'a Member, Directories<'a>),
     /// The survivor as the old cluster lists it.
     pub old: (Option<&'a Member>, Directories<'a>),
-    /// Old members that have a name. Their directories are assumed to be like the survivor's.
+    /// The other old members that have a name. Their directories are assumed to be laid out like the survivor's.
     pub others: &'a [Member],
     pub flags: &'a ConnectionFlags,
 }
@@ -68,7 +68,7 @@ impl Step {
 }
 
 impl Site<'_> {
-    /// A command for the new cluster, which runs on any machine.
+    /// Builds a command for the new cluster that works from any machine.
     fn on_new(&self, words: &'static str) -> Suggestion {
         let (new, known) = (self.new.0, Vec::from_iter(self.old.0.cloned()));
         let urls = client_urls(new, &[], &known).into_iter();
@@ -99,7 +99,7 @@ impl Site<'_> {
         ]
     }
 
-    /// Each with its directories. Learners come last, since etcd accepts only one at a time.
+    /// Returns the other members with their directories. Learners come last, because etcd accepts only one at a time.
     fn others(&self) -> impl Iterator<Item = (&Member, PathBuf, Option<PathBuf>)> {
         let mut others = Vec::from_iter(self.others);
         others.sort_by_key(|member| (member.is_learner, &member.name));
@@ -110,7 +110,7 @@ impl Site<'_> {
         })
     }
 
-    /// One command for each machine. `settings` is the file of variables on this one, if its etcd is a service.
+    /// Returns one command per machine. `settings` is this machine's environment file, if etcd runs as a service here.
     pub fn service_steps(&self, settings: Option<&Path>, owner: Option<&Owner>) -> Vec<Step> {
         let mut steps = if settings.is_some() && self.is_in_place() {
             vec![Step::new(self.new.0, "start it", START_SERVICE.to_owned())]
@@ -138,7 +138,7 @@ impl Site<'_> {
         steps
     }
 
-    /// The commands that need no settings. etcd runs as `owner`, if there is one.
+    /// Returns the commands for running etcd by hand, without a settings file. etcd runs as `owner`, if given.
     pub fn steps(&self, owner: Option<&Owner>) -> Vec<Step> {
         let (mut steps, flags) = (Vec::from(self.start_by_hand(owner)), self.flags);
         let mut urls = peer_urls(self.new.0);
@@ -191,7 +191,7 @@ impl Site<'_> {
         let set_aside = self
             .on_new("member set-aside")
             .arg(format!("{:x}", member.id));
-        // The comparison of writes fails for data of another cluster ID.
+        // Pass --force, because the old data has another cluster ID and would fail the comparison of writes.
         let set_aside = with_directories(set_aside, data_dir, wal_dir)
             .words("--force")
             .render(self.flags);
@@ -199,7 +199,7 @@ impl Site<'_> {
         let old_data = word(&data_dir.join("member"));
         match wal_dir.map(word) {
             None => format!("[ ! -d {old_data} ] || {set_aside}"),
-            // etcd would continue the old cluster from its log alone.
+            // Move a leftover log even without `member/`, because etcd would resume the old cluster from the log alone.
             Some(wal) => format!(
                 "[ ! -d {old_data} ] && [ ! -e \"$(ls {wal}/*.wal 2>/dev/null | head -n 1)\" ] || {{ mkdir -p {old_data} && {set_aside}; }}"
             ),
@@ -217,7 +217,7 @@ fn with_directories(command: Suggestion, data_dir: &Path, wal_dir: Option<&Path>
     })
 }
 
-/// A member can advertise `0.0.0.0`, which leads to the machine of the client. The host of a peer URL leads to the member.
+/// Replaces an unspecified host such as `0.0.0.0`, which would lead to the client's own machine, with the host of a peer URL.
 fn with_known_host(url: &str, peer_urls: &[String]) -> String {
     let peer = peer_urls.iter().find_map(|url| MemberUrl::parse(url));
     match (MemberUrl::parse(url), peer) {
@@ -237,9 +237,9 @@ fn peer_urls(member: &Member) -> Vec<String> {
     urls.map(|url| format!("{}={url}", member.name)).collect()
 }
 
-/// The survivor's path, with the name of another member where a part of it is `NAME` or `NAME.SUFFIX`.
+/// Adapts the survivor's path for another member, by replacing the name in each `NAME` or `NAME.SUFFIX` component.
 fn for_member(path: &Path, survivor: Option<&Member>, member: &Member) -> PathBuf {
-    // These names are parts of the usual paths on each machine.
+    // These names appear in the standard paths on every machine, so do not replace them.
     let survivor = survivor.filter(|it| !["etcd", "default"].contains(&it.name.as_str()));
     let renamed = path.iter().map(|part| {
         let rest = survivor.and_then(|it| part.to_str()?.strip_prefix(&it.name));

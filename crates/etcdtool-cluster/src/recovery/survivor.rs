@@ -1,4 +1,4 @@
-//! What the files of a stopped member show, which survivor is the best, and how much of its log is applied.
+//! Describes a stopped member's files, picks the best survivor, and decides how much of its log to apply.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use etcdtool_client::base::{Suggestion, counted, message, printable};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Enough to tell histories apart, and too few to check a guess of a secret.
+/// Hex digits per entry checksum: enough to distinguish histories, but too few to confirm a guessed secret.
 pub(super) const CHECKSUM_DIGITS: usize = 2;
 
 /// A stopped member. Its JSON is read on other machines.
@@ -103,8 +103,8 @@ impl Survivor {
         index <= self.commit_index || index <= self.last_index && term_at(self) == term_at(other)
     }
 
-    /// Whether the members cannot have one history. That happens under one ID after `--force-new-cluster`, and after members
-    /// without data have founded the cluster again.
+    /// Whether the two members have conflicting histories. This can happen under one cluster ID after `--force-new-cluster`, or
+    /// after members without data have bootstrapped the cluster again.
     fn contradicts(&self, other: &Self) -> bool {
         let Some(ahead) = self.commit_index.checked_sub(other.commit_index) else {
             return other.contradicts(self);
@@ -150,11 +150,11 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
     count > 1 && survivors.iter().all(|it| count > it.voters / 2)
 }
 
-/// The survivor with the most of the cluster's history; of equal ones, the first.
+/// Picks the survivor with the most complete history, or the first one in a tie.
 ///
-/// That is raft's rule for a candidate: the highest term, and then the longest log. A later term can also belong to a leader
-/// whose entries were dropped, so a survivor must first have all entries that any of them has recorded as committed. A member
-/// with the alarm CORRUPT comes last.
+/// This follows raft's election rule: highest term, then longest log. But a later term can also come from a leader whose entries
+/// were dropped, so it matters more that a survivor has every entry that any survivor recorded as committed. A member with a
+/// CORRUPT alarm comes last.
 pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
     let mut pairs = survivors.iter().zip(survivors.iter().skip(1));
     if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {

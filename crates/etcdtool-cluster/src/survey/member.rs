@@ -12,11 +12,11 @@ use serde::{Deserialize, Serialize};
 pub struct MemberStatus {
     /// The entry in the cluster's list of members.
     pub member: PbMember,
-    /// The status of the member with an endpoint at which only it can answer, or the reason why it doesn't respond.
+    /// The member's status with an endpoint that is pinned to it, or the reason why it does not respond.
     pub answer: Result<(Endpoint, PbStatusResponse)>,
     /// The endpoint at which the member has refused to return its status to this user.
     pub(super) refused_at: Option<Endpoint>,
-    /// Of a member that does not respond here.
+    /// Whether the member appears to be up, if it does not respond here.
     pub presence: Presence,
 }
 
@@ -75,7 +75,8 @@ impl MemberStatus {
         !self.member.client_ur_ls.is_empty() && self.endpoint().is_err()
     }
 
-    /// Whether no connection to the member was made. A member that is connected and does not respond is no matter of addresses.
+    /// Whether no connection to the member could be made. If a member connects but does not respond, the address
+    /// is not the problem.
     pub(super) fn is_unreached(&self) -> bool {
         self.is_missing() && self.answer.as_ref().is_err_and(Error::is_unconnected)
     }
@@ -89,8 +90,8 @@ impl MemberStatus {
         limit: Deadline,
     ) {
         let id = MemberId::new(cluster, self.member.id);
-        let attempts = shared.iter().filter(|_| id.is_some()).map(async |place| {
-            let endpoint = place.for_member(id);
+        let attempts = shared.iter().filter(|_| id.is_some()).map(async |address| {
+            let endpoint = address.for_member(id);
             let connection = connector.connection_to([endpoint.clone()], limit);
             (endpoint, maintenance::status(&connection).await)
         });

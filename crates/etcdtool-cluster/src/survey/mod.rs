@@ -25,22 +25,24 @@ use crate::alarms::{Alarm, alarms};
 use crate::naming;
 use crate::quorum::{Peer, Quorum};
 
-/// Older versions list a learner as a voter after an update of its peer URLs, though raft still has a learner.
+/// The first fixed patches. Older versions list a learner as a voter after its peer URLs are updated, although
+/// raft still treats it as a learner.
 const KEEPS_LEARNERS_SINCE: [[u32; 3]; 2] = [[3, 5, 31], [3, 6, 12]];
-/// Older versions add a member only while all voters are connected.
+/// The first patches that need only a quorum to add a member. Older versions need all voters to be connected.
 const ADDS_WITH_QUORUM_SINCE: [[u32; 3]; 2] = [[3, 5, 30], [3, 6, 11]];
 const MAX_PEER_DIAL: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Debug)]
 pub struct Survey {
     pub header: Option<PbResponseHeader>,
-    /// In etcd's order. etcd's gRPC proxy lists only itself, as a member that is not reached.
+    /// The members in etcd's order. etcd's gRPC proxy lists only itself, and appears here as an unreachable member.
     pub members: Vec<MemberStatus>,
     /// The given endpoints that belong to other clusters.
     pub other_clusters: Vec<Endpoint>,
     /// The given endpoints that respond with the IDs of a member, but may be another server.
     pub twins: Vec<Twins>,
-    /// The given endpoints without a status, unless the error is that of a member. One that has listed the members has its IDs.
+    /// The given endpoints that returned no status, except where the error is already reported for a member. The endpoint that
+    /// listed the members is pinned to its IDs.
     pub unanswered: Vec<(Endpoint, Error)>,
     /// The member that has answered through the gRPC proxy, if that has listed the members.
     pub behind_proxy: Option<MemberStatus>,
@@ -58,7 +60,7 @@ impl Survey {
         Ok(survey.warn_of_copies(connector))
     }
 
-    /// The same before a change. Fails if --endpoints belong to several clusters: any of them could be changed.
+    /// Like `of`, but fails if --endpoints belong to several clusters, because a change could then hit any of them.
     pub async fn before_change(connector: &Connector, deadline: Deadline) -> Result<Self> {
         let survey = Self::of(connector, deadline).await?;
         if survey.other_clusters.is_empty() {
@@ -68,32 +70,32 @@ impl Survey {
             .hint("use --endpoints of one cluster only"))
     }
 
-    /// The same without a leader: with the members that the connected one knows.
+    /// Like `of`, but works without a leader by using the connected member's own member list.
     pub async fn without_leader(connector: &Connector, deadline: Deadline) -> Result<Self> {
         let survey = Self::for_findings(connector, deadline).await?;
         Ok(survey.warn_of_copies(connector))
     }
 
-    /// The same for a caller that reports the copies itself.
+    /// Like `without_leader`, but leaves it to the caller to report separate servers with the same IDs.
     pub(crate) async fn for_findings(connector: &Connector, deadline: Deadline) -> Result<Self> {
         Self::query(connector, deadline, false).await
     }
 
-    /// Queries the members that `lister` has listed. Each of the three steps gives up after `patience`, so that
-    /// [`Presence::Down`] can also mean that the time was too short.
+    /// Queries the members that `lister` has listed. Each of the three steps gives up after `step_timeout`, so [`Presence::Down`] can
+    /// also mean that the time was too short.
     pub async fn brief(
         listed: PbMemberListResponse,
         lister: Option<&str>,
         connector: &Connector,
-        patience: Duration,
+        step_timeout: Duration,
     ) -> Self {
         let endpoints = endpoints(&listed.members, connector);
         let ask = async |connection: Connection| maintenance::status(&connection).await;
-        let answers = connector.ask_each_within(Deadline::after(patience), &endpoints, ask);
+        let answers = connector.ask_each_within(Deadline::after(step_timeout), &endpoints, ask);
         let answers = answers.await.into_iter().map(|(_, answer)| answer);
         let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
         let mut survey = Self::new(listed, &answers, lister, connector);
-        let deadline = Deadline::after(patience.saturating_mul(2));
+        let deadline = Deadline::after(step_timeout.saturating_mul(2));
         Box::pin(survey.complete(connector, deadline)).await;
         survey
     }
@@ -150,7 +152,7 @@ impl Survey {
         Ok(survey)
     }
 
-    /// Whether the result of a member is that of this endpoint.
+    /// Whether a member's result already accounts for this endpoint.
     fn covers(&self, endpoint: &Endpoint, connector: &Connector) -> bool {
         self.visible().iter().any(|it| match it.endpoint() {
             Ok(at) => at.is_same_place(endpoint),
@@ -189,8 +191,7 @@ impl Survey {
         }
     }
 
-    /// Searches the members that have not responded at the shared endpoints. Then asks another member about those that are
-    /// left.
+    /// Looks for unresponsive members at the shared endpoints, then asks another member about any that are still missing.
     pub async fn complete(&mut self, connector: &Connector, deadline: Deadline) {
         if self.behind_proxy.is_some() {
             return;
@@ -203,8 +204,8 @@ impl Survey {
         self.has_unseen_quorum = presence::find(&mut self.members, connector, limit).await;
     }
 
-    /// Compares the endpoints of each member. `answers` are those of [`Self::new`]. Only the given endpoints count: a member that
-    /// advertises `localhost` can have a twin on this machine, which no client uses.
+    /// Finds endpoints that respond with the same IDs. `answers` is the value passed to [`Self::new`]. Only given endpoints
+    /// count, because a member that advertises `localhost` can have a twin on this machine that no client uses.
     pub async fn find_twins(
         &mut self,
         answers: &[(Endpoint, Result<PbStatusResponse>)],
@@ -319,7 +320,7 @@ impl Survey {
         answers.map(|(endpoint, status)| (endpoint, status))
     }
 
-    /// All alarms that the cluster stores. A member that is down can have some, too.
+    /// All alarms that the cluster stores, including those of members that are down.
     pub fn alarms(&self) -> Vec<Alarm> {
         let statuses = self.visible().iter().filter_map(MemberStatus::status);
         alarms(statuses.flat_map(|status| &status.errors))
@@ -349,8 +350,8 @@ impl Survey {
         members.find(|it| it.member.id == latest.leader)
     }
 
-    /// The members for a change of the one with this ID. If a quorum needs members whose state is unknown, the worst case
-    /// is assumed: the changed member is one of them.
+    /// Returns the members for the quorum check before changing member `changed`. If the quorum depends on members in an unknown
+    /// state, assumes the worst case: that `changed` is one of them.
     pub fn peers(&self, changed: u64) -> Vec<Peer> {
         let leader = self.leader().map(|it| it.member.id);
         let peer = |it: &MemberStatus| Peer {
@@ -377,7 +378,8 @@ impl Survey {
     }
 }
 
-/// Leaves time for the next step and for the change itself if a member doesn't respond.
+/// Returns half of the remaining time, which leaves time for the next step and for the change itself if a member
+/// does not respond.
 fn time_for_step(deadline: Deadline) -> Duration {
     let left = deadline.left().filter(|_| !deadline.is_soft());
     left.unwrap_or(deadline.allowed()) / 2

@@ -1,5 +1,5 @@
-//! Decides which address leads to which member. Only the IDs in a response show that: the advertised addresses may be those
-//! of a balancer, the same for all members, or unreachable from here.
+//! Decides which address leads to which member. Only the IDs in a response can show this, because advertised addresses may belong
+//! to a load balancer, be the same for all members, or be unreachable from here.
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
 use etcdtool_client::base::error::{Error, Kind, Result};
@@ -47,7 +47,8 @@ impl<'a> Places<'a> {
             let status = answer.as_ref().ok().filter(|it| self.is_from(it, member))?;
             Some((endpoint.for_member(id), status.clone()))
         });
-        // A single member with default settings has the same IDs and address on each machine: the given endpoint comes first.
+        // With a single member, prefer the given endpoint, because default settings give the same IDs and
+        // address on every machine.
         let has_others = self.list.members.len() > 1;
         let best = answers.min_by_key(|(at, _)| has_others && !self.is_own(at, member));
         if let Some(answer) = best {
@@ -97,7 +98,8 @@ impl<'a> Places<'a> {
         }
     }
 
-    /// The working addresses that are not known to be those of one member. The cluster has answered at `lister` before.
+    /// Returns the working addresses that are not known to belong to a single member. `lister` is an address at
+    /// which the cluster has already answered.
     pub(super) fn shared(&self, lister: Option<&str>) -> Vec<Endpoint> {
         let mut shared: Vec<Endpoint> = Vec::new();
         for (endpoint, answer) in self.answers {
@@ -165,8 +167,8 @@ pub fn client_urls(member: &PbMember, connector: &Connector) -> impl Iterator<It
     urls.filter_map(|url| map.reach(url).ok())
 }
 
-/// The client URLs of all listed members; only its member can answer at each. A member that advertises no address of its own
-/// has the endpoint instead at which it responds, if there is one.
+/// Returns the client URLs of all listed members, each pinned to its member. A member that advertises no address of its own gets
+/// the endpoint at which it responds instead, if there is one.
 pub async fn endpoints_of_members(
     list: &PbMemberListResponse,
     connector: &Connector,

@@ -11,9 +11,9 @@ use super::{MemberStatus, Presence, client_urls};
 use crate::metrics::Sample;
 use crate::quorum::majority;
 
-/// The leader and each other member exchange heartbeats, by default ten per second.
+/// The metric that shows heartbeats, which the leader exchanges with every other member ten times per second by default.
 const RECEIVED: &str = "etcd_network_peer_received_bytes_total";
-/// Shows only that a connection is closed: the value stays 1 for a member that is frozen.
+/// This metric can only show that a connection is closed, because it stays 1 for a frozen member.
 const CONNECTED: &str = "etcd_network_active_peers";
 /// etcd's default election timeout.
 const MAX_SILENCE: Duration = Duration::from_secs(1);
@@ -61,7 +61,7 @@ pub(super) async fn find(
         .ok()
         .filter(|found| !has_quorum || explains_quorum(found));
     let found = found.unwrap_or_else(|| vec![without_metrics; ids.len()]);
-    // One flag for all members: of repeated ones, only the last counts.
+    // Suggest a single --endpoint-map for all members, because only the last of repeated flags counts.
     let missing = members.iter().filter(|it| it.is_unreached()).zip(&found);
     let pairs = missing
         .filter(|(_, presence)| **presence != Presence::Down)

@@ -1,8 +1,8 @@
 //! Distinguishes two addresses of one server from two servers with the same IDs.
 //!
-//! The IDs depend only on the first peer URLs and the token, so the same restore on two machines gives both the same ones.
-//! The test needs no write: a number that never decreases is read at one address, at the other, and at the first again. The
-//! three values of one server are in order, however busy it is.
+//! The IDs depend only on the initial peer URLs and the token, so the same restore on two machines produces the same IDs. The
+//! test needs no write: it reads a counter that never decreases at one address, then at the other, then at the first again. If
+//! both lead to one server, the three values are in order, however busy it is.
 
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
@@ -10,7 +10,7 @@ use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
 use super::time_for_step;
 use crate::metrics::Sample;
 
-/// These differ between servers that have had the same number of writes.
+/// Metrics that differ between two servers even if they have had the same number of writes.
 const PROCESS: [&str; 2] = [
     "process_start_time_seconds",
     "go_memstats_alloc_bytes_total",
@@ -27,7 +27,8 @@ pub struct Twins {
 }
 
 impl Twins {
-    /// `None` if both endpoints lead to one server. Each endpoint must name its member, since the address may be a balancer.
+    /// Compares two endpoints, and returns `None` if both lead to one server. Each must be pinned to its member, because the
+    /// address may be a load balancer.
     pub async fn find(
         first: &Endpoint,
         other: &Endpoint,
@@ -67,7 +68,7 @@ async fn is_in_order(
     [first, other]: &[Connection; 2],
     read: impl AsyncFn(&Connection) -> Option<[f64; 2]>,
 ) -> Option<bool> {
-    // A restart or a step of the clock can disturb one round.
+    // Try twice, because a restart or a clock jump can disturb one round.
     for _ in 0..2 {
         let (before, between, after) = (read(first).await?, read(other).await?, read(first).await?);
         let mut numbers = before.into_iter().zip(between).zip(after);
@@ -85,8 +86,8 @@ async fn log_position(connection: &Connection) -> Option<[f64; 2]> {
 
 async fn process_age(connection: &Connection) -> Option<[f64; 2]> {
     let sample = Sample::take(connection).await.ok()?;
-    // A proxy can have metrics of its own.
+    // Require a member ID, because a proxy may serve its own metrics.
     sample.member()?;
-    // Not every system has the start time.
+    // Default to 0, because not every system reports the start time.
     Some(PROCESS.map(|name| sample.value(name).unwrap_or(0.0)))
 }

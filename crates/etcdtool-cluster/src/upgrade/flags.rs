@@ -12,8 +12,8 @@ const V3_6: Minor = Minor::new(3, 6);
 const V3_7: Minor = Minor::new(3, 7);
 const V3_8: Minor = Minor::new(3, 8);
 
-/// What each minor version has removed, and what to do instead: a flag, a value of a flag after `=`, or all flags that begin
-/// with a name that ends with a hyphen.
+/// Removed settings: the version that removed each, the setting, and what to do instead. A setting is a flag name, `NAME=VALUE`,
+/// or a prefix that ends with a hyphen.
 const REMOVED: &[(Minor, &str, &str)] = &[
     (V3_5, "debug", "use --log-level=debug"),
     (
@@ -52,7 +52,7 @@ impl Setting {
         }
     }
 
-    /// What a removed setting does to the new version.
+    /// How the new version reacts to a removed setting, and how serious that is.
     fn effect(&self, removed: &str) -> (Level, &'static str) {
         match self.form {
             Form::Variable if !removed.contains('=') => (Level::Warn, "ignores"),
@@ -66,7 +66,7 @@ impl Setting {
     }
 }
 
-/// The settings that the version does not accept, and the sources that can hide one.
+/// Returns findings for settings that version `to` no longer accepts, and for sources that could not be searched.
 pub fn removed_flags(sources: &[EtcdSettings], to: Minor) -> Vec<Finding> {
     let removed = REMOVED.iter().filter(|(version, ..)| *version <= to);
     let mut findings = Vec::new();

@@ -13,8 +13,8 @@ const FIRST_PATCHES: &[(Minor, [u32; 3])] = &[
     (Minor::new(3, 7), [3, 6, 11]),
 ];
 
-/// Checks of the health whose warnings prevent an upgrade, too: a restart of another member could cost the quorum, only
-/// its status has the version of a member, and a failed upgrade needs a backup.
+/// Health checks whose warnings also block an upgrade: restarting another member could cost the quorum, a member's version is
+/// known only from its status, and a failed upgrade needs a backup.
 const NEEDED: &[&str] = &["quorum", MEMBERS, "status", "raft_lag", BACKUPS];
 
 /// The versions of an upgrade.
@@ -84,7 +84,7 @@ pub fn gates(seen: &Observation, upgrade: Option<Upgrade>) -> Vec<Finding> {
     findings.extend(members(seen).filter_map(|(member, _)| learner(member)));
     findings.extend(downgrade(seen));
     let health = judge(seen).into_iter();
-    // The versions are judged above.
+    // Skip the version findings, because versions were checked above.
     let health = health.filter(|it| it.level != Level::Ok && it.check != VERSIONS);
     findings.extend(health.map(|finding| {
         if NEEDED.contains(&finding.check) && finding.level > Level::Note {

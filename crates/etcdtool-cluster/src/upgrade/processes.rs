@@ -52,7 +52,7 @@ impl LocalMember {
     }
 }
 
-/// The path of a file as a process names it, which may run in a container.
+/// Resolves a path from the point of view of a process, which may run in a container.
 fn seen_by(process: &Path, file: &str) -> PathBuf {
     match file.strip_prefix('/') {
         Some(file) => process.join("root").join(file),

@@ -6,7 +6,6 @@ use etcdtool_client::base::{Message, Suggestion};
 use super::gates::{Upgrade, members};
 use crate::health::Observation;
 
-/// A step of an upgrade.
 #[derive(Clone, Debug)]
 pub struct Step {
     pub action: String,
@@ -37,7 +36,7 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<Step> {
     left.sort_by_key(|(member, status)| status.leader.as_ref() == Some(&member.id));
     let mut steps = Vec::new();
     if left.len() == members(seen).count() {
-        // A second run must not replace the file.
+        // Put the date in the name, so that a run on another day does not replace the file.
         let file = format!("before-{to}-{}.db", date(seen.taken));
         let command = Suggestion::on_cluster("snapshot save").arg(file);
         steps.push(Step::new("save a backup", command));

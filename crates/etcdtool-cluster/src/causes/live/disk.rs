@@ -6,18 +6,18 @@ use super::subject::{Subject, is_stalled, receives, sends};
 use crate::causes::{Cause, Step, safety};
 use crate::health::{Member, readable};
 
-/// A lack of CPU delays syncs, too, but less than responses. Syncs must take this many times as long as that delay.
+/// Blame the disk only if syncs take this many times as long as the response delay, because a CPU shortage also slows syncs.
 const MIN_CPU_RATIO: f64 = 1.5;
-/// The same at a member that lacks CPU: a limit stops it in the middle of a sync.
+/// Replaces `MIN_CPU_RATIO` for a member that is short of CPU, because throttling can pause it in the middle of a sync.
 const MIN_LIMITED_CPU_RATIO: f64 = 4.0;
-/// In seconds: load does not explain syncs that are so slow at one member alone, or at all members.
+/// Sync times in seconds that load cannot explain: the first if only one member is slow, the second if all are.
 const VERY_SLOW: [f64; 2] = [0.05, 0.1];
-/// The metrics have no times. With at least one stall in this many seconds of uptime, stalls are recent or regular.
+/// Stalls count as recent or regular if there is at least one per this many seconds of uptime. The metrics have no timestamps.
 const STALL_INTERVAL: f64 = 3600.0;
 
 const FASTER_DISK: &str = "move its data to a faster disk, or other writers away from its disk";
 
-/// The raft loop of a member waits for each sync. Meanwhile it commits nothing and sends nothing.
+/// Detects a hung disk. The raft loop waits for each sync, so the member commits nothing and sends nothing.
 pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
     let work = it.member.work().filter(|_| is_stalled(it.member))?;
     let input = match it.other_leader() {
@@ -39,7 +39,7 @@ pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
     )))
 }
 
-/// Comes before the rules for load: requests pile up behind a slow disk, which looks like too many of them.
+/// Detects a very slow disk. Runs before the load rules, because requests that pile up behind a slow disk look like overload.
 pub(super) fn very_slow(it: &Subject<'_>) -> Option<Cause> {
     let (sync, stands_out) = slow_syncs(it)?;
     let [alone, all] = VERY_SLOW;
@@ -57,10 +57,10 @@ pub(super) fn slow(it: &Subject<'_>) -> Option<Cause> {
     Some(it.with_bypass(cause).then(Step::advice(FASTER_DISK)))
 }
 
-/// As in `health`, but without means that a single sync or a lack of CPU explains.
+/// Like `slow_syncs` in `health`, but ignores a high mean that a single sync or a CPU shortage explains.
 fn slow_syncs(it: &Subject<'_>) -> Option<(f64, bool)> {
     let work = it.member.work();
-    // Syncs of half a second are too few for the usual mean.
+    // Very slow syncs are too few per sample for the usual mean, so fall back to the mean of just a few.
     let few = work.filter(|it| it.slow_syncs >= 2.0 && it.sync_seconds >= 0.25);
     let (sync, stands_out) = it.slow_syncs().or(few.map(|it| (it.sync_seconds, false)))?;
     let share = if stands_out { 0.2 } else { 0.5 };
@@ -84,7 +84,7 @@ pub(super) fn stalled(it: &Subject<'_>) -> Option<Cause> {
     Some(cause)
 }
 
-/// The syncs of more than a second as a sentence, and whether they are recent or regular.
+/// Describes the syncs that took over a second, and returns whether they are recent or regular.
 pub(super) fn stalls(member: &Member, now: i64) -> Option<(String, bool)> {
     let count = Some(member.work()?.stalled_syncs).filter(|it| *it > 0.0)?;
     let uptime = (now as f64 - member.metrics.as_ref().ok()?.started?).max(1.0);

@@ -1,4 +1,4 @@
-//! What the measurements of a cluster leave open, and the source that would decide it.
+//! Questions that the cluster's measurements cannot answer, each with the source that could.
 
 use etcdtool_client::base::{Message, Suggestion, message};
 
@@ -7,13 +7,13 @@ use super::subject::is_stalled;
 use crate::causes::{Cause, Gap, MEMBER_DOWN, NO_QUORUM};
 use crate::health::{Finding, LOG_IN, Level, Member, Observation, ProblemKind, readable};
 
-/// The checks of `health` whose warnings show a slow or broken cluster. The others are about its future.
+/// The `health` checks whose warnings mean that the cluster is slow or broken now. The other checks warn of future problems.
 const SYMPTOMS: [&str; 9] = [
     "members", "leader", "reads", "requests", "raft_lag", "disk", "network", "cpu", "clock",
 ];
-/// In seconds: from this duration on, etcd logs a request as too slow.
+/// The duration in seconds at which etcd logs a request as slow.
 const SLOW_REQUEST: f64 = 0.1;
-/// With fewer log entries during the sample, the disks have had too little to do.
+/// The minimum number of log entries during the sample for judging the disks.
 const MIN_ENTRIES: f64 = 5.0;
 
 const LOGS: &str = "add the logs of the members with --log FILE";
@@ -78,7 +78,7 @@ fn optional(subject: impl Into<String>, needs: &str) -> Gap {
     }
 }
 
-/// A check of `health` that could not run.
+/// Returns a gap if the finding is a `health` check that could not run.
 fn unknown(finding: &Finding) -> Option<Gap> {
     let needs = match finding.check {
         _ if finding.level != Level::Unknown => return None,
@@ -91,7 +91,7 @@ fn unknown(finding: &Finding) -> Option<Gap> {
     Some(essential(&finding.message, needs))
 }
 
-/// What other sources could add to a cause.
+/// Returns the optional source, such as a log, that could add details to a cause.
 pub(in crate::causes) fn details(cause: &Cause) -> Option<Gap> {
     let member = cause.member.as_deref().unwrap_or("a member");
     let subject = match cause.id {
@@ -145,7 +145,7 @@ fn slow_requests(member: &Member) -> Option<String> {
     Some(format!("{name} needs {} for a {kind}", readable(time)))
 }
 
-/// The timed writes have been refused, or there was no time for them.
+/// Returns a gap if there were too few writes to judge the disks, because the timed writes were rejected or had no time to run.
 fn idle_disks(members: &[Member]) -> Option<Gap> {
     let entries = members
         .iter()

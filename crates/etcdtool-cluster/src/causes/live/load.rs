@@ -7,19 +7,20 @@ use super::subject::Subject;
 use crate::causes::{Cause, Step, THROTTLE};
 use crate::health::{Member, Work};
 
-/// Per second. Each costs 50 to 80 ms of CPU time.
+/// Logins per second that count as overload. Each costs 50 to 80 ms of CPU time.
 const LOGINS: f64 = 3.0;
-/// Per second.
+/// Watch events per second that count as overload.
 const EVENTS: f64 = 10_000.0;
 const EVENTS_PER_PUT: f64 = 100.0;
-/// Per second.
+/// Bytes read per second that count as overload.
 const READ_BYTES: f64 = 20e6;
-/// Per second. Each costs a commit of the database.
+/// Expired leases per second that count as overload. Each costs a database commit.
 const EXPIRED_LEASES: f64 = 50.0;
-/// Per second, in the whole cluster.
+/// Writes per second in the whole cluster that count as overload.
 const WRITES: f64 = 500.0;
 const WAITING_WRITES: f64 = 50.0;
-/// The buffer of a watch stream holds 128 responses. A watcher that is behind without a full one only catches up.
+/// Unsent events at which a watcher counts as slow. A stream buffers 128 responses; a watcher that lags without filling the
+/// buffer is only catching up.
 const UNSENT_EVENTS: f64 = 100.0;
 
 /// Adds the effect and the remedy that all kinds of load have.
@@ -108,12 +109,12 @@ pub(super) fn leases(it: &Subject<'_>) -> Option<Cause> {
     Some(cause.now(Step::advice("wait until the remaining leases have expired")))
 }
 
-/// Names the member that receives the most writes.
+/// Detects a flood of writes, and attributes it to the member that receives the most.
 pub(super) fn writes(it: &Subject<'_>) -> Option<Cause> {
     let all = || it.members.iter().filter_map(Member::work);
     let sum = |value: fn(&Work) -> f64| all().map(value).sum::<f64>();
     let (own, rate) = (it.member.work()?.write_rate, sum(|it| it.write_rate));
-    // The number of pending proposals varies much. The rate times the duration is its mean.
+    // The number of pending proposals fluctuates, so also estimate its mean as rate times duration.
     let duration = it.leader.and_then(|it| it.latency.write).unwrap_or(0.0);
     let waiting = sum(|it| it.pending_proposals).max(rate * duration);
     if rate <= WRITES || waiting <= WAITING_WRITES || all().any(|it| it.write_rate > own) {

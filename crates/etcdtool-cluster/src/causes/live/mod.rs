@@ -1,4 +1,4 @@
-//! The rules for a running cluster. Each is a function of the observation alone, so that a saved one has the same causes.
+//! The rules for a running cluster. They depend only on the observation, so a saved observation yields the same causes.
 
 mod disk;
 pub(super) mod gaps;
@@ -13,19 +13,19 @@ use self::subject::Subject;
 use super::{Cause, Diagnosis, MEMBER_DOWN, separate};
 use crate::health::{Compared, Member, Observation, judge, leader};
 
-/// The earlier causes that explain the sign of a rule, so that it is no further cause.
+/// Which earlier causes suppress a rule, because its finding would only be their symptom.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum SymptomOf {
     Nothing,
     /// A cause at the same member, or in all members.
     Own,
-    /// Those, and a cause at the leader.
+    /// Like `Own`, plus a cause at the leader.
     Leader,
 }
 
 type Rule = (&'static str, fn(&Subject<'_>) -> Option<Cause>, SymptomOf);
 
-/// The order matters: load also looks like a lack of CPU, and that like a slow disk and a slow network.
+/// The order matters: overload also looks like a CPU shortage, which in turn looks like a slow disk and a slow network.
 #[rustfmt::skip]
 const RULES: &[Rule] = &[
     (MEMBER_DOWN,         outages::member_down,     Nothing),
@@ -54,7 +54,7 @@ pub(super) fn ids() -> impl Iterator<Item = &'static str> {
     RULES.iter().map(|(id, ..)| *id)
 }
 
-/// The causes whose work every member does.
+/// Causes that load every member, not only the one that they name.
 const IN_ALL_MEMBERS: [&str; 3] = ["lease-flood", "write-flood", "compaction"];
 
 pub(super) fn diagnose(seen: &Observation) -> Diagnosis {

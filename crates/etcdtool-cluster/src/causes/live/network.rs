@@ -6,10 +6,10 @@ use crate::health::{Member, has_backlog, readable};
 
 /// In seconds: etcd's default heartbeat interval.
 const GOOD_ROUND_TRIP: f64 = 0.1;
-/// The network is blamed only for this many times what the CPU or the disk of a member explains.
+/// Blame the network only if a delay is this many times longer than a member's CPU or disk can explain.
 const MIN_RATIO: f64 = 2.0;
 const MIN_LATE_READS: usize = 3;
-/// One pause of the leader makes a read late at every member.
+/// Late reads needed at every follower. One is too few, because a single pause of the leader delays a read at every member.
 const MIN_LATE_READS_OF_EACH: usize = 2;
 
 const REPAIR: &str = "repair the network between the members";
@@ -25,7 +25,7 @@ pub(super) fn link_cut(it: &Subject<'_>) -> Option<Cause> {
             &format!("is cut off from the leader {}", leader.shown_name()),
         )
         .evidence("it runs, but receives nothing from the leader and serves no reads");
-    // A member without a leader sends only a request for votes now and then.
+    // Accept any traffic at all, because a member without a leader sends only occasional vote requests.
     let is_bridge = |other: &&Member| {
         let rate = other
             .work()
@@ -44,7 +44,8 @@ pub(super) fn link_cut(it: &Subject<'_>) -> Option<Cause> {
     Some(cause.then(Step::advice(REPAIR)))
 }
 
-/// A member receives on the connections that it has opened itself. So the leader gets nothing through a blocked port.
+/// Detects a blocked peer port. A member receives over connections that it opens itself, so the member still gets the leader's
+/// messages, but the leader gets nothing back.
 pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
     let leader = it.other_leader().filter(|_| is_stalled(it.member))?;
     if !receives(it.member, leader)? || !sends(it.member)? || receives(leader, it.member)? {
@@ -63,15 +64,15 @@ pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
     Some(cause)
 }
 
-/// The members whose CPU or disk a read through this one waits for.
+/// The members whose CPU or disk can delay a read through this member.
 fn involved<'a>(it: &'a Subject<'_>) -> impl Iterator<Item = &'a Member> {
     let is_leader = |member: &Member| it.leader.is_some_and(|it| it.id == member.id);
     let members = it.members.iter();
     members.filter(move |member| it.leads() || member.id == it.member.id || is_leader(member))
 }
 
-/// How much longer than at best the leader takes on average to confirm a read; 0 for the leader itself.
-/// The reads of a follower wait for that, too, so that a slow member in the majority delays them over a good link.
+/// The leader's mean read time minus its fastest one; 0 if this member is the leader. A follower's reads include this delay, so a
+/// slow member in the majority slows them even over a good link.
 fn majority_pause(it: &Subject<'_>) -> f64 {
     let pause = |leader: &Member| Some(leader.latency.read? - leader.latency.fastest_read?);
     it.other_leader().and_then(pause).unwrap_or(0.0)
@@ -97,7 +98,8 @@ pub(super) fn delay(it: &Subject<'_>) -> Option<Cause> {
 pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let late = |member: &Member| member.latency.late_reads;
     let followers = it.others().filter(|it| it.latency.reads > 0);
-    // The leader waits only for the fastest followers, so that its own reads hardly show its losses. Those of all followers do.
+    // The leader waits only for the fastest followers, so its packet loss hardly shows in its own reads. Look
+    // for late reads at all followers instead.
     let is_common = it.leads()
         && followers.clone().count() > 1
         && followers
@@ -110,7 +112,7 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
         .clone()
         .filter_map(|it| it.latency.late_by)
         .reduce(f64::min)?;
-    // A late read can have missed one confirmation, and waited for the next one.
+    // Count the leader's pause twice, because a late read may have missed one confirmation and waited for the next.
     let mut pauses = involved(it)
         .map(longest_pause)
         .chain([2.0 * majority_pause(it)]);
@@ -129,7 +131,7 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     )
 }
 
-/// The time that a read typically waits for the member itself: twice for its CPU, and for its disk. Infinite if that is unknown.
+/// The typical time that a read waits for the member itself: twice its CPU delay plus its disk delay. Infinite if unknown.
 fn typical_pause(member: &Member) -> f64 {
     let delay = 2.0 * member.delay_seconds.unwrap_or(0.0);
     match &member.metrics {
@@ -145,7 +147,7 @@ fn typical_pause(member: &Member) -> f64 {
     }
 }
 
-/// The same at the worst moment of the sample.
+/// Like `typical_pause`, but for the worst moment of the sample.
 fn longest_pause(member: &Member) -> f64 {
     let sync = member
         .metrics

@@ -18,7 +18,7 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
         .as_ref()
         .err()
         .filter(|_| is_down(it.member))?;
-    // The member is too busy to respond, or only its clients cannot reach it.
+    // If the leader still gets its messages, the member is not down: it is too busy to respond, or only clients cannot reach it.
     if it.leader.and_then(|leader| receives(leader, it.member)) == Some(true) {
         return None;
     }
@@ -95,7 +95,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     Some(cause.then(Step::lost_majority()))
 }
 
-/// The findings of `health` already have the kind of each alarm, and the command for it.
+/// Turns alarm findings into causes. The findings already name each alarm's type and the command that fixes it.
 pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
     let raised = findings
         .iter()

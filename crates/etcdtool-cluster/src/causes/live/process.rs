@@ -5,7 +5,7 @@ use crate::causes::{Cause, Step};
 use crate::health::{MAX_CLOCK_DIFFERENCE, Member, readable};
 use crate::quorum::majority;
 
-/// The part of the sample. The regular compactions of most clusters need much less.
+/// The fraction of the sample that a compaction must take to be a cause. Routine compactions usually take much less.
 const COMPACTION_SHARE: f64 = 0.33;
 
 pub(super) fn defragmentation(it: &Subject<'_>) -> Option<Cause> {
@@ -27,7 +27,7 @@ pub(super) fn compaction(it: &Subject<'_>) -> Option<Cause> {
         .member
         .work()
         .filter(|it| it.compaction_share >= COMPACTION_SHARE)?;
-    // A batch that has begun before the sample counts in full.
+    // Cap the share at 100%, because a batch that began before the sample is counted in full.
     let percent = work.compaction_share.min(1.0) * 100.0;
     let evidence = format!("the compaction has locked its database for {percent:.0}% of the time");
     let cause = it
@@ -57,7 +57,7 @@ pub(super) fn cpu(it: &Subject<'_>) -> Option<Cause> {
     Some(it.with_bypass(it.with_effect(cause)).then(for_good))
 }
 
-/// Blames a clock only if it differs from those of a majority.
+/// Detects a wrong clock. A member is blamed only if its clock differs from the clocks of a majority.
 pub(super) fn clock(it: &Subject<'_>) -> Option<Cause> {
     let clock = |member: &Member| member.metrics.as_ref().ok()?.clock_difference;
     let [low, high] = clock(it.member)?;

@@ -7,7 +7,7 @@ use etcdtool_client::base::Suggestion;
 use crate::causes::{Cause, Step};
 use crate::health::{Compared, Member, ProblemKind, readable};
 
-/// In bytes per second. Heartbeats and the timed reads need more, and the keep-alives of an open connection less.
+/// Bytes per second that count as traffic. Heartbeats and the timed reads exceed this; keep-alives alone do not.
 const MIN_TRAFFIC: f64 = 100.0;
 
 pub(super) struct Subject<'a> {
@@ -39,7 +39,7 @@ impl<'a> Subject<'a> {
         self.member.shown_name()
     }
 
-    /// The cause at this member, whose name stands between the two parts of the summary.
+    /// Creates a cause for this member, with the summary `before NAME after`.
     pub(super) fn cause(&self, before: &str, after: &str) -> Cause {
         let name = self.name();
         let role = match () {
@@ -73,7 +73,7 @@ impl<'a> Subject<'a> {
         cause.evidence(effect)
     }
 
-    /// Adds the step that keeps this member from slowing clients down, if another member is in a better state.
+    /// Adds a step that routes clients or leadership away from this member, if a healthier member exists.
     pub(super) fn with_bypass(&self, cause: Cause) -> Cause {
         let fit = self.others().filter(|&member| {
             let other = Compared {

@@ -1,6 +1,6 @@
-//! The conditions of a step that stops a member, changes or removes it, or moves its data.
+//! Safety checks for steps that stop, change or remove a member, or move its data.
 //!
-//! `diagnose` checks them before it prints such a step. `member set-aside` checks them again, on the machine where it is typed.
+//! `diagnose` runs them before it suggests one of these steps. `member set-aside` runs them again on the member's machine.
 
 use etcdtool_client::base::{Message, Suggestion, message};
 
@@ -9,7 +9,7 @@ use crate::health::{Member, Observation};
 use crate::member_files::{History, MemberFiles, State};
 use crate::quorum::majority;
 
-/// A quorum that a saved report shows may be gone after this number of seconds.
+/// How many seconds to trust an observed quorum. A saved report that is older may be out of date.
 const MAX_AGE: i64 = 300;
 
 /// A condition that does not hold, or that could not be checked.
@@ -29,7 +29,8 @@ impl Obstacle {
     }
 }
 
-/// Whether a majority runs without the member. Their reads can wait for it, if it is a leader that hangs.
+/// Whether a majority stays up without member `id`. Does not require working reads, because they can be waiting
+/// for `id` if it is a hung leader.
 pub(super) fn can_stop(members: &[Member], id: &str) -> bool {
     let voters = members.iter().filter(|it| !it.is_learner);
     let others = voters.clone().filter(|it| it.id != id && it.is_up());
@@ -55,15 +56,15 @@ pub fn check_member(
 ) -> Result<(), Obstacle> {
     check_directory(files, id)?;
     let members = seen.members.as_deref().unwrap_or_default();
-    let obstacle = |reason: &str, next: &str| Err(Obstacle::new(reason, next));
+    let blocker = |reason: &str, next: &str| Err(Obstacle::new(reason, next));
     if quorum(seen, id, now).is_none() {
-        return obstacle(
+        return blocker(
             "the others were not seen to have a quorum",
             "start the other members, and name them in --endpoints",
         );
     }
     if !seen.copies.is_empty() {
-        return obstacle(
+        return blocker(
             "separate servers respond with the same IDs",
             "name only the members of one cluster in --endpoints",
         );
@@ -83,10 +84,10 @@ pub fn check_member(
     }
     if members.iter().any(|it| it.id == id && it.is_up()) {
         let reason = format!("the member {id} responds");
-        return obstacle(&reason, "check that the directory is not a copy");
+        return blocker(&reason, "check that the directory is not a copy");
     }
     if files.ids.is_none() && members.iter().any(|it| !it.is_up() && it.id != id) {
-        return obstacle(
+        return blocker(
             &format!("the files have no member ID, and {id} is not the only member that is down"),
             "start the other members",
         );
@@ -94,7 +95,7 @@ pub fn check_member(
     Ok(())
 }
 
-/// The part of [`check_member`] that needs no cluster.
+/// The part of [`check_member`] that works without contacting the cluster.
 pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Obstacle> {
     let path = files.data_dir.display();
     let stored = files.ids.map(|it| format!("{:x}", it.member));
@@ -128,7 +129,7 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Obstacle> {
     })
 }
 
-/// The result of the comparison, unless it suggests that the others lack a write in the files.
+/// Returns the comparison's evidence, or a blocker if the other members may lack a write that is in the files.
 pub fn check_history(files: &MemberFiles) -> Result<&str, Obstacle> {
     match &files.history {
         History::Shared(evidence) | History::Incomplete(evidence) => Ok(evidence),

@@ -1,8 +1,8 @@
-//! One member with all that the sources show about it.
+//! Gathers what the cluster, the logs and the files show about one member.
 
 use crate::causes::{Cause, safety};
 use crate::health::{Member, Observation};
-use crate::logs::{LogOutput, Order, Sign, Tally};
+use crate::logs::{LogEvent, LogOutput, Order, Tally};
 use crate::member_files::{MemberFiles, State};
 
 const MAX_QUOTE: usize = 300;
@@ -22,26 +22,26 @@ pub(super) struct Case<'a> {
     pub sources: Sources<'a>,
     pub log: Option<&'a LogOutput>,
     pub files: Option<&'a MemberFiles>,
-    /// In hex.
+    /// Member ID in hex.
     pub id: Option<String>,
-    /// In hex.
+    /// Cluster ID in hex.
     pub cluster_id: Option<String>,
-    /// The members of its cluster; empty if that was not reached.
+    /// The members of this member's cluster; empty if the cluster was not reached.
     pub members: &'a [Member],
-    /// The one of them that it is, or that has taken its place.
+    /// The entry in `members` for this member, or for its replacement.
     pub listed: Option<&'a Member>,
     pub name: Option<String>,
-    /// Whether only the cluster shows which member it is.
+    /// Whether the member was identified only by being the single one that does not respond.
     is_inferred: bool,
 }
 
 impl<'a> Sources<'a> {
     /// A case for each member with a log or files.
     pub(super) fn cases(self) -> Vec<Case<'a>> {
-        let is_replaced = |(place, log): &(usize, &LogOutput)| {
+        let is_replaced = |(position, log): &(usize, &LogOutput)| {
             let mut others = self.logs.iter().enumerate();
             others.any(|(at, other)| {
-                is_same_member(log, other) && (other.end, at) > (log.end, *place)
+                is_same_member(log, other) && (other.end, at) > (log.end, *position)
             })
         };
         let logs = self
@@ -93,14 +93,14 @@ fn is_same_member(log: &LogOutput, other: &LogOutput) -> bool {
     }
 }
 
-/// Whether the files are those of the log's member. The path does not show it: all members can have the same one.
+/// Whether the files belong to the member that wrote the log. Paths cannot decide this, because all members may use the same one.
 fn has_written(log: &LogOutput, files: &MemberFiles) -> bool {
-    // A process that has ended holds no files.
+    // A process that has exited holds no files, so files that are in use belong to another one.
     if log.has_failed() && files.state == State::InUse {
         return false;
     }
     let Some(ids) = files.ids else {
-        return log.has_failed() || log.has(Sign::Waits);
+        return log.has_failed() || log.has(LogEvent::Waits);
     };
     let stored = files
         .members
@@ -160,7 +160,7 @@ impl<'a> Case<'a> {
         case
     }
 
-    /// The member with its name or at its address.
+    /// Finds this member in the cluster's list by name or by peer URL.
     fn find_listed(&self) -> Option<&'a Member> {
         let urls = self
             .log
@@ -175,14 +175,14 @@ impl<'a> Case<'a> {
             .members
             .iter()
             .filter(|it| Some(&it.name) == self.name.as_ref());
-        // etcd 3.4 does not log the address with which it tries to join.
-        let is_joining = |it: &&Member| it.name.is_empty() && self.has(Sign::WrongList);
+        // etcd 3.4 does not log the address that it joins with, so fall back to the only member that has not started.
+        let is_joining = |it: &&Member| it.name.is_empty() && self.has(LogEvent::WrongList);
         only(named)
             .or_else(|| only(self.members.iter().filter(is_at)))
             .or_else(|| only(self.members.iter().filter(is_joining)))
     }
 
-    /// Its peer URLs in its own list of members.
+    /// The member's peer URLs, according to the member list in its own files or log.
     pub(super) fn stored_urls(&self) -> &'a [String] {
         let in_files = || {
             let files = self.files?;
@@ -193,46 +193,47 @@ impl<'a> Case<'a> {
         in_files().or_else(in_log).map_or(&[], Vec::as_slice)
     }
 
-    /// The name for sentences.
+    /// The member's name for use in sentences, or "the member".
     pub(super) fn who(&self) -> &str {
         self.name.as_deref().unwrap_or("the member")
     }
 
-    pub(super) fn sign(&self, sign: Sign) -> Option<&'a Tally> {
-        self.log?.get(sign)
+    pub(super) fn event(&self, event: LogEvent) -> Option<&'a Tally> {
+        self.log?.get(event)
     }
 
-    pub(super) fn has(&self, sign: Sign) -> bool {
-        self.sign(sign).is_some()
+    pub(super) fn has(&self, event: LogEvent) -> bool {
+        self.event(event).is_some()
     }
 
-    /// The line with this sign, as evidence.
-    pub(super) fn line(&self, sign: Sign) -> Option<String> {
-        Some(quote(self.log?, self.sign(sign)?))
+    /// Quotes the log line for this event, for use as evidence.
+    pub(super) fn line(&self, event: LogEvent) -> Option<String> {
+        Some(quote(self.log?, self.event(event)?))
     }
 
     pub(super) fn state(&self) -> Option<&'a State> {
         self.files.map(|it| &it.state)
     }
 
-    /// Whether the cluster shows that it works now, whatever an earlier start has logged.
+    /// Whether the cluster shows that the member works now, regardless of what an earlier start logged.
     pub(super) fn works(&self) -> bool {
         self.listed.is_some_and(works)
     }
 
     /// Whether the log shows lost or damaged files, although the given ones are intact.
     pub(super) fn is_contradicted(&self) -> bool {
-        let signs = [
-            Sign::WalCorrupt,
-            Sign::WalNotFound,
-            Sign::DatabaseCorrupt,
-            Sign::DatabaseBehind,
-            Sign::Bootstrapped,
+        let events = [
+            LogEvent::WalCorrupt,
+            LogEvent::WalNotFound,
+            LogEvent::DatabaseCorrupt,
+            LogEvent::DatabaseBehind,
+            LogEvent::Bootstrapped,
         ];
-        self.state() == Some(&State::Sound) && signs.into_iter().any(|sign| self.has(sign))
+        self.state() == Some(&State::Sound) && events.into_iter().any(|event| self.has(event))
     }
 
-    /// Why the log may not be about the member that has its name now, unless the files of that member show a fault, too.
+    /// Returns a reason why the log may not belong to the member that has this name now. Returns `None` if the
+    /// member's files show a fault too.
     pub(super) fn doubt(&self) -> Option<String> {
         let is_shown = |it: &MemberFiles| it.ids.is_some() && it.state != State::Sound;
         let log = self.log.filter(|_| !self.files.is_some_and(is_shown))?;
@@ -243,7 +244,8 @@ impl<'a> Case<'a> {
             return Some(format!("the times in {} go back", log.source));
         }
         let id = log.id.as_ref().or(log.earlier_id.as_ref())?;
-        // A member that was added again has no name until it has started with data of its own.
+        // A re-added member has no name until it starts with its own data, so only a named member with another
+        // ID makes the log stale.
         let is_stale = self
             .listed
             .is_some_and(|it| it.id != *id && !it.name.is_empty());
@@ -255,10 +257,10 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// The names of the others, if they were seen to have a quorum without it.
+    /// The names of the other members, if they were seen to have a quorum without this one.
     pub(super) fn quorum(&self) -> Option<Vec<&'a str>> {
         let own = self.listed.map_or("", |it| it.id.as_str());
-        // A member that is not found in the list can be any of them, unless it was removed.
+        // A member that was not found in the list could be any listed member, unless its cluster ID shows that it was removed.
         let is_known = self.listed.is_some() || self.cluster_id.is_some();
         safety::quorum(self.sources.seen?, own, self.sources.now)
             .filter(|_| is_known && !self.members.is_empty())
@@ -282,7 +284,7 @@ impl<'a> Case<'a> {
     }
 }
 
-/// A learner refuses reads, but has a leader.
+/// Whether the member serves reads. Learners reject reads, so a learner only needs to have a leader.
 pub(super) fn works(member: &Member) -> bool {
     let has_leader = member.status.as_ref().is_ok_and(|it| it.leader.is_some());
     member.read_seconds.is_ok() || (member.is_learner && has_leader)

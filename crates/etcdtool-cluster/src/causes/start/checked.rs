@@ -1,4 +1,4 @@
-//! What a diagnosis without a cause and without an essential gap is based on.
+//! Describes what was checked, for a diagnosis that found no cause and no essential gap.
 
 use etcdtool_client::base::counted;
 

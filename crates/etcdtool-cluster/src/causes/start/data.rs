@@ -5,7 +5,7 @@ use etcdtool_client::base::{Suggestion, message};
 
 use super::case::Case;
 use crate::causes::{Cause, Step};
-use crate::logs::Sign;
+use crate::logs::LogEvent;
 use crate::member_files::{History, State};
 
 pub(super) const COPIED: &str = "data-of-other-member";
@@ -14,14 +14,14 @@ const CHECK_PATHS: &str =
 
 pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
     let who = case.who();
-    // Only a list that a quorum confirms is current.
+    // Require a quorum, because otherwise the member list may be stale.
     let id = case
         .id
         .as_ref()
         .filter(|_| case.cluster_id.is_some() && case.quorum().is_some());
     let id = id.filter(|id| case.members.iter().all(|it| it.id != **id));
     let evidence = [
-        case.line(Sign::Removed),
+        case.line(LogEvent::Removed),
         id.map(|id| format!("the cluster has no member {id}")),
     ];
     let cause = match case
@@ -56,14 +56,15 @@ pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
     let ids = ids.filter(|(own, seen)| own != seen && case.listed.is_some());
     let ids =
         ids.map(|(own, seen)| format!("its cluster ID is {own}, that of the others is {seen}"));
-    // Both sides log the mismatch. The one that has no peer of its own cluster is the wrong one.
+    // Both sides log the mismatch, so blame the member that has no active peer in its own cluster.
     let log = case.log.filter(|log| {
         let foreign = log
             .others()
-            .filter(|(_, it)| it.signs.contains_key(&Sign::PeerForeign));
-        log.others().all(|(_, it)| !it.is_active) && (log.has(Sign::Start) || foreign.count() != 1)
+            .filter(|(_, it)| it.events.contains_key(&LogEvent::PeerForeign));
+        log.others().all(|(_, it)| !it.is_active)
+            && (log.has(LogEvent::Start) || foreign.count() != 1)
     });
-    let line = log.and_then(|_| case.line(Sign::ForeignRequest));
+    let line = log.and_then(|_| case.line(LogEvent::ForeignRequest));
     let summary = format!(
         "{} has the data of another cluster than the members that connect to it",
         case.who()
@@ -85,7 +86,7 @@ pub(super) fn wal_corrupt(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause(
         "wal-corrupt",
         summary,
-        [damage, case.line(Sign::WalCorrupt)],
+        [damage, case.line(LogEvent::WalCorrupt)],
     )?;
     Some(case.replace(cause).then(check_disk()))
 }
@@ -99,7 +100,7 @@ pub(super) fn database_corrupt(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause(
         "db-corrupt",
         summary,
-        [damage, case.line(Sign::DatabaseCorrupt)],
+        [damage, case.line(LogEvent::DatabaseCorrupt)],
     )?;
     Some(case.replace(cause).then(check_disk()))
 }
@@ -116,7 +117,7 @@ pub(super) fn snap_missing(case: &Case<'_>) -> Option<Cause> {
     Some(case.replace(case.cause(
         "snap-missing",
         summary,
-        [missing, case.line(Sign::WalNotFound)],
+        [missing, case.line(LogEvent::WalNotFound)],
     )?))
 }
 
@@ -141,14 +142,14 @@ pub(super) fn database_behind(case: &Case<'_>) -> Option<Cause> {
         )
     });
     let summary = format!("the database of {} is {state}", case.who());
-    let cause = case.cause(id, summary, [indexes, case.line(Sign::DatabaseBehind)])?;
+    let cause = case.cause(id, summary, [indexes, case.line(LogEvent::DatabaseBehind)])?;
     Some(case.replace(cause).then(check_disk()))
 }
 
 pub(super) fn wal_missing(case: &Case<'_>) -> Option<Cause> {
     let files = case.files.filter(|it| it.applied_index > 0)?;
     let is_missing = files.state == State::NoWalFiles
-        || (files.state == State::NoWalDir && case.has(Sign::Bootstrapped));
+        || (files.state == State::NoWalDir && case.has(LogEvent::Bootstrapped));
     let entry = files.applied_index;
     let missing = is_missing
         .then(|| format!("the database has applied entry {entry}, but there is no .wal file"))?;
@@ -156,19 +157,19 @@ pub(super) fn wal_missing(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause(
         "wal-missing",
         summary,
-        [Some(missing), case.line(Sign::Bootstrapped)],
+        [Some(missing), case.line(LogEvent::Bootstrapped)],
     )?;
     Some(case.replace(cause.now(Step::advice(CHECK_PATHS))))
 }
 
 pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
     let empty_log = case
-        .sign(Sign::LogTooShort)
+        .event(LogEvent::LogTooShort)
         .filter(|it| it.text.contains("[lastIndex(0)]"));
     let line = case
-        .line(Sign::Bootstrapped)
-        .or_else(|| empty_log.and(case.line(Sign::LogTooShort)));
-    // A member that has never started has no data, either. The cluster lists it without a name.
+        .line(LogEvent::Bootstrapped)
+        .or_else(|| empty_log.and(case.line(LogEvent::LogTooShort)));
+    // Require an earlier start, because a member that never started has no data either. The cluster lists it without a name.
     let has_started =
         line.is_some() || (case.log.is_none() && case.listed.is_some_and(|it| !it.name.is_empty()));
     let files = case.files.filter(|it| {
@@ -195,13 +196,17 @@ pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
         "{} lacks entries that it had confirmed, as after a start without its data, or on an old copy",
         case.who()
     );
-    let cause = case.cause("data-rolled-back", summary, [case.line(Sign::LogTooShort)])?;
+    let cause = case.cause(
+        "data-rolled-back",
+        summary,
+        [case.line(LogEvent::LogTooShort)],
+    )?;
     Some(case.replace(cause).then(Step::advice(
         "never start a single member from a backup or a disk snapshot",
     )))
 }
 
-/// The files are intact and have the IDs of the cluster, but one side was restored.
+/// Detects intact files with the cluster's IDs but a different history, as when one side was restored.
 pub(super) fn other_history(case: &Case<'_>) -> Option<Cause> {
     let History::Differs(reason) = &case.files?.history else {
         return None;
@@ -215,7 +220,7 @@ pub(super) fn other_history(case: &Case<'_>) -> Option<Cause> {
     Some(case.replace(cause))
 }
 
-/// A member was started on a copy of another member's directory, and so with the ID of that one.
+/// Detects a member that was started on a copy of another member's directory, and so has that member's ID.
 pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
     let log = case.log.filter(|it| !it.is_mixed)?;
     let owner = case.sources.listed(log.id.as_ref()?)?;
@@ -227,7 +232,7 @@ pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
             .any(|it| log.flags.peer_urls.contains(it));
         is_at && it.read_seconds.is_err()
     })?;
-    // The owner can have the flags of the other member by mistake, and then does not respond.
+    // If the owner is down, it may instead have been started with the other member's flags by mistake.
     if !owner.is_up() {
         return None;
     }
@@ -251,15 +256,15 @@ pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(super) fn wal_torn(case: &Case<'_>) -> Option<Cause> {
-    // It explains an interruption that is over, and not why a member is down.
-    if !case.has(Sign::Ready) || case.listed.is_some() {
+    // A repaired log explains only a past interruption, not why a member is down now.
+    if !case.has(LogEvent::Ready) || case.listed.is_some() {
         return None;
     }
     let summary = format!(
         "etcd has cut off the end of the write-ahead log of {}, as after a crash during a write",
         case.who()
     );
-    let cause = case.cause("wal-torn", summary, [case.line(Sign::WalRepaired)])?;
+    let cause = case.cause("wal-torn", summary, [case.line(LogEvent::WalRepaired)])?;
     Some(
         cause
             .now(Step::advice(

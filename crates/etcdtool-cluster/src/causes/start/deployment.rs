@@ -11,10 +11,10 @@ const MANIFESTS: &str = "/etc/kubernetes/manifests";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Deployment {
-    /// The flags of etcd are in the hands of its operator.
+    /// The operator sets etcd's flags directly.
     Plain,
     Kubeadm,
-    /// With the name of its service.
+    /// k3s or RKE2, with the name of its service.
     Rancher(&'static str),
     Talos,
     OpenShift,
@@ -24,7 +24,7 @@ pub(super) enum Deployment {
 const K3S: Deployment = Deployment::Rancher("k3s");
 const RKE2: Deployment = Deployment::Rancher("rke2-server");
 
-/// The data directories that only one deployment has, also below a mount point.
+/// Data directory suffixes that identify a deployment. They also match below another mount point.
 const DATA_DIRS: [(&str, Deployment); 2] = [
     ("rancher/k3s/server/db/etcd", K3S),
     ("rancher/rke2/server/db/etcd", RKE2),
@@ -36,26 +36,26 @@ const CERTIFICATES: [(&str, Deployment); 3] = [
     ("/etc/kubernetes/pki/etcd/", Deployment::Kubeadm),
 ];
 
-/// The directory with the data. k3s and RKE2 first start etcd on a copy of it.
+/// Returns the real data directory for a logged one. k3s and RKE2 first start etcd on a temporary copy.
 pub(super) fn real_data_dir(logged: &str) -> &Path {
     let real = logged.strip_suffix("-tmp");
     Path::new(real.filter(|it| it.ends_with("db/etcd")).unwrap_or(logged))
 }
 
 impl Deployment {
-    /// Without evidence of another one it is `Plain`, whose steps are general.
+    /// Detects the deployment. Falls back to `Plain`, whose steps are generic.
     pub(super) fn of(log: Option<&LogOutput>, given: Option<&Path>) -> Self {
         match log.and_then(|it| it.service.as_deref()) {
             Some("k3s") => return K3S,
             Some("rke2") => return RKE2,
-            // A service of its own, at any paths.
+            // etcd runs as its own service, so ignore what the paths suggest.
             Some("etcd" | "bash" | "sh") => return Self::Plain,
             _ => {}
         }
         let flags = log.map(|it| &it.flags);
         let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
         let has_data_in = |end: &str| logged.iter().chain(&given).any(|it| it.ends_with(end));
-        // Bitnami's image also runs without Kubernetes. The chart names the members after its service.
+        // Bitnami's image also runs outside Kubernetes, so look for the chart's headless service in the peer URLs.
         let mut urls = flags.iter().flat_map(|it| &it.peer_urls);
         if has_data_in("bitnami/etcd/data") && urls.any(|it| it.contains("-headless.")) {
             return Self::Bitnami;
@@ -107,8 +107,8 @@ impl Deployment {
         }
     }
 
-    /// The procedure of a deployment that adds the member itself; `None` for the others. `removed` is the member's ID, unless the
-    /// cluster no longer has it.
+    /// Returns the rejoin steps for a deployment that adds the member itself, or `None` for other deployments. `removed` is the
+    /// ID of the member to remove, if the cluster still lists it.
     pub(super) fn rejoin(
         self,
         who: &str,

@@ -1,4 +1,4 @@
-//! Causes outside of the data. Their remedies keep it.
+//! Causes that lie outside the member's data. Their remedies keep the data.
 
 use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::{Suggestion, message};
@@ -7,24 +7,24 @@ use regex::Regex;
 use super::case::Case;
 use super::remedy::shell_path;
 use crate::causes::{Cause, Step};
-use crate::logs::Sign;
+use crate::logs::LogEvent;
 use crate::member_files::{Disk, State};
 
 /// etcd reserves this number of bytes for the next file of its write-ahead log.
 const RESERVED: u64 = 64_000_000;
 
 pub(super) fn unknown_flag(case: &Case<'_>) -> Option<Cause> {
-    // Without etcd's help after it, the line can be that of another program.
-    if !case.has(Sign::Usage) && case.log?.end.is_some() {
+    // Unless etcd's usage text follows, the line may come from another program.
+    if !case.has(LogEvent::Usage) && case.log?.end.is_some() {
         return None;
     }
-    let (_, flag) = case.sign(Sign::UnknownFlag)?.text.split_once(": -")?;
+    let (_, flag) = case.event(LogEvent::UnknownFlag)?.text.split_once(": -")?;
     let flag = format!("--{}", flag.trim_start_matches('-'));
     let summary = format!(
         "{} has the flag {flag}, which its version of etcd lacks",
         case.who()
     );
-    let cause = case.cause("unknown-flag", summary, [case.line(Sign::UnknownFlag)])?;
+    let cause = case.cause("unknown-flag", summary, [case.line(LogEvent::UnknownFlag)])?;
     Some(cause.now(Step::advice(format!(
         "remove or rename {flag}, and start etcd again"
     ))))
@@ -32,9 +32,9 @@ pub(super) fn unknown_flag(case: &Case<'_>) -> Option<Cause> {
 
 pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("another process listens at a port of {}", case.who());
-    let mut cause = case.cause("port-in-use", summary, [case.line(Sign::PortInUse)])?;
+    let mut cause = case.cause("port-in-use", summary, [case.line(LogEvent::PortInUse)])?;
     let (before, _) = case
-        .sign(Sign::PortInUse)?
+        .event(LogEvent::PortInUse)?
         .text
         .split_once(": bind")
         .unwrap_or_default();
@@ -50,7 +50,7 @@ pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
     )))
 }
 
-/// The disk of files on which etcd does not run.
+/// Returns the disk information, unless etcd is running on the files.
 fn disk<'a>(case: &Case<'a>) -> Option<&'a Disk> {
     case.files
         .filter(|it| it.state != State::InUse)
@@ -58,8 +58,8 @@ fn disk<'a>(case: &Case<'a>) -> Option<&'a Disk> {
 }
 
 pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
-    // An etcd that runs as root opens any file.
-    let disk = disk(case).filter(|_| case.has(Sign::Denied) || case.log.is_none());
+    // An etcd that runs as root can open any file, so a given log must confirm that access was denied.
+    let disk = disk(case).filter(|_| case.has(LogEvent::Denied) || case.log.is_none());
     let foreign = disk.and_then(|it| Some((it.owner, it.foreign_file.as_ref()?)));
     let owners = foreign.map(|((user, _), (path, owner))| {
         format!(
@@ -71,11 +71,12 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
     let mut cause = case.cause(
         "wrong-permissions",
         summary,
-        [case.line(Sign::Denied), owners],
+        [case.line(LogEvent::Denied), owners],
     )?;
     cause.now.push(match foreign.zip(case.files) {
         Some((((user, group), _), files)) => {
-            // The given directories can hold the files of other users. The slash follows a link.
+            // Limit chown to `member/` and the log, because the given directories may hold other users' files.
+            // The trailing slash follows a symlink.
             let member = files.data_dir.join("member/");
             let wal = files.wal_dir.iter().filter(|_| files.stray_path.is_none());
             let paths = [&member].into_iter().chain(wal);
@@ -96,7 +97,7 @@ pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
         format!("{free} are free; etcd reserves 64 MB for the next file of its write-ahead log")
     });
     let summary = format!("the disk of {} is full", case.who());
-    let cause = case.cause("disk-full", summary, [case.line(Sign::NoSpace), free])?;
+    let cause = case.cause("disk-full", summary, [case.line(LogEvent::NoSpace), free])?;
     Some(
         cause
             .now(Step::advice(
@@ -114,7 +115,7 @@ pub(super) fn newer_data(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause(
         "data-of-newer-version",
         summary,
-        [case.line(Sign::NewerData)],
+        [case.line(LogEvent::NewerData)],
     )?;
     Some(
         cause
@@ -131,7 +132,7 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
         "the --initial-cluster of {} differs from the members of the cluster",
         case.who()
     );
-    let text = &case.sign(Sign::WrongList)?.text;
+    let text = &case.event(LogEvent::WrongList)?.text;
     let (_, reason) = text.rsplit_once("}: ").unwrap_or(("", "they differ"));
     let line = format!("{}: error validating peerURLs: {reason}", case.log?.source);
     let cause = case.cause("join-wrong-list", summary, [Some(line)])?;
@@ -164,7 +165,7 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
 
 pub(super) fn other_error(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("{} has ended with an error", case.who());
-    let cause = case.cause("fatal-error", summary, [case.line(Sign::Fatal)])?;
+    let cause = case.cause("fatal-error", summary, [case.line(LogEvent::Fatal)])?;
     Some(cause.now(Step::advice(
         "keep its files, and remove the reason that the message names",
     )))

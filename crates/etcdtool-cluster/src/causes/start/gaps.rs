@@ -4,7 +4,7 @@ use etcdtool_client::base::error::system_reason;
 
 use super::case::{Case, Sources};
 use crate::causes::Gap;
-use crate::logs::Sign;
+use crate::logs::LogEvent;
 use crate::member_files::State;
 
 fn gap(subject: impl Into<String>, needs: &str, is_essential: bool) -> Gap {
@@ -61,11 +61,11 @@ pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
     logs.chain(cluster).collect()
 }
 
-/// The log has the same words for several kinds of lost files.
+/// Asks for the data directory if files were lost, because etcd logs the same message for several kinds of loss.
 pub(super) fn of_loss(case: &Case<'_>) -> Option<Gap> {
     let is_open = case.files.is_none()
         && !case.works()
-        && (case.has(Sign::Bootstrapped) || case.has(Sign::DatabaseBehind));
+        && (case.has(LogEvent::Bootstrapped) || case.has(LogEvent::DatabaseBehind));
     let subject = format!("which files {} has lost", case.who());
     is_open.then(|| gap(subject, "add --data-dir", false))
 }
@@ -131,22 +131,22 @@ fn of_log(case: &Case<'_>) -> Option<Gap> {
         let needs =
             "if that unit runs etcd, start it again; after a kill, look for a lack of memory";
         Some(gap(subject, needs, true))
-    } else if case.has(Sign::Stop) && case.listed.is_none() {
+    } else if case.has(LogEvent::Stop) && case.listed.is_none() {
         let subject = format!("whether {who} runs: {source} ends with a shutdown by a signal");
         Some(gap(
             subject,
             "start it if it does not",
-            !case.has(Sign::Ready),
+            !case.has(LogEvent::Ready),
         ))
-    } else if case.works() || case.has(Sign::Ready) || case.is_contradicted() {
+    } else if case.works() || case.has(LogEvent::Ready) || case.is_contradicted() {
         None
-    } else if case.has(Sign::Waits) {
+    } else if case.has(LogEvent::Waits) {
         Some(gap(
             format!("why {who} gets no answer from a majority"),
             "add the --log of another member",
             true,
         ))
-    } else if case.has(Sign::Start) {
+    } else if case.has(LogEvent::Start) {
         let subject = format!("the last start of {who}: {source} ends before it succeeds or fails");
         Some(gap(
             subject,

@@ -5,14 +5,15 @@ use etcdtool_client::base::{Message, Suggestion, counted, message};
 use super::case::{Case, quote};
 use super::peers::UNREACHABLE;
 use crate::causes::{Cause, Step};
-use crate::logs::{Fault, Refusal, Side, Sign, Tally};
+use crate::logs::{Fault, LogEvent, Refusal, Side, Tally};
 
-/// In a cluster that works, fewer refusals are a mistake at a terminal.
+/// The minimum number of rejected handshakes in a working cluster. Fewer are usually a mistake at a terminal.
 const MIN_REFUSALS: u64 = 3;
-/// A scanner leaves within this number of seconds. A client with wrong settings keeps trying.
+/// The longest expected port scan, in seconds. A misconfigured client keeps trying for longer.
 const MAX_SCAN: i64 = 60;
 
-/// The ID for a client, the ID for a peer, the summary and the remedy. [`cause`] adds the command for a peer URL.
+/// Returns the cause ID for a client, the cause ID for a peer, the summary and the remedy. [`cause`] appends the
+/// command that updates a peer URL.
 #[rustfmt::skip]
 fn texts(fault: Fault) -> [&'static str; 4] {
     match fault {
@@ -58,7 +59,7 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
     }
     let (id, other, flag) = match side {
         Side::Client => (of_client, "client", ""),
-        Side::Unknown if !case.has(Sign::Waits) => (of_client, "client or peer", "[peer-]"),
+        Side::Unknown if !case.has(LogEvent::Waits) => (of_client, "client or peer", "[peer-]"),
         _ => (of_peer, "peer", "peer-"),
     };
     let other = host.map_or_else(|| format!("a {other}"), |it| format!("the {other} at {it}"));
@@ -79,17 +80,17 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
     Some(cause.now(Step::Advice(remedy)))
 }
 
-/// The refusals for which a member finds no majority, or cannot join.
+/// Detects failed handshakes that keep a member from finding a majority or from joining.
 pub(super) fn of_start(case: &Case<'_>) -> Option<Cause> {
-    let (log, is_joining) = (case.log?, case.has(Sign::JoinUnanswered));
+    let (log, is_joining) = (case.log?, case.has(LogEvent::JoinUnanswered));
     let probes = log.others();
-    let probes = probes.filter_map(|(_, it)| it.signs.get(&Sign::PeerUnreachable));
+    let probes = probes.filter_map(|(_, it)| it.events.get(&LogEvent::PeerUnreachable));
     let closed = Vec::from_iter(probes.map(|it| it.text.contains("dial tcp")));
     let are_down = !closed.is_empty() && !closed.contains(&false);
-    if !is_joining && (are_down || !case.has(Sign::Waits)) {
+    if !is_joining && (are_down || !case.has(LogEvent::Waits)) {
         return None;
     }
-    // The rules for peers name the member in the other cases.
+    // Skip the failures that the rules in `peers.rs` handle, because those rules can name the member.
     let (refusal, tally, host) = log.refusals.iter().find(|(it, ..)| match it.side {
         Side::Client => false,
         Side::Dialed => is_joining || it.fault >= Fault::Plain,
@@ -98,24 +99,24 @@ pub(super) fn of_start(case: &Case<'_>) -> Option<Cause> {
     cause(case, refusal, tally, host)
 }
 
-/// Adds the most specific refusal of a member that runs, unless a cause has it already.
+/// Adds a cause for a running member's most specific handshake failure, unless an existing cause covers it.
 pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
     let log = case.log.filter(|it| !it.has_failed())?;
     let is_of_peers = |it: &Cause| it.id.starts_with("peer-cert-") || it.id == "tls-mismatch";
     let has_peer_cause = causes.iter().any(is_of_peers);
-    let serves = case.works() || case.has(Sign::Ready);
-    let is_starting = case.has(Sign::Start) || case.has(Sign::Waits);
+    let serves = case.works() || case.has(LogEvent::Ready);
+    let is_starting = case.has(LogEvent::Start) || case.has(LogEvent::Waits);
     let is_enough = |refusal: &Refusal, tally: &Tally| {
         let can_be_scan = refusal.fault >= Fault::Missing;
         let is_repeated = tally.count >= MIN_REFUSALS && (!can_be_scan || tally.span() >= MAX_SCAN);
         is_repeated || (!serves && (!can_be_scan || is_starting || log.is_mostly(tally)))
     };
-    // Scanners and probes send these, too, so they are no further cause.
+    // Scanners and probes also trigger these faults, so ignore them if there is another cause.
     let is_noise =
         |it: &Refusal| it.fault >= Fault::Missing && causes.iter().any(|it| it.id != UNREACHABLE);
     let (refusal, tally, host) = log.refusals.iter().find(|(it, tally, _)| {
-        // The probes of a peer repeat their last error after it is back. The rules for peers allow for that.
-        let is_probe = it.side == Side::Dialed && log.has(Sign::Ready);
+        // Leave probe failures to the peer rules, because probes repeat their last error after the peer is back.
+        let is_probe = it.side == Side::Dialed && log.has(LogEvent::Ready);
         is_enough(it, tally)
             && !is_probe
             && !is_noise(it)

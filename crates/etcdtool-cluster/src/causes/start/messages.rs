@@ -1,111 +1,111 @@
-//! The causes that a single message of etcd names. No remedy here changes data.
+//! Causes that a single etcd log message identifies. No remedy here changes data.
 
 use etcdtool_client::base::{Suggestion, message};
 
 use super::case::Case;
 use crate::causes::{Cause, Step};
-use crate::logs::Sign;
+use crate::logs::LogEvent;
 
-/// The sign, the ID, the summary and the remedy. `{}` stands for the member. [`remedy`] completes the remedy.
-pub(super) type Row = (Sign, &'static str, &'static str, &'static str);
+/// The log event, cause ID, summary and remedy. `{}` stands for the member. [`remedy`] appends a command to some remedies.
+pub(super) type Row = (LogEvent, &'static str, &'static str, &'static str);
 
 const UNRESOLVED: Row = (
-    Sign::Unresolved,
+    LogEvent::Unresolved,
     "name-not-resolved",
     "{} cannot resolve a host name in DNS",
     "correct the name or its DNS record; a headless service of Kubernetes needs publishNotReadyAddresses",
 );
 pub(super) const NO_DESCRIPTORS: Row = (
-    Sign::NoDescriptors,
+    LogEvent::NoDescriptors,
     "too-many-files",
     "{} has too many open files or connections",
     "raise its limit of open files (LimitNOFILE), and find the client with the most connections",
 );
 pub(super) const INCOMPATIBLE: Row = (
-    Sign::Incompatible,
+    LogEvent::Incompatible,
     "version-mismatch",
     "the version of {} does not fit that of another member",
     "run the minor version of the cluster, or the next one; see",
 );
 
 const INCONSISTENT: Row = (
-    Sign::Inconsistent,
+    LogEvent::Inconsistent,
     "data-inconsistent",
     "the keys of {} differ from those of a peer: one of the databases is damaged, and the log does not show which",
     "keep the files of all members, and compare the others with",
 );
 
 const NOT_YAML: Row = (
-    Sign::BadFlags,
+    LogEvent::BadFlags,
     "wrong-flags",
     "the --config-file of {} is not in the format that etcd needs",
     "write it as YAML, with lines such as 'name: m1'; a file of ETCD_ variables belongs in EnvironmentFile= instead",
 );
-/// etcd's errors for such a file, which name no setting.
+/// etcd's errors for a config file that is not YAML. They do not name a setting.
 const NOT_YAML_ERRORS: [&str; 2] = ["into Go value of type embed.", "converting YAML to JSON"];
 
-/// The reasons outside of the data for which etcd ends.
+/// Reasons for etcd to exit that are unrelated to its data.
 #[rustfmt::skip]
 const FAILURES: &[Row] = &[
-    (Sign::NotLaunched, "unit-failed", "systemd cannot run the etcd of {}",
+    (LogEvent::NotLaunched, "unit-failed", "systemd cannot run the etcd of {}",
         "correct its unit: EXEC is a missing or unusable program in ExecStart, CHDIR a missing WorkingDirectory, USER or GROUP an unknown account"),
-    (Sign::AddressMissing, "listen-address-missing", "{} is set to listen at an address that its host does not have",
+    (LogEvent::AddressMissing, "listen-address-missing", "{} is set to listen at an address that its host does not have",
         "correct --listen-peer-urls and --listen-client-urls, or give the host that address again"),
-    (Sign::FileMissing, "file-missing", "a file or directory that {} needs is missing",
+    (LogEvent::FileMissing, "file-missing", "a file or directory that {} needs is missing",
         "put it at the path that the message names, or correct the flag or the mount"),
-    (Sign::KeyPairUnusable, "key-pair-unusable", "a certificate or key file of {} is unusable",
+    (LogEvent::KeyPairUnusable, "key-pair-unusable", "a certificate or key file of {} is unusable",
         "check that each --cert-file and its --key-file are a pair in PEM format, also those for peers"),
-    (Sign::BadFlags, "wrong-flags", "the flags of {} are invalid, or contradict each other",
+    (LogEvent::BadFlags, "wrong-flags", "the flags of {} are invalid, or contradict each other",
         "correct the setting that the message names, in the flags, the ETCD_ variables or the configuration file"),
-    (Sign::Platform, "unsupported-platform", "the etcd of {} does not support this processor",
+    (LogEvent::Platform, "unsupported-platform", "the etcd of {} does not support this processor",
         "use a newer etcd, or set ETCD_UNSUPPORTED_ARCH as the message shows"),
-    (Sign::Discovery, "discovery-failed", "the discovery of the cluster has failed for {}",
+    (LogEvent::Discovery, "discovery-failed", "the discovery of the cluster has failed for {}",
         "check --data-dir if it has run before; else check --name, and the discovery token or the SRV records"),
-    (Sign::DiskError, "disk-error", "the file system of {} fails, or is read-only",
+    (LogEvent::DiskError, "disk-error", "the file system of {} fails, or is read-only",
         "keep its files; check the mount, and the messages of the kernel about the disk"),
-    (Sign::NoMemory, "out-of-memory", "{} has run out of memory",
+    (LogEvent::NoMemory, "out-of-memory", "{} has run out of memory",
         "raise its memory limit, or free memory on its host, and start etcd again"),
-    (Sign::Locked, "data-in-use", "another process has locked the files of {}",
+    (LogEvent::Locked, "data-in-use", "another process has locked the files of {}",
         "check --data-dir and --wal-dir; if the other process is a member that works, leave it running"),
-    (Sign::OldStore, "v2-data", "{} has keys or logged writes of API v2, which its version of etcd refuses",
+    (LogEvent::OldStore, "v2-data", "{} has keys or logged writes of API v2, which its version of etcd refuses",
         "start the previous etcd again, and migrate the keys and the clients of API v2 before the upgrade"),
 ];
 
-/// The reasons for which a start does not succeed, if no other rule applies.
+/// Reasons for an unsuccessful start, checked only if no other rule applies.
 #[rustfmt::skip]
-const OBSTACLES: &[Row] = &[
-    (Sign::NotListed, "peer-url-changed", "the list of members has another address or name for {} than its host has now",
+const BLOCKERS: &[Row] = &[
+    (LogEvent::NotListed, "peer-url-changed", "the list of members has another address or name for {} than its host has now",
         "give the host its previous address and name again, or see"),
-    (Sign::Killed, "killed", "{} was killed with SIGKILL",
+    (LogEvent::Killed, "killed", "{} was killed with SIGKILL",
         "look for the OOM killer in the messages of the kernel, and start etcd again"),
 ];
 
 const JOIN: Row = (
-    Sign::JoinUnanswered,
+    LogEvent::JoinUnanswered,
     "join-unanswered",
     "{} cannot join: it does not reach any other member of its --initial-cluster",
     "start the other members, open their peer ports, or correct their URLs; only a running cluster can be joined",
 );
 
-pub(super) fn cause(case: &Case<'_>, &(sign, id, summary, text): &Row) -> Option<Cause> {
-    let cause = case.cause(id, summary.replace("{}", case.who()), [case.line(sign)])?;
-    Some(cause.now(remedy(sign, text)))
+pub(super) fn cause(case: &Case<'_>, &(event, id, summary, text): &Row) -> Option<Cause> {
+    let cause = case.cause(id, summary.replace("{}", case.who()), [case.line(event)])?;
+    Some(cause.now(remedy(event, text)))
 }
 
 /// The remedy of a row, with the command that ends its sentence.
-pub(super) fn remedy(sign: Sign, text: &str) -> Step {
-    let command = match sign {
-        Sign::Incompatible => Suggestion::local("help upgrades"),
-        Sign::Inconsistent => Suggestion::on_cluster("endpoint hashkv --compare --cluster"),
-        Sign::NotListed => Suggestion::on_cluster("member update"),
-        Sign::Quota => Suggestion::on_cluster("space reclaim --dry-run"),
+pub(super) fn remedy(event: LogEvent, text: &str) -> Step {
+    let command = match event {
+        LogEvent::Incompatible => Suggestion::local("help upgrades"),
+        LogEvent::Inconsistent => Suggestion::on_cluster("endpoint hashkv --compare --cluster"),
+        LogEvent::NotListed => Suggestion::on_cluster("member update"),
+        LogEvent::Quota => Suggestion::on_cluster("space reclaim --dry-run"),
         _ => return Step::advice(text),
     };
     Step::Advice(message!("{text} `{}`", command))
 }
 
 pub(super) fn failure(case: &Case<'_>) -> Option<Cause> {
-    let text = case.sign(Sign::BadFlags).map_or("", |it| &it.text);
+    let text = case.event(LogEvent::BadFlags).map_or("", |it| &it.text);
     let is_not_yaml = NOT_YAML_ERRORS.iter().any(|error| text.contains(error));
     let first = Some(&NOT_YAML).filter(|_| is_not_yaml);
     first
@@ -114,31 +114,32 @@ pub(super) fn failure(case: &Case<'_>) -> Option<Cause> {
         .find_map(|row| cause(case, row))
 }
 
-/// A name that does not resolve also looks like wrong flags, and like peers that are down.
+/// Detects a DNS failure, which would otherwise look like wrong flags or like peers that are down.
 pub(super) fn unresolved(case: &Case<'_>) -> Option<Cause> {
-    let fatal = case.sign(Sign::Fatal);
+    let fatal = case.event(LogEvent::Fatal);
     let words = ["resolve", "lookup ", "peer urls", "PeerURLs"];
     let is_reason = fatal.is_none_or(|fatal| {
         words.iter().any(|it| fatal.text.contains(it)) && !fatal.text.contains("resolved urls")
     });
-    // A member that has opened its data only misses peers, and `alone` names those.
-    let is_early = fatal.is_some() || !(case.has(Sign::Waits) || case.has(Sign::Ready));
-    let is_alone = case.log?.others().all(|(_, it)| it.signs.is_empty());
+    // A member that has opened its data is only missing peers, so leave that case to `alone`.
+    let is_early = fatal.is_some() || !(case.has(LogEvent::Waits) || case.has(LogEvent::Ready));
+    let is_alone = case.log?.others().all(|(_, it)| it.events.is_empty());
     cause(case, &UNRESOLVED).filter(|_| is_reason && is_early && is_alone)
 }
 
-/// The reasons for an end that a running member also logs as warnings.
+/// Detects fatal errors that a running member also logs as mere warnings.
 pub(super) fn other_failure(case: &Case<'_>) -> Option<Cause> {
-    case.sign(Sign::Fatal).or(case.sign(Sign::JoinUnanswered))?;
+    case.event(LogEvent::Fatal)
+        .or(case.event(LogEvent::JoinUnanswered))?;
     let mut rows = [INCOMPATIBLE, JOIN, NO_DESCRIPTORS].into_iter();
     rows.find_map(|row| cause(case, &row))
 }
 
-pub(super) fn obstacle(case: &Case<'_>) -> Option<Cause> {
-    OBSTACLES.iter().find_map(|row| cause(case, row))
+pub(super) fn blocker(case: &Case<'_>) -> Option<Cause> {
+    BLOCKERS.iter().find_map(|row| cause(case, row))
 }
 
-/// etcd has compared its keys with those of its peers at its start. It also ends if its own keys are the right ones.
+/// Detects a failed consistency check at startup. etcd exits even if its own data is the correct copy.
 pub(super) fn inconsistent(case: &Case<'_>) -> Option<Cause> {
     cause(case, &INCONSISTENT).map(|cause| {
         cause.then(Step::advice(message!(

@@ -21,7 +21,7 @@ mod transfers;
 use self::case::Case;
 pub use self::case::Sources;
 use super::{Cause, Diagnosis, MEMBER_DOWN, NO_QUORUM, live, separate};
-use crate::logs::{LogOutput, Sign};
+use crate::logs::{LogEvent, LogOutput};
 
 type Rule = fn(&Case<'_>) -> Option<Cause>;
 
@@ -52,13 +52,13 @@ const RULES: &[Rule] = &[
     peers::own_certificate,
     peers::url_changed,
     peers::alone,
-    messages::obstacle,
+    messages::blocker,
     data::wal_torn,
     data::other_history,
     slow_start::opens_database,
 ];
 
-/// The causes that say why a member has another cluster ID.
+/// The causes that explain why a member has a different cluster ID.
 const OF_OTHER_CLUSTER: [&str; 3] = ["cluster-id-mismatch", "empty-start", "forced-new-cluster"];
 
 impl Diagnosis {
@@ -78,7 +78,7 @@ impl Diagnosis {
         }
         found.sort_by_key(|(rank, _)| *rank);
         let mut causes = Vec::from_iter(found.into_iter().map(|(_, cause)| cause));
-        // The errors that a broken member logs about its peers are symptoms.
+        // Use only the logs of members without a cause, because a broken member's errors about its peers are symptoms.
         let mut of_others = Vec::from_iter(unexplained.iter().flat_map(|it| peers::of_others(it)));
         of_others.sort_by_key(|it| it.id == peers::UNREACHABLE);
         for cause in of_others {
@@ -91,7 +91,7 @@ impl Diagnosis {
             }
             match self.causes.iter_mut().find(|it| is_about(it)) {
                 Some(live) => live.evidence.extend(cause.evidence),
-                // It can be stale, or a symptom of what the cluster shows.
+                // List an unreachable peer last, because it may be stale or a symptom of a cause in the cluster.
                 None if cause.id == peers::UNREACHABLE => self.causes.push(cause),
                 None => causes.push(cause),
             }
@@ -122,11 +122,13 @@ impl Diagnosis {
         for case in &unexplained {
             self.causes.extend(running::last_resort(case, &self.causes));
         }
-        // The removed members are a symptom of the flag, but a failed start is not.
+        // List a forced start first, because it explains the removed members. It does not explain a failed
+        // start, so then list it last.
         for case in &cases {
             let has_failed = case.log.is_some_and(LogOutput::has_failed);
-            let place = if has_failed { self.causes.len() } else { 0 };
-            self.causes.splice(place..place, resets::forced_start(case));
+            let position = if has_failed { self.causes.len() } else { 0 };
+            self.causes
+                .splice(position..position, resets::forced_start(case));
             self.gaps.extend(resets::earlier(case));
         }
         let empty = unexplained.iter().filter_map(|it| resets::empty_start(it));
@@ -153,7 +155,7 @@ impl Diagnosis {
         (self.gaps).retain(|gap| !lines.iter().any(|line| gap.subject.ends_with(*line)));
     }
 
-    /// Adds the slowness in the log of a member, and no longer asks for that log.
+    /// Adds the causes in a running member's log, and drops the gaps that ask for that log.
     fn add_log(&mut self, case: &Case<'_>) {
         running::add(case, &mut self.causes);
         slowness::add(case, &mut self.causes);
@@ -165,13 +167,13 @@ impl Diagnosis {
             let request = live::gaps::details(cause);
             self.gaps.retain(|gap| Some(gap) != request.as_ref());
             if cause.id == MEMBER_DOWN {
-                cause.evidence.extend(case.line(Sign::Stop));
+                cause.evidence.extend(case.line(LogEvent::Stop));
             }
         }
     }
 }
 
-/// The cause with the place of its rule.
+/// Returns the first matching cause, with the rank of its rule.
 fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
     if case.is_contradicted() {
         return None;
@@ -184,14 +186,14 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
             .zip(RULES)
             .find_map(|(rank, rule)| Some((rank, rule(case)?)));
     }
-    // A member that has started a cluster of its own works, too.
+    // A member that has bootstrapped its own cluster also appears to work, so still check for that.
     let cause = data::other_cluster(case).filter(|_| case.members.len() == 1)?;
     Some((0, cause))
 }
 
-/// Whether what the cluster shows is a symptom of the cause.
+/// Whether `live`, a cause found in the running cluster, is only a symptom of `cause`.
 fn explains(cause: &Cause, case: &Case<'_>, live: &Cause) -> bool {
-    // The cluster has no name for a member that has never started.
+    // Compare by `shown_name`, because the cluster has no name for a member that never started.
     let is_same_member = case
         .listed
         .is_some_and(|it| live.member.as_deref() == Some(it.shown_name()));

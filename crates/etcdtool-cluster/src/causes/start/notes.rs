@@ -8,7 +8,7 @@ use etcdtool_client::base::{counted, rounded, time};
 use super::case::{Case, quote};
 use super::transfers;
 use crate::causes::{Diagnosis, LogNote, NoteKind};
-use crate::logs::{Incident, LogOutput, Sign, Tally};
+use crate::logs::{Incident, LogEvent, LogOutput, Tally};
 
 /// The notes for a member's log, except for the lines that the diagnosis quotes already.
 pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
@@ -22,12 +22,12 @@ pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
         evidence.chain(subjects).any(|it| it.contains(&line))
     };
     let incidents = log.incidents().into_iter();
-    // The errors before a fatal one repeat it.
+    // Skip unexplained errors after a failed start, because they only repeat the fatal error.
     let is_news = |tally| !log.has_failed() && !is_quoted(tally);
     let incidents = incidents.filter(|it| it.name.is_some() || is_news(it.tally));
     let mut notes = Vec::from_iter(incidents.map(|it| of_incident(log, &it)));
     let request = log.failed_request.as_ref();
-    let request = request.filter(|it| !log.has(Sign::Ready) && !case.works() && !is_quoted(it));
+    let request = request.filter(|it| !log.has(LogEvent::Ready) && !case.works() && !is_quoted(it));
     notes.extend(request.map(|tally| {
         let summary = "a request to a peer failed during the last start".to_owned();
         note(NoteKind::FailedRequest, summary, log, tally)
@@ -69,7 +69,7 @@ fn note(kind: NoteKind, summary: String, log: &LogOutput, tally: &Tally) -> LogN
     }
 }
 
-/// A time of a log. It has no zone, because etcd 3.4 logs none.
+/// Formats a log time without a zone, because etcd 3.4 logs none.
 pub(super) fn shown_time(time: i64) -> String {
     time::date_and_time(time).replace('T', " ").replace('Z', "")
 }

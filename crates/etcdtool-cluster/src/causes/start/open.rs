@@ -7,7 +7,7 @@ use etcdtool_client::base::{counted, time};
 use super::case::{Case, Sources, quote};
 use crate::causes::{Cause, Gap, Step};
 use crate::health::ProblemKind;
-use crate::logs::{LogOutput, Order, Precision, Side, Sign};
+use crate::logs::{LogEvent, LogOutput, Order, Precision, Side};
 
 const MIN_WARNINGS: u64 = 3;
 const MAX_MESSAGES: usize = 5;
@@ -25,7 +25,7 @@ pub(super) fn of_log(log: &LogOutput) -> impl Iterator<Item = Gap> {
     messages(log).chain(earlier).chain(age(log))
 }
 
-/// The doubt about a log whose times go back.
+/// Returns a gap if the log's timestamps go backwards and that may affect the result.
 pub(super) fn order(case: &Case<'_>) -> Option<Gap> {
     let log = case.log?;
     let effect = match log.order {
@@ -41,14 +41,15 @@ pub(super) fn order(case: &Case<'_>) -> Option<Gap> {
     })
 }
 
-/// The timeouts, delays and refusals that are too few for a cause, or have no reason. For a diagnosis without any cause.
+/// Returns gaps for timeouts, delays and failed handshakes that are too rare for a cause or have no known reason. Used only if
+/// the diagnosis has no cause.
 pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
     let Some(log) = case.log else {
         return Vec::new();
     };
     let is_shown = |count| count >= MIN_WARNINGS || log.is_excerpt();
     let measure = "run this command with --endpoints while that happens";
-    let timeouts = log.get(Sign::Timeout).filter(|it| is_shown(it.count));
+    let timeouts = log.get(LogEvent::Timeout).filter(|it| is_shown(it.count));
     let timeouts = timeouts.map(|it| Gap {
         subject: format!(
             "the reason of {} in {}",
@@ -58,7 +59,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
         needs: measure.into(),
         is_essential: !case.works() && (log.is_excerpt() || log.ends_with(it)),
     });
-    let delays = log.get(Sign::Delay).filter(|it| is_shown(it.count));
+    let delays = log.get(LogEvent::Delay).filter(|it| is_shown(it.count));
     let delays = delays.map(|it| Gap {
         subject: format!(
             "the reason of {} in {}",
@@ -84,13 +85,13 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
     timeouts.into_iter().chain(delays).chain(refusals).collect()
 }
 
-/// The errors first, then the most frequent warnings.
+/// Returns gaps for messages that no rule explains: errors first, then the most frequent warnings.
 fn messages(log: &LogOutput) -> impl Iterator<Item = Gap> {
     let all = log.unexplained.iter();
     let mut all =
         Vec::from_iter(all.filter(|(it, is_error)| *is_error || it.count >= MIN_WARNINGS));
     all.sort_by_key(|(it, is_error)| Reverse((*is_error, it.count)));
-    // The errors before a fatal one repeat it.
+    // Show nothing after a failed start, because the earlier errors only repeat the fatal one.
     all.truncate(if log.has_failed() { 0 } else { MAX_MESSAGES });
     all.into_iter().map(|(tally, is_error)| {
         let count = if is_error {

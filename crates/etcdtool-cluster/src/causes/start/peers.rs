@@ -1,26 +1,26 @@
-//! Causes between the members. A log can show them about its own member, and about others.
+//! Problems between members. A log can reveal them for its own member and for its peers.
 
 use etcdtool_client::base::{Suggestion, message};
 
 use super::case::{Case, quote, works};
 use super::remedy::listing;
 use crate::causes::{Cause, Step};
-use crate::logs::{Peer, Sign, Tally};
+use crate::logs::{LogEvent, Peer, Tally};
 use crate::quorum::majority;
 
 pub(super) const ALONE: &str = "alone";
 pub(super) const UNREACHABLE: &str = "peer-unreachable";
 const EXPIRED: &str = "peer-cert-expired";
-/// What a member advertises without the flag, which it needs only at its first start.
+/// etcd's default peer URL. A member logs it if the flag is omitted, which is fine after the first start.
 const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 
-/// The failed probes of a peer that is out of reach. Two are logged every 5 seconds: once more after the peer is back, and
-/// for a moment if it is busy.
+/// Returns the failed probes if there are enough to call the peer unreachable. etcd logs two every 5 seconds. A few are
+/// tolerated, because they are logged once more after the peer is back, and briefly while it is busy.
 fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
     let is_excerpt = case.members.is_empty() && case.log?.is_excerpt();
     let dial = peer.last_dial.as_ref().filter(|_| is_excerpt);
-    let probes = peer.signs.get(&Sign::PeerUnreachable).or(dial)?;
-    let tolerated = match (peer.is_active, case.has(Sign::Waits)) {
+    let probes = peer.events.get(&LogEvent::PeerUnreachable).or(dial)?;
+    let tolerated = match (peer.is_active, case.has(LogEvent::Waits)) {
         (true, _) => 6,
         (false, false) if is_excerpt => 0,
         (false, false) => 2,
@@ -29,7 +29,7 @@ fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
     (probes.count > tolerated).then_some(probes)
 }
 
-/// The ID and the words for a failed probe whose reason is the peer's certificate.
+/// Returns the cause ID and description if a probe failed because of the peer's certificate.
 fn certificate_fault(probes: &Tally) -> Option<(&'static str, &'static str)> {
     let (_, reason) = probes.text.split_once("x509: ")?;
     Some(if reason.starts_with("certificate has expired") {
@@ -41,7 +41,7 @@ fn certificate_fault(probes: &Tally) -> Option<(&'static str, &'static str)> {
     })
 }
 
-/// The end of a summary, if the probes fail in DNS.
+/// Returns a suffix for the summary if all probes failed at the DNS lookup.
 fn in_dns<'a>(probes: impl IntoIterator<Item = &'a Tally>) -> &'static str {
     if probes.into_iter().all(|it| it.text.contains(": lookup ")) {
         "; the host name does not resolve"
@@ -74,7 +74,7 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
                 "run this command with the --log and the --data-dir of {name}"
             ))
         };
-        if let Some(tally) = peer.signs.get(&Sign::PeerForeign) {
+        if let Some(tally) = peer.events.get(&LogEvent::PeerForeign) {
             let summary = format!("{name} has the data of another cluster than {}", case.who());
             return Some(cause("cluster-id-mismatch", summary, tally).now(ask()));
         }
@@ -99,24 +99,25 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
     causes.collect()
 }
 
-/// The member's own log shows only that its certificate is refused. That of a peer has the reason.
+/// Detects that peers reject this member's certificate. Its own log shows only the rejection, so the reason
+/// comes from a peer's log.
 pub(super) fn own_certificate(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
-    if !case.has(Sign::Waits) || log.others().any(|(_, it)| it.is_active) {
+    if !case.has(LogEvent::Waits) || log.others().any(|(_, it)| it.is_active) {
         return None;
     }
     let probes = log
         .others()
-        .filter_map(|(_, it)| it.signs.get(&Sign::PeerUnreachable));
+        .filter_map(|(_, it)| it.events.get(&LogEvent::PeerUnreachable));
     let refusal = probes
-        .chain(log.get(Sign::Handshake))
+        .chain(log.get(LogEvent::Handshake))
         .find(|it| it.text.contains("remote error: tls"))?;
     let of_peers = case.sources.logs.iter().find_map(|other| {
         let probes = other
             .peers
             .get(case.id.as_ref()?)?
-            .signs
-            .get(&Sign::PeerUnreachable)?;
+            .events
+            .get(&LogEvent::PeerUnreachable)?;
         Some((certificate_fault(probes)?, quote(other, probes)))
     });
     let (fault, reason) = of_peers.unzip();
@@ -145,8 +146,8 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
         && flags
             .iter()
             .all(|url| url != DEFAULT_PEER_URL && !listed.contains(url));
-    // A member that has moved still connects to the others.
-    if !differ || !case.has(Sign::Waits) || log.others().all(|(_, it)| !it.is_active) {
+    // Require an active peer, because a member that has moved can still connect to the others.
+    if !differ || !case.has(LogEvent::Waits) || log.others().all(|(_, it)| !it.is_active) {
         return None;
     }
     let (flags, listed) = (flags.join(","), listed.join(","));
@@ -155,16 +156,16 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause(
         "peer-url-changed",
         summary,
-        [Some(urls), case.line(Sign::Waits)],
+        [Some(urls), case.line(LogEvent::Waits)],
     )?;
     let member = match case.check_change() {
         Ok(_) => &case.listed?.id,
-        Err(obstacle) => {
+        Err(blocker) => {
             let later = message!(
                 "give it the new URL with `{}`",
                 Suggestion::on_cluster("member update")
             );
-            return Some(case.keep(cause, obstacle).then(Step::advice(later)));
+            return Some(case.keep(cause, blocker).then(Step::advice(later)));
         }
     };
     Some(
@@ -175,7 +176,8 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
                     .words("--peer-urls")
                     .arg(&flags),
             ))
-            // On an idle etcd 3.7 the member completes its start only with an entry after its snapshot, which this makes.
+            // On an idle etcd 3.7, the member finishes starting only after a new log entry follows its snapshot.
+            // `alarm list` creates one.
             .now(Step::Tool(Suggestion::on_cluster("alarm list")))
             .now(Step::advice(format!(
                 "repeat the last command until {} responds",
@@ -190,8 +192,8 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
         .others()
         .filter_map(|(id, peer)| Some((id, failed_probes(case, peer)?)));
     let failed = Vec::from_iter(failed.filter(|(_, it)| certificate_fault(it).is_none()));
-    // Without its start, a log does not show how many members there are. A single peer can be a learner.
-    let is_certain = case.has(Sign::Waits) || (log.has(Sign::Start) && failed.len() > 1);
+    // A log without its start does not show the member count, and a single peer may be a learner, so require more evidence.
+    let is_certain = case.has(LogEvent::Waits) || (log.has(LogEvent::Start) && failed.len() > 1);
     let peers = log
         .others()
         .filter(|(id, it)| !it.urls.is_empty() || failed.iter().any(|(failed, _)| failed == id));

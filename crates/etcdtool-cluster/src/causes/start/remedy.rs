@@ -1,4 +1,4 @@
-//! The remedies that change a member or give up its data. Only this file makes them, and only under the conditions of `safety`.
+//! Remedies that change a member or discard its data. They are built only here, and only if the checks in `safety` pass.
 
 use std::path::Path;
 
@@ -8,24 +8,24 @@ use super::case::Case;
 use super::deployment::{Deployment, real_data_dir};
 use crate::causes::safety::{self, Obstacle};
 use crate::causes::{Cause, Step};
-use crate::logs::Sign;
+use crate::logs::LogEvent;
 use crate::member_files::History;
 
 const AGAIN: &str = "run this command again";
 
 impl Case<'_> {
-    /// Adds the steps that give the member a new copy of the data, or else the open question.
+    /// Adds the steps that give the member a fresh copy of the data, or explains what must be checked first.
     pub(super) fn replace(&self, cause: Cause) -> Cause {
         let others = match self.check_change() {
             Ok(others) => others,
-            Err(obstacle) => return self.keep(cause, obstacle),
+            Err(blocker) => return self.keep(cause, blocker),
         };
         let verb = if others.len() == 1 { "has" } else { "have" };
         let cause = cause.evidence(format!("{} {verb} a quorum without it", listing(&others)));
         let (set_aside, evidence) = match self.check_data() {
             Ok(checked) => checked,
-            Err(obstacle) => {
-                let mut cause = self.keep(cause, obstacle);
+            Err(blocker) => {
+                let mut cause = self.keep(cause, blocker);
                 cause.then.extend(self.later_steps());
                 return cause;
             }
@@ -34,8 +34,8 @@ impl Case<'_> {
         let steps = self.procedure(set_aside);
         match self.check_join() {
             Ok(()) => cause.now.extend(steps),
-            Err(obstacle) => {
-                cause = self.keep(cause, obstacle);
+            Err(blocker) => {
+                cause = self.keep(cause, blocker);
                 cause.then.extend(steps.into_iter().map(unchecked));
             }
         }
@@ -49,7 +49,7 @@ impl Case<'_> {
             return Err(Obstacle::new(doubt, next));
         }
         self.quorum().ok_or_else(|| {
-            let has_peers = self.log.is_some_and(|log| log.has(Sign::ForeignRequest));
+            let has_peers = self.log.is_some_and(|log| log.has(LogEvent::ForeignRequest));
             let next = if self.members.len() <= 1 && has_peers {
                 message!("{AGAIN} with --endpoints of the other members")
             } else if self.members.len() <= 1 {
@@ -65,7 +65,7 @@ impl Case<'_> {
         })
     }
 
-    /// The command that moves the data, and the evidence that the others have it.
+    /// Returns the command that moves the data aside, and the evidence that the other members have that data.
     fn check_data(&self) -> Result<(Step, &str), Obstacle> {
         let flags = self.log.map(|it| &it.flags);
         let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
@@ -86,7 +86,7 @@ impl Case<'_> {
             ));
         };
         safety::check_member(files, id, seen, self.sources.now)?;
-        // The path in a container does not exist on its host.
+        // Compare the paths only if the logged one exists here, because a container's path does not exist on its host.
         let used = logged.and_then(|it| it.canonicalize().ok());
         if used.is_some_and(|it| it != files.data_dir) {
             let given = files.data_dir.display();
@@ -112,7 +112,8 @@ impl Case<'_> {
         Ok((Step::Tool(command), evidence))
     }
 
-    /// Checks that a restart without data can't found a cluster. A supervisor can restart it between any two steps.
+    /// Checks that a restart without data cannot bootstrap a new cluster, because a supervisor may restart etcd
+    /// between any two steps.
     fn check_join(&self) -> Result<(), Obstacle> {
         let deployment = self.deployment();
         let joins = self.log.and_then(|it| it.flags.joins());
@@ -133,12 +134,12 @@ impl Case<'_> {
         Err(Obstacle::new(reason, next))
     }
 
-    /// Its data can be the last copy of the latest writes.
-    pub(super) fn keep(&self, cause: Cause, obstacle: Obstacle) -> Cause {
-        let keep = format!("keep all files of {}: {}", self.who(), obstacle.reason);
+    /// Adds the advice to keep the member's files, because they may hold the only copy of the latest writes.
+    pub(super) fn keep(&self, cause: Cause, blocker: Obstacle) -> Cause {
+        let keep = format!("keep all files of {}: {}", self.who(), blocker.reason);
         let mut cause = cause
             .now(Step::advice(keep))
-            .now(Step::advice(obstacle.next));
+            .now(Step::advice(blocker.next));
         cause
             .then
             .extend(self.quorum().is_none().then(Step::lost_majority));
@@ -150,7 +151,7 @@ impl Case<'_> {
         Deployment::of(self.log, given)
     }
 
-    /// What follows once the open question about its data is answered.
+    /// The steps to take once it is clear that the member's data is not needed.
     fn later_steps(&self) -> Vec<Step> {
         let differs = matches!(self.files.map(|it| &it.history), Some(History::Differs(_)));
         let condition = if differs {
@@ -186,7 +187,7 @@ impl Case<'_> {
         )
     }
 
-    /// All steps of a replacement, in the way of the deployment.
+    /// All steps that replace the member, adapted to its deployment.
     fn procedure(&self, set_aside: Step) -> Vec<Step> {
         let (who, deployment) = (self.who(), self.deployment());
         let id = self.listed.map(|it| it.id.as_str());
@@ -201,7 +202,7 @@ impl Case<'_> {
         ];
         match self.listed {
             Some(listed) if listed.name.is_empty() => steps.push(Step::advice(start)),
-            // An hour later, the name would select the new member.
+            // Use the ID, because the name would select the new member if the command were repeated later.
             Some(listed) => steps.extend([
                 Step::Tool(
                     Suggestion::on_cluster("member replace")
@@ -216,7 +217,7 @@ impl Case<'_> {
         steps
     }
 
-    /// Its peer URLs, if the cluster does not list it.
+    /// The member's peer URLs from its files or its log, for use when the cluster does not list it.
     fn peer_urls(&self) -> &[String] {
         match self.stored_urls() {
             [] => self.log.map_or(&[], |it| it.flags.peer_urls.as_slice()),
@@ -259,7 +260,7 @@ impl Case<'_> {
     }
 }
 
-/// The same step if its conditions were not all checked.
+/// Marks a command as one whose preconditions were not all checked.
 fn unchecked(step: Step) -> Step {
     match step {
         Step::Tool(command) => Step::Unchecked(command),

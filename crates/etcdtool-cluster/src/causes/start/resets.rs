@@ -4,9 +4,9 @@ use etcdtool_client::base::{Suggestion, message, time};
 
 use super::case::{Case, quote};
 use crate::causes::{Cause, Gap, Step};
-use crate::logs::{Sign, Tally};
+use crate::logs::{LogEvent, Tally};
 
-/// After this number of seconds, such a start before the last one no longer prevents "nothing found".
+/// An earlier empty or forced start that is older than this many seconds no longer prevents "nothing found".
 const DAY: i64 = 24 * 3600;
 
 pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
@@ -45,7 +45,7 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
 pub(super) fn loss_beside_peers(case: &Case<'_>) -> Option<String> {
     let log = case
         .log
-        .filter(|log| log.has(Sign::ForeignRequest) && !log.has_failed())?;
+        .filter(|log| log.has(LogEvent::ForeignRequest) && !log.has_failed())?;
     log.empty_start()?;
     Some(format!(
         "{} has started without the data of an earlier start: keep clients away from it",
@@ -77,10 +77,10 @@ pub(super) fn forced_start(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-/// The empty or forced starts before the last start. Each can have been a repair, or an unnoticed loss.
+/// Returns gaps for empty or forced starts before the last start. Each may have been a repair or an unnoticed data loss.
 pub(super) fn earlier(case: &Case<'_>) -> Vec<Gap> {
-    // A member that has joined with new data has nothing of its earlier starts.
-    let Some(log) = case.log.filter(|it| !it.has(Sign::NoData)) else {
+    // Earlier starts do not matter if the member has since joined with new data.
+    let Some(log) = case.log.filter(|it| !it.has(LogEvent::NoData)) else {
         return Vec::new();
     };
     let gap = |tally: &Tally, how: &str| {

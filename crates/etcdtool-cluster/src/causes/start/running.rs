@@ -8,53 +8,53 @@ use super::case::{Case, quote};
 use super::messages::{self, INCOMPATIBLE, NO_DESCRIPTORS, Row};
 use super::{handshakes, peers};
 use crate::causes::{Cause, NO_QUORUM, Step};
-use crate::logs::{Sign, Tally};
+use crate::logs::{LogEvent, Tally};
 
-/// Fewer restarts are maintenance: a new certificate authority takes three.
+/// The minimum number of restarts for a restart loop. Fewer may be maintenance: replacing a certificate authority takes three.
 const MIN_RESTARTS: u64 = 4;
 /// A signal after more than this number of seconds is an ordinary stop.
 const SHORT_RUN: i64 = 600;
 /// This number of delays in a row is a cause.
 const MANY_DELAYS: u64 = 20;
-/// So is this number, if one of them takes `LONG_DELAY` seconds.
+/// This many delays are also a cause, if one of them lasts at least `LONG_DELAY` seconds.
 const FEW_DELAYS: u64 = 5;
 const LONG_DELAY: f64 = 0.5;
-/// The types of alarms in a database.
+/// The type numbers that the database uses for NOSPACE and CORRUPT, in the order of `ALARMS`.
 const ALARM_TYPES: [i32; 2] = [1, 2];
 
 #[rustfmt::skip]
 const ALARMS: [Row; 2] = [
-    (Sign::Quota, "alarm", "the database of {} has exceeded its quota: the alarm NOSPACE refuses writes",
+    (LogEvent::Quota, "alarm", "the database of {} has exceeded its quota: the alarm NOSPACE refuses writes",
         "start the member if it is down, with a higher --quota-backend-bytes if need be, and see"),
-    (Sign::HashMismatch, "alarm", "the data of the members differs, as the log of {} shows: a database is corrupt",
+    (LogEvent::HashMismatch, "alarm", "the data of the members differs, as the log of {} shows: a database is corrupt",
         "keep all files, and run this command with the --endpoints of all members"),
 ];
 
 #[rustfmt::skip]
 const WARNINGS: [Row; 2] = [
-    (Sign::LowSpace, "disk-full", "the disk of {} is full", "delete other files on that disk, none in member/"),
+    (LogEvent::LowSpace, "disk-full", "the disk of {} is full", "delete other files on that disk, none in member/"),
     NO_DESCRIPTORS,
 ];
 
-/// These are mostly symptoms, and count only if nothing else was found. Each has the number of lines that it needs.
+/// Events that are usually symptoms, so they count only if nothing else was found. Each comes with its minimum number of lines.
 #[rustfmt::skip]
 const SYMPTOMS: [(Row, u64); 7] = [
     (INCOMPATIBLE, 1),
-    ((Sign::ForeignRequest, "cluster-id-mismatch", "{} receives requests from a member of another cluster",
+    ((LogEvent::ForeignRequest, "cluster-id-mismatch", "{} receives requests from a member of another cluster",
         "keep all files, and run this command with the logs of the other members"), 1),
-    ((Sign::RemovedPeer, "member-removed", "a member that was removed still connects to {}",
+    ((LogEvent::RemovedPeer, "member-removed", "a member that was removed still connects to {}",
         "stop the removed member, and run this command with its log"), 3),
-    ((Sign::Unresolved, "name-not-resolved", "{} cannot resolve the host name of a peer in DNS",
+    ((LogEvent::Unresolved, "name-not-resolved", "{} cannot resolve the host name of a peer in DNS",
         "start that peer, or correct its DNS record"), 1),
-    ((Sign::Campaign, NO_QUORUM, "{} gets no votes from a majority, and has no leader",
+    ((LogEvent::Campaign, NO_QUORUM, "{} gets no votes from a majority, and has no leader",
         "keep all files; start the other members, or open their peer ports"), 3),
-    ((Sign::Waits, NO_QUORUM, "{} cannot complete its start, because no majority confirms it",
+    ((LogEvent::Waits, NO_QUORUM, "{} cannot complete its start, because no majority confirms it",
         "keep all files; start the other members, or open their peer ports"), 2),
-    ((Sign::QueueFull, "peer-delay", "{} drops messages to a peer: the network or that peer does not keep up",
+    ((LogEvent::QueueFull, "peer-delay", "{} drops messages to a peer: the network or that peer does not keep up",
         "run this command with --endpoints while that happens"), 3),
 ];
 
-/// Adds the causes that can stand beside others.
+/// Adds the causes that can be reported together with other causes.
 pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
     let first = alarms(case).chain(WARNINGS.iter().filter_map(|row| messages::cause(case, row)));
     for cause in first {
@@ -63,20 +63,21 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
         }
     }
     handshakes::add(case, causes);
-    // A peer that is out of reach can be a symptom of the others.
+    // List unreachable peers last, because they may be a symptom of the other causes.
     causes.sort_by_key(|it| it.id == peers::UNREACHABLE);
 }
 
-/// The alarms in the log or the database. If the cluster responds, its status has the current ones.
+/// Returns causes for alarms in the log or the database. Skipped if the cluster responds, because its status has
+/// the current alarms.
 fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
     let rows = ALARMS.iter().zip(ALARM_TYPES);
-    let rows = rows.filter(|_| case.members.is_empty() && !case.has(Sign::Inconsistent));
-    rows.filter_map(|(&(sign, id, summary, remedy), kind)| {
+    let rows = rows.filter(|_| case.members.is_empty() && !case.has(LogEvent::Inconsistent));
+    rows.filter_map(|(&(event, id, summary, remedy), kind)| {
         let files = case.files.filter(|it| it.alarms.contains(&kind));
         let stored = files.map(|it| format!("{} has the alarm", it.data_dir.display()));
         let summary = summary.replace("{}", case.who());
-        let cause = case.cause(id, summary, [case.line(sign), stored])?;
-        Some(cause.now(messages::remedy(sign, remedy)))
+        let cause = case.cause(id, summary, [case.line(event), stored])?;
+        Some(cause.now(messages::remedy(event, remedy)))
     })
 }
 
@@ -85,13 +86,14 @@ pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
     let log = case.log?;
     let symptom = || {
         let mut rows = SYMPTOMS.iter().filter(|(row, count)| {
-            case.members.is_empty() && case.sign(row.0).is_some_and(|it| it.count >= *count)
+            case.members.is_empty() && case.event(row.0).is_some_and(|it| it.count >= *count)
         });
         rows.find_map(|(row, _)| messages::cause(case, row))
     };
-    // Requests also wait for load, and for a peer that is out of reach. Heartbeats do not wait for peers.
+    // Load or an unreachable peer can also explain slow requests. A peer cannot explain late heartbeats, which
+    // do not wait for peers.
     let explains_delays = |it: &Cause| match it.id {
-        peers::UNREACHABLE => !log.has(Sign::LateHeartbeat),
+        peers::UNREACHABLE => !log.has(LogEvent::LateHeartbeat),
         "clock-drift" | "disk-slow" | "tls-mismatch" => false,
         id => !id.contains("-cert-"),
     };
@@ -129,7 +131,7 @@ fn delays(case: &Case<'_>, delays: &Tally) -> Option<String> {
 }
 
 fn defragmentation(case: &Case<'_>) -> Option<Cause> {
-    let evidence = delays(case, case.sign(Sign::Blocked)?)? + ", during a defragmentation";
+    let evidence = delays(case, case.event(LogEvent::Blocked)?)? + ", during a defragmentation";
     let summary = format!(
         "{} has served no requests while it defragmented its database",
         case.who()
@@ -142,7 +144,7 @@ fn defragmentation(case: &Case<'_>) -> Option<Cause> {
 
 fn slow_disk(case: &Case<'_>) -> Option<Cause> {
     let evidence = [
-        delays(case, case.sign(Sign::Delay)?)?,
+        delays(case, case.event(LogEvent::Delay)?)?,
         "the log does not show which; a slow leader also leaves these lines".to_owned(),
     ];
     let summary = format!(
@@ -162,8 +164,8 @@ fn slow_disk(case: &Case<'_>) -> Option<Cause> {
 fn restart_loop(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     let (count, signals) = (log.restarts.tally.count, log.restarts.signals);
-    // The last run can be one more.
-    if count + u64::from(log.has(Sign::Stop) && !case.works()) < MIN_RESTARTS {
+    // Count the last run too, if it was stopped.
+    if count + u64::from(log.has(LogEvent::Stop) && !case.works()) < MIN_RESTARTS {
         return None;
     }
     let no_memory = log.restarts.no_memory.as_ref();
@@ -185,11 +187,14 @@ fn restart_loop(case: &Case<'_>) -> Option<Cause> {
     Some(cause.now(Step::advice(remedy)))
 }
 
-/// The log of a pod has a single run, so it shows only one turn of a loop.
+/// Detects a single run that a signal stopped early. A pod's log covers only one run, so it cannot show a whole restart loop.
 fn stopped(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
-    let start = case.sign(Sign::Ready).or(case.sign(Sign::Start))?.time?;
-    let is_short = case.sign(Sign::Stop)?.time? - start <= SHORT_RUN;
+    let start = case
+        .event(LogEvent::Ready)
+        .or(case.event(LogEvent::Start))?
+        .time?;
+    let is_short = case.event(LogEvent::Stop)?.time? - start <= SHORT_RUN;
     if case.listed.is_some() || !is_short || !(log.is_of_pod || log.is_excerpt()) {
         return None;
     }
@@ -197,7 +202,7 @@ fn stopped(case: &Case<'_>) -> Option<Cause> {
         "{} was stopped by a signal soon after its start, and not by an error of its own",
         case.who()
     );
-    let cause = case.cause("stopped-by-signal", summary, [case.line(Sign::Stop)])?;
+    let cause = case.cause("stopped-by-signal", summary, [case.line(LogEvent::Stop)])?;
     Some(cause.now(Step::advice(find_sender(case))))
 }
 

@@ -1,18 +1,18 @@
-//! A member that is still starting. A restart would begin that work again.
+//! Detects a member that is still starting. A restart would only begin that work again.
 
 use super::case::Case;
 use crate::causes::{Cause, Step};
-use crate::logs::Sign;
+use crate::logs::LogEvent;
 use crate::member_files::State;
 
 pub(super) fn opens_database(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     // etcd logs its ID only once the database is open.
-    let is_over = log.id.is_some() || log.has_failed() || case.has(Sign::Stop);
-    if is_over || case.has(Sign::Ready) || case.state().is_some_and(|it| *it != State::InUse) {
+    let is_over = log.id.is_some() || log.has_failed() || case.has(LogEvent::Stop);
+    if is_over || case.has(LogEvent::Ready) || case.state().is_some_and(|it| *it != State::InUse) {
         return None;
     }
-    let (who, line) = (case.who(), case.line(Sign::OpensDatabase)?);
+    let (who, line) = (case.who(), case.line(LogEvent::OpensDatabase)?);
     let lock = case
         .files
         .map(|it| format!("a process has locked {}", it.database().display()));

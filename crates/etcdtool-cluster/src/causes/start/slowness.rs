@@ -1,4 +1,4 @@
-//! The causes of slowness that a log shows, and its evidence for those that the cluster shows.
+//! Causes of slowness in a log, and log evidence for the causes found in the running cluster.
 
 use std::time::Duration;
 
@@ -8,12 +8,12 @@ use etcdtool_client::base::{counted, rounded};
 use super::case::Case;
 use super::notes::shown_time;
 use crate::causes::{Cause, Step, THROTTLE};
-use crate::logs::{Sign, Tally};
+use crate::logs::{LogEvent, Tally};
 use crate::quorum::majority;
 
-/// Fewer large reads are a backup or a listing by hand.
+/// The minimum number of large reads for a cause. Fewer are usually a backup or a manual listing.
 const MIN_LARGE_READS: u64 = 3;
-/// A single probe that is answered late looks like a drift of up to this number of seconds. Such a probe is logged twice.
+/// The largest clock drift, in seconds, that a single delayed probe can fake. etcd logs that probe twice.
 const MAX_PROBE_DELAY: f64 = 5.0;
 
 /// The methods of the requests behind each kind of load.
@@ -24,7 +24,7 @@ const METHODS: [(&str, &[&str]); 4] = [
     ("large-ranges", &["Range"]),
 ];
 
-/// Adds new causes after the known ones, and evidence to these.
+/// Appends new causes, and adds evidence to the causes that are already known.
 pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
     let found = [large_reads(case), stalled_disk(case)];
     for new in found.into_iter().flatten().chain(clock_drift(case)) {
@@ -83,7 +83,7 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
 }
 
 fn stalled_disk(case: &Case<'_>) -> Option<Cause> {
-    let syncs = case.sign(Sign::SlowSync)?;
+    let syncs = case.event(LogEvent::SlowSync)?;
     let evidence = format!(
         "{}: {} of the write-ahead log took up to {}{}",
         case.log?.source,
@@ -105,14 +105,15 @@ fn stalled_disk(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-/// The member that is ahead logs the drift. If it does so for several peers and no other, its own clock differs from the majority.
+/// Detects clock drift. The member that is ahead logs it, so blame that member if it is ahead of a majority of
+/// several peers, and otherwise the peer.
 fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let Some(log) = case.log else {
         return Vec::new();
     };
     let drifts = log
         .others()
-        .filter_map(|(id, peer)| Some((id, peer.signs.get(&Sign::PeerClock)?)));
+        .filter_map(|(id, peer)| Some((id, peer.events.get(&LogEvent::PeerClock)?)));
     let is_drift = |it: &Tally| it.count > 2 || it.largest > MAX_PROBE_DELAY || log.is_excerpt();
     let drifts = Vec::from_iter(drifts.filter(|(_, it)| is_drift(it)));
     let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
@@ -143,14 +144,14 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
 }
 
 fn late_heartbeats(case: &Case<'_>) -> Option<String> {
-    let late = case.sign(Sign::LateHeartbeat)?;
+    let late = case.event(LogEvent::LateHeartbeat)?;
     let count = counted(late.count, "late heartbeat", "late heartbeats");
     Some(format!("{}: {count}{}", case.log?.source, until(late)))
 }
 
 fn busiest_client(case: &Case<'_>, cause: &str) -> Option<String> {
     let (log, (_, methods)) = (case.log?, METHODS.iter().find(|(id, _)| *id == cause)?);
-    // The evidence of large reads has their client already.
+    // The evidence for large reads already names the client.
     if cause == "large-ranges" && large_reads(case).is_some() {
         return None;
     }

@@ -7,7 +7,7 @@ use crate::causes::{Cause, MEMBER_DOWN, Step};
 use crate::logs::{LogOutput, Tally};
 
 pub(super) const ID: &str = "snapshot-transfer-fails";
-/// A transfer also fails once or twice if a member restarts.
+/// The minimum number of failed transfers for a cause. One or two also fail when a member restarts.
 const MIN_FAILURES: u64 = 3;
 
 /// Adds the causes from the log of a sender or of a receiver, unless another cause explains the receiver's state.

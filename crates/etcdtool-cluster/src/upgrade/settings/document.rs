@@ -5,11 +5,11 @@ use serde_json::{Map, Value};
 
 use super::{EtcdSettings, Form};
 
-/// A ConfigMap can have a config file as text. Deeper texts are read as words.
+/// The maximum depth of embedded documents, such as a config file in a ConfigMap. Deeper text is read as plain words.
 const MAX_DEPTH: usize = 3;
 /// The keys whose names and values become flags: those of kubeadm, Talos and k0s, and that of RKE.
 const EXTRA_FLAGS: [&str; 2] = ["extraArgs", "extra_args"];
-/// The keys of k3s and RKE2.
+/// The keys with which k3s and RKE2 pass arguments to etcd.
 const PASSED: [&str; 2] = ["etcd-arg", "etcd-arg+"];
 
 /// Whether a text with this first line is YAML or JSON. The keys of all these formats begin in lower case.
@@ -25,14 +25,14 @@ pub(super) fn begins_with(line: &str) -> bool {
         || key.is_some_and(|key| key.starts_with(char::is_lowercase) && !key.contains('='))
 }
 
-/// Where a value stands.
+/// The position of a value within a document.
 #[derive(Clone, Copy)]
-struct Place {
+struct Position {
     /// The number of documents around this one.
     depth: usize,
-    /// Whether it is the whole document, in which etcd reads its keys.
+    /// Whether the value is at the top level, where etcd reads its config keys.
     is_top: bool,
-    /// Whether it is below the key `etcd`. The other components have `extraArgs`, too.
+    /// Whether the value is nested under the key `etcd`. This matters because other components also have `extraArgs`.
     is_of_etcd: bool,
 }
 
@@ -41,37 +41,37 @@ impl EtcdSettings {
         if depth > MAX_DEPTH {
             return Err("it is nested too deeply".to_owned());
         }
-        let place = Place {
+        let position = Position {
             depth,
             is_top: true,
             is_of_etcd: false,
         };
         for document in yaml::documents(text, usize::MAX)? {
-            self.add_value(&document, place);
+            self.add_value(&document, position);
         }
         Ok(())
     }
 
-    fn add_value(&mut self, value: &Value, place: Place) {
-        let below = Place {
+    fn add_value(&mut self, value: &Value, position: Position) {
+        let below = Position {
             is_top: false,
-            ..place
+            ..position
         };
         match value {
-            Value::Object(map) => self.add_map(map, place),
+            Value::Object(map) => self.add_map(map, position),
             Value::Array(list) => {
-                // The value of a flag can be the next item.
+                // Scan the items together, because a flag's value can be the next item.
                 let (lines, others): (Vec<_>, Vec<_>) = list.iter().partition(|it| is_line(it));
                 self.add_script(&Vec::from_iter(lines.into_iter().map(text_of)).join("\n"));
                 others.into_iter().for_each(|it| self.add_value(it, below));
             }
-            // Any text can stand here, so that one without a known format is no problem.
-            Value::String(text) if !is_line(value) => drop(self.add_text(text, place.depth + 1)),
+            // Ignore an unknown format, because a string can hold any text.
+            Value::String(text) if !is_line(value) => drop(self.add_text(text, position.depth + 1)),
             _ => self.add_script(&text_of(value)),
         }
     }
 
-    fn add_map(&mut self, map: &Map<String, Value>, place: Place) {
+    fn add_map(&mut self, map: &Map<String, Value>, position: Position) {
         if let Some((name, value)) = named_value(map) {
             self.add_variable(name, &value);
             if map.contains_key("value") {
@@ -83,7 +83,9 @@ impl EtcdSettings {
                 for item in items(value).iter().map(text_of) {
                     item.split([',', ' ']).for_each(|it| self.add_passed(it));
                 }
-            } else if EXTRA_FLAGS.contains(&key.as_str()) && (place.is_top || place.is_of_etcd) {
+            } else if EXTRA_FLAGS.contains(&key.as_str())
+                && (position.is_top || position.is_of_etcd)
+            {
                 self.add_extra_flags(value);
             } else {
                 if let Some(name) = value.get("name").filter(|_| key == "configMapRef") {
@@ -94,11 +96,11 @@ impl EtcdSettings {
                         .iter()
                         .for_each(|it| self.include(&text_of(it)));
                 }
-                self.add_key(key, &text_of(value), place.is_top);
-                let below = Place {
+                self.add_key(key, &text_of(value), position.is_top);
+                let below = Position {
                     is_top: false,
-                    is_of_etcd: place.is_of_etcd || key == "etcd",
-                    ..place
+                    is_of_etcd: position.is_of_etcd || key == "etcd",
+                    ..position
                 };
                 self.add_value(value, below);
             }

@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 static FLAGS: LazyLock<BTreeSet<&str>> =
     LazyLock::new(|| include_str!("flags.txt").split_whitespace().collect());
 
-/// How a setting is written. etcd prefers the first one of these.
+/// How a setting is written, in etcd's order of precedence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Form {
     ConfigKey,
@@ -22,14 +22,14 @@ pub(super) enum Form {
     Passed,
 }
 
-/// Its value can be a secret, so it lacks `Debug`.
+/// One setting. It does not implement `Debug`, because its value may be a secret.
 #[derive(Clone)]
 pub(super) struct Setting {
     /// As written, without its value.
     pub written: String,
     /// The name of the flag.
     pub name: String,
-    /// The next word if the setting has no value.
+    /// The setting's value, or the following word if it has none.
     pub value: String,
     pub form: Form,
 }
@@ -40,7 +40,7 @@ pub struct EtcdSettings {
     /// The file or the process, for messages.
     pub source: String,
     pub(super) all: Vec<Setting>,
-    /// Why the source was not understood, so that it can have further settings.
+    /// Why the source could not be parsed, in which case it may hold more settings.
     pub(super) problem: Option<String>,
     /// Whether it has placeholders, which can stand for flags.
     pub is_template: bool,
@@ -57,7 +57,7 @@ impl EtcdSettings {
         settings
     }
 
-    /// `arguments` lacks the name of the program.
+    /// Reads a process's settings. `arguments` must not include the program name.
     pub(super) fn of_process(arguments: &[&str], environment: &[&str]) -> Self {
         let mut settings = Self::default();
         let next = arguments.iter().skip(1).chain([&""]);
@@ -78,7 +78,7 @@ impl EtcdSettings {
         }
     }
 
-    /// Whether it was understood, and has no setting of etcd.
+    /// Whether the source was parsed and contains no etcd setting.
     pub fn is_empty(&self) -> bool {
         self.problem.is_none() && !self.has_known_setting()
     }
@@ -105,12 +105,12 @@ impl EtcdSettings {
         if text.contains('\0') {
             return Err("it is not text".to_owned());
         }
-        // The head of a template does not show its format.
+        // Skip template directives, because they do not reveal the format.
         let mut lines =
             script::code(text).filter(|it| !it.starts_with("{{") && !it.starts_with("{%"));
         let first = lines.find(|line| !line.is_empty()).unwrap_or_default();
         if document::begins_with(first) && !text.starts_with("#!") {
-            // The words of a template still show most settings.
+            // If parsing fails, as for a template, scan the words instead, which still finds most settings.
             let read = self.add_documents(text, depth);
             return read.inspect_err(|_| self.add_script(text));
         }
@@ -134,7 +134,7 @@ impl EtcdSettings {
         });
     }
 
-    /// Does nothing for a word without a dash.
+    /// Adds a flag. Ignores a word that does not start with a dash.
     fn add_flag(&mut self, written: &str, value: &str) {
         if let Some(name) = written.strip_prefix('-') {
             let name = name.strip_prefix('-').unwrap_or(name);
@@ -142,7 +142,7 @@ impl EtcdSettings {
         }
     }
 
-    /// Does nothing for a variable without etcd's prefix.
+    /// Adds an environment variable. Ignores one without the `ETCD_` prefix.
     fn add_variable(&mut self, written: &str, value: &str) {
         if let Some(name) = written.strip_prefix("ETCD_") {
             let name = name.to_ascii_lowercase().replace('_', "-");
@@ -160,7 +160,7 @@ impl EtcdSettings {
         }
     }
 
-    /// Adds a name in an unknown place if it can only be that of a flag, unlike `name` or `proxy`.
+    /// Adds a name from an unknown context, but only if it can be nothing but an etcd flag, unlike `name` or `proxy`.
     fn add_if_distinct(&mut self, name: &str, value: &str) {
         if name.contains('-') && is_known(name) {
             self.add(name, name, value, Form::Passed);

@@ -5,7 +5,7 @@ use super::EtcdSettings;
 /// The first words that show a shell script or a Dockerfile.
 const COMMANDS: [&str; 7] = [".", "source", "set", "export", "exec", "if", "FROM"];
 
-/// Whether a line of the text has one of these formats.
+/// Whether any line looks like part of a shell script, a systemd unit or an environment file.
 pub(super) fn is_script(text: &str) -> bool {
     let is_name = |name: &str| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     if text.trim_start().starts_with('<') {
@@ -13,7 +13,7 @@ pub(super) fn is_script(text: &str) -> bool {
     }
     let mut first_words = text.lines().filter_map(|it| it.split_whitespace().next());
     first_words.any(|word| {
-        // The last line of a text in base64 ends with equals signs.
+        // Do not mistake base64 padding for an assignment.
         let is_base64 = word.ends_with('=') && !word.contains('_');
         word.split_once('=')
             .is_some_and(|(name, _)| is_name(name) && !is_base64)
@@ -24,7 +24,7 @@ pub(super) fn is_script(text: &str) -> bool {
     })
 }
 
-/// The lines without comments. One begins with `#` outside of quotes and words, or in a unit with `;`.
+/// Returns the lines without comments. A comment starts with `#` outside quotes and words, or with `;` in a systemd unit.
 pub(super) fn code(text: &str) -> impl Iterator<Item = &str> {
     let is_comment = |line: &str| line.starts_with(['#', ';']) && !line.starts_with(";;");
     let lines = text
@@ -34,9 +34,9 @@ pub(super) fn code(text: &str) -> impl Iterator<Item = &str> {
     let mut quote = None;
     lines.map(move |line| {
         let mut before = ' ';
-        for (place, character) in line.char_indices() {
+        for (offset, character) in line.char_indices() {
             match character {
-                '#' if quote.is_none() && before.is_whitespace() => return line.split_at(place).0,
+                '#' if quote.is_none() && before.is_whitespace() => return line.split_at(offset).0,
                 '"' | '\'' if before == '\\' => {}
                 '"' | '\'' if quote.is_none() => quote = Some(character),
                 _ if quote == Some(character) => quote = None,
@@ -48,22 +48,22 @@ pub(super) fn code(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// The words, also those within quotes: a variable such as `DAEMON_ARGS` is split where it is used.
+/// Splits the text into words, even inside quotes, because a variable such as `DAEMON_ARGS` is split where it is used.
 fn words(text: &str) -> Vec<String> {
     let text = Vec::from_iter(code(text)).join("\n");
-    // A key in JSON, and the values in `${NAME:-VALUE}` and `${NAME:+VALUE}`.
+    // Normalize JSON keys, and expose the values in `${NAME:-VALUE}` and `${NAME:+VALUE}`.
     let text = text.replace("\":", ": ").replace("${", "$");
     let text = text.replace(":-", "=").replace(":+", "=");
     let text = text.replace(['"', '\'', '“', '”'], "");
     let words = text.split(|c: char| c.is_whitespace() || ",;&|<>`\\[](){}".contains(c));
-    // A single hyphen begins an item of a list.
+    // Drop a lone hyphen, because it only starts a list item.
     let words = words.filter(|word| !matches!(*word, "" | "-"));
     words.map(str::to_owned).collect()
 }
 
 impl EtcdSettings {
     pub(super) fn add_script(&mut self, text: &str) {
-        // A script can write the config file of etcd, or that of kubeadm.
+        // A script may write a config file. Treat its keys as etcd's, unless `extraArgs` shows that the file is kubeadm's.
         let is_config = !text.contains("extraArgs");
         let words = words(text);
         let next = words.iter().skip(1).map(String::as_str).chain([""]);

@@ -61,7 +61,7 @@ impl FromStr for MinFree {
     type Err = &'static str;
 
     fn from_str(text: &str) -> std::result::Result<Self, Self::Err> {
-        const EXPECTED: &str = "expected a part such as 20%, or a size such as 500MB or 1GiB";
+        const EXPECTED: &str = "expected a percentage such as 20%, or a size such as 500MB or 1GiB";
         let is_unit = |c: char| !c.is_ascii_digit() && c != '.';
         let (number, unit) = text.split_at(text.find(is_unit).unwrap_or(text.len()));
         let number: f64 = number.parse().map_err(|_| EXPECTED)?;

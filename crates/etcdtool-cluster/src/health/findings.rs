@@ -32,10 +32,10 @@ pub const LOG_IN: &str = "log in with --user, best as a user with the role root"
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Level {
-    /// As it should be.
+    /// No problem was found.
     #[default]
     Ok,
-    /// Within the limits of the verdict, but slower than it should be, or with a rare fault.
+    /// Does not affect the verdict, but is slower than it should be, or has a rare fault.
     Note,
     /// Not measured.
     Unknown,

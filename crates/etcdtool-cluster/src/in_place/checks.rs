@@ -27,8 +27,8 @@ fn members_below(directory: &Path) -> Option<String> {
 /// Returns an error if `directory` has no `member`, but one of its subdirectories is a data directory.
 pub fn member_below(directory: &Path) -> Option<Error> {
     let found = members_below(directory).filter(|_| !exists(&directory.join("member")))?;
-    Some(Error::usage(format!("{} is no data directory of etcd", directory.display())).hint(format!(
-        "the data of a member is in {found}: name the directory that etcd has as --data-dir or ETCD_DATA_DIR"
+    Some(Error::usage(format!("{} is not an etcd data directory", directory.display())).hint(format!(
+        "a member's data is in {found}: name the directory that etcd uses as --data-dir or ETCD_DATA_DIR"
     )))
 }
 
@@ -50,7 +50,7 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
     if !exists(&member) && entries.any(is_foreign) {
         let error = Error::usage(format!("{data} has other files, and no data of etcd"));
         return Err(error.hint(
-            "name the directory that etcd has as --data-dir or ETCD_DATA_DIR; if it is this one, create an empty directory `member` in it",
+            "name the directory that etcd uses as --data-dir or ETCD_DATA_DIR; if this is the right one, create an empty directory `member` in it",
         ));
     }
     if let Some(link) = [member, layout.snap_dir()]

@@ -154,7 +154,9 @@ impl InPlace {
             paths.push(directory);
         }
         let owned = paths.iter().try_for_each(|path| set_owner(path, &owner));
-        owned.map_err(|error| fail(error).hint("run the command as root, or as the user of etcd"))
+        owned.map_err(|error| {
+            fail(error).hint("run the command as root, or as the user that runs etcd")
+        })
     }
 
     /// Puts the staged data in the place of the old data. The caller must have closed the old database.
@@ -206,7 +208,7 @@ fn old_members(layout: &Layout) -> Result<(Option<Member>, Vec<Member>)> {
     if is_foreign && id.is_some() && !wal_dir.starts_with(data_dir) {
         let (data, wal) = (data_dir.display(), wal_dir.display());
         let message = format!("the write-ahead log in {wal} does not belong to {data}");
-        return Err(Error::usage(message).hint("give --data-dir and --wal-dir as etcd has them"));
+        return Err(Error::usage(message).hint("use the same --data-dir and --wal-dir as etcd"));
     }
     let members = read_members(backend.as_ref(), data_dir, wal_dir);
     Ok((members.iter().find(|it| is_own(it)).cloned(), members))
@@ -287,5 +289,5 @@ fn blocked(data_dir: &Path, error: &io::Error) -> Error {
         data_dir.display()
     );
     let error = Error::failed(message).local_cause(system_reason(error));
-    error.hint("nothing is lost: remove the cause, and run the same command again")
+    error.hint("nothing is lost: fix the cause, and run the same command again")
 }

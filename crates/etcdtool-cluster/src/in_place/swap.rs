@@ -110,14 +110,14 @@ pub(super) fn interrupted(data_dir: &Path) -> io::Result<Option<Plan>> {
     if std::os::unix::fs::MetadataExt::uid(&journal.metadata()?)
         != rustix::process::geteuid().as_raw()
     {
-        let message = "another user has begun to replace the data, and must repeat the command";
+        let message = "another user started replacing the data, and must run the command again";
         return Err(io::Error::other(message));
     }
     let plan: Plan = serde_json::from_reader(io::BufReader::new(journal))?;
     if plan.layout.data_dir != data_dir {
         let path = plan.layout.data_dir.display();
         return Err(io::Error::other(format!(
-            "a replacement was interrupted when the directory was {path}: repeat the command with it at that path"
+            "a replacement was interrupted when the directory was {path}: make the directory available at that path, and run the command again"
         )));
     }
     if !exists(&plan.layout.wal_dir) {

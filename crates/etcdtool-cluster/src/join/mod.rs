@@ -202,7 +202,7 @@ impl Facts<'_> {
             set_aside = set_aside.words("--wal-dir").bytes(path(wal_dir));
         }
         error.add_hint(message!(
-            "if this is that machine, the directory has the data of another cluster: check that nobody needs its keys, and move it aside with `{}`",
+            "if this is that machine, the directory has the data of another cluster: check that its keys are not needed, and move it aside with `{}`",
             set_aside.words("--force")
         ))
     }

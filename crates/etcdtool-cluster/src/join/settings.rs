@@ -340,7 +340,7 @@ impl Settings {
         if let Some(Occurrence { value: file, .. }) = files.find(|occurrence| !occurrence.is_off())
         {
             return refuse(
-                format!("etcd ignores all other settings beside {file}"),
+                format!("etcd reads only {file}, and ignores all other settings"),
                 "name that file in --settings",
             );
         }
@@ -352,7 +352,7 @@ impl Settings {
             && BTreeSet::from_iter(peers.map(|occurrence| occurrence.value)).len() > 1
         {
             return refuse(
-                "the file has the settings of several members".to_owned(),
+                "the file contains settings for several members".to_owned(),
                 "leave out --settings and the start: the command then prints the settings",
             );
         }

@@ -187,7 +187,7 @@ fn settings_that_may_not_be_those_of_the_member_are_refused() {
         ("LANG=C", "neither the name"),
         (
             "ETCD_NAME=m3\nDAEMON_ARGS='--config-file /etc/etcd.yml'",
-            "beside /etc/etcd.yml",
+            "reads only /etc/etcd.yml",
         ),
         ("ETCD_INITIAL_CLUSTER=m2=http://c:2380", "are for m2"),
         (

@@ -20,11 +20,11 @@ const METADATA: usize = 100;
 /// Distribution of the requests over the keys
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Distribution {
-    /// One key after the other
+    /// Each key in turn
     Sequential,
     /// Each key equally often
     Uniform,
-    /// A few keys get most requests: the n-th about 1/n of what the first gets
+    /// A few keys get most requests: key N gets about 1/N as many as key 1
     Zipf,
 }
 
@@ -116,7 +116,7 @@ impl Keys {
     pub async fn check_unused(&self, connector: &Connector) -> Result<()> {
         if self.prefix.is_empty() {
             return Err(Error::usage(
-                "--prefix is empty, which stands for every key in the store",
+                "--prefix is empty, so it would match every key in the store",
             ));
         }
         if self.are_unused(connector).await? {

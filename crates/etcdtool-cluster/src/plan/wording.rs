@@ -145,7 +145,7 @@ impl Plan {
             (_, Some(Refusal::OtherLearner)) => {
                 "first promote the other learner, or remove it; --force does it anyway, for a cluster with a higher --max-learners"
             }
-            (_, Some(Refusal::LastVoter)) => "to end the cluster, stop its members",
+            (_, Some(Refusal::LastVoter)) => "to shut down the cluster, stop its members",
             _ => "start the members that are down first; --force does it anyway",
         };
         advice.into()

@@ -63,7 +63,7 @@ impl Folder {
         if !is_known && files.any(|entry| entry.file_name() != RECORD) {
             let message = format!("{} has other files in it", root.display());
             return Err(Error::usage(message)
-                .hint("use an empty or new directory, or the one of an earlier playground")
+                .hint("use a new or empty directory, or an earlier playground's directory")
                 .into());
         }
         let mut file = private().read(true).truncate(false).open(&path)?;
@@ -73,7 +73,7 @@ impl Folder {
             Err(TryLockError::WouldBlock) => {
                 let message = format!("another playground is using {}", root.display());
                 return Err(Error::failed(message)
-                    .hint("end it first, or use another --data-dir")
+                    .hint("stop it first, or use another --data-dir")
                     .into());
             }
         }
@@ -90,7 +90,7 @@ impl Folder {
                 .with_context(|| format!("{} is unreadable", path.display()))?;
             record.check(spec)?;
             ports::check_free(&record.ports).map_err(|error| {
-                error.hint("end what is using it: a kept cluster can't change its ports")
+                error.hint("stop the process that uses the port: an existing cluster can't change its ports")
             })?;
             return Ok((folder, record.ports));
         }
@@ -162,7 +162,7 @@ impl Record {
         let size = self.ports.len();
         let message = "the directory holds a cluster that was created with other options";
         Err(Error::usage(message).hint(format!(
-            "continue it with --size {size}{tls}{auth} --base-port {base}, or use another --data-dir"
+            "restart it with --size {size}{tls}{auth} --base-port {base}, or use another --data-dir"
         )))
     }
 }

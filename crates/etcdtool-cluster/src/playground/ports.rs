@@ -35,7 +35,8 @@ pub(super) fn choose(spec: &Spec) -> Result<Vec<Ports>> {
             return Ok(ports);
         }
     }
-    Err(Error::failed("found no free ports on 127.0.0.1").hint("name the first with --base-port"))
+    Err(Error::failed("found no free ports on 127.0.0.1")
+        .hint("choose the first port with --base-port"))
 }
 
 /// Two consecutive ports per member.

@@ -17,7 +17,7 @@ pub struct Spec {
     /// Number of members, 1 to 9
     #[arg(long, value_name = "N", default_value_t = 1)]
     pub size: usize,
-    /// Path of the etcd program [default: the one in PATH]
+    /// Path to the etcd binary [default: etcd in PATH]
     #[arg(
         long,
         value_name = "PATH",
@@ -31,7 +31,7 @@ pub struct Spec {
     /// Use mutual TLS, with generated certificates
     #[arg(long)]
     pub tls: bool,
-    /// Turn authentication on, with a user root and a generated password
+    /// Enable authentication, with a generated password for root
     #[arg(long)]
     pub auth: bool,
     /// First port; each member uses two [default: free ports]

@@ -58,11 +58,11 @@ impl SurvivorFiles {
         if wal_dir.is_some() && !applied.ids.is_empty() && !applied.ids.contains(&log.member) {
             let (wal, data) = (wal.display(), data_dir.display());
             let message = format!("the write-ahead log in {wal} does not belong to {data}");
-            return Err(Error::usage(message).hint("give --wal-dir as etcd has it"));
+            return Err(Error::usage(message).hint("use the same --wal-dir as etcd"));
         }
         let (last_index, damage) = usable_end(&log, &applied);
         if damage.is_some() && has_received_database(data_dir, applied.index) {
-            let message = "the member was stopped while it received the database of the leader";
+            let message = "the member was stopped while it was receiving the leader's database";
             return Err(Error::new(Kind::ConditionNotMet, message)
                 .hint("start etcd on it for a minute, stop it, and repeat this command"));
         }
@@ -158,15 +158,15 @@ fn read_database(
     if InPlace::is_interrupted(data_dir) {
         let message = format!("a replacement of the data in {shown} was interrupted");
         return Err(Error::new(Kind::ConditionNotMet, message)
-            .hint("repeat the command that had --in-place"));
+            .hint("run the interrupted --in-place command again"));
     }
     if path
         .metadata()
         .is_err_and(|it| it.kind() == ErrorKind::NotFound)
     {
-        let error = Error::usage(format!("{shown} has no database of etcd"));
+        let error = Error::usage(format!("{shown} has no etcd database"));
         let error = error.hint(
-            "name the directory that etcd has as --data-dir, on a machine whose disk has survived",
+            "name the directory that etcd uses as --data-dir, on a machine whose disk has survived",
         );
         return Err(member_below(data_dir).unwrap_or(error));
     }

@@ -14,13 +14,13 @@ use crate::new_members::{client_urls, start_command};
 /// One command.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct Step {
-    /// Name of the member on whose machine it runs.
+    /// Name of the member on whose machine the command runs.
     pub member: String,
-    /// What it does.
+    /// What the command does.
     pub purpose: &'static str,
-    /// Whether it starts etcd, which keeps running.
+    /// Whether the command starts etcd, which then keeps running.
     pub starts_etcd: bool,
-    /// A line for a Unix shell.
+    /// The command line, for a Unix shell.
     pub command: String,
 }
 

@@ -31,13 +31,13 @@ pub struct Survivor {
     pub last_index: u64,
     /// Index of the last entry that is known to be committed.
     pub commit_index: u64,
-    /// Index of the last entry that the database has.
+    /// Index of the last entry that the database has applied.
     pub applied_index: u64,
     /// Revision of the database, without the writes that are only in the write-ahead log.
     pub revision: i64,
     /// Number of keys in the database.
     pub keys: u64,
-    /// Two hex digits of a hash for each of up to 1,000 entries, the last of which is `commit_index`.
+    /// Checksums of up to 1,000 entries ending at `commit_index`, two hex digits each.
     pub checksums: String,
     /// The term of the entry `commit_index`, and the first entry of each later term.
     pub terms: Vec<TermStart>,
@@ -48,7 +48,7 @@ pub struct Survivor {
     pub alarms: Vec<KnownAlarm>,
     /// Number of writes that are only in the write-ahead log.
     pub logged_writes: u64,
-    /// Number of those that are not known to be committed.
+    /// Number of logged writes that are not known to be committed.
     pub uncommitted_writes: u64,
     /// The first 1,000 of the writes that are not known to be committed.
     pub uncommitted: Vec<LoggedRequest>,
@@ -57,7 +57,7 @@ pub struct Survivor {
 /// An alarm in the files of a survivor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct KnownAlarm {
-    /// ID of the member that it is for, in hex.
+    /// ID of the member that the alarm is about, in hex.
     pub member_id: String,
     /// `NOSPACE` or `CORRUPT`.
     pub alarm: String,
@@ -135,7 +135,7 @@ impl Survivor {
             }
             (Some(until), _) if (applied..=last).contains(&until) => Ok(until),
             (Some(_), _) => Err(Error::usage(format!(
-                "--until-index must be from {applied}, which the database has, to {last}, the last entry"
+                "--until-index must be between {applied} (the last applied entry) and {last} (the last entry)"
             ))),
         }
     }
@@ -187,5 +187,5 @@ pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
         )
     };
     let best = survivors.iter().rev().max_by_key(rank);
-    best.ok_or_else(|| Error::usage("the reports name no member"))
+    best.ok_or_else(|| Error::usage("the reports do not list any member"))
 }

@@ -27,7 +27,7 @@ pub(crate) fn distant(endpoint: &str, round_trip: Duration) -> String {
 
 /// Forwards data with a delay until one side closes the connection.
 fn forward(mut from: TcpStream, mut to: TcpStream, delay: Duration) {
-    let (sender, pieces) = mpsc::channel::<(Instant, Vec<u8>)>();
+    let (sender, chunks) = mpsc::channel::<(Instant, Vec<u8>)>();
     thread::spawn(move || {
         let mut buffer = vec![0; 1 << 16];
         while let Ok(length @ 1..) = from.read(&mut buffer) {
@@ -40,9 +40,9 @@ fn forward(mut from: TcpStream, mut to: TcpStream, delay: Duration) {
         }
     });
     thread::spawn(move || {
-        for (due, piece) in pieces {
+        for (due, chunk) in chunks {
             thread::sleep(due.saturating_duration_since(Instant::now()));
-            if to.write_all(&piece).is_err() {
+            if to.write_all(&chunk).is_err() {
                 break;
             }
         }

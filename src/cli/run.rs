@@ -291,7 +291,7 @@ fn discover(command: &Command, settings: &mut Settings, reporter: &Reporter) -> 
         return Ok(());
     }
     let timeout = match command {
-        Command::Health(args) => args.patience().max(connection.wait_for_server),
+        Command::Health(args) => args.wait_timeout().max(connection.wait_for_server),
         _ => connection.wait_for_server,
     };
     let opened = block_on(connection.open_tunnel(timeout, reporter));

@@ -8,7 +8,7 @@ use etcdtool_client::base::error::{Error, Kind};
 use etcdtool_client::base::golang::ended;
 use etcdtool_client::base::process::{self, Signal, Signals};
 use etcdtool_client::base::{Outcome, env};
-use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueuePlace, Session};
+use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueueEntry, Session};
 
 use super::{Failure, Result};
 use crate::commands::kv::get::output::GetOutput;
@@ -95,7 +95,7 @@ impl Claim<'_> {
         Ok(outcome)
     }
 
-    async fn acquire(&self, session: &mut Session) -> Result<QueuePlace> {
+    async fn acquire(&self, session: &mut Session) -> Result<QueueEntry> {
         let expired = |error: Error| match error.kind() {
             Kind::NotFound => Failure::new("mutex: session is expired"),
             _ => error.into(),
@@ -116,7 +116,7 @@ impl Claim<'_> {
 
     async fn hold(
         &self,
-        place: &QueuePlace,
+        place: &QueueEntry,
         session: &Session,
         signals: &mut Signals,
         cx: &Context,
@@ -148,7 +148,7 @@ fn after(signal: Signal) -> Outcome {
 async fn execute(
     program: &OsStr,
     arguments: &[OsString],
-    place: &QueuePlace,
+    place: &QueueEntry,
     cx: &Context,
 ) -> Result {
     let mut command = process::command(program, arguments);

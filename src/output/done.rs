@@ -55,7 +55,7 @@ impl Output for DoneOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        if let Some(sentence) = self.sentence.as_ref().filter(|_| out.is_for_people()) {
+        if let Some(sentence) = self.sentence.as_ref().filter(|_| out.is_human_readable()) {
             return out.sentence(sentence);
         }
         out.write_all(&self.message)?;

@@ -5,7 +5,7 @@
 //! | connection | right for |
 //! |---|---|
 //! | `cx.connection()` | the calls of a short command, which share its deadline |
-//! | `cx.connection_after_question()` | the same calls after a prompt, with a new deadline |
+//! | `cx.connection_after_prompt()` | the same calls after a prompt, with a new deadline |
 //! | `cx.endless_connection()` | streams and long work; `.with_command_timeout()` limits a single call |
 //! | `connector.connection_within(deadline)` | a step with a deadline of its own |
 //! | `connector.connection_to(endpoints, deadline)`, `.endless_connection_to(endpoint)` | chosen members |
@@ -29,6 +29,7 @@ use tokio::sync::mpsc;
 use crate::settings::Settings;
 use crate::settings::options::GuardOptions;
 
+/// An offer, such as creating a missing backup directory, counts as declined if it gets no answer within this time.
 const OFFER_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Which standard streams are terminals.
@@ -218,7 +219,7 @@ impl Context {
     }
 
     /// A new connection with a new deadline, for use after a prompt: a proxy may have dropped an idle connection.
-    pub fn connection_after_question(&self) -> Connection {
+    pub fn connection_after_prompt(&self) -> Connection {
         let connector = self.connector();
         connector.connection_within(connector.fresh_deadline())
     }

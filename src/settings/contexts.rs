@@ -255,7 +255,7 @@ fn is_elsewhere(
     }
     let is_own = |text: &String| {
         let parsed = Endpoint::parse(text.trim(), own.iter().any(Endpoint::is_tls));
-        parsed.is_ok_and(|given| own.iter().any(|own| own.is_same_place(&given)))
+        parsed.is_ok_and(|given| own.iter().any(|own| own.is_same_address(&given)))
     };
     name != "endpoints" || !list::items(&value).iter().all(is_own)
 }

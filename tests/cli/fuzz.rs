@@ -32,13 +32,13 @@ fn mutate(random: &mut Rng, corpus: &[Vec<u8>]) -> Vec<u8> {
         let other = random.choice(corpus).unwrap();
         let from = random.usize(0..=other.len());
         let byte = [random.u8(..)];
-        let piece = match random.u8(0..4) {
+        let chunk = match random.u8(0..4) {
             0 => &[],
             1 => &byte[..],
             2 => random.choice(EDGES).unwrap(),
             _ => &other[from..random.usize(from..=other.len())],
         };
-        input.splice(start..end, piece.iter().copied());
+        input.splice(start..end, chunk.iter().copied());
     }
     input
 }

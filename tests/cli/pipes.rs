@@ -107,7 +107,7 @@ fn full_disk_exits_with_1() {
             .open("/dev/full")
             .unwrap()
     };
-    for (line, is_in_pieces) in [
+    for (line, is_in_chunks) in [
         ("get disk", true),
         ("get disk -o json", true),
         ("get disk --raw", true),
@@ -125,7 +125,7 @@ fn full_disk_exits_with_1() {
             .unwrap();
         let stderr = String::from_utf8(ended.stderr).unwrap();
         assert_eq!(ended.status.code(), Some(1), "{line}: {stderr}");
-        let message = if is_in_pieces {
+        let message = if is_in_chunks {
             "writing the output failed: it is incomplete"
         } else {
             "the command succeeded, but writing its output failed"

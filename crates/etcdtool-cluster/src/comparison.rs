@@ -36,7 +36,7 @@ impl Hashes {
     }
 
     /// The returned hashes, each with the index of its endpoint.
-    pub fn by_place(&self) -> impl Iterator<Item = (usize, &PbHashKvResponse)> {
+    pub fn by_index(&self) -> impl Iterator<Item = (usize, &PbHashKvResponse)> {
         let endpoints = self.endpoints.iter().enumerate();
         endpoints.filter_map(|(position, (_, hash))| Some((position, hash.as_ref().ok()?)))
     }
@@ -60,11 +60,11 @@ impl Hashes {
     pub fn different(&self) -> Option<([usize; 2], i64)> {
         let revisions =
             |hash: &PbHashKvResponse| (hashed_revision(hash, self.rev), compacted_at(hash));
-        self.by_place().find_map(|(position, hash)| {
+        self.by_index().find_map(|(position, hash)| {
             let differs = |(_, other): &(usize, &PbHashKvResponse)| {
                 revisions(hash) == revisions(other) && hash.hash != other.hash
             };
-            let (other, _) = self.by_place().find(differs)?;
+            let (other, _) = self.by_index().find(differs)?;
             Some(([position, other], revisions(hash).0))
         })
     }

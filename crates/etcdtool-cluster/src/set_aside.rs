@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use etcdtool_client::base::{message, shell_bytes};
 
-use crate::causes::safety::{self, Obstacle};
+use crate::causes::safety::{self, Blocker};
 use crate::member_files::{History, MemberFiles, State};
 
 /// Warning for every move, because the files do not show the flags of the next start. For example, the first member of a kubeadm
@@ -33,15 +33,15 @@ pub fn plan(
     files: &MemberFiles,
     force: bool,
     exists: impl Fn(&Path) -> bool,
-) -> Result<Plan, Obstacle> {
+) -> Result<Plan, Blocker> {
     let doubt = match (&files.history, safety::check_history(files)) {
         // Both results are common for a member that merely lags, so warn instead of stopping a script.
         (History::Incomplete(reason) | History::Unconfirmed(reason), _) => Some(reason.clone()),
         (_, Ok(_)) => None,
         (_, Err(blocker)) if force => Some(blocker.reason),
-        (_, Err(Obstacle { reason, next })) => {
+        (_, Err(Blocker { reason, next })) => {
             let next = message!("{}; --force moves the data anyway", next);
-            return Err(Obstacle { reason, next });
+            return Err(Blocker { reason, next });
         }
     };
     let mut warnings = Vec::new();

@@ -6,7 +6,7 @@ use std::path::Path;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::compressor;
 use etcdtool_client::base::{Progress, Reporter, counted, to_hex};
-use etcdtool_client::kv::Piece;
+use etcdtool_client::kv::Chunk;
 use ring::digest::{SHA256, digest};
 use tokio::sync::mpsc;
 
@@ -39,7 +39,7 @@ pub async fn export(
 ) -> Result<Exported> {
     let mut encoder = Encoder::begin(header, is_compressed, write)?;
     while let Some(held) = scan.next_held().await? {
-        encoder.add(&held.piece)?;
+        encoder.add(&held.chunk)?;
         progress.advance(held.read);
     }
     encoder.end()
@@ -58,7 +58,7 @@ pub async fn export_in_thread(
     let encoding = tokio::task::spawn_blocking(move || {
         // If the scan fails, this still writes the closing line. That is harmless, because the caller discards the file.
         while let Some(held) = receiver.blocking_recv() {
-            encoder.add(&held.piece)?;
+            encoder.add(&held.chunk)?;
         }
         encoder.end()
     });
@@ -86,7 +86,7 @@ pub async fn export_tree(
 ) -> Result<Exported> {
     let (mut tree, mut leased) = (TreeWriter::new(syntax), 0_u64);
     while let Some(held) = scan.next_held().await? {
-        for pair in held.piece.pairs() {
+        for pair in held.chunk.pairs() {
             let pair = pair?;
             leased += u64::from(pair.lease != 0);
             tree.add(pair)?;
@@ -134,8 +134,8 @@ impl<W: FnMut(&[u8]) -> Result<()>> Encoder<W> {
         })
     }
 
-    fn add(&mut self, piece: &Piece) -> Result<()> {
-        for pair in piece.pairs() {
+    fn add(&mut self, chunk: &Chunk) -> Result<()> {
+        for pair in chunk.pairs() {
             self.records.pair(pair?).map_err(failed)?;
             let lines = self.records.get_mut();
             if lines.len() < WRITE_SIZE {

@@ -15,11 +15,11 @@ use etcdtool_backups::snapshot::open::open_damaged;
 use etcdtool_backups::snapshot::{Snapshot, Verify, check_complete};
 use etcdtool_backups::{Address, Storage};
 use etcdtool_client::base::error::{Error, Result, system_reason};
-use etcdtool_client::kv::{GetRequest, KeyRange, Piece, RangeSummary};
+use etcdtool_client::kv::{Chunk, GetRequest, KeyRange, RangeSummary};
 use prost::Message;
 
-/// The size of a [`Piece`] in bytes.
-const PIECE: usize = 256 << 10;
+/// The size of a [`Chunk`] in bytes.
+const CHUNK: usize = 256 << 10;
 
 /// Why keys are read from a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -295,13 +295,13 @@ impl Found {
 
     /// Returns the next piece of keys, skipping the first `known`. Returns `None` if a running etcd has changed the file; the
     /// caller must then look up the keys at this revision again.
-    pub fn piece(&self, known: usize) -> Result<Option<Piece>> {
+    pub fn chunk(&self, known: usize) -> Result<Option<Chunk>> {
         let numbers: &mut dyn Iterator<Item = usize> = match &self.selected {
             Some(selected) => &mut selected.iter().copied().skip(known),
             None => &mut self.numbers.clone().skip(known),
         };
-        let piece = Piece::join(numbers.map(|number| self.encoded(number)), PIECE);
-        Ok((!self.opened.is_outdated()?).then_some(piece))
+        let chunk = Chunk::join(numbers.map(|number| self.encoded(number)), CHUNK);
+        Ok((!self.opened.is_outdated()?).then_some(chunk))
     }
 
     fn encoded(&self, number: usize) -> Cow<'_, [u8]> {

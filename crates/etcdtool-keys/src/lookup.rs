@@ -45,8 +45,8 @@ pub async fn read_keys<T>(
     if is_sorted && let Some(range) = dense_range(connection, options, &wanted).await? {
         let mut scan = Scan::start(connection.clone(), GetRequest::of(range), options).await?;
         let mut wanted = wanted.into_iter().peekable();
-        while let Some(piece) = scan.next().await? {
-            for pair in piece.pairs() {
+        while let Some(chunk) = scan.next().await? {
+            for pair in chunk.pairs() {
                 let pair = pair?;
                 while let Some((key, item)) = wanted.next_if(|(key, _)| *key <= pair.key) {
                     each(item, Ok((key == pair.key).then_some(pair)))?;

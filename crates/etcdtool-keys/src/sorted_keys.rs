@@ -74,10 +74,10 @@ impl SortedKeys {
         while self.ready.is_empty() {
             match &mut self.input {
                 Input::Scan(scan) => {
-                    let Some(piece) = scan.next().await? else {
+                    let Some(chunk) = scan.next().await? else {
                         break;
                     };
-                    for pair in piece.pairs() {
+                    for pair in chunk.pairs() {
                         self.ready.extend((self.convert)(pair?));
                     }
                 }

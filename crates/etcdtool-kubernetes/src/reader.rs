@@ -225,8 +225,8 @@ impl ObjectReader {
         let mut scan =
             Scan::start(self.source.clone(), request, ScanOptions::new(self.timeout)).await?;
         let mut names = BTreeSet::new();
-        while let Some(piece) = scan.next().await? {
-            for pair in piece.pairs() {
+        while let Some(chunk) = scan.next().await? {
+            for pair in chunk.pairs() {
                 let key = String::from_utf8_lossy(pair?.key).into_owned();
                 names.extend(key.rsplit('/').next().map(str::to_owned));
             }
@@ -276,8 +276,8 @@ impl ObjectReader {
         let options = ScanOptions::new(self.timeout).with_mode(mode);
         let scan = Scan::start(self.source.clone(), request, options).await?;
         let mut scan = scan.always_with_progress(&self.reporter);
-        while let Some(piece) = scan.next().await? {
-            for pair in piece.pairs() {
+        while let Some(chunk) = scan.next().await? {
+            for pair in chunk.pairs() {
                 let pair = pair?;
                 if pair.key != KINE_HEALTH {
                     handle(pair)?;

@@ -44,7 +44,7 @@ pub(super) async fn disable(
         cx.agree(
             "Disable authentication? Every client will then be able to read and write everything.",
         )?;
-        connection = cx.connection_after_question();
+        connection = cx.connection_after_prompt();
     }
     let mut auth = connection.auth().await?;
     let response = auth.auth_disable().await?;

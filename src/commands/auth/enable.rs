@@ -72,7 +72,7 @@ impl MissingRoot {
             "Grant the role root to the user root, and turn authentication on?"
         })?;
         let password = self.lacks_user.then(|| ask(ROOT, cx)).transpose()?;
-        let mut auth = cx.connection_after_question().auth().await?;
+        let mut auth = cx.connection_after_prompt().auth().await?;
         if self.lacks_user {
             create(ROOT, password, &mut auth).await?;
         }

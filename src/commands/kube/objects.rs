@@ -177,7 +177,7 @@ impl<'a> ShowObjects<'a> {
                 let separator = if *has_begun { "---\n" } else { "" };
                 *has_begun = true;
                 let text = format!("{separator}{}", to_yaml(object.json));
-                printer.piece(text.as_bytes())
+                printer.chunk(text.as_bytes())
             }
             Form::Single(printer) => printer.print(&Single(object.json)),
             Form::List(show, output) => show.item(output, object),

@@ -61,7 +61,7 @@ pub async fn run(args: &CompactionArgs, cx: &Context, printer: &mut Printer) -> 
     };
     if cx.must_ask(guard) && has_history_before(revision, &connection).await? {
         cx.agree(&format!("Drop the history before revision {revision}?"))?;
-        connection = cx.connection_after_question();
+        connection = cx.connection_after_prompt();
     }
     let request = CompactRequest {
         revision,

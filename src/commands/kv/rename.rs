@@ -81,7 +81,7 @@ impl RenameArgs {
             is_one_cluster: true,
             rewrite,
             is_exact: self.exact,
-            patience: cx.command_timeout(),
+            timeout: cx.command_timeout(),
         })
     }
 }

@@ -46,7 +46,7 @@ impl Output for LeaseGrantOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
-        if out.is_for_people() {
+        if out.is_human_readable() {
             return writeln!(out, "lease {id} granted for {}", human_duration(*ttl));
         }
         writeln!(out, "lease {id} granted with TTL({ttl}s)")
@@ -91,7 +91,7 @@ impl Output for LeaseKeepAliveOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
-        if out.is_for_people() {
+        if out.is_human_readable() {
             return writeln!(out, "lease {id} renewed for {}", human_duration(*ttl));
         }
         writeln!(out, "lease {id} keepalived with TTL({ttl})")
@@ -188,7 +188,7 @@ impl Output for LeaseTimetoliveOutput {
         if (*granted_ttl, *ttl) == (0, -1) {
             return writeln!(out, "lease {id} already expired");
         }
-        if out.is_for_people() {
+        if out.is_human_readable() {
             let [left, granted] = [*ttl, *granted_ttl].map(human_duration);
             writeln!(out, "lease {id} expires in {left}, granted for {granted}")?;
             let mut keys = self.keys.iter().flatten();

@@ -60,7 +60,7 @@ pub async fn run(args: &RevokeArgs, cx: &Context, printer: &mut Printer) -> Resu
 async fn revoke(id: i64, guard: GuardOptions, cx: &Context) -> Result<LeaseRevokeOutput> {
     let mut connection = cx.connection();
     if cx.must_ask(guard) && ask(id, &connection, cx).await? {
-        connection = cx.connection_after_question();
+        connection = cx.connection_after_prompt();
     }
     let revoked = revoke_lease(id, &connection, cx).await?;
     Ok(LeaseRevokeOutput::new(id, &revoked))

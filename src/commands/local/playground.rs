@@ -59,7 +59,7 @@ pub async fn run(args: &PlaygroundArgs, cx: &Context, printer: &mut Printer) -> 
     } else {
         // Announce the start and the end, because a shell looks the same inside and outside of the playground.
         let note = |text: &str| {
-            if cx.reporter().is_for_people() {
+            if cx.reporter().is_human_readable() {
                 cx.reporter().status(&format!("playground: {text}"));
             }
         };

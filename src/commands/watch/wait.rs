@@ -132,7 +132,7 @@ pub async fn run(args: &WaitArgs, cx: &Context, printer: &mut Printer) -> Result
     if let Some(OwnedKeyValue(kv)) = wait(args, cx).await?.kv {
         if args.raw {
             printer.allow_controls();
-            printer.piece(&kv.value)?;
+            printer.chunk(&kv.value)?;
         } else {
             printer.text(|out| write_key_value(out, &kv, true))?;
         }
@@ -149,7 +149,7 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     let options = ScanOptions::new(read_timeout);
     let mut found = read(args, options, cx).await?;
     // With --absent, a forgotten --prefix ends the wait at once, so a script gets the note, too.
-    if found.count == 0 && (args.absent || cx.reporter().is_for_people()) {
+    if found.count == 0 && (args.absent || cx.reporter().is_human_readable()) {
         let (source, request) = (cx.endless_connection().into(), GetRequest::of(args.range()));
         limit
             .limit(Box::pin(mention_prefix(source, &request, cx)))

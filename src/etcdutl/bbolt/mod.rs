@@ -128,12 +128,12 @@ impl BboltCommand {
             text.extend(line?);
             text.push(b'\n');
             if text.len() >= CHUNK_SIZE {
-                printer.piece(&text)?;
+                printer.chunk(&text)?;
                 text.clear();
             }
             Ok(())
         });
-        printer.piece(&text)?;
+        printer.chunk(&text)?;
         complete.map(|()| Outcome::DONE)
     }
 

@@ -50,14 +50,14 @@ impl<'a> Text<'a> {
     }
 
     /// Whether the text is human-readable output on a terminal, which need not match etcdctl's `-w` byte for byte.
-    pub fn is_for_people(&self) -> bool {
+    pub fn is_human_readable(&self) -> bool {
         // On a terminal, `decodes` is false only for etcdctl's formats, so it excludes them here.
         self.is_terminal() && self.decodes
     }
 
     /// Writes a sentence and a line break. On a terminal, wraps it and makes its durations human-readable.
     pub fn sentence(&mut self, text: &str) -> io::Result<()> {
-        if !self.is_for_people() {
+        if !self.is_human_readable() {
             return writeln!(self, "{text}");
         }
         let text = wrap_message(&with_human_durations(text), columns());
@@ -67,7 +67,7 @@ impl<'a> Text<'a> {
     /// Like [`Text::sentence`], but after a label and with a hanging indent, so that list items line up.
     pub fn item(&mut self, label: &str, tone: Tone, text: &str) -> io::Result<()> {
         self.in_tone(tone, |out| write!(out, "{label}"))?;
-        if !self.is_for_people() {
+        if !self.is_human_readable() {
             return writeln!(self, " {text}");
         }
         let margin = " ".repeat(label.width());
@@ -93,7 +93,7 @@ impl<'a> Text<'a> {
 
     /// Writes the line with the names of columns.
     pub fn heading(&mut self, names: &str) -> io::Result<()> {
-        let tone = if self.is_for_people() {
+        let tone = if self.is_human_readable() {
             Tone::Heading
         } else {
             Tone::Plain

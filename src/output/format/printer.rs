@@ -104,7 +104,7 @@ impl Printer {
 
     /// Whether a person reads the output, and has not chosen a format.
     pub fn is_auto_on_terminal(&self) -> bool {
-        self.is_for_people() && self.format == Format::Ours(OutputChoice::Auto)
+        self.is_human_readable() && self.format == Format::Ours(OutputChoice::Auto)
     }
 
     /// Whether JSON, YAML or a table was requested, which show fields that plain text leaves out.
@@ -122,7 +122,7 @@ impl Printer {
     }
 
     /// Whether the output is human-readable text on a terminal, which need not match etcdctl byte for byte.
-    pub fn is_for_people(&self) -> bool {
+    pub fn is_human_readable(&self) -> bool {
         self.out.escapes_controls()
     }
 
@@ -251,7 +251,7 @@ impl Printer {
     }
 
     /// Writes a part of the output without any formatting.
-    pub fn piece(&mut self, bytes: &[u8]) -> Result<()> {
+    pub fn chunk(&mut self, bytes: &[u8]) -> Result<()> {
         self.write_bytes(bytes).map_err(as_cut_off)
     }
 

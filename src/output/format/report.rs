@@ -84,7 +84,7 @@ pub fn report(error: &Error, style: Style, reporter: &Reporter) {
         // Serialising plain data does not fail.
         let json = serde_json::to_string(&error.report(flags)).unwrap_or_default();
         reporter.verbatim(&without_url_secrets(&json));
-    } else if error.is_declined() && reporter.is_for_people() {
+    } else if error.is_declined() && reporter.is_human_readable() {
         reporter.line("cancelled, nothing was changed");
         if let Some(advice) = hint {
             reporter.line(&without_url_secrets(&format!("hint: {advice}")));

@@ -259,9 +259,9 @@ fn log_entries_of_3_5_prevent_an_upgrade_to_3_7() {
 /// A proxy in whose responses the member of etcd 3.5 has version 3.5.10.
 fn earlier_patch(cluster: &Cluster) -> Proxy {
     let version = cluster.version.to_string().into_bytes();
-    Proxy::filtering(&cluster.endpoints[0], move |piece, _| {
-        if let Some(place) = piece.windows(version.len()).position(|it| it == version) {
-            piece[place..place + version.len()].copy_from_slice(b"3.5.10");
+    Proxy::filtering(&cluster.endpoints[0], move |chunk, _| {
+        if let Some(place) = chunk.windows(version.len()).position(|it| it == version) {
+            chunk[place..place + version.len()].copy_from_slice(b"3.5.10");
         }
         Action::Forward
     })

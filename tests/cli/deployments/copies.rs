@@ -119,8 +119,8 @@ fn data_is_unknown_if_a_slow_endpoint_of_a_member_returns_no_hash() {
         hash >>= 7;
     }
     let version = newest().to_string().into_bytes();
-    let slow = Proxy::filtering(own, move |piece, _| {
-        let has = |text: &[u8]| piece.windows(text.len()).any(|it| it == text);
+    let slow = Proxy::filtering(own, move |chunk, _| {
+        let has = |text: &[u8]| chunk.windows(text.len()).any(|it| it == text);
         if has(&version) {
             // The survey waits for half of the timeout.
             std::thread::sleep(Duration::from_millis(1100));

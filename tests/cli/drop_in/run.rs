@@ -29,12 +29,12 @@ pub(super) fn run(program: Program, case: &Case) -> Outcome {
     });
     let errors = child.stderr.take().unwrap();
     let errors = std::thread::spawn(move || all_of(errors));
-    let (pieces, arrived) = channel();
+    let (chunks, arrived) = channel();
     let mut stdout = child.stdout.take().unwrap();
     std::thread::spawn(move || {
         let mut buffer = [0; 1 << 16];
         while let Ok(read @ 1..) = stdout.read(&mut buffer) {
-            let _ = pieces.send(buffer[..read].to_vec());
+            let _ = chunks.send(buffer[..read].to_vec());
         }
     });
     let (mut seen, mut ended) = (Vec::new(), false);
@@ -42,7 +42,7 @@ pub(super) fn run(program: Program, case: &Case) -> Outcome {
     let marker = case.until.as_deref();
     while !ended && !marker.is_some_and(|marker| holds(&seen, marker)) {
         match arrived.recv_timeout(end.saturating_duration_since(Instant::now())) {
-            Ok(piece) => seen.extend_from_slice(&piece),
+            Ok(chunk) => seen.extend_from_slice(&chunk),
             Err(RecvTimeoutError::Disconnected) => ended = true,
             Err(RecvTimeoutError::Timeout) => panic!(
                 "{} {} does not end; it printed {}",

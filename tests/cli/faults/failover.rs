@@ -84,8 +84,8 @@ fn paged_read_continues_at_another_endpoint() {
         for line in ["ls -l paged/", "du paged/", "get paged/ --prefix"] {
             let passed = Arc::new(AtomicUsize::new(0));
             let passes = Arc::clone(&passed);
-            let dying = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-                match passes.fetch_add(piece.len(), Ordering::SeqCst) {
+            let dying = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+                match passes.fetch_add(chunk.len(), Ordering::SeqCst) {
                     0..FIRST_PAGE => Action::Forward,
                     _ => Action::Disconnect,
                 }

@@ -13,8 +13,8 @@ fn earlier_values_come_from_another_member() {
     let cluster = three_members();
     let is_dead = Arc::new(AtomicBool::new(false));
     let dies = Arc::clone(&is_dead);
-    let dying = Proxy::filtering(&cluster.endpoints[0], move |piece, _| {
-        if piece.windows(9).any(|part| part == b"precious/") {
+    let dying = Proxy::filtering(&cluster.endpoints[0], move |chunk, _| {
+        if chunk.windows(9).any(|part| part == b"precious/") {
             dies.store(true, Ordering::SeqCst);
         }
         if dies.load(Ordering::SeqCst) {

@@ -302,8 +302,8 @@ fn failed_bulk_write_returns_the_results_so_far() {
     let server = Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=100"]);
     // Refusals are short. The first long response, to a transaction of many entries, is forwarded; the second is not.
     let had_response = Arc::new(AtomicBool::new(false));
-    let proxy = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-        if piece.len() > 400 && had_response.swap(true, Ordering::SeqCst) {
+    let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+        if chunk.len() > 400 && had_response.swap(true, Ordering::SeqCst) {
             Action::Disconnect
         } else {
             Action::Forward

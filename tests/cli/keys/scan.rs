@@ -67,8 +67,8 @@ async fn read_whole(connection: &Connection, request: &GetRequest) -> Vec<PbKeyV
     let answer = connection.range(request, RangeCall::Whole, LONG).await;
     let mut answer = answer.unwrap();
     let mut kvs = Vec::new();
-    while let Some(piece) = answer.next().await.unwrap() {
-        kvs.extend(piece.pairs().map(|pair| pair.unwrap().into()));
+    while let Some(chunk) = answer.next().await.unwrap() {
+        kvs.extend(chunk.pairs().map(|pair| pair.unwrap().into()));
     }
     kvs
 }
@@ -83,8 +83,8 @@ async fn scan(
     let mut scan = Scan::start(connection.clone(), request, options).await?;
     let revision = scan.header().revision;
     let mut kvs = Vec::new();
-    while let Some(piece) = scan.next().await? {
-        kvs.extend(piece.pairs().map(|pair| pair.unwrap().into()));
+    while let Some(chunk) = scan.next().await? {
+        kvs.extend(chunk.pairs().map(|pair| pair.unwrap().into()));
         meanwhile(revision).await;
     }
     assert_eq!(scan.keys(), kvs.len());

@@ -220,8 +220,8 @@ fn renewals_before_the_watch_count() {
     run(server, &renew).expect(0);
     let once = Arc::new(Once::new());
     let environment = server.environment.clone();
-    let proxy = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-        if piece.windows(14).any(|part| part == b"before-the-gap") {
+    let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+        if chunk.windows(14).any(|part| part == b"before-the-gap") {
             once.call_once(|| {
                 for line in [renew.as_str(), "compaction --latest"] {
                     let program = environment

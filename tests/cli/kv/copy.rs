@@ -179,14 +179,14 @@ fn copy_reads_the_latest_revision_of_the_destination() {
     // Equal only at the revision of the source.
     run(&destination, "put alike/k v").expect(0);
     run(&destination, "put alike/k other").expect(0);
-    let patience = Duration::from_secs(60);
+    let timeout = Duration::from_secs(60);
     let request = CopyRequest {
-        source: connection(&source, patience),
-        destination: connection(&destination, patience),
+        source: connection(&source, timeout),
+        destination: connection(&destination, timeout),
         is_one_cluster: true,
         is_exact: false,
         rewrite: PrefixRewrite::new("alike/", "alike/"),
-        patience,
+        timeout,
     };
     let options = CopyOptions {
         if_absent: false,
@@ -211,8 +211,8 @@ fn interrupted_copy_reports_the_written_keys() {
             .expect(0);
     }
     let passed = Arc::new(AtomicUsize::new(0));
-    let proxy = Proxy::filtering(&source.endpoints[0], move |piece, _| {
-        match passed.fetch_add(piece.len(), Ordering::SeqCst) {
+    let proxy = Proxy::filtering(&source.endpoints[0], move |chunk, _| {
+        match passed.fetch_add(chunk.len(), Ordering::SeqCst) {
             0..1_500_000 => Action::Forward,
             _ => Action::Hold,
         }

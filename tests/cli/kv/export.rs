@@ -329,8 +329,8 @@ fn interrupted_export_keeps_the_old_file() {
     std::fs::write(&file, "old").unwrap();
     let export = |target: &str| {
         let passed = Arc::new(AtomicUsize::new(0));
-        let proxy = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-            match passed.fetch_add(piece.len(), Ordering::SeqCst) {
+        let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+            match passed.fetch_add(chunk.len(), Ordering::SeqCst) {
                 0..1_000_000 => Action::Forward,
                 _ => Action::Disconnect,
             }

@@ -97,7 +97,7 @@ fn rename_fails_if_keys_change_meanwhile() {
             is_one_cluster: true,
             is_exact: false,
             rewrite: PrefixRewrite::new("racing/", "raced/"),
-            patience: Duration::from_secs(60),
+            timeout: Duration::from_secs(60),
         };
         let copies = block_on(preview_rename(&request, &hidden_progress()))
             .unwrap()

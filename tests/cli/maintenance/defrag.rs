@@ -198,17 +198,17 @@ fn defrag_cluster_starts_only_if_all_members_are_up() {
 }
 
 /// Whether these bytes have the response to Defragment: an empty message.
-fn is_done(piece: &[u8]) -> bool {
+fn is_done(chunk: &[u8]) -> bool {
     let empty = |frame: &[u8]| frame[..4] == [0, 0, 5, 0] && frame[9..] == [0; 5];
-    piece.windows(14).any(empty)
+    chunk.windows(14).any(empty)
 }
 
 #[test]
 fn defrag_waits_for_the_member_after_a_lost_response() {
     each_alone(|server| {
         fragment(server);
-        let proxy = Proxy::filtering(&server.endpoints[0], |piece, _| {
-            if is_done(piece) {
+        let proxy = Proxy::filtering(&server.endpoints[0], |chunk, _| {
+            if is_done(chunk) {
                 Action::Disconnect
             } else {
                 Action::Forward
@@ -231,8 +231,8 @@ fn defrag_waits_for_the_member_after_a_lost_response() {
 fn interrupted_defrag_reports_that_the_member_continues() {
     let server = &Cluster::start(&newest(), 2, &[]);
     let proxies = [0, 1].map(|member| {
-        Proxy::filtering(&server.endpoints[member], |piece, _| {
-            if is_done(piece) {
+        Proxy::filtering(&server.endpoints[member], |chunk, _| {
+            if is_done(chunk) {
                 Action::Hold
             } else {
                 Action::Forward

@@ -74,9 +74,9 @@ impl Proxy {
     ) -> Self {
         Self::start(endpoint, move |_| {
             let (filter, mut before) = (filter.clone(), 0);
-            let responses = move |piece: &mut [u8]| {
-                let action = filter(piece, before);
-                before += piece.len();
+            let responses = move |chunk: &mut [u8]| {
+                let action = filter(chunk, before);
+                before += chunk.len();
                 action
             };
             (forward_all(), Box::new(responses))
@@ -112,9 +112,9 @@ impl Proxy {
             let url = Arc::new(OnceLock::<String>::new());
             let filter = || -> Filter {
                 let (wait, url) = (wait.clone(), Arc::clone(&url));
-                Box::new(move |piece| {
+                Box::new(move |chunk| {
                     wait(url.get_or_init(|| {
-                        let head = String::from_utf8_lossy(piece).to_lowercase();
+                        let head = String::from_utf8_lossy(chunk).to_lowercase();
                         let url = head.lines().find_map(|it| it.strip_prefix("x-peerurls: "));
                         url.unwrap_or_default().to_owned()
                     }));
@@ -133,8 +133,8 @@ impl Proxy {
         let on_request = Arc::new(on_request);
         Self::start(endpoint, move |_| {
             let (on_request, mut requests) = (Arc::clone(&on_request), Requests::default());
-            let filter = move |piece: &mut [u8]| {
-                if requests.first_begins_in(piece) {
+            let filter = move |chunk: &mut [u8]| {
+                if requests.first_begins_in(chunk) {
                     on_request();
                 }
                 Action::Forward
@@ -148,8 +148,8 @@ impl Proxy {
         let is_first = Arc::new(AtomicBool::new(true));
         Self::start(endpoint, move |_| {
             let (is_first, mut requests) = (Arc::clone(&is_first), Requests::default());
-            let filter = move |piece: &mut [u8]| {
-                if requests.complete_after(piece) >= number
+            let filter = move |chunk: &mut [u8]| {
+                if requests.complete_after(chunk) >= number
                     && is_first.swap(false, Ordering::SeqCst)
                 {
                     action
@@ -166,8 +166,8 @@ impl Proxy {
         let text = text.as_bytes().to_vec();
         Self::start(endpoint, move |_| {
             let (text, mut sent) = (text.clone(), Vec::new());
-            let filter = move |piece: &mut [u8]| {
-                sent.extend_from_slice(piece);
+            let filter = move |chunk: &mut [u8]| {
+                sent.extend_from_slice(chunk);
                 if sent.windows(text.len()).any(|part| part == text) {
                     Action::LoseResponse
                 } else {
@@ -188,9 +188,9 @@ impl Proxy {
         let counter = Arc::clone(&count);
         let proxy = Self::start(endpoint, move |_| {
             let counter = Arc::clone(&counter);
-            let filter = move |piece: &mut [u8]| {
-                while let Some(place) = piece.windows(old.len()).position(|part| part == old) {
-                    piece[place..place + new.len()].copy_from_slice(new);
+            let filter = move |chunk: &mut [u8]| {
+                while let Some(place) = chunk.windows(old.len()).position(|part| part == old) {
+                    chunk[place..place + new.len()].copy_from_slice(new);
                     counter.fetch_add(1, Ordering::SeqCst);
                 }
                 Action::Forward
@@ -224,8 +224,8 @@ fn forward(
     let (mut is_held, mut buffer) = (false, [0; 1 << 14]);
     loop {
         let length = from.read(&mut buffer).unwrap_or(0);
-        let piece = &mut buffer[..length];
-        let action = if is_held { Action::Hold } else { filter(piece) };
+        let chunk = &mut buffer[..length];
+        let action = if is_held { Action::Hold } else { filter(chunk) };
         match action {
             _ if length == 0 => break,
             Action::Hold => is_held = true,
@@ -233,7 +233,7 @@ fn forward(
             Action::LoseResponse => {
                 // Before the member gets the request: its response could be faster than the next line.
                 is_response_lost.store(true, Ordering::SeqCst);
-                let _ = to.write_all(piece);
+                let _ = to.write_all(chunk);
                 // After that, or the client could ask for the result before the member has the request.
                 let _ = from.shutdown(Shutdown::Both);
                 // A closed connection would make the member cancel the request.
@@ -241,7 +241,7 @@ fn forward(
             }
             Action::Forward if is_response_lost.load(Ordering::SeqCst) => {}
             Action::Forward => {
-                if to.write_all(piece).is_err() {
+                if to.write_all(chunk).is_err() {
                     break;
                 }
             }
@@ -268,18 +268,18 @@ pub(crate) struct Requests {
 
 impl Requests {
     /// Whether the connection's first request begins in this piece.
-    pub(crate) fn first_begins_in(&mut self, piece: &[u8]) -> bool {
+    pub(crate) fn first_begins_in(&mut self, chunk: &[u8]) -> bool {
         if self.has_begun {
             return false;
         }
-        self.sent.extend_from_slice(piece);
+        self.sent.extend_from_slice(chunk);
         self.has_begun = self.count_frames(|kind, _| kind == HEADERS) > 0;
         self.has_begun
     }
 
     /// The number of complete requests after this piece.
-    fn complete_after(&mut self, piece: &[u8]) -> usize {
-        self.sent.extend_from_slice(piece);
+    fn complete_after(&mut self, chunk: &[u8]) -> usize {
+        self.sent.extend_from_slice(chunk);
         self.count_frames(|kind, flags| [DATA, HEADERS].contains(&kind) && flags & END_STREAM != 0)
     }
 

@@ -85,8 +85,8 @@ async fn forward(
 ) -> Done {
     let (head, mut body) = request.into_parts();
     let mut message = Vec::new();
-    while let Some(piece) = body.data().await {
-        message.extend_from_slice(&piece?);
+    while let Some(chunk) = body.data().await {
+        message.extend_from_slice(&chunk?);
     }
     let next = target.calls.fetch_add(1, Ordering::SeqCst) % target.members.len();
     let (mut member, connection) =
@@ -102,8 +102,8 @@ async fn forward(
     }
     let ends = body.is_end_stream();
     let mut responding = respond.send_response(http::Response::from_parts(head, ()), ends)?;
-    while let Some(piece) = body.data().await {
-        responding.send_data(piece?, false)?;
+    while let Some(chunk) = body.data().await {
+        responding.send_data(chunk?, false)?;
     }
     if let Some(trailers) = body.trailers().await? {
         responding.send_trailers(trailers)?;

@@ -177,8 +177,8 @@ fn first_comparison_deletes_no_key_that_a_raised_restore_has_lost() {
         Arc::new(AtomicBool::new(false)),
     );
     let flags = (Arc::clone(&is_held), Arc::clone(&is_restored));
-    let source = Proxy::filtering(&it.member.url, move |piece, _| {
-        if !String::from_utf8_lossy(piece).contains("app/lost") {
+    let source = Proxy::filtering(&it.member.url, move |chunk, _| {
+        if !String::from_utf8_lossy(chunk).contains("app/lost") {
             return Action::Forward;
         }
         flags.0.store(true, SeqCst);

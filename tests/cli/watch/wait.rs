@@ -99,8 +99,8 @@ fn wait_ends_with_the_change() {
 fn wait_with_changes(server: &'static Cluster, key: &str, changes: &'static [&str]) {
     put(server, key, "before-the-gap");
     let once = Arc::new(Once::new());
-    let proxy = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-        if piece.windows(14).any(|part| part == b"before-the-gap") {
+    let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+        if chunk.windows(14).any(|part| part == b"before-the-gap") {
             once.call_once(|| {
                 changes
                     .iter()

@@ -67,6 +67,9 @@ fn begins_history(backup: &Backup, last: &Backup) -> bool {
 
 /// Whether the cluster has overtaken the end of an earlier history since the `last` backup, which suggests a rollback. The data
 /// from before a restore is usually ahead in all counters, and starting from it raises the raft term.
+///
+/// Once the restored cluster has overtaken the last backup of the old one, only a difference in the last writes reveals a
+/// rollback.
 fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
     let (now, before) = (backup.position(), last.position());
     // After a rollback, the cluster would still have the last writes of the old history, so different writes rule one out.

@@ -124,7 +124,7 @@ impl EncodedEvents {
         prost::encoding::message::encode(4, event, &mut self.0);
     }
 
-    /// Computes the [`ChangeFile::mark`]. `hides_values` is for encrypted files: their names are readable, so the hash
+    /// Computes the [`ChangeFile::fingerprint`]. `hides_values` is for encrypted files: their names are readable, so the hash
     /// must not confirm a guessed value.
     pub fn fingerprint(&self, hides_values: bool) -> u32 {
         let (mut rest, mut hash) = (self.0.as_slice(), digest::Context::new(&SHA256));

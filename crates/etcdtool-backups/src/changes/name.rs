@@ -30,14 +30,14 @@ pub struct ChangeFile {
     /// The start of the SHA-256 of the stored bytes.
     pub id: u64,
     /// A short hash of the events of revision `last`; 0 if they are unknown.
-    pub mark: u32,
+    pub fingerprint: u32,
     /// A lower bound of the raft index minus the revision.
     pub surplus: i64,
     /// A snapshot of the same history that was complete before `until`.
     pub snapshot: Option<BackupName>,
     /// The auth marker, a number that changes whenever users or roles change: the snapshot's if the file names one, otherwise the
     /// cluster's. 0 if unknown.
-    pub users: u64,
+    pub auth_marker: u64,
     pub form: Form,
     /// Whether a check has found damage. This is stored in a separate file; see `damage.rs`.
     pub is_damaged: bool,
@@ -75,8 +75,9 @@ impl ChangeFile {
 
     /// Whether this file starts a new chain at the last revision of `before`, with no evidence of different events there.
     pub(super) fn resumes(&self, before: &Self) -> bool {
-        let are_marked = ![before.mark, self.mark].contains(&0);
-        let has_other_events = self.last == self.after && are_marked && before.mark != self.mark;
+        let are_marked = ![before.fingerprint, self.fingerprint].contains(&0);
+        let has_other_events =
+            self.last == self.after && are_marked && before.fingerprint != self.fingerprint;
         self.parent == 0 && self.after == before.last && !has_other_events
     }
 
@@ -91,10 +92,10 @@ impl ChangeFile {
             last,
             parent,
             id,
-            mark,
+            fingerprint,
             surplus,
             snapshot,
-            users,
+            auth_marker,
         ] = *fields
         else {
             return None;
@@ -107,10 +108,10 @@ impl ChangeFile {
             last: last.parse().ok()?,
             parent: hex(parent)?,
             id: hex(id)?,
-            mark: hex(mark)?.try_into().ok()?,
+            fingerprint: hex(fingerprint)?.try_into().ok()?,
             surplus: surplus.parse().ok()?,
             snapshot: format!("etcd-{snapshot}-{cluster}").parse().ok(),
-            users: users.parse().ok()?,
+            auth_marker: auth_marker.parse().ok()?,
             form: Form::ALL.into_iter().find(|it| it.suffix() == suffix)?,
             is_damaged: false,
         };
@@ -127,9 +128,9 @@ impl fmt::Display for ChangeFile {
             last,
             parent,
             id,
-            mark,
+            fingerprint,
             surplus,
-            users,
+            auth_marker,
             ..
         } = self;
         let until = Timestamp::from_millisecond(self.until).unwrap_or_default();
@@ -143,7 +144,7 @@ impl fmt::Display for ChangeFile {
         );
         write!(
             f,
-            "{until}_{cluster:x}_{after}_{last}_{parent:016x}_{id:016x}_{mark:08x}_{surplus}_{snapshot}_{users}{EXTENSION}{suffix}"
+            "{until}_{cluster:x}_{after}_{last}_{parent:016x}_{id:016x}_{fingerprint:08x}_{surplus}_{snapshot}_{auth_marker}{EXTENSION}{suffix}"
         )
     }
 }

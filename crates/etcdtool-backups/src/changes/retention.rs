@@ -129,7 +129,7 @@ impl Changes {
         let is_in_one = |part: i64| before.file.until / part == node.file.until / part;
         // Change files do not contain users and roles, so keep a snapshot when they change, but at most one per hour to limit
         // space.
-        if before.file.users != node.file.users {
+        if before.file.auth_marker != node.file.auth_marker {
             if is_in_one(HOUR) && needed.get(&indexes.0) == Some(&USERS) {
                 needed.remove(&indexes.0);
             }

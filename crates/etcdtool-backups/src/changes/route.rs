@@ -147,10 +147,11 @@ impl Changes {
         let named = || {
             self.back_from(Some(end))
                 .map(|(_, node)| node.file)
-                .filter(|it| it.users != 0)
+                .filter(|it| it.auth_marker != 0)
         };
         let own = named().find(|it| it.snapshot == Some(base.name));
-        let has_newer_users = own.is_some_and(|own| named().any(|it| it.users > own.users));
+        let has_newer_users =
+            own.is_some_and(|own| named().any(|it| it.auth_marker > own.auth_marker));
         let mut warnings = Vec::from_iter(self.repeated_time(end, target));
         warnings.extend(has_newer_users.then(|| NEWER_USERS.to_owned()));
         let untimed = self

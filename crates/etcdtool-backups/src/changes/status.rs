@@ -42,6 +42,9 @@ pub struct ChangeStatus {
 
 impl Changes {
     /// Evaluates the changes at Unix second `now`. Returns `None` if there are none and `max_lag` does not require any.
+    ///
+    /// Only file names are read, so damage counts only after `backup check` has found it. Times from a clock that was more than
+    /// 10 minutes ahead can go unreported once the clock is corrected and `backup follow` has restarted.
     pub fn status(&self, now: i64, max_lag: Option<Duration>) -> Option<ChangeStatus> {
         if self.is_empty() && max_lag.is_none() {
             return None;

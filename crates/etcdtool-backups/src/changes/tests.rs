@@ -50,7 +50,7 @@ fn stored(files: &[&str]) -> Stored {
             after: numbers[3] as i64,
             last,
             snapshot,
-            users: numbers.get(5).map_or(0, |users| *users as u64),
+            auth_marker: numbers.get(5).map_or(0, |auth_marker| *auth_marker as u64),
             ..ChangeFile::default()
         }
     });

@@ -16,7 +16,7 @@ use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result, Stage};
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Progress, Reporter, Unit};
-use etcdtool_client::maintenance::{self, SnapshotPiece};
+use etcdtool_client::maintenance::{self, SnapshotChunk};
 
 use self::writer::Writer;
 
@@ -63,7 +63,7 @@ pub async fn save(connection: &Connection, reporter: &Reporter, draft: &Draft) -
 }
 
 struct Stream {
-    chunks: Streaming<SnapshotPiece>,
+    chunks: Streaming<SnapshotChunk>,
     reporter: Reporter,
     progress: Option<Progress>,
     version: String,

@@ -211,12 +211,12 @@ impl Reporter {
     }
 
     /// Whether to format messages for a person: stderr is a terminal, and this is not drop-in mode.
-    pub fn is_for_people(&self) -> bool {
+    pub fn is_human_readable(&self) -> bool {
         self.terminal && self.program == Mode::Native.program()
     }
 
     fn escaped<'a>(&self, text: &'a str) -> Cow<'a, str> {
-        if self.is_for_people() {
+        if self.is_human_readable() {
             without_controls(text.as_bytes())
         } else {
             text.into()
@@ -225,7 +225,9 @@ impl Reporter {
 
     /// The message in lines that fit the terminal.
     pub fn wrapped(&self, message: &str) -> String {
-        let size = self.is_for_people().then(|| terminal_size_of(io::stderr()));
+        let size = self
+            .is_human_readable()
+            .then(|| terminal_size_of(io::stderr()));
         match size.flatten() {
             Some((Width(width), _)) => wrap_message(message, width.into()),
             None => message.to_owned(),

@@ -11,5 +11,5 @@ mod queue;
 mod session;
 
 pub use election::{leader, observe, proclaim};
-pub use queue::{QueuePlace, join, lease_of_key};
+pub use queue::{QueueEntry, join, lease_of_key};
 pub use session::{DEFAULT_TTL, Session};

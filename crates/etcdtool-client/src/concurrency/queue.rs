@@ -18,7 +18,7 @@ use crate::watch::{DELETE, WatchRequest};
 const PAUSE: Duration = Duration::from_millis(250);
 
 #[derive(Clone, Debug)]
-pub struct QueuePlace {
+pub struct QueueEntry {
     /// `NAME/LEASE`.
     pub key: Vec<u8>,
     pub create_revision: i64,
@@ -30,7 +30,7 @@ pub struct QueuePlace {
 }
 
 /// Joins the queue for `name`. The request is retried until it is answered, and finds a key that an earlier attempt created.
-pub async fn join(session: &Session, name: &[u8], value: &[u8]) -> Result<QueuePlace> {
+pub async fn join(session: &Session, name: &[u8], value: &[u8]) -> Result<QueueEntry> {
     let prefix = [name, b"/"].concat();
     let key = [&prefix, format!("{:x}", session.id()).as_bytes()].concat();
     let first = GetRequest {
@@ -73,7 +73,7 @@ pub fn lease_of_key(key: &[u8]) -> Option<i64> {
     i64::from_str_radix(lease, 16).ok().filter(|id| *id != 0)
 }
 
-fn queue_entry(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<QueuePlace> {
+fn queue_entry(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<QueueEntry> {
     let revision = answer.header.map_or(0, |header| header.revision);
     let mut ranges = answer
         .responses
@@ -90,7 +90,7 @@ fn queue_entry(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<Q
         own.create_revision
     };
     let first = ranges.next().flatten();
-    Ok(QueuePlace {
+    Ok(QueueEntry {
         key,
         create_revision,
         revision,
@@ -99,7 +99,7 @@ fn queue_entry(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<Q
     })
 }
 
-impl QueuePlace {
+impl QueueEntry {
     /// Waits until this entry is at the front of the queue, failing over between members. Does not notice a lost session, but
     /// returns [`Kind::NotFound`] if the key is gone.
     pub async fn wait(&mut self, session: &Session) -> Result<()> {

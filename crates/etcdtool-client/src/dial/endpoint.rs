@@ -131,7 +131,7 @@ impl Endpoint {
         self.has_advertised_scheme && !self.tls
     }
 
-    pub fn is_same_place(&self, other: &Self) -> bool {
+    pub fn is_same_address(&self, other: &Self) -> bool {
         self.address == other.address && self.tls == other.tls
     }
 

@@ -47,7 +47,7 @@ impl EndpointMap {
         let urls = members.into_iter().flat_map(|member| &member.client_ur_ls);
         for candidate in urls.filter_map(|url| self.reach(url).ok()) {
             let is_known = |known: &Endpoint| {
-                known.is_same_place(&candidate) && known.server_name() == candidate.server_name()
+                known.is_same_address(&candidate) && known.server_name() == candidate.server_name()
             };
             if !addresses.iter().any(is_known) {
                 addresses.push(candidate);

@@ -17,7 +17,7 @@ pub use self::batch::{Batch, BatchAnswer, NESTED_OPERATIONS, OPERATIONS, Write};
 pub use self::key_range::KeyRange;
 pub use self::key_value::KeyValue;
 pub use self::kine::{is_of_kine, missing_in_kine};
-pub use self::range::{Pair, Piece, RangeCall, RangeSummary};
+pub use self::range::{Chunk, Pair, RangeCall, RangeSummary};
 pub use self::range_request::HEALTH_KEY;
 pub(crate) use self::range_request::RangeRequest;
 pub use self::request::{

@@ -27,7 +27,7 @@ impl Connection {
 }
 
 #[derive(Clone, PartialEq, Message)]
-pub struct SnapshotPiece {
+pub struct SnapshotChunk {
     /// How many bytes follow this chunk, excluding the checksum.
     #[prost(uint64, tag = "2")]
     pub remaining_bytes: u64,
@@ -39,7 +39,7 @@ pub struct SnapshotPiece {
 }
 
 /// The member's database, followed by its SHA-256.
-pub async fn snapshot(connection: &Connection) -> Result<Streaming<SnapshotPiece>> {
+pub async fn snapshot(connection: &Connection) -> Result<Streaming<SnapshotChunk>> {
     // Bypasses etcd-client, which would copy each chunk of the database.
     let opened = connection.open_messages(rpc::SNAPSHOT, stream::iter([()]), usize::MAX, identity);
     Ok(opened.await?)

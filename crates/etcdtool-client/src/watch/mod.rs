@@ -16,7 +16,7 @@ pub use self::request::{EventKind, WatchRequest};
 use self::splitter::MAX_FRAGMENT;
 use self::stream::WatchStream;
 pub use self::stream::{DELETE, Event, PUT, WatchResponse};
-pub use self::watcher::{Message, ProxyCare, RetryPolicy, WatchNumber, Watcher, now};
+pub use self::watcher::{Message, ProxyHandling, RetryPolicy, WatchNumber, Watcher, now};
 use crate::base::error::Result;
 use crate::connection::Connection;
 use crate::kv::HEALTH_KEY;

@@ -128,7 +128,7 @@ fn undecided(survey: &Survey, connector: &Connector) -> Vec<[String; 2]> {
     let given = &connector.settings().endpoints;
     let twins = survey.twins.iter().filter(|it| !it.are_separate);
     twins
-        .filter(|it| given.iter().any(|given| given.is_same_place(&it.first)))
+        .filter(|it| given.iter().any(|given| given.is_same_address(&it.first)))
         .map(|it| [&it.first, &it.other].map(Endpoint::to_string))
         .collect()
 }

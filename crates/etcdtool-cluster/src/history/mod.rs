@@ -43,6 +43,8 @@ pub async fn compare(files: &MemberFiles, cluster_id: &str, connection: &Connect
 
 /// Whether the database and the write-ahead log could both be read, and neither has any write: no key of either API, and no
 /// user, role or lease.
+///
+/// Debian's package leaves such data when it starts etcd during the installation, and moving it aside needs no check.
 pub fn is_unwritten(files: &MemberFiles) -> bool {
     let is_empty = |tail: Tail| {
         tail.revision <= 1 && tail.writes.is_empty() && !tail.is_partial && !tail.has_unread_entries

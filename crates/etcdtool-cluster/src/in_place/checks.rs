@@ -102,6 +102,8 @@ fn check_stopped(database: &Path) -> io::Result<()> {
 
 /// Like [`check_stopped`], but also fails if a process has the database open for writing. An etcd that stalled before taking the
 /// lock would later serve that file, wherever it was moved.
+///
+/// A database that is open but not locked yet is detected only on Linux, and not from another container.
 pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
     #[cfg(target_os = "linux")]
     if let Ok(wanted) = database.metadata() {

@@ -1,7 +1,7 @@
 //! The stack that Go prints after a crash.
 
 use super::entry::{Entry, Origin, has_any};
-use super::signs::LogEvent;
+use super::events::LogEvent;
 
 const MAX_LINES: usize = 60;
 /// The functions that parse the write-ahead log.

@@ -2,6 +2,7 @@
 
 mod crash;
 mod entry;
+mod events;
 mod flags;
 mod incidents;
 mod input;
@@ -13,7 +14,6 @@ mod requests;
 mod resets;
 mod restarts;
 mod scan;
-mod signs;
 mod tally;
 mod unexplained;
 mod units;
@@ -22,6 +22,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Read};
 
 use self::crash::Crash;
+pub use self::events::LogEvent;
 pub use self::flags::Flags;
 pub(crate) use self::incidents::Incident;
 use self::incidents::Incidents;
@@ -34,7 +35,6 @@ pub(crate) use self::refusals::{Refusal, Refusals, Side};
 pub use self::requests::Requests;
 pub(crate) use self::resets::Resets;
 pub(crate) use self::restarts::Restarts;
-pub use self::signs::LogEvent;
 pub(crate) use self::tally::Tally;
 pub(crate) use self::unexplained::Unexplained;
 

@@ -33,7 +33,7 @@ impl LogOutput {
         // Read every line during a crash; otherwise skip ahead to the next candidate line.
         while let Some(offset) = match self.crash {
             Some(_) => (!rest.is_empty()).then_some(0),
-            None => signs::find_candidate(rest),
+            None => events::find_candidate(rest),
         } {
             let (before, after) = rest.split_at(offset);
             let start = memrchr(b'\n', before).map_or(0, |end| end + 1);

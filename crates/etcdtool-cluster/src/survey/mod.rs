@@ -155,8 +155,8 @@ impl Survey {
     /// Whether a member's result already accounts for this endpoint.
     fn covers(&self, endpoint: &Endpoint, connector: &Connector) -> bool {
         self.visible().iter().any(|it| match it.endpoint() {
-            Ok(at) => at.is_same_place(endpoint),
-            Err(_) => client_urls(&it.member, connector).any(|url| url.is_same_place(endpoint)),
+            Ok(at) => at.is_same_address(endpoint),
+            Err(_) => client_urls(&it.member, connector).any(|url| url.is_same_address(endpoint)),
         })
     }
 
@@ -216,8 +216,8 @@ impl Survey {
         let pairs = answers.iter().filter_map(|(other, answer)| {
             let id = MemberId::of(answer.as_ref().ok()?)?;
             let (first, _) = self.answers().find(|(at, _)| at.member() == Some(id))?;
-            let is_given = given.iter().any(|it| it.is_same_place(other));
-            (is_given && !first.is_same_place(other)).then(|| (first, other.for_member(Some(id))))
+            let is_given = given.iter().any(|it| it.is_same_address(other));
+            (is_given && !first.is_same_address(other)).then(|| (first, other.for_member(Some(id))))
         });
         let found =
             pairs.map(async |(first, other)| Twins::find(first, &other, connector, deadline).await);

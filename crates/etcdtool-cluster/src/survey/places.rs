@@ -116,7 +116,7 @@ impl<'a> Places<'a> {
                     works && owner.is_none()
                 }
             };
-            if is_shared && !shared.iter().any(|it| it.is_same_place(endpoint)) {
+            if is_shared && !shared.iter().any(|it| it.is_same_address(endpoint)) {
                 shared.push(endpoint.for_member(None));
             }
         }
@@ -131,7 +131,7 @@ impl<'a> Places<'a> {
     }
 
     fn advertises(&self, member: &PbMember, endpoint: &Endpoint) -> bool {
-        client_urls(member, self.connector).any(|url| url.is_same_place(endpoint))
+        client_urls(member, self.connector).any(|url| url.is_same_address(endpoint))
     }
 
     /// Whether this member advertises the address, and no other one does.

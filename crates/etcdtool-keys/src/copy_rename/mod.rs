@@ -28,7 +28,7 @@ pub struct CopyRequest {
     /// Whether `rewrite` holds exact key names instead of prefixes.
     pub is_exact: bool,
     /// The timeout for each part of a response.
-    pub patience: Duration,
+    pub timeout: Duration,
 }
 
 impl CopyRequest {
@@ -53,7 +53,7 @@ impl CopyRequest {
     /// The number of keys in a range at the source.
     pub async fn count(&self, keys: KeyRange) -> Result<u64> {
         let request = GetRequest::of(keys);
-        let counted = count_keys(self.source.clone(), request, self.patience).await?;
+        let counted = count_keys(self.source.clone(), request, self.timeout).await?;
         Ok(counted.keys)
     }
 }
@@ -184,7 +184,7 @@ struct KeyCopies {
 
 impl KeyCopies {
     async fn start(request: &CopyRequest) -> Result<Self> {
-        let timeout = request.patience;
+        let timeout = request.timeout;
         let read = async |connection: &Connection, keys| {
             let request = GetRequest::of(keys);
             let convert = Box::new(|pair: Pair<'_>| Some(pair.into()));

@@ -31,12 +31,12 @@ pub enum Input {
     Stream(Box<dyn Read + Send>),
 }
 
-pub(super) type Chunk = Vec<std::result::Result<Record, RecordError>>;
+pub(super) type RecordChunk = Vec<std::result::Result<Record, RecordError>>;
 
 pub struct Feed {
     format: RecordFormat,
     header: Option<Header>,
-    chunks: mpsc::Receiver<Chunk>,
+    chunks: mpsc::Receiver<RecordChunk>,
 }
 
 impl Feed {
@@ -89,8 +89,8 @@ impl Feed {
         let (sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
         tokio::spawn(async move {
             loop {
-                let chunk: Result<Chunk> = match scan.next().await {
-                    Ok(Some(piece)) => piece.pairs().map(|pair| record(pair?)).collect(),
+                let chunk: Result<RecordChunk> = match scan.next().await {
+                    Ok(Some(chunk)) => chunk.pairs().map(|pair| record(pair?)).collect(),
                     Ok(None) => return,
                     Err(error) => Err(error),
                 };
@@ -123,7 +123,7 @@ impl Feed {
     }
 
     /// Returns the next chunk, or `None` at the end of the input or after a stop.
-    pub(super) async fn next(&mut self, stop: &mut Stop) -> Option<Chunk> {
+    pub(super) async fn next(&mut self, stop: &mut Stop) -> Option<RecordChunk> {
         tokio::select! {
             biased;
             // Ignore an error: it means that the sender is gone, so no stop can arrive.
@@ -161,7 +161,7 @@ fn open(input: Input, options: ReadOptions, name: &str) -> Result<Records<'stati
     Records::open(text, &options).map_err(|error| error.explained(name))
 }
 
-fn send_chunks(records: Records<'_>, chunks: &mpsc::Sender<Chunk>) {
+fn send_chunks(records: Records<'_>, chunks: &mpsc::Sender<RecordChunk>) {
     let (mut chunk, mut size) = (Vec::new(), 0);
     for item in records {
         size += item

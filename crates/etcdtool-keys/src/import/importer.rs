@@ -8,7 +8,7 @@ use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::{Kind, Result};
 use etcdtool_client::kv::{Pair, Write};
 
-use super::feed::Chunk;
+use super::feed::RecordChunk;
 use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
 use super::line_writer::{Decision, LineChange, LineWriter};
@@ -258,7 +258,7 @@ impl Importer {
         Ok(())
     }
 
-    fn valid_records(&mut self, chunk: Chunk) -> Vec<Record> {
+    fn valid_records(&mut self, chunk: RecordChunk) -> Vec<Record> {
         let (stats, file_error) = (&mut self.writer.stats, &mut self.file_error);
         valid_records(chunk, &self.options, stats, file_error)
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use etcdtool_client::base::Progress;
 
-use super::feed::{Chunk, Feed};
+use super::feed::{Feed, RecordChunk};
 use super::options::ImportOptions;
 use super::repeated::RepeatedKeys;
 use super::stats::{ImportStats, LineProblem};
@@ -86,7 +86,7 @@ fn first_folder(key: &[u8]) -> Option<&[u8]> {
 
 /// Returns the records to import, and adds the problems with all other records to `stats`.
 pub(super) fn valid_records(
-    chunk: Chunk,
+    chunk: RecordChunk,
     options: &ImportOptions,
     stats: &mut ImportStats,
     file_error: &mut Option<RecordError>,

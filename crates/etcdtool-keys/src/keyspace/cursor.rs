@@ -201,11 +201,11 @@ impl EntrySource for Store {
         if self.is_over {
             return Ok(None);
         }
-        let Some(piece) = self.scan.next().await? else {
+        let Some(chunk) = self.scan.next().await? else {
             return Ok(None);
         };
-        let mut entries = Vec::with_capacity(piece.len());
-        for pair in piece.pairs() {
+        let mut entries = Vec::with_capacity(chunk.len());
+        for pair in chunk.pairs() {
             entries.push(Entry::new(&pair?, !self.request.keys_only));
         }
         Ok(Some(entries))

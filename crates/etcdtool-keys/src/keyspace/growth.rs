@@ -43,13 +43,13 @@ impl Directories {
         while self.ready.is_empty()
             && let Some(usage) = &mut self.usage
         {
-            let Some(piece) = self.scan.next().await? else {
+            let Some(chunk) = self.scan.next().await? else {
                 self.ready
                     .extend(self.usage.take().into_iter().flat_map(Usage::finish));
                 return Ok(());
             };
-            advance(piece.len() as u64);
-            for pair in piece.pairs() {
+            advance(chunk.len() as u64);
+            for pair in chunk.pairs() {
                 self.ready.extend(usage.add(&pair?));
             }
         }

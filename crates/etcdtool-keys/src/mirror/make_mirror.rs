@@ -82,9 +82,9 @@ impl MakeMirror<'_> {
         let mut scan = scan.map_err(source_error)?;
         let revision = scan.header().revision;
         let mut writes = FuturesUnordered::new();
-        while let Some(piece) = scan.next().await.map_err(source_error)? {
-            let mut puts = Vec::with_capacity(piece.len());
-            for pair in piece.pairs() {
+        while let Some(chunk) = scan.next().await.map_err(source_error)? {
+            let mut puts = Vec::with_capacity(chunk.len());
+            for pair in chunk.pairs() {
                 let pair = pair?;
                 puts.push(self.put(pair.key, pair.value.to_vec()));
             }
@@ -94,7 +94,7 @@ impl MakeMirror<'_> {
                 }
                 writes.push(self.write(batch));
             }
-            progress.advance(piece.len() as u64);
+            progress.advance(chunk.len() as u64);
         }
         writes.try_collect::<()>().await?;
         self.stats.update(|stats| stats.revision = revision);

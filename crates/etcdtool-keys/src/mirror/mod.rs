@@ -8,7 +8,7 @@ mod queue;
 mod stats;
 
 pub(super) use self::checkpoint::is_checkpoint;
-pub use self::checkpoint::{CheckpointFile, CheckpointPlace};
+pub use self::checkpoint::{CheckpointFile, CheckpointLocation};
 pub use self::comparison::Differences;
 pub use self::continuous::{ContinuousMirror, MirrorOptions};
 pub use self::make_mirror::{MakeMirror, MakeMirrorOptions};

@@ -24,11 +24,11 @@ fn read(
     request.revision = found.revision();
     let mut keys = 0;
     loop {
-        match found.piece(keys)? {
-            Some(piece) if piece.is_empty() || sink.is_closed() => return Ok(found.summary()),
-            Some(piece) => {
-                keys += piece.len();
-                runtime.block_on(sink.send_keys(piece));
+        match found.chunk(keys)? {
+            Some(chunk) if chunk.is_empty() || sink.is_closed() => return Ok(found.summary()),
+            Some(chunk) => {
+                keys += chunk.len();
+                runtime.block_on(sink.send_keys(chunk));
             }
             None => found = file.find(&request)?,
         }

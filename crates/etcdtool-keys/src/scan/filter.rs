@@ -3,7 +3,7 @@
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::pattern::{Glob, Pattern};
-use etcdtool_client::kv::{Pair, Piece};
+use etcdtool_client::kv::{Chunk, Pair};
 
 use super::Scan;
 use super::progress::SearchProgress;
@@ -61,12 +61,12 @@ impl Scan {
         self
     }
 
-    pub(super) fn filter(&mut self, piece: Piece) -> Result<Piece> {
+    pub(super) fn filter(&mut self, chunk: Chunk) -> Result<Chunk> {
         let Some(Filter { patterns, limit }) = &self.filter else {
-            return Ok(piece);
+            return Ok(chunk);
         };
         let (mut keys, mut more) = (self.keys, false);
-        let accepted = piece.retain(|pair| {
+        let accepted = chunk.retain(|pair| {
             if more || !patterns.accepts(pair) {
                 return false;
             }

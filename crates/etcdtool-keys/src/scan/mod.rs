@@ -22,7 +22,7 @@ use self::reader::Reader;
 pub use self::source::KeySource;
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_client::kv::{GetRequest, Piece, RangeSummary};
+use etcdtool_client::kv::{Chunk, GetRequest, RangeSummary};
 use etcdtool_client::watch::RetryPolicy;
 
 /// The maximum number of bytes to read ahead. The connection may buffer the same amount again.
@@ -111,7 +111,7 @@ enum Part {
 /// Keys that count towards the read-ahead limit until they are dropped.
 #[derive(Debug, Default)]
 pub(crate) struct HeldKeys {
-    pub piece: Piece,
+    pub chunk: Chunk,
     /// The number of keys before the filter.
     pub read: u64,
     _permit: Option<OwnedSemaphorePermit>,
@@ -200,8 +200,8 @@ impl Scan {
     }
 
     /// Returns the next keys, or `None` at the end. Keys returned before an error remain valid.
-    pub async fn next(&mut self) -> Result<Option<Piece>> {
-        Ok(self.next_held().await?.map(|held| held.piece))
+    pub async fn next(&mut self) -> Result<Option<Chunk>> {
+        Ok(self.next_held().await?.map(|held| held.chunk))
     }
 
     /// Like [`Scan::next`], for keys that are passed on to another thread.
@@ -223,8 +223,8 @@ impl Scan {
                     if let Some(progress) = &mut self.progress {
                         progress.advance(held.read);
                     }
-                    held.piece = self.filter(held.piece)?;
-                    self.keys += held.piece.len();
+                    held.chunk = self.filter(held.chunk)?;
+                    self.keys += held.chunk.len();
                     return Ok(Some(held));
                 }
                 Part::Header(_) => {}
@@ -246,8 +246,8 @@ impl Scan {
     /// Collects the rest in one response.
     pub async fn gather(&mut self) -> Result<PbRangeResponse> {
         let mut kvs = Vec::new();
-        while let Some(piece) = self.next().await? {
-            for pair in piece.pairs() {
+        while let Some(chunk) = self.next().await? {
+            for pair in chunk.pairs() {
                 kvs.push(pair?.into());
             }
         }
@@ -348,13 +348,13 @@ impl Sink {
         self.parts.is_closed()
     }
 
-    async fn send_keys(&self, piece: Piece) {
-        let size = piece.wire().len().clamp(1, MAX_READ_AHEAD);
+    async fn send_keys(&self, chunk: Chunk) {
+        let size = chunk.wire().len().clamp(1, MAX_READ_AHEAD);
         let permits = u32::try_from(size).unwrap_or(u32::MAX);
         if let Ok(permit) = Arc::clone(&self.room).acquire_many_owned(permits).await {
             self.send(Ok(Part::Keys(HeldKeys {
-                read: piece.len() as u64,
-                piece,
+                read: chunk.len() as u64,
+                chunk,
                 _permit: Some(permit),
             })));
         }

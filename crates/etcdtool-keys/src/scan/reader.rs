@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Error, ServerError, Stage};
-use etcdtool_client::kv::{GetRequest, KeyRange, Piece, RangeCall, RangeSummary};
+use etcdtool_client::kv::{Chunk, GetRequest, KeyRange, RangeCall, RangeSummary};
 use etcdtool_client::{CallError, Connection, Failure};
 use tokio::time::{Instant, sleep};
 
@@ -222,9 +222,9 @@ impl Reader {
         let connection = self.connection.with_stall_timeout(timeout);
         let is_whole_range = self.keys == 0;
         let mut response = connection.range(&self.rest, call, timeout).await?;
-        while let Some(piece) = response.next().await? {
+        while let Some(chunk) = response.next().await? {
             self.send_header(response.summary());
-            self.send_keys(piece).await;
+            self.send_keys(chunk).await;
         }
         let summary = response.summary();
         self.send_header(summary);
@@ -247,19 +247,19 @@ impl Reader {
         self.sink.send(Ok(Part::Header(*header)));
     }
 
-    async fn send_keys(&mut self, piece: Piece) {
+    async fn send_keys(&mut self, chunk: Chunk) {
         self.retries = 0;
         self.failing_since = None;
-        self.keys += i64::try_from(piece.len()).unwrap_or(i64::MAX);
-        self.bytes += piece.wire().len();
+        self.keys += i64::try_from(chunk.len()).unwrap_or(i64::MAX);
+        self.bytes += chunk.wire().len();
         if self.can_continue()
-            && let Some(last) = piece.last_key()
+            && let Some(last) = chunk.last_key()
         {
             let start = [last, b"\0"].concat();
             let end = self.rest.range.end().unwrap_or_default().to_vec();
             self.rest.range = KeyRange::between(start, end);
         }
-        self.sink.send_keys(piece).await;
+        self.sink.send_keys(chunk).await;
     }
 
     /// Whether the keys are sorted by key, so that another call can continue after the last one.

@@ -101,9 +101,9 @@ impl Resync<'_> {
         }
         let mut newest = None;
         loop {
-            let piece = scan.next().await?;
+            let chunk = scan.next().await?;
             let mut events = Vec::new();
-            for pair in piece.iter().flat_map(|piece| piece.pairs()) {
+            for pair in chunk.iter().flat_map(|chunk| chunk.pairs()) {
                 let pair = pair?;
                 Witness::note_pair(&mut newest, &pair);
                 // Both lists are sorted, so any known key before this one was deleted.
@@ -119,7 +119,7 @@ impl Resync<'_> {
                     });
                 }
             }
-            if piece.is_none() {
+            if chunk.is_none() {
                 events.extend(take_deleted(known, None, revision));
             }
             if !events.is_empty()
@@ -127,7 +127,7 @@ impl Resync<'_> {
             {
                 return Ok(Listed::Ended(end));
             }
-            if piece.is_none() {
+            if chunk.is_none() {
                 return Ok(Listed::At(
                     revision,
                     newest.map(|write| write.read_at(revision)),

@@ -206,8 +206,8 @@ async fn list_keys(
     let options = ScanOptions::relaxed(connection);
     let listed = async {
         let mut scan = Scan::start(connection.clone(), request, options).await?;
-        while let Some(piece) = scan.next().await? {
-            for pair in piece.pairs() {
+        while let Some(chunk) = scan.next().await? {
+            for pair in chunk.pairs() {
                 keys.insert(pair?.key.into());
             }
         }

@@ -165,7 +165,7 @@ async fn plan_for_cluster(wanted: &Definitions, args: &ApplyArgs, cx: &Context) 
 }
 
 async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Context) -> Result<()> {
-    let connection = cx.connection_after_question();
+    let connection = cx.connection_after_prompt();
     connection.confirm("changing users and roles").await?;
     let total = changes.len();
     let progress = cx

@@ -122,7 +122,7 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
             role,
             &holders(role, &mut auth).await?.users,
         ))?;
-        auth = cx.connection_after_question().auth().await?;
+        auth = cx.connection_after_prompt().auth().await?;
     }
     let response = auth.role_delete(role).await?;
     let message = format!("Role {role} deleted");

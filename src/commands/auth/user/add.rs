@@ -86,7 +86,7 @@ async fn add_with_access(args: &AddArgs, cx: &Context) -> Result<DoneOutput> {
         account.confirm(cx)?;
     }
     let password = args.password(cx)?;
-    let mut auth = cx.connection_after_question().auth().await?;
+    let mut auth = cx.connection_after_prompt().auth().await?;
     // The user comes last, so that the same command can continue after a failure.
     account.create_roles(&mut auth).await?;
     create(name, password, &mut auth).await?;

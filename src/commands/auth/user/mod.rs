@@ -155,7 +155,7 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
         };
         let prompt = format!("Delete the user {name}, who has {roles}?");
         cx.agree(&printable(prompt.as_bytes()))?;
-        auth = cx.connection_after_question().auth().await?;
+        auth = cx.connection_after_prompt().auth().await?;
     }
     let response = auth.user_delete(name).await?;
     let message = format!("User {name} deleted");

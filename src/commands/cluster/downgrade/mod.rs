@@ -116,7 +116,7 @@ impl DowngradeCommand {
                 cx.agree(&format!(
                     "Downgrade the cluster from {present} to {target}?"
                 ))?;
-                connection = cx.connection_after_question();
+                connection = cx.connection_after_prompt();
             }
         }
         let response = request(action, target.unwrap_or_default(), &connection).await?;

@@ -48,7 +48,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
     }
     // The command still fails: without a quorum, the list can be outdated.
     if shows_states(printer) {
-        let (connection, start) = (cx.connection_after_question(), Instant::now());
+        let (connection, start) = (cx.connection_after_prompt(), Instant::now());
         if let Ok(listed) = cluster::list_members(&connection, false).await {
             show(listed, &connection, start, cx, printer).await?;
             cx.reporter().status(
@@ -61,7 +61,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
 }
 
 fn shows_states(printer: &Printer) -> bool {
-    printer.is_terminal_table::<MemberListOutput>() && printer.is_for_people()
+    printer.is_terminal_table::<MemberListOutput>() && printer.is_human_readable()
 }
 
 /// Prints the list, which was requested at `start`.

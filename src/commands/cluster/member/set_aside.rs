@@ -9,7 +9,7 @@ use etcd_files::MappedFile;
 use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
 use etcdtool_client::base::golang::integer::hex_digits;
 use etcdtool_client::base::{Suggestion, message, printable, time};
-use etcdtool_cluster::causes::safety::{self, Obstacle};
+use etcdtool_cluster::causes::safety::{self, Blocker};
 use etcdtool_cluster::health::{self, Scope};
 use etcdtool_cluster::history;
 use etcdtool_cluster::member_files::MemberFiles;
@@ -153,7 +153,7 @@ pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Resu
     rename_all(plan)
 }
 
-pub(super) fn refusal(blocker: Obstacle) -> Error {
+pub(super) fn refusal(blocker: Blocker) -> Error {
     let message = format!("nothing was moved: {}", blocker.reason);
     Error::new(Kind::ConditionNotMet, message).hint(blocker.next)
 }

@@ -104,7 +104,7 @@ impl CopyArgs {
             is_one_cluster,
             rewrite,
             is_exact: self.exact,
-            patience: cx.command_timeout(),
+            timeout: cx.command_timeout(),
         })
     }
 }

@@ -134,7 +134,7 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
     let (mut connection, fence) = (cx.connection(), &args.conditions.fence);
     if cx.must_ask(args.guard) && !request.range.is_single() {
         let confirmed = ask(&connection, &request, cx).await?;
-        connection = cx.connection_after_question();
+        connection = cx.connection_after_prompt();
         if let Some(confirmed) = confirmed {
             if confirmed.count <= MAX_COMPARED {
                 return printer

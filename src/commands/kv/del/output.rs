@@ -70,7 +70,7 @@ impl Output for DelOutput {
 }
 
 pub(crate) fn write_text(response: &PbDeleteResponse, out: &mut Text<'_>) -> io::Result<()> {
-    if out.is_for_people() {
+    if out.is_human_readable() {
         writeln!(out, "deleted {}", counted(response.deleted, "key", "keys"))?;
     } else {
         writeln!(out, "{}", response.deleted)?;

@@ -66,7 +66,7 @@ pub(super) async fn run(
             return Ok(Outcome::DONE);
         }
         if args.asks(cx) {
-            connection = cx.connection_after_question();
+            connection = cx.connection_after_prompt();
         }
         // Retry only after a failed condition, which proves that nothing was written. Retrying after a lost response could apply
         // the filter twice.

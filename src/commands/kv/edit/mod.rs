@@ -125,7 +125,7 @@ async fn write(
         )? {
             return Ok(None);
         }
-        let connection = cx.connection_after_question();
+        let connection = cx.connection_after_prompt();
         if let Some(put) = edit.write(&value, &connection).await? {
             return Ok(Some(put));
         }

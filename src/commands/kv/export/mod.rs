@@ -173,7 +173,7 @@ async fn export(
         let progress = work.progress(cx).await?;
         let (header, exported) = work
             .read(cx, Path::new(STDOUT_NAME), &progress, |bytes| {
-                printer.piece(bytes)
+                printer.chunk(bytes)
             })
             .await?;
         drop(progress);

@@ -364,7 +364,7 @@ async fn show_bytes(args: &GetArgs, scan: &mut Scan, printer: &mut Printer) -> R
         for pair in chunk.pairs() {
             add_bytes(args, pair?, &mut bytes);
         }
-        printer.piece(&bytes)?;
+        printer.chunk(&bytes)?;
     }
     Ok(())
 }

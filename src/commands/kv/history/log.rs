@@ -165,7 +165,7 @@ impl List for LogHistoryOutput {
 
     fn plain(&self, write: Self::Item<'_>, out: &mut Text<'_>) -> io::Result<()> {
         let (change, notes) = (change_type(write), notes(write));
-        if out.is_for_people() {
+        if out.is_human_readable() {
             write!(out, "entry {}: ", write.index)?;
         } else {
             write!(out, "{} ", write.index)?;

@@ -156,7 +156,7 @@ impl List for HistoryOutput {
 
     fn plain(&self, event: &Event, out: &mut Text<'_>) -> io::Result<()> {
         let (change, kv) = (ChangeType::of(event), pair(event));
-        if out.is_for_people() {
+        if out.is_human_readable() {
             write!(out, "revision {}: ", kv.mod_revision)?;
         } else {
             write!(out, "{} ", kv.mod_revision)?;

@@ -19,7 +19,7 @@ use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, can_pass};
 use etcdtool_keys::metrics_server::{Address, Server};
 use etcdtool_keys::mirror::{
-    CHECKPOINT_PREFIX, CheckpointFile, CheckpointPlace, ContinuousMirror, Differences,
+    CHECKPOINT_PREFIX, CheckpointFile, CheckpointLocation, ContinuousMirror, Differences,
     MirrorOptions, SharedStats,
 };
 use etcdtool_keys::{PrefixRewrite, retry_unreachable};
@@ -105,10 +105,10 @@ impl MirrorArgs {
         let checkpoint_key = self.checkpoint_key.as_ref().map(bytes_of);
         let checkpoint = match (&checkpoint_key, &self.checkpoint_file) {
             // A dry run writes no checkpoint, so do not open the checkpoint file.
-            _ if self.guard.dry_run => CheckpointPlace::DefaultKey,
-            (Some(key), _) => CheckpointPlace::Key(key.clone()),
-            (None, Some(file)) => CheckpointPlace::File(Arc::new(CheckpointFile::open(file)?)),
-            (None, None) => CheckpointPlace::DefaultKey,
+            _ if self.guard.dry_run => CheckpointLocation::DefaultKey,
+            (Some(key), _) => CheckpointLocation::Key(key.clone()),
+            (None, Some(file)) => CheckpointLocation::File(Arc::new(CheckpointFile::open(file)?)),
+            (None, None) => CheckpointLocation::DefaultKey,
         };
         if let Some(key) = &checkpoint_key
             && (key.is_empty() || key.starts_with(&to) && !key.starts_with(CHECKPOINT_PREFIX))

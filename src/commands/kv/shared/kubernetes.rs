@@ -39,5 +39,5 @@ pub(crate) async fn connect_to_put<'a>(
         return Ok(connection);
     }
     cx.agree("Write it anyway?")?;
-    Ok(cx.connection_after_question())
+    Ok(cx.connection_after_prompt())
 }

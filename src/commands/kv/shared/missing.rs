@@ -15,7 +15,7 @@ pub(crate) async fn mention_prefix(source: KeySource, request: &GetRequest, cx: 
 /// Like [`mention_prefix`] on a terminal, for a command that has not read the key.
 pub(crate) async fn mention_prefix_if_missing(range: &KeyRange, cx: &Context) {
     mention_wildcard(range.key(), cx);
-    if !cx.reporter().is_for_people() || !range.is_single() {
+    if !cx.reporter().is_human_readable() || !range.is_single() {
         return;
     }
     let (connection, request) = (cx.endless_connection(), GetRequest::of(range.clone()));
@@ -50,7 +50,7 @@ async fn mention_keys_below(source: KeySource, request: &GetRequest, cx: &Contex
 
 /// Notes on a terminal that `*` in a key is not a wildcard.
 pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
-    if !key.contains(&b'*') || !cx.reporter().is_for_people() {
+    if !key.contains(&b'*') || !cx.reporter().is_human_readable() {
         return;
     }
     // Suggest --prefix only for a trailing star, because the text before a star in the middle would select too many keys.

@@ -9,7 +9,7 @@ use etcdtool_client::base::error::{Error, Kind, Result, ServerError, Stage};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::process::{self, Signals};
 use etcdtool_client::base::{Outcome, env, printable};
-use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueuePlace, Session};
+use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueueEntry, Session};
 use tokio::process::Child;
 use tokio::time;
 
@@ -44,7 +44,7 @@ pub(crate) struct Claim<'a> {
     /// Runs while the claim is held. Without a command, the claim is held until a signal.
     pub(crate) command: &'a [OsString],
     /// Selects the revision that the command gets in `ETCD_LOCK_REV`.
-    pub(crate) revision: fn(&QueuePlace) -> i64,
+    pub(crate) revision: fn(&QueueEntry) -> i64,
 }
 
 impl Claim<'_> {
@@ -83,7 +83,7 @@ impl Claim<'_> {
         }
     }
 
-    pub(super) async fn acquire(&self, session: &mut Session) -> Result<QueuePlace> {
+    pub(super) async fn acquire(&self, session: &mut Session) -> Result<QueueEntry> {
         let ttl = if self.ttl > 0 { self.ttl } else { DEFAULT_TTL };
         session.connection().require_one_cluster().await?;
         session.open(ttl).await?;
@@ -127,7 +127,7 @@ impl Claim<'_> {
 
     async fn hold(
         &self,
-        place: &QueuePlace,
+        place: &QueueEntry,
         session: &Session,
         signals: &mut Signals,
         printer: &mut Printer,
@@ -154,7 +154,7 @@ impl Claim<'_> {
         }
     }
 
-    fn start_command(&self, place: &QueuePlace) -> Result<Child> {
+    fn start_command(&self, place: &QueueEntry) -> Result<Child> {
         let [program, arguments @ ..] = self.command else {
             return Err(Error::usage("no command"));
         };
@@ -224,7 +224,7 @@ impl std::fmt::Display for Claim<'_> {
     }
 }
 
-async fn wait_until_lost(place: &QueuePlace, session: &Session) -> Error {
+async fn wait_until_lost(place: &QueueEntry, session: &Session) -> Error {
     tokio::select! {
         why = session.lost() => why,
         () = place.gone(session) => {

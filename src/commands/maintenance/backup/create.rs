@@ -338,7 +338,7 @@ async fn back_up(
     }
     // Print the reminder only for a location's first backup. Without a location, print it only for a person, because a scheduled
     // job would repeat it in every run.
-    if previous.is_none() && (location.is_some() || cx.reporter().is_for_people()) {
+    if previous.is_none() && (location.is_some() || cx.reporter().is_human_readable()) {
         mention_kubernetes(&source.endpoint, cx).await;
     }
     Ok((name, record))

@@ -123,7 +123,7 @@ fn excludable_check() -> PossibleValuesParser {
 
 impl HealthArgs {
     /// How long --wait waits: zero without the flag, and forever without a value.
-    pub fn patience(&self) -> Duration {
+    pub fn wait_timeout(&self) -> Duration {
         self.wait
             .map_or(Duration::ZERO, |limit| limit.unwrap_or(Duration::MAX))
     }
@@ -244,7 +244,8 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         .map(|tunnel| tunnel.waited());
     let (start, limit) = (
         Instant::now(),
-        args.patience().saturating_sub(waited.unwrap_or_default()),
+        args.wait_timeout()
+            .saturating_sub(waited.unwrap_or_default()),
     );
     let mut reported = None;
     let seen = loop {

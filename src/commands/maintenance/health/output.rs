@@ -137,7 +137,7 @@ impl Output for HealthOutput {
             write!(out, "{}", self.verdict.name())
         })?;
         // Hide release notes from scripts, because they compare a healthy cluster's output with the bare verdict.
-        let shows_notes = out.is_for_people() && !self.is_for_plugin;
+        let shows_notes = out.is_human_readable() && !self.is_for_plugin;
         let is_shown =
             |it: &CheckResult| it.level != Level::Ok && (shows_notes || !it.is_release_note);
         let mut findings = self.findings.iter().filter(|it| is_shown(&it.result));

@@ -90,7 +90,11 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
     };
     printer.print(&output)?;
     // Report errors on stderr, because the table on a terminal has no column for them.
-    for database in output.databases.iter().filter(|_| printer.is_for_people()) {
+    for database in output
+        .databases
+        .iter()
+        .filter(|_| printer.is_human_readable())
+    {
         if let Err(error) = &database.sizes {
             cx.reporter()
                 .problem(&format!("{}: {}", database.name, error.reason()));

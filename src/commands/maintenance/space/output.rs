@@ -271,7 +271,7 @@ impl View for SpaceOutput {
 
 impl Output for SpaceOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        if out.is_for_people() {
+        if out.is_human_readable() {
             out.table(self.table())?;
         } else {
             self.write_databases(out)?;

@@ -29,6 +29,7 @@ pub(super) struct Options {
     pub(super) levels: usize,
 }
 
+/// Collects the measurements for `top`. On an idle cluster, that costs each member about 7 ms of CPU time per interval.
 pub(super) struct Collector<'c> {
     cx: &'c Context,
     members: Members<'c>,

@@ -136,7 +136,7 @@ impl<'c> Members<'c> {
         if endpoints.len() < members.len().max(1) || self.survey.copies().next().is_some() {
             let mut others =
                 etcdtool_cluster::endpoints(members.map(|it| &it.member), self.cx.connector());
-            others.retain(|other| !endpoints.iter().any(|it| it.is_same_place(other)));
+            others.retain(|other| !endpoints.iter().any(|it| it.is_same_address(other)));
             endpoints.extend(others);
         }
         endpoints

@@ -21,7 +21,7 @@ use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{
-    Message, ProxyCare, RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher,
+    Message, ProxyHandling, RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher,
 };
 use etcdtool_keys::KeyFilter;
 use etcdtool_keys::watch::{Missing, Tracker};
@@ -170,7 +170,7 @@ impl<'a> Watches<'a> {
     /// output document to close.
     pub(super) async fn run(mut self) -> Result<Outcome> {
         self.watcher.follow_progress();
-        self.watcher.expect_proxy(ProxyCare::Warn);
+        self.watcher.expect_proxy(ProxyHandling::Warn);
         let needs_end = self.is_tracked() || self.show.needs_end();
         let signals = needs_end.then(Signals::for_command);
         let mut signals = signals.transpose()?;

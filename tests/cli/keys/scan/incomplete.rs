@@ -21,12 +21,12 @@ fn write(server: &Cluster, prefix: &str) {
 /// Adds one to the count of the whole range. `breaks_off`: the first response ends after some of its keys.
 fn counting_one_more(server: &Cluster, breaks_off: bool) -> Proxy {
     let breaks_off = Arc::new(AtomicBool::new(breaks_off));
-    Proxy::filtering(&server.endpoints[0], move |piece, before| {
+    Proxy::filtering(&server.endpoints[0], move |chunk, before| {
         if before > 50_000 && breaks_off.swap(false, Ordering::SeqCst) {
             return Action::Disconnect;
         }
-        if let Some(place) = piece.windows(2).position(|field| field == [COUNT, KEYS]) {
-            piece[place + 1] += 1;
+        if let Some(place) = chunk.windows(2).position(|field| field == [COUNT, KEYS]) {
+            chunk[place + 1] += 1;
         }
         Action::Forward
     })

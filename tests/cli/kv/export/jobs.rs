@@ -117,8 +117,8 @@ fn interrupted_export_jobs_leave_no_files() {
     let export = || {
         let passed = Arc::new(AtomicUsize::new(0));
         let counter = Arc::clone(&passed);
-        let proxy = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-            match counter.fetch_add(piece.len(), Ordering::SeqCst) {
+        let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+            match counter.fetch_add(chunk.len(), Ordering::SeqCst) {
                 0..3_000_000 => Action::Forward,
                 _ => Action::Hold,
             }

@@ -50,10 +50,10 @@ fn streamed_and_whole_ranges_are_equal_in_every_format() {
             "--order ascend",
         ] {
             let line = format!("get same/ --prefix {flags}");
-            let pieces = run(server, &line).expect(0);
+            let chunks = run(server, &line).expect(0);
             // A range with a minimum revision isn't streamed.
             let whole = run(server, &format!("{line} --min-mod-rev 1")).expect(0);
-            assert!(pieces.stdout == whole.stdout, "{pieces}\n{whole}");
+            assert!(chunks.stdout == whole.stdout, "{chunks}\n{whole}");
         }
     });
 }

@@ -136,8 +136,8 @@ fn import_reports_keys_that_it_may_have_written() {
         run(server, &format!("put {prefix}00000 other")).expect(0);
         // The first long response is the transaction's.
         let is_lost = Arc::new(AtomicBool::new(false));
-        let proxy = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-            if piece.len() > 400 && !is_lost.swap(true, Ordering::SeqCst) {
+        let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+            if chunk.len() > 400 && !is_lost.swap(true, Ordering::SeqCst) {
                 Action::Disconnect
             } else {
                 Action::Forward

@@ -141,12 +141,12 @@ fn interrupted_snapshot_leaves_no_file() {
 /// An endpoint that changes one byte of a snapshot.
 pub(crate) fn damaging_endpoint(server: &Cluster) -> String {
     let done = Arc::new(AtomicBool::new(false));
-    let proxy = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-        let values = piece.windows(64).position(|part| part == [b'x'; 64]);
+    let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+        let values = chunk.windows(64).position(|part| part == [b'x'; 64]);
         if let Some(place) = values
             && !done.swap(true, Ordering::SeqCst)
         {
-            piece[place + 32] = b'y';
+            chunk[place + 32] = b'y';
         }
         Action::Forward
     });

@@ -64,8 +64,8 @@ fn interrupted_list_is_retried_also_with_retries_0() {
     compact(&server);
     let is_fixed = Arc::new(AtomicBool::new(false));
     let passes = Arc::clone(&is_fixed);
-    let proxy = Proxy::filtering(&server.endpoints[0], move |piece, _| {
-        let mut parts = piece.windows(LISTED.len());
+    let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
+        let mut parts = chunk.windows(LISTED.len());
         if parts.any(|part| part == LISTED.as_bytes()) && !passes.load(Ordering::SeqCst) {
             Action::Disconnect
         } else {

@@ -60,7 +60,7 @@ pub enum Event {
     /// A watch was started after this position.
     Started(TimedPosition, Start),
     Received(WatchedRevision),
-    /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::users`] marker
+    /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::auth_marker`] marker
     /// if it is known.
     Asked(TimedPosition, Option<u64>),
     /// The revision of a linearizable read, and the uptime before that. One is due in each [`PROBE_INTERVAL`].
@@ -201,7 +201,7 @@ impl FollowState {
                 self.check_clock(now)?;
                 self.receive(revision, now)?;
             }
-            Event::Asked(asked, users) => {
+            Event::Asked(asked, auth_marker) => {
                 self.check_clock(now)?;
                 self.awaited = Some(Awaited {
                     asked,
@@ -209,7 +209,9 @@ impl FollowState {
                     snapshot: self.snapshots.complete(),
                 });
                 let interval = self.options.snapshot_interval;
-                let period = self.snapshots.request_if_due(users, now.uptime, interval);
+                let period = self
+                    .snapshots
+                    .request_if_due(auth_marker, now.uptime, interval);
                 (self.actions).extend(period.map(|period| Action::SaveSnapshot { period }));
                 let period = self
                     .snapshots
@@ -376,16 +378,16 @@ impl FollowState {
             .next
             .surplus
             .max(position.min_surplus.unwrap_or(i64::MIN));
-        self.next.users = self.snapshots.users();
+        self.next.auth_marker = self.snapshots.auth_marker();
         if let Some(saved) = snapshot
-            && let Some(users) = self.snapshots.accept(&saved, position)
+            && let Some(auth_marker) = self.snapshots.accept(&saved, position)
         {
             // A file that names a snapshot carries the snapshot's auth marker. If the cluster's marker differs, write it in a
             // separate file first, because it would otherwise be hidden.
-            if users != self.next.users {
+            if auth_marker != self.next.auth_marker {
                 self.seal()?;
             }
-            (self.next.snapshot, self.next.users) = (Some(saved.name), users);
+            (self.next.snapshot, self.next.auth_marker) = (Some(saved.name), auth_marker);
         }
         // Write a file even without revisions, because only a file shows readers that nothing has changed.
         self.seal()
@@ -400,7 +402,7 @@ impl FollowState {
             self.write(ChangeFile {
                 until: earliest,
                 snapshot: None,
-                users: self.snapshots.users(),
+                auth_marker: self.snapshots.auth_marker(),
                 ..file
             })?;
             if file.until <= earliest && file.snapshot.is_none() {
@@ -409,7 +411,7 @@ impl FollowState {
             file = ChangeFile {
                 until: file.until,
                 snapshot: file.snapshot,
-                users: file.users,
+                auth_marker: file.auth_marker,
                 ..self.next
             };
         }
@@ -422,7 +424,7 @@ impl FollowState {
     fn write(&mut self, mut file: ChangeFile) -> Result<()> {
         let encoding = &self.options.encoding;
         if let Some(events) = self.unmarked.take() {
-            file.mark = events.fingerprint(encoding.form().is_encrypted);
+            file.fingerprint = events.fingerprint(encoding.form().is_encrypted);
             self.digest = Some(events.fingerprint(false));
         }
         // Attach lease data only to files with revisions, because readers skip the other files.
@@ -442,10 +444,10 @@ fn successor(file: &ChangeFile) -> ChangeFile {
         after: file.last,
         parent: file.id,
         snapshot: None,
-        users: if file.snapshot.is_some() {
+        auth_marker: if file.snapshot.is_some() {
             0
         } else {
-            file.users
+            file.auth_marker
         },
         is_damaged: false,
         ..*file

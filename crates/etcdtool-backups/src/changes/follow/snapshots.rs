@@ -33,9 +33,9 @@ pub(super) struct Snapshots {
     checked: Duration,
     /// A snapshot that no file names yet.
     complete: Option<SavedSnapshot>,
-    /// The cluster's auth marker. `requested_users` is its value at the last snapshot request.
-    users: u64,
-    requested_users: u64,
+    /// The cluster's auth marker. `requested_auth_marker` is its value at the last snapshot request.
+    auth_marker: u64,
+    requested_auth_marker: u64,
 }
 
 impl Snapshots {
@@ -44,8 +44,8 @@ impl Snapshots {
         (self.start, self.requested, self.is_named) = (revision, None, false);
     }
 
-    pub(super) fn users(&self) -> u64 {
-        self.users
+    pub(super) fn auth_marker(&self) -> u64 {
+        self.auth_marker
     }
 
     /// The current period, if one of its files names a snapshot.
@@ -69,13 +69,15 @@ impl Snapshots {
     /// If a snapshot is due, records the request and returns the current period.
     pub(super) fn request_if_due(
         &mut self,
-        users: Option<u64>,
+        auth_marker: Option<u64>,
         uptime: Duration,
         interval: Duration,
     ) -> Option<u64> {
         // Watch events do not include users and roles, so any change to them needs a new snapshot.
-        if let Some(users) = users.filter(|users| *users != self.users) {
-            (self.users, self.requested) = (users, None);
+        if let Some(auth_marker) =
+            auth_marker.filter(|auth_marker| *auth_marker != self.auth_marker)
+        {
+            (self.auth_marker, self.requested) = (auth_marker, None);
         }
         let is_due = (self.requested).is_none_or(|last| uptime.saturating_sub(last) >= interval);
         if !is_due || self.is_running || self.complete.is_some() {
@@ -83,7 +85,7 @@ impl Snapshots {
         }
         (self.requested, self.is_running) = (Some(uptime), true);
         self.checked = uptime;
-        (self.requested_users, self.resumed_at) = (self.users, None);
+        (self.requested_auth_marker, self.resumed_at) = (self.auth_marker, None);
         Some(self.period)
     }
 
@@ -107,6 +109,6 @@ impl Snapshots {
             && (self.start..=position.revision).contains(&saved.revision);
         self.requested = self.requested.filter(|_| has_history);
         self.is_named |= has_history;
-        has_history.then_some(self.requested_users)
+        has_history.then_some(self.requested_auth_marker)
     }
 }

@@ -38,7 +38,7 @@ impl FollowState {
     /// says how the watch starts instead.
     pub fn resume_revision(&self, position: &Position) -> Result<i64, Start> {
         match self.tip.filter(|tip| !position.has_left(&tip.position())) {
-            Some(tip) if tip.mark != 0 || tip.last == 1 => Ok(tip.last),
+            Some(tip) if tip.fingerprint != 0 || tip.last == 1 => Ok(tip.last),
             Some(_) => Err(Start::Unmarked),
             None => Err(Start::Unrelated),
         }
@@ -62,7 +62,7 @@ impl FollowState {
             // Revision 1 is empty in every history, so there is nothing to compare.
             tip.last == 1
                 || *number == tip.last
-                    && events.fingerprint(tip.form.is_encrypted) == tip.mark
+                    && events.fingerprint(tip.form.is_encrypted) == tip.fingerprint
                     && self
                         .digest
                         .is_none_or(|digest| digest == events.fingerprint(false))

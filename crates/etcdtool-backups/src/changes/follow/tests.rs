@@ -198,8 +198,12 @@ fn snapshot_is_due_by_the_uptime_and_after_a_change_of_users() {
         "snapshot 2; 9004000 2..2"
     );
     follower.save(9005, 2, 2);
-    let users = follower.files.iter().rev().map(|(file, _)| file.users);
-    assert_eq!(Vec::from_iter(users.take(6)), [5, 5, 0, 5, 5, 0]);
+    let auth_marker = follower
+        .files
+        .iter()
+        .rev()
+        .map(|(file, _)| file.auth_marker);
+    assert_eq!(Vec::from_iter(auth_marker.take(6)), [5, 5, 0, 5, 5, 0]);
 }
 
 #[test]

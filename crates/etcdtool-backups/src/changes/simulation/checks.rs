@@ -176,7 +176,7 @@ impl Checks<'_> {
 
     /// The state is that of a moment at which the clock showed the time. If the files cover several such moments, it is that of each.
     fn check_exact(&self, restored: &Restored, time: i64) {
-        let (state, users) = (restored.state, restored.users);
+        let (state, auth_marker) = (restored.state, restored.auth_marker);
         // No follower notices a step of its clock that is below a second.
         let slack = if self.truth.clock.errors.len() > 1 {
             SECOND
@@ -190,7 +190,9 @@ impl Checks<'_> {
                     .chain(self.truth.waiting_at(moment))
             };
             seen().any(|seen| seen.state == state)
-                && seen().any(|seen| users.is_none_or(|users| users == seen.users))
+                && seen().any(|seen| {
+                    auth_marker.is_none_or(|auth_marker| auth_marker == seen.auth_marker)
+                })
         };
         let moments = self.truth.clock.moments(time);
         assert!(

@@ -80,7 +80,7 @@ pub(super) struct Confirmed {
     pub era: usize,
     pub state: State,
     /// The number of changes of the users.
-    pub users: u64,
+    pub auth_marker: u64,
 }
 
 /// How an era has begun.
@@ -99,7 +99,7 @@ struct Data {
     id: u64,
     /// Its states in their order, each with the write that has led to it.
     past: Vec<(State, Option<Event>)>,
-    users: u64,
+    auth_marker: u64,
     entries: i64,
     term: u64,
     compacted: i64,
@@ -110,7 +110,7 @@ impl Data {
         Self {
             id,
             past: vec![(State::EMPTY, None)],
-            users: 1,
+            auth_marker: 1,
             entries: 4,
             term: 2,
             compacted: 0,
@@ -158,7 +158,7 @@ impl Cluster {
             time: self.clock.real,
             era: self.eras.len() - 1,
             state: self.data.past.last().unwrap().0,
-            users: self.data.users,
+            auth_marker: self.data.auth_marker,
         });
     }
 
@@ -207,7 +207,7 @@ impl Cluster {
     }
 
     pub(super) fn change_users(&mut self) {
-        self.data.users += 1;
+        self.data.auth_marker += 1;
         self.data.entries += 1;
         self.confirm();
     }
@@ -275,7 +275,7 @@ impl Cluster {
             Origin::Restore | Origin::RaisedRestore => {
                 data.past = self.data.past[..rng.usize(1..=self.data.past.len())].to_vec();
                 let (mut state, _) = *data.past.last().unwrap();
-                data.users = rng.u64(1..=self.data.users);
+                data.auth_marker = rng.u64(1..=self.data.auth_marker);
                 data.compacted = self.data.compacted.min(state.revision);
                 if origin == Origin::RaisedRestore {
                     state.revision += 1_000_000 * self.eras.len() as i64;

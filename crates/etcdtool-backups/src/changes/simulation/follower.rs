@@ -213,7 +213,10 @@ impl Follower {
             let time = clock.read();
             self.asked.insert(time, (clock.real, clock.error()));
             self.handle(
-                Event::Asked(TimedPosition { time, position }, Some(cluster.now().users)),
+                Event::Asked(
+                    TimedPosition { time, position },
+                    Some(cluster.now().auth_marker),
+                ),
                 cluster,
             );
         } else {

@@ -56,7 +56,7 @@ pub(super) struct View<'a> {
 pub(super) struct Restored {
     pub state: State,
     /// None if a warning says that they have changed since.
-    pub users: Option<u64>,
+    pub auth_marker: Option<u64>,
     /// False if a message says that the state is that of a snapshot.
     pub has_changes: bool,
     /// Whether a warning says that the state can be that of another time.
@@ -144,7 +144,7 @@ impl Store {
         } = &self.snapshots[&name];
         let restored = Restored {
             state: content.state,
-            users: Some(content.users),
+            auth_marker: Some(content.auth_marker),
             has_changes: false,
             is_inexact: false,
             warnings: Vec::new(),
@@ -157,13 +157,13 @@ impl Store {
         let Ok(mut built) = self.read(route.base.name) else {
             let built = self.open(route.detour.as_ref().ok_or_else(damaged)?)?;
             return Ok(Restored {
-                users: None,
+                auth_marker: None,
                 ..built
             });
         };
         let warns_of = |topic| route.warnings.iter().any(|warning| warning.contains(topic));
         (built.has_changes, built.is_inexact) = (true, warns_of("clock"));
-        built.users.take_if(|_| warns_of("users"));
+        built.auth_marker.take_if(|_| warns_of("users"));
         for file in &route.files {
             let content = self.file(file.id).unwrap().content.as_ref();
             for revision in content.ok_or_else(damaged)?.revisions() {

@@ -74,6 +74,9 @@ impl Position {
     }
 
     /// Whether this position is in the same history as `earlier`, which must have been read before this one was requested.
+    ///
+    /// A user who may not read the status can compare only the revision and the term, and so can get a false alarm from a member
+    /// that has caught up from a raft snapshot.
     pub fn continues(&self, earlier: &Self) -> Continuity {
         let clusters = [self.cluster, earlier.cluster];
         let reason = if !clusters.contains(&0) && self.cluster != earlier.cluster {

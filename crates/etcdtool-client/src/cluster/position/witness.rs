@@ -134,6 +134,10 @@ impl Witness {
     }
 
     /// Whether the cluster is missing one of the recorded writes. Fails if the cluster does not respond.
+    ///
+    /// This can miss a rollback if no write was seen since the restore, if the old data has the same writes or is compacted
+    /// beyond them, or behind the gRPC proxy. With `watch --only`, a transaction that puts and deletes one key can look like a
+    /// restore.
     pub async fn is_missing_in(&self, connection: &Connection) -> Result<bool> {
         for write in &self.writes {
             match write.is_missing_at(self.until, connection).await {

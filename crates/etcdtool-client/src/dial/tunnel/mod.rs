@@ -28,6 +28,8 @@ use crate::tls::Tls;
 
 /// The tunnel that all connections of a command share. Its programs start with [`Tunnel::open`], restart after a failure, and
 /// exit when it is dropped.
+///
+/// If etcdtool is killed on Windows, its kubectl processes keep running.
 pub struct Tunnel {
     via: Via,
     transport: Transport,

@@ -6,8 +6,8 @@ use bytes::{Buf, Bytes, BytesMut};
 use etcd_client::proto::PbResponseHeader;
 use prost::Message;
 
+use super::chunk::{Chunk, Run};
 use super::pair::{KVS, number};
-use super::piece::{Piece, Run};
 use super::{DecodeFailure, Malformed};
 use crate::connection::wire::{FRAME, field};
 
@@ -73,11 +73,11 @@ impl Decoder {
     pub(super) fn take(
         &mut self,
         mut data: Bytes,
-        pieces: &mut VecDeque<Piece>,
+        chunks: &mut VecDeque<Chunk>,
     ) -> Result<(), DecodeFailure> {
         while !data.is_empty() {
             if self.partial.is_empty() {
-                let taken = self.take_whole(&data, pieces)?;
+                let taken = self.take_whole(&data, chunks)?;
                 data.advance(taken);
                 self.partial.extend_from_slice(&data);
                 return Ok(());
@@ -91,7 +91,7 @@ impl Decoder {
                 return Ok(());
             }
             let known = self.partial.split().freeze();
-            let taken = self.take_whole(&known, pieces)?;
+            let taken = self.take_whole(&known, chunks)?;
             self.partial
                 .extend_from_slice(known.get(taken..).unwrap_or_default());
         }
@@ -105,7 +105,7 @@ impl Decoder {
     fn take_whole(
         &mut self,
         data: &Bytes,
-        pieces: &mut VecDeque<Piece>,
+        chunks: &mut VecDeque<Chunk>,
     ) -> Result<usize, DecodeFailure> {
         let mut taken = 0;
         let mut run = Run::default();
@@ -120,19 +120,19 @@ impl Decoder {
                     continue;
                 }
                 Unit::Field(tag, content, length) => {
-                    pieces.extend(run.end(data, taken));
+                    chunks.extend(run.end(data, taken));
                     self.read(tag, rest.get(content..length).unwrap_or_default())?;
                     self.pass(length);
                     taken += length;
                 }
                 Unit::Step(length, state) => {
-                    pieces.extend(run.end(data, taken));
+                    chunks.extend(run.end(data, taken));
                     self.state = state;
                     taken += length;
                 }
             }
         }
-        pieces.extend(run.end(data, taken));
+        chunks.extend(run.end(data, taken));
         Ok(taken)
     }
 

@@ -1,8 +1,8 @@
 //! Range responses that are read while they arrive: any size in constant memory.
 
+mod chunk;
 mod decoder;
 mod pair;
-mod piece;
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -14,10 +14,10 @@ use prost::Message;
 use tonic::body::Body;
 use tower::Service;
 
+pub use self::chunk::Chunk;
 use self::decoder::Decoder;
 pub use self::decoder::RangeSummary;
 pub use self::pair::Pair;
-pub use self::piece::Piece;
 use crate::base::error::Error;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure, TOO_LARGE};
@@ -70,7 +70,7 @@ pub struct RangeAnswer {
     timeout: Duration,
     body: Body,
     decoder: Decoder,
-    pieces: VecDeque<Piece>,
+    chunks: VecDeque<Chunk>,
 }
 
 impl Connection {
@@ -91,17 +91,17 @@ impl Connection {
             timeout,
             body: answer.into_body(),
             decoder: Decoder::new(call == RangeCall::Streamed, self.max_recv_bytes()),
-            pieces: VecDeque::new(),
+            chunks: VecDeque::new(),
         })
     }
 }
 
 impl RangeAnswer {
     /// The next keys; `None` after the last ones. After an error, the keys before it are still valid.
-    pub async fn next(&mut self) -> Result<Option<Piece>, CallError> {
+    pub async fn next(&mut self) -> Result<Option<Chunk>, CallError> {
         loop {
-            if let Some(piece) = self.pieces.pop_front() {
-                return Ok(Some(piece));
+            if let Some(chunk) = self.chunks.pop_front() {
+                return Ok(Some(chunk));
             }
             let arrived = tokio::time::timeout(self.timeout, self.body.frame()).await;
             let arrived = arrived.map_err(|_| self.late())?;
@@ -115,7 +115,7 @@ impl RangeAnswer {
             };
             let frame = frame.map_err(|status| CallError::from_status(self.rpc, status))?;
             if let Ok(data) = frame.into_data() {
-                let taken = self.decoder.take(data, &mut self.pieces);
+                let taken = self.decoder.take(data, &mut self.chunks);
                 taken.map_err(|trouble| {
                     self.unreadable(match trouble {
                         DecodeFailure::Malformed => MALFORMED.to_owned(),

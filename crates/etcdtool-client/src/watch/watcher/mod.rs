@@ -22,7 +22,7 @@ use self::message::Fragments;
 pub use self::message::Message;
 pub use self::policy::RetryPolicy;
 use self::progress::Polling;
-pub use self::proxy::ProxyCare;
+pub use self::proxy::ProxyHandling;
 use self::reconnect::Loss;
 use crate::auth::permission;
 use crate::base::Reporter;
@@ -58,7 +58,7 @@ pub struct Watcher {
     checked: Instant,
     is_kine: bool,
     /// What to do behind etcd's gRPC proxy (`proxy.rs`).
-    proxy_care: ProxyCare,
+    proxy_care: ProxyHandling,
     /// Whether the server is etcd's gRPC proxy; `None` until checked.
     is_proxy: Option<bool>,
     /// Whether watches end rather than miss a deletion (`history.rs`).
@@ -122,7 +122,7 @@ impl Watcher {
             unchecked: None,
             checked: Instant::now(),
             is_kine: false,
-            proxy_care: ProxyCare::None,
+            proxy_care: ProxyHandling::None,
             is_proxy: None,
             needs_all_events: false,
             at_compaction: None,

@@ -14,7 +14,7 @@ use super::{Message, Watcher};
 const TIMEOUT: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ProxyCare {
+pub enum ProxyHandling {
     /// Do not check whether the server is the proxy.
     None,
     /// Restart the stream after each batch, without a warning. For callers that detect missing events themselves.
@@ -24,18 +24,22 @@ pub enum ProxyCare {
 }
 
 impl Watcher {
-    pub fn expect_proxy(&mut self, care: ProxyCare) {
+    pub fn expect_proxy(&mut self, care: ProxyHandling) {
         self.proxy_care = care;
     }
 
     /// Checks whether the server is the gRPC proxy, before a connection's first response is read.
     pub(super) async fn check_for_proxy(&mut self) {
-        if self.proxy_care == ProxyCare::None || self.is_proxy.is_some() || self.stream.is_none() {
+        if self.proxy_care == ProxyHandling::None
+            || self.is_proxy.is_some()
+            || self.stream.is_none()
+        {
             return;
         }
         let is_proxy = Box::pin(self.connection.is_proxy(TIMEOUT)).await;
         self.is_proxy = Some(is_proxy);
-        if is_proxy && std::mem::replace(&mut self.proxy_care, ProxyCare::Resume) == ProxyCare::Warn
+        if is_proxy
+            && std::mem::replace(&mut self.proxy_care, ProxyHandling::Resume) == ProxyHandling::Warn
         {
             self.reporter.warn(
                 "the endpoint is etcd's gRPC proxy, which can drop events without an error: connect to the members",

@@ -14,13 +14,13 @@ const MAX_AGE: i64 = 300;
 
 /// A condition that does not hold, or that could not be checked.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Obstacle {
+pub struct Blocker {
     pub reason: String,
     /// What to do about it, as an instruction.
     pub next: Message,
 }
 
-impl Obstacle {
+impl Blocker {
     pub(super) fn new(reason: impl Into<String>, next: impl Into<Message>) -> Self {
         Self {
             reason: reason.into(),
@@ -53,10 +53,10 @@ pub fn check_member(
     id: &str,
     seen: &Observation,
     now: i64,
-) -> Result<(), Obstacle> {
+) -> Result<(), Blocker> {
     check_directory(files, id)?;
     let members = seen.members.as_deref().unwrap_or_default();
-    let blocker = |reason: &str, next: &str| Err(Obstacle::new(reason, next));
+    let blocker = |reason: &str, next: &str| Err(Blocker::new(reason, next));
     if quorum(seen, id, now).is_none() {
         return blocker(
             "the others were not seen to have a quorum",
@@ -74,7 +74,7 @@ pub fn check_member(
         .filter(|it| it.id != id)
         .flat_map(|it| &it.alarms);
     if alarms.any(|it| it == "CORRUPT") {
-        return Err(Obstacle::new(
+        return Err(Blocker::new(
             "another member has the alarm CORRUPT",
             message!(
                 "compare the members with `{}`",
@@ -96,31 +96,31 @@ pub fn check_member(
 }
 
 /// The part of [`check_member`] that works without contacting the cluster.
-pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Obstacle> {
+pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
     let path = files.data_dir.display();
     let stored = files.ids.map(|it| format!("{:x}", it.member));
     if let Some(stored) = stored.filter(|it| it != id) {
-        return Err(Obstacle::new(
+        return Err(Blocker::new(
             format!("{path} belongs to the member {stored}, not to {id}"),
             "run the command on the machine of that member",
         ));
     }
     Err(match &files.state {
-        State::InUse => Obstacle::new(
+        State::InUse => Blocker::new(
             format!("etcd runs on {path}"),
             "check that this is the right machine, and stop etcd there",
         ),
-        State::Unreadable(reason) => Obstacle::new(reason, "run the command as the user of etcd"),
-        State::Empty => Obstacle::new(
+        State::Unreadable(reason) => Blocker::new(reason, "run the command as the user of etcd"),
+        State::Empty => Blocker::new(
             format!("{path} has no data of etcd"),
             "check the path and its mount",
         ),
-        _ if files.data_dir.ends_with("db/etcd-tmp") => Obstacle::new(
+        _ if files.data_dir.ends_with("db/etcd-tmp") => Blocker::new(
             format!("{path} is the temporary copy of k3s or RKE2"),
             "give the directory etcd beside it as --data-dir",
         ),
         _ => match &files.stray_path {
-            Some(stray) => Obstacle::new(
+            Some(stray) => Blocker::new(
                 format!("{} does not fit the given directories", stray.display()),
                 "give --data-dir and --wal-dir as the member has them, and keep other files out of its log's directory",
             ),
@@ -130,24 +130,24 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Obstacle> {
 }
 
 /// Returns the comparison's evidence, or a blocker if the other members may lack a write that is in the files.
-pub fn check_history(files: &MemberFiles) -> Result<&str, Obstacle> {
+pub fn check_history(files: &MemberFiles) -> Result<&str, Blocker> {
     match &files.history {
         History::Shared(evidence) | History::Incomplete(evidence) => Ok(evidence),
-        History::Unconfirmed(reason) => Err(Obstacle::new(
+        History::Unconfirmed(reason) => Err(Blocker::new(
             reason,
             message!(
                 "check whether that write is needed: see `{}`",
                 Suggestion::local("help diagnose")
             ),
         )),
-        History::Differs(reason) => Err(Obstacle::new(
+        History::Differs(reason) => Err(Blocker::new(
             format!("the files have writes that the others lack: {reason}"),
             message!(
                 "decide which data is right, and save the keys that are needed: see `{}`",
                 Suggestion::local("help diagnose")
             ),
         )),
-        History::Unknown(reason) => Err(Obstacle::new(
+        History::Unknown(reason) => Err(Blocker::new(
             format!("the others were not shown to have the data: {reason}"),
             message!(
                 "check that the cluster was not restored or founded again: see `{}`",

@@ -6,7 +6,7 @@ use etcdtool_client::base::{Suggestion, message, shell_bytes, shell_word};
 
 use super::case::Case;
 use super::deployment::{Deployment, real_data_dir};
-use crate::causes::safety::{self, Obstacle};
+use crate::causes::safety::{self, Blocker};
 use crate::causes::{Cause, Step};
 use crate::logs::LogEvent;
 use crate::member_files::History;
@@ -43,10 +43,10 @@ impl Case<'_> {
     }
 
     /// The names of the others, if the sources are about this member and the cluster works without it.
-    pub(super) fn check_change(&self) -> Result<Vec<&str>, Obstacle> {
+    pub(super) fn check_change(&self) -> Result<Vec<&str>, Blocker> {
         if let Some(doubt) = self.doubt() {
             let next = format!("{AGAIN} with its current log, or with its --data-dir");
-            return Err(Obstacle::new(doubt, next));
+            return Err(Blocker::new(doubt, next));
         }
         self.quorum().ok_or_else(|| {
             let has_peers = self.log.is_some_and(|log| log.has(LogEvent::ForeignRequest));
@@ -61,12 +61,12 @@ impl Case<'_> {
             } else {
                 message!("start the other members, and {AGAIN}")
             };
-            Obstacle::new("the others were not seen to have a quorum", next)
+            Blocker::new("the others were not seen to have a quorum", next)
         })
     }
 
     /// Returns the command that moves the data aside, and the evidence that the other members have that data.
-    fn check_data(&self) -> Result<(Step, &str), Obstacle> {
+    fn check_data(&self) -> Result<(Step, &str), Blocker> {
         let flags = self.log.map(|it| &it.flags);
         let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
         let logged = logged.filter(|it| it.is_absolute());
@@ -76,7 +76,7 @@ impl Case<'_> {
             let wal = flags.and_then(|it| it.wal_dir.as_deref());
             sources.extend(wal.map(|it| format!(" --wal-dir {}", shell_word(it))));
             let next = format!("{AGAIN} on the machine of {}, with {sources}", self.who());
-            Obstacle::new(reason, next)
+            Blocker::new(reason, next)
         };
         let id = self.files.and_then(|it| it.ids).and(self.id.as_ref());
         let id = id.or(self.listed.map(|it| &it.id));
@@ -114,7 +114,7 @@ impl Case<'_> {
 
     /// Checks that a restart without data cannot bootstrap a new cluster, because a supervisor may restart etcd
     /// between any two steps.
-    fn check_join(&self) -> Result<(), Obstacle> {
+    fn check_join(&self) -> Result<(), Blocker> {
         let deployment = self.deployment();
         let joins = self.log.and_then(|it| it.flags.joins());
         let reason = match (deployment, joins) {
@@ -131,11 +131,11 @@ impl Case<'_> {
         } else {
             "configure it to join before its data is moved".to_owned()
         };
-        Err(Obstacle::new(reason, next))
+        Err(Blocker::new(reason, next))
     }
 
     /// Adds the advice to keep the member's files, because they may hold the only copy of the latest writes.
-    pub(super) fn keep(&self, cause: Cause, blocker: Obstacle) -> Cause {
+    pub(super) fn keep(&self, cause: Cause, blocker: Blocker) -> Cause {
         let keep = format!("keep all files of {}: {}", self.who(), blocker.reason);
         let mut cause = cause
             .now(Step::advice(keep))

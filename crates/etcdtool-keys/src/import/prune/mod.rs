@@ -53,8 +53,8 @@ pub async fn find_stale(
     let request = GetRequest::of(KeyRange::prefix(prefix));
     let mut scan = Scan::start(connection, request, ScanOptions::new(timeout)).await?;
     let mut stale = StaleKeys::default();
-    while let Some(piece) = scan.next().await? {
-        for pair in piece.pairs() {
+    while let Some(chunk) = scan.next().await? {
+        for pair in chunk.pairs() {
             stale.add(pair?, files);
         }
     }

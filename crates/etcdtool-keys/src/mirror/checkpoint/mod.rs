@@ -28,7 +28,7 @@ use crate::{PrefixRewrite, at_revision};
 
 /// Where the checkpoint is saved.
 #[derive(Clone, Debug)]
-pub enum CheckpointPlace {
+pub enum CheckpointLocation {
     /// At the destination, below [`CHECKPOINT_PREFIX`].
     DefaultKey,
     /// At the destination.
@@ -87,14 +87,14 @@ impl Cluster {
     /// Whether a mirror with this checkpoint has completed its first comparison.
     pub(super) async fn is_started(
         &self,
-        place: &CheckpointPlace,
+        place: &CheckpointLocation,
         source_cluster: u64,
         rewrite: &PrefixRewrite,
     ) -> Result<bool> {
         let key = match place {
-            CheckpointPlace::DefaultKey => default_key(source_cluster, rewrite),
-            CheckpointPlace::Key(key) => key.clone(),
-            CheckpointPlace::File(file) => {
+            CheckpointLocation::DefaultKey => default_key(source_cluster, rewrite),
+            CheckpointLocation::Key(key) => key.clone(),
+            CheckpointLocation::File(file) => {
                 return Ok(file.read()?.is_some_and(|data| data.revision > 0));
             }
         };
@@ -186,15 +186,15 @@ impl Checkpoint {
     /// transaction.
     pub(super) async fn claim(
         destination: Cluster,
-        place: &CheckpointPlace,
+        place: &CheckpointLocation,
         source_cluster: u64,
         rewrite: &PrefixRewrite,
     ) -> Result<Self> {
         let data = CheckpointData::new(source_cluster, rewrite);
         let key = match place {
-            CheckpointPlace::DefaultKey => default_key(source_cluster, rewrite),
-            CheckpointPlace::Key(key) => key.clone(),
-            CheckpointPlace::File(file) => {
+            CheckpointLocation::DefaultKey => default_key(source_cluster, rewrite),
+            CheckpointLocation::Key(key) => key.clone(),
+            CheckpointLocation::File(file) => {
                 return Self::claim_file(destination, file, data, rewrite).await;
             }
         };

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::KeyRange;
-use etcdtool_client::watch::{DELETE, Message, ProxyCare, WatchRequest, Watcher};
+use etcdtool_client::watch::{DELETE, Message, ProxyHandling, WatchRequest, Watcher};
 use tokio::time::Instant;
 
 use super::ContinuousMirror;
@@ -58,7 +58,7 @@ impl<'a> Following<'a> {
         watcher.expect_cluster(&position.source());
         watcher.expect_write(position.last_writes.as_ref());
         watcher.require_all_events();
-        watcher.expect_proxy(ProxyCare::Warn);
+        watcher.expect_proxy(ProxyHandling::Warn);
         watcher.add(WatchRequest {
             range: KeyRange::prefix(mirror.options.rewrite.from()),
             revision: position.revision.saturating_add(1),

@@ -15,7 +15,7 @@ use etcdtool_client::watch::RetryPolicy;
 use tokio::time::{Instant, sleep};
 
 use self::following::{Following, Gap};
-use super::checkpoint::{Checkpoint, CheckpointPlace, Cluster, OtherMirror};
+use super::checkpoint::{Checkpoint, CheckpointLocation, Cluster, OtherMirror};
 use super::comparison::{Comparison, Delete, Differences};
 use super::{Phase, SharedStats};
 use crate::PrefixRewrite;
@@ -29,7 +29,7 @@ pub struct MirrorOptions {
     pub prune: bool,
     /// Whether the mirror ends after the first comparison.
     pub once: bool,
-    pub checkpoint: CheckpointPlace,
+    pub checkpoint: CheckpointLocation,
     /// The maximum number of changes in a transaction; none for the limit of the destination.
     pub max_changes: Option<usize>,
     pub retry_policy: RetryPolicy,

@@ -132,14 +132,14 @@ impl History {
     pub async fn next(&mut self) -> Result<Option<Vec<Event>>> {
         loop {
             if let Some(scan) = &mut self.compacted {
-                let Some(piece) = scan.next().await? else {
+                let Some(chunk) = scan.next().await? else {
                     self.compacted = None;
                     continue;
                 };
-                if piece.is_empty() {
+                if chunk.is_empty() {
                     continue;
                 }
-                let events = piece.pairs().map(|pair| {
+                let events = chunk.pairs().map(|pair| {
                     let kv = Some(pair?.into());
                     Ok(Event {
                         kv,

@@ -58,8 +58,8 @@ async fn read(
 ) -> Result<Silence> {
     let (first, last) = (*revisions.start(), *revisions.end());
     let mut scan = keys_at(connection, range.clone(), last, 0).await?;
-    while let Some(piece) = scan.next().await? {
-        for pair in piece.pairs() {
+    while let Some(chunk) = scan.next().await? {
+        for pair in chunk.pairs() {
             if pair?.mod_revision >= first {
                 return Ok(Silence::Changes);
             }

@@ -200,7 +200,7 @@ impl Output for MemberRecoverOutput {
             "# {data_dir} has the new cluster {cluster_id}: {keys}, revision {last_revision} raised to {revision}"
         )?;
         let is_shown =
-            |note: &&String| !out.is_for_people() || !recovered.manual_notes.contains(note);
+            |note: &&String| !out.is_human_readable() || !recovered.manual_notes.contains(note);
         for note in Vec::from_iter(recovered.notes.iter().filter(is_shown)) {
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;
         }
@@ -208,7 +208,7 @@ impl Output for MemberRecoverOutput {
             .old_data
             .iter()
             .try_for_each(|old| old.write(out))?;
-        let steps = if out.is_for_people() {
+        let steps = if out.is_human_readable() {
             &recovered.service_steps
         } else {
             &recovered.steps

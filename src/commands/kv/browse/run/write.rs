@@ -100,18 +100,18 @@ impl Browser<'_> {
     }
 
     pub(super) fn plan(&mut self, intent: Intent) {
-        let connection = self.cx.connection_after_question();
+        let connection = self.cx.connection_after_prompt();
         self.start(async move { Step::Planned(Plan::new(intent, &connection).await) });
     }
 
     pub(super) fn start_edit(&mut self, key: Vec<u8>) {
-        let connection = self.cx.connection_after_question();
+        let connection = self.cx.connection_after_prompt();
         self.start(async move { Step::Opened(Edit::open(&key, &connection).await.map(Box::new)) });
     }
 
     fn write(&mut self, write: Confirmed) {
         let cx = self.cx;
-        let connection = cx.connection_after_question();
+        let connection = cx.connection_after_prompt();
         match (write, self.proposal.take()) {
             (
                 Confirmed::Delete {

@@ -9,7 +9,7 @@ use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::{Result, ServerError};
 use etcdtool_client::cluster::Position;
 use etcdtool_client::kv::{GetRequest, HEALTH_KEY, KeyRange};
-use etcdtool_client::watch::{ProxyCare, RetryPolicy, WatchRequest, WatchResponse, Watcher};
+use etcdtool_client::watch::{ProxyHandling, RetryPolicy, WatchRequest, WatchResponse, Watcher};
 use etcdtool_client::{Connection, refusal};
 use etcdtool_keys::{ScanOptions, count_keys};
 use tokio::time::timeout;
@@ -91,7 +91,7 @@ impl Session {
         let reconnects = Arc::default();
         watcher.count_reconnects(Arc::clone(&reconnects));
         watcher.divide_revisions();
-        watcher.expect_proxy(ProxyCare::Resume);
+        watcher.expect_proxy(ProxyHandling::Resume);
         watcher.add(WatchRequest {
             range: KeyRange::prefix(""),
             revision,

@@ -269,7 +269,7 @@ impl HashkvCompareOutput {
     /// Describes the verdict, the members grouped by hash, and the endpoints without a hash.
     pub fn sentence(&self) -> String {
         let mut groups: BTreeMap<_, Vec<&str>> = BTreeMap::new();
-        for (index, hash) in self.hashes.by_place() {
+        for (index, hash) in self.hashes.by_index() {
             let revision = hashed_revision(hash, self.hashes.rev);
             let group = groups.entry((revision, compacted_at(hash), hash.hash));
             group.or_default().push(self.hashes.label(index));

@@ -69,7 +69,7 @@ async fn add_names(statuses: &mut EndpointStatusOutput, endpoints: &[Endpoint], 
     for (endpoint, name) in endpoints.iter().zip(&mut statuses.names.0) {
         let mut owners = members
             .iter()
-            .filter(|it| client_urls(it, connector).any(|url| url.is_same_place(endpoint)));
+            .filter(|it| client_urls(it, connector).any(|url| url.is_same_address(endpoint)));
         if let (None, Some(owner), None) = (&name, owners.next(), owners.next()) {
             *name = Some(owner.name.clone());
         }

@@ -124,7 +124,7 @@ pub(in crate::commands) async fn restore(
     // Report that nothing is restored yet, because only the plain output on a terminal includes that.
     if args.is_plan() && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
-    } else if args.is_plan() && !printer.is_for_people() {
+    } else if args.is_plan() && !printer.is_human_readable() {
         reporter.status("note: not restored yet; the output has the commands for each machine");
     }
     let is_file = built_by.is_none() && !source.address().is_object();

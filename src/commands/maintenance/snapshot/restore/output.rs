@@ -135,7 +135,7 @@ impl Output for SnapshotRestoreOutput {
         let (keys, revision) = (self.keys, self.revision);
         let file = printable(self.file.as_os_str().as_encoded_bytes());
         let is_plan = self.members.iter().all(|it| it.restore.is_some());
-        let state = if is_plan && out.is_for_people() {
+        let state = if is_plan && out.is_human_readable() {
             "not restored yet; these commands restore them"
         } else {
             "restored"

@@ -136,7 +136,7 @@ async fn save(
     destination.finish().await?;
     source.warn_if_old(cx);
     report(&endpoint, &status, &fetched, cx);
-    if cx.reporter().is_for_people() && status.leader != 0 {
+    if cx.reporter().is_human_readable() && status.leader != 0 {
         mention_kubernetes(&endpoint, cx).await;
     }
     let source = Some((endpoint, status));
@@ -161,7 +161,7 @@ async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printe
     }
     let source = Source::current(cx).await?;
     let (endpoint, status) = (source.endpoint.clone(), source.status.clone());
-    let write = async |bytes: &[u8]| printer.piece(bytes);
+    let write = async |bytes: &[u8]| printer.chunk(bytes);
     let fetched = match encoding.form() {
         Form::PLAIN => copy(&endpoint, cx, write).await?,
         _ => {

@@ -77,7 +77,7 @@ pub(super) async fn run(
     if cx.must_ask(args.guard) {
         cx.agree("Compact and defragment all members?")?;
     }
-    let connection = cx.connection_after_question();
+    let connection = cx.connection_after_prompt();
     connection.confirm("reclaiming space").await?;
     let done = free_space(&mut reclaim, cx).await;
     done.map_err(|error| match error.kind() {
@@ -93,7 +93,7 @@ pub(super) async fn run(
         unknown,
     } = compare_with_quotas(&metrics, cx).await?;
     if full.is_empty() {
-        reclaim.disarmed = disarm(&cx.connection_after_question()).await?;
+        reclaim.disarmed = disarm(&cx.connection_after_prompt()).await?;
     }
     if !reclaim.disarmed.is_empty() && !unknown.is_empty() {
         let names = unknown.join(", ");
@@ -160,7 +160,7 @@ async fn plan(
             }
         }
     };
-    let connection = cx.connection_after_question();
+    let connection = cx.connection_after_prompt();
     let revision = revision_to_keep(&connection, args.keep).await?;
     let has_history = has_history_before(revision, &connection).await?;
     let statuses = targets.members.iter().map(|it| (&it.endpoint, &it.status));

@@ -191,7 +191,7 @@ fn follower_continues_after_a_clock_that_was_ahead() {
         parent: last.id,
         id: 1,
         snapshot: None,
-        users: 0,
+        auth_marker: 0,
         ..last
     };
     std::fs::write(it.folder.path(&format!("b/changes/{ahead}")), "").unwrap();

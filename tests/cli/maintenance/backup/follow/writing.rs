@@ -38,8 +38,8 @@ fn revision_that_is_compacted_while_the_watch_is_behind_is_in_a_gap() {
     });
     static IS_COMPACTED: AtomicBool = AtomicBool::new(false);
     let url = it.member.url.clone();
-    let proxy = Proxy::filtering(&it.member.url, move |piece, _| {
-        if piece.windows(7).any(|it| it == b"trigger")
+    let proxy = Proxy::filtering(&it.member.url, move |chunk, _| {
+        if chunk.windows(7).any(|it| it == b"trigger")
             && !IS_COMPACTED.swap(true, Ordering::Relaxed)
         {
             // Until then, the member sends the second message.
@@ -80,7 +80,7 @@ fn name_of_an_encrypted_file_does_not_depend_on_values() {
     follower.wait_for_stderr("as after a restore");
     wait_for("a snapshot", || it.newest_snapshot() > before);
     let files = it.files();
-    let marks = files.iter().map(|it| it.mark).filter(|it| *it != 0);
+    let marks = files.iter().map(|it| it.fingerprint).filter(|it| *it != 0);
     assert_eq!(std::collections::BTreeSet::from_iter(marks).len(), 1);
 
     // A new process continues by the name, also without encryption.

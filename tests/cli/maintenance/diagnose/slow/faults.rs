@@ -187,11 +187,11 @@ fn lossy_link_is_found_at_a_follower_and_at_the_leader() {
 fn clock_that_differs_from_the_majority_is_named() {
     let lab = Lab::start(&newest(), 3, &[]);
     let urls = &lab.members.client_urls;
-    let shifted = Proxy::filtering(&urls[2], |piece, before| {
+    let shifted = Proxy::filtering(&urls[2], |chunk, before| {
         // Changes the tens of the minutes in `Date: Sat, 26 Dec 2026 07:21:07 GMT`.
-        let date = piece.windows(6).position(|it| it == b"Date: ");
+        let date = chunk.windows(6).position(|it| it == b"Date: ");
         if let Some(date) = date.filter(|_| before == 0) {
-            piece[date + 26] ^= 1;
+            chunk[date + 26] ^= 1;
         }
         Action::Forward
     });

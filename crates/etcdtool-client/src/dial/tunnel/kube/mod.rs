@@ -221,7 +221,7 @@ impl Kube {
         let with_name = |given: &Endpoint| {
             of_pods
                 .clone()
-                .find(|pod| pod.is_same_place(given))
+                .find(|pod| pod.is_same_address(given))
                 .unwrap_or_else(|| given.clone())
         };
         given.iter().map(with_name).collect()
@@ -230,7 +230,7 @@ impl Kube {
     pub(super) fn current_endpoint(&self, endpoint: &Endpoint) -> Option<Endpoint> {
         let state = self.state();
         let mut of_pods = state.slots.iter().filter_map(|slot| state.endpoint(slot));
-        of_pods.find(|pod| pod.is_same_place(endpoint))
+        of_pods.find(|pod| pod.is_same_address(endpoint))
     }
 
     pub(super) async fn unmatched(self: &Arc<Self>, list: &PbMemberListResponse) -> Vec<Endpoint> {

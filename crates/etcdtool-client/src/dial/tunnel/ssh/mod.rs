@@ -35,6 +35,7 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 const PROBE_ADDRESS: &str = "127.0.0.1:1";
 const UNREACHED: &str = "the SSH host cannot connect to this address: check the address, that etcd runs there, and AllowTcpForwarding of sshd";
 
+/// A tunnel through ssh. On Windows, ssh logs in again for each socket, and never prompts.
 pub(super) struct Ssh {
     host: SshHost,
     dial_timeout: Duration,

@@ -42,24 +42,24 @@ fn whole() -> impl Strategy<Value = PbRangeResponse> {
 /// What comes out if `bytes` arrive cut at these places.
 fn decoded(wrapped: bool, bytes: &[u8], cuts: &[usize]) -> PbRangeResponse {
     let mut decoder = Decoder::new(wrapped, usize::MAX);
-    let mut pieces = VecDeque::new();
+    let mut chunks = VecDeque::new();
     let mut cuts: Vec<_> = cuts.iter().map(|cut| cut % (bytes.len() + 1)).collect();
     cuts.extend([0, bytes.len()]);
     cuts.sort_unstable();
     for cut in cuts.windows(2) {
         let data = Bytes::copy_from_slice(&bytes[cut[0]..cut[1]]);
-        decoder.take(data, &mut pieces).unwrap();
+        decoder.take(data, &mut chunks).unwrap();
     }
     assert!(decoder.is_between_messages());
-    let wire: Vec<u8> = pieces
+    let wire: Vec<u8> = chunks
         .iter()
-        .flat_map(|piece| piece.wire().to_vec())
+        .flat_map(|chunk| chunk.wire().to_vec())
         .collect();
-    let keys: usize = pieces.iter().map(Piece::len).sum();
-    let pairs = pieces.iter().flat_map(Piece::pairs);
+    let keys: usize = chunks.iter().map(Chunk::len).sum();
+    let pairs = chunks.iter().flat_map(Chunk::pairs);
     let kvs: Vec<PbKeyValue> = pairs.map(|pair| pair.unwrap().into()).collect();
     assert_eq!(PbRangeResponse::decode(&wire[..]).unwrap().kvs, kvs);
-    let last = pieces.back().and_then(Piece::last_key);
+    let last = chunks.back().and_then(Chunk::last_key);
     assert_eq!(last, kvs.last().map(|kv| &kv.key[..]));
     assert_eq!(keys, kvs.len());
     let RangeSummary {
@@ -107,11 +107,11 @@ proptest! {
     ) {
         let mut decoder = Decoder::new(wrapped, 1 << 20);
         let (head, tail) = bytes.split_at(cut % (bytes.len() + 1));
-        let mut pieces = VecDeque::new();
+        let mut chunks = VecDeque::new();
         for part in [head, tail] {
-            let _ = decoder.take(Bytes::copy_from_slice(part), &mut pieces);
+            let _ = decoder.take(Bytes::copy_from_slice(part), &mut chunks);
         }
-        pieces.iter().for_each(|piece| piece.pairs().for_each(drop));
+        chunks.iter().for_each(|chunk| chunk.pairs().for_each(drop));
     }
 }
 
@@ -127,14 +127,14 @@ fn a_large_value_takes_its_own_room_and_no_more() {
         ..PbRangeResponse::default()
     };
     let mut decoder = Decoder::new(false, usize::MAX);
-    let mut pieces = VecDeque::new();
+    let mut chunks = VecDeque::new();
     for part in framed(&sent).chunks(16 << 10) {
         let data = Bytes::copy_from_slice(part);
-        decoder.take(data, &mut pieces).unwrap();
+        decoder.take(data, &mut chunks).unwrap();
         let held = decoder.partial.capacity();
         assert!(held < 700_000, "{held}");
     }
-    assert_eq!(pieces.len(), 2);
+    assert_eq!(chunks.len(), 2);
 }
 
 #[test]
@@ -150,14 +150,14 @@ fn keys_that_arrive_whole_are_not_copied() {
         ..PbRangeResponse::default()
     };
     let data = Bytes::from(framed(&sent));
-    let mut pieces = VecDeque::new();
+    let mut chunks = VecDeque::new();
     Decoder::new(false, 99)
-        .take(data.clone(), &mut pieces)
+        .take(data.clone(), &mut chunks)
         .unwrap();
-    let [piece] = pieces.make_contiguous() else {
-        panic!("{pieces:?}")
+    let [chunk] = chunks.make_contiguous() else {
+        panic!("{chunks:?}")
     };
-    assert_eq!(piece.wire().as_ptr(), data[FRAME..].as_ptr());
+    assert_eq!(chunk.wire().as_ptr(), data[FRAME..].as_ptr());
 }
 
 #[test]

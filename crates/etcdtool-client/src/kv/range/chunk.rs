@@ -7,14 +7,14 @@ use super::pair::KVS;
 use super::{Malformed, Pair};
 
 #[derive(Clone, Debug, Default)]
-pub struct Piece {
+pub struct Chunk {
     /// Encoded fields `kvs` of the response.
     fields: Bytes,
     keys: usize,
     last: usize,
 }
 
-impl Piece {
+impl Chunk {
     pub fn pairs(&self) -> impl Iterator<Item = Result<Pair<'_>, Malformed>> {
         let mut rest: &[u8] = &self.fields;
         std::iter::from_fn(move || (!rest.is_empty()).then(|| Pair::take(&mut rest)))
@@ -55,12 +55,12 @@ impl Piece {
 
     /// Builds a chunk from encoded keys that did not come from a response. Stops as soon as it has at least `size` bytes.
     pub fn join<T: AsRef<[u8]>>(keys: impl IntoIterator<Item = T>, size: usize) -> Self {
-        let mut piece = Self::default();
+        let mut chunk = Self::default();
         let mut fields = Vec::new();
         for key in keys {
             let key = key.as_ref();
-            piece.last = fields.len();
-            piece.keys += 1;
+            chunk.last = fields.len();
+            chunk.keys += 1;
             encode_key(KVS, WireType::LengthDelimited, &mut fields);
             encode_varint(key.len() as u64, &mut fields);
             fields.extend_from_slice(key);
@@ -68,8 +68,8 @@ impl Piece {
                 break;
             }
         }
-        piece.fields = fields.into();
-        piece
+        chunk.fields = fields.into();
+        chunk
     }
 }
 
@@ -89,9 +89,9 @@ impl Run {
         self.keys += 1;
     }
 
-    pub(super) fn end(&mut self, data: &Bytes, end: usize) -> Option<Piece> {
+    pub(super) fn end(&mut self, data: &Bytes, end: usize) -> Option<Chunk> {
         let Self { start, last, keys } = std::mem::take(self);
-        (keys > 0).then(|| Piece {
+        (keys > 0).then(|| Chunk {
             fields: data.slice(start..end),
             keys,
             last: last - start,

@@ -137,7 +137,10 @@ fn invalid_value_is_reported_with_its_source() {
     }
     let stderr = stderr_of(offline_line("get a").env("ETCDCTL_DIAL_TIMEOUT", "x"), 2);
     assert!(stderr.contains("ETCDCTL_DIAL_TIMEOUT"), "{stderr}");
-    assert!(stderr_of(offline_line("get a --cert x"), 2).contains("--cert and --key go together"));
+    assert!(
+        stderr_of(offline_line("get a --cert x"), 2)
+            .contains("--cert and --key must be used together")
+    );
     assert!(stderr_of(offline_line("get a --cacert="), 2).contains("--cacert"));
 }
 

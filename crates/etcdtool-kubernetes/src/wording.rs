@@ -60,7 +60,7 @@ pub(crate) fn free_command(volume: &str, claim_uid: &str) -> String {
     format!("kubectl patch pv {volume} --type json -p {patch}")
 }
 
-/// Like [`policy_command`], but fails unless the volume is bound: Delete would destroy the disk of a volume without a claim.
+/// Like `policy_command`, but fails unless the volume is bound: Delete would destroy the disk of a volume without a claim.
 pub fn policy_command_if_bound(volume: &str, policy: &str) -> String {
     let patch = serde_json::json!([
         {"op": "test", "path": "/status/phase", "value": "Bound"},

@@ -282,7 +282,7 @@ fn apply_keeps_root_and_the_access_of_its_own_user() {
         setup.user = Some("admin");
         let before = setup.stdout("auth export");
         for (file, flags) in [(SHOP, "--prune"), ("roles: {r: }\nusers: {admin: }", "")] {
-            let reason = "takes the role root from admin, and this command runs as that user";
+            let reason = "revokes the root role from admin, and this command runs as that user";
             assert_error(setup.apply(file, flags), 5, reason);
         }
         let kept = setup.apply("users: {root: {roles: []}}", "");

@@ -100,7 +100,7 @@ fn downgrade_is_validated_enabled_and_cancelled() {
         );
         let again = run(server, &format!("downgrade enable {below}")).expect(5);
         assert!(
-            again.stderr_text().contains("is enabled already"),
+            again.stderr_text().contains("is already enabled"),
             "{again}"
         );
         let cancelled = run(server, "downgrade cancel").expect(0);

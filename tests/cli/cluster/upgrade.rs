@@ -293,7 +293,7 @@ fn removed_flags_are_found_in_files() {
     }
     expect_refusal(check("args: [--name=m1"), "cannot be searched");
     for (text, warning) in [
-        ("", "has no setting of etcd"),
+        ("", "has no etcd settings"),
         ("ExecStart=etcd --name m1 {{ flags }}", "is a template"),
         (
             "envFrom:\n- configMapRef: {name: etcd}",

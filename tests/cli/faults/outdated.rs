@@ -32,7 +32,7 @@ fn conditions_and_leases_are_not_judged_on_outdated_data() {
     let listed = at(lagging, "lease list --command-timeout 1s")
         .run()
         .expect(0);
-    assert!(listed.stderr_text().contains("can be outdated"), "{listed}");
+    assert!(listed.stderr_text().contains("may be outdated"), "{listed}");
 
     let calls = || {
         let count = |(service, method)| {

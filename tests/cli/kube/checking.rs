@@ -141,7 +141,7 @@ fn the_flags_of_an_api_server_become_a_context() {
     let moved = "keeps events in another etcd, which needs its own context: http://a:1,http://b:1";
     assert!(created.stderr_text().contains(moved), "{created}");
     run(&kubernetes.server, "rename /registry/ /tenant/").expect(0);
-    assert!(import().expect(2).stderr_text().contains("exists already"));
+    assert!(import().expect(2).stderr_text().contains("already exists"));
     let written = std::fs::read_to_string(&config).unwrap();
     assert!(written.contains("cacert = \"/none/ca.crt\""), "{written}");
     let line = words("config set prod cacert= --config").chain([&*config]);
@@ -159,9 +159,7 @@ fn check_waits_until_the_control_plane_renews_its_leases() {
     let server = &kubernetes.server;
     let missing = run(server, "kube check --wait").expect(4);
     assert!(
-        missing
-            .stderr_text()
-            .contains("no lease of a control plane"),
+        missing.stderr_text().contains("no control plane lease"),
         "{missing}"
     );
     let renew = |name: &str| {
@@ -186,13 +184,12 @@ fn check_waits_until_the_control_plane_renews_its_leases() {
     leases.iter().for_each(|name| renew(name));
     renew("kube-system/other");
     let late = run(server, "kube check --wait --timeout 100ms").expect(5);
-    let expected =
-        "no renewed lease of kube-controller-manager, kube-scheduler, node gone, node n1, node n2";
+    let expected = "no lease renewal from kube-controller-manager, kube-scheduler, node gone, node n1, node n2";
     assert!(late.stderr_text().contains(expected), "{late}");
 
     let line = format!("kube check --wait --timeout 1h {KEYS}");
     let mut waiting = Running::start(tool(server, words(&line)));
-    waiting.wait_for_stderr("waiting for the renewal of 5 leases");
+    waiting.wait_for_stderr("waiting for the control plane to renew 5 leases");
     renew(leases[0]);
     waiting.wait_for_stderr("renewed: kube-controller-manager");
     // A deleted lease is not a renewed one, unless its node is gone.

@@ -270,7 +270,7 @@ fn objects_have_their_own_entries_and_times() {
     assert_ends(
         run("kube restore cm -n shop --at 2027-01-31T14:00:00Z"),
         4,
-        &["no time before"],
+        &["no timestamp before"],
     );
     assert_has(
         "history /kubernetes.io/ --prefix --at 2027-01-31T14:02:00Z",

@@ -205,7 +205,7 @@ fn wrong_arguments_are_refused_before_anything_is_read() {
         ("diff absent.db", "@NAME"),
         ("diff @absent", "there is no context 'absent'"),
         ("diff x://host", "unknown scheme"),
-        ("diff rev=5 -o table", "a stream has no table"),
+        ("diff rev=5 -o table", "a stream cannot be shown as a table"),
         ("diff rev=5 -w json", "not supported"),
         ("diff rev=5 --limit 0", "--limit"),
         ("diff rev=5 --exclude=", "excludes all keys"),

@@ -142,7 +142,12 @@ fn patterns_may_begin_with_a_dash() {
 #[test]
 fn pattern_with_an_open_bracket_is_refused() {
     let refused = run(SERVERS.newest(), "get f/ --prefix --match f/[a").expect(2);
-    assert!(refused.stderr_text().contains("a [ has no ]"), "{refused}");
+    assert!(
+        refused
+            .stderr_text()
+            .contains("unclosed [: expected a matching ]"),
+        "{refused}"
+    );
 }
 
 /// On a server of its own, because a mistake deletes every key.

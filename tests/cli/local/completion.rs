@@ -338,6 +338,10 @@ fn commands_flags_and_values_are_candidates() {
         |line: &str| candidates(offline(request(line)).env("ETCDTOOL_ENDPOINTS", free_url()));
     assert_eq!(complete("etcdtool comp"), ["compaction", "completion"]);
     assert_eq!(complete("etcdtool help member pro"), ["promote"]);
+    assert_eq!(complete("etcdtool help tut"), ["tutorial"]);
+    // A page with the name of a command is offered once, and pages are not commands.
+    assert_eq!(complete("etcdtool help backu"), ["backup"]);
+    assert!(complete("etcdtool tut").is_empty());
     assert_eq!(complete("etcdtool get --order=a"), ["--order=ascend"]);
     assert_eq!(complete("etcdtool get -o js"), ["json", "jsonl"]);
     assert_eq!(complete("etcdtool endpoint status --cl"), ["--cluster"]);

@@ -46,6 +46,21 @@ fn short_help_of_every_command_fits_one_screen() {
 }
 
 #[test]
+fn short_help_of_the_first_commands_mentions_json_and_endpoints() {
+    for command in ["get", "put", "del", "watch"] {
+        let text = help(&format!("{command} -h"), Mode::Native);
+        let last = text.lines().last().unwrap();
+        assert!(last.contains("-o json and --endpoints"), "{text}");
+    }
+}
+
+#[test]
+fn short_help_of_watch_points_to_wait() {
+    let text = help("watch -h", Mode::Native);
+    assert!(text.contains("etcdtool wait -h"), "{text}");
+}
+
+#[test]
 fn long_help_of_every_command_has_each_flag_once_in_small_groups() {
     for (path, command) in all_commands() {
         let text = help(&format!("{path} --help"), Mode::Native);

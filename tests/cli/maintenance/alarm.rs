@@ -126,7 +126,7 @@ fn nospace_alarm_is_listed_and_disarmed() {
         fill(&server);
         let by_name = run(&server, "alarm disarm --member m1").expect(0);
         assert_eq!(by_name.stdout_text(), format!("{member}, m1, NOSPACE\n"));
-        let warning = "% of its quota, and soon raises the alarm again";
+        let warning = "% of its quota, and will soon raise the alarm again";
         assert_eq!(
             by_name.stderr_text().contains(warning),
             version.at_least(&[3, 6])

@@ -252,7 +252,7 @@ fn different_versions_are_a_warning() {
     let not_started = run(&cluster, "health --sample 0 -o json").expect(6);
     expect(&not_started, "members", "warn", " has not started yet");
     let others = run(&cluster, "endpoint health --cluster").expect(0);
-    let left_out = " has not started, and is left out\n";
+    let left_out = " has not started; skipping it\n";
     assert!(others.stderr_text().ends_with(left_out), "{others}");
     let _newcomer = NewMember::start(&newer, added.stdout_text(), &peer_url);
     let mixed = || run(&cluster, "health --sample 0 -o json");

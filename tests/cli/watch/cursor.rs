@@ -186,7 +186,7 @@ fn cursor_of_another_watch_is_refused() {
     let running = Running::start(watch(server, "watch mine", &cursor));
     wait_for("the cursor", || cursor.exists());
     let busy = watch(server, "watch mine", &cursor).run().expect(5);
-    assert_refused(&busy, "another process uses this cursor");
+    assert_refused(&busy, "another process is using this cursor");
     assert_eq!(running.signal(Signal::TERM).0, 143);
     for line in ["watch mine --prefix", "watch mine mines", "watch yours"] {
         let other = watch(server, line, &cursor).run().expect(2);
@@ -194,7 +194,7 @@ fn cursor_of_another_watch_is_refused() {
     }
     let stranger = Cluster::start(&newest(), 1, &[]);
     let other = watch(&stranger, "watch mine", &cursor).run().expect(2);
-    assert_refused(&other, "it is of cluster");
+    assert_refused(&other, "it belongs to cluster");
     // A restored cluster can be behind the cursor.
     let ahead = std::fs::read_to_string(&cursor).unwrap();
     let ahead = ahead.replace(&format!(":{}}}", next_revision(&cursor)), ":1000000}");

@@ -117,7 +117,7 @@ fn mistake_ends_a_piped_but_not_a_typed_watch() {
         ("watch", "command type or key is not provided"),
         ("watch a --rev x", "invalid value 'x'"),
         ("watch a --nope", "--nope"),
-        ("watch a b c", "a range has a first key and an end"),
+        ("watch a b c", "a range takes only a first key and an end"),
         ("watch a --", "found separator --"),
         ("watch 'a", "never closed"),
         ("watch \"\\q\"", "unknown escape"),

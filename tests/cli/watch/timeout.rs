@@ -41,7 +41,9 @@ fn command_runs_for_each_event_that_was_shown() {
     let behind = watch("", slow).expect(0);
     assert_eq!(behind.stdout_text(), format!("{a}done\n"));
     assert!(
-        behind.stderr_text().contains("warning: the time was up"),
+        behind
+            .stderr_text()
+            .contains("warning: the timeout expired"),
         "{behind}"
     );
     for (event, is_behind) in [(a, true), (b, false)] {

@@ -38,7 +38,7 @@ fn mistakes_have_their_line_and_show_no_secret() {
         (user("{password:s3cr3t}"), "line 12: unknown field 'password'"),
         (user("password_hash: s3cr3t"), "line 12: password_hash is not a bcrypt hash"),
         (user("password_hash: \"s3cr3t"), "invalid YAML"),
-        (user(&format!("{{password_hash: '{HASH}', no_password: true}}")), "line 12: the user has a second"),
+        (user(&format!("{{password_hash: '{HASH}', no_password: true}}")), "line 12: the user has more than one"),
         (role("shop/"), "line 4: a permission is one of"),
         (role("prefix:"), "line 4: prefix is empty"),
         (role("prefix: ''"), "line 4: prefix is empty"),

@@ -34,7 +34,7 @@ impl Route {
         let base = match (self.read_base(damage, storage), &self.detour) {
             (Err(error), Some(detour)) if error.kind() == Kind::Unhealthy => {
                 reporter.warn_always(&format!(
-                    "{}; rebuilding the keys from the previous snapshot, whose users and roles may be older",
+                    "{}; the keys are built from the snapshot before it, whose users and roles can be older",
                     error.message()
                 ));
                 return detour.open(max_size, damage, storage);

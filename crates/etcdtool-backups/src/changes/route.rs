@@ -8,7 +8,7 @@ use super::content::ReceivedRevision;
 use super::{ChangeFile, ChangeFolder, Changes, Node, Period};
 use crate::catalog::{Backup, BackupName};
 
-const NEWER_USERS: &str = "the users and roles come from that snapshot, and have changed since";
+const NEWER_USERS: &str = "the users and roles are those of that snapshot, and have changed since";
 /// A follower counts as stopped if a snapshot is this many seconds newer than its last file. A follower writes a file much
 /// sooner, even if it is killed right after its snapshot.
 const ABANDONED_AFTER: i64 = 600;
@@ -127,7 +127,7 @@ impl Changes {
         let [from, to] = [from, to].map(|time| date_and_time(time / 1000));
         let occurrence = if end < jump { "first" } else { "second" };
         let mut warning = format!(
-            "the clock of `backup follow` was set back from {from} to {to}, so this time matches two states: this is the {occurrence} one"
+            "the clock of `backup follow` was set back from {from} to {to}, so this time can mean two states: this is the {occurrence} one"
         );
         let mut spans = self.spans();
         let other = spans.rfind(|(index, span)| {
@@ -303,7 +303,7 @@ impl Changes {
         let choices = [other, &(index, last)].map(|(index, span)| {
             let id = self.node(*index).map_or(0, |it| it.file.id);
             format!(
-                "--last-file {id:016x} selects the one from {}",
+                "--last-file {id:016x} selects that of {}",
                 date_and_time(span.to / 1000)
             )
         });

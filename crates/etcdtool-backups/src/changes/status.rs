@@ -58,7 +58,7 @@ impl Changes {
         let ahead = ahead.filter(|ahead| is_far_ahead || *ahead > CLOCK_TOLERANCE);
         let (ahead, problem) = (ahead.map(Duration::from_secs), self.problem());
         let unknown_age = ahead.map(go_duration).map(|ahead| {
-            format!("the newest changes are dated {ahead} in the future, so their age is unknown: check the clocks")
+            format!("the time of the newest changes is {ahead} in the future, so their age is unknown: check the clocks")
         });
         let stopped = "`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure";
         Some(ChangeStatus {

@@ -82,7 +82,7 @@ pub(crate) async fn ended_leases(
     Ok(ended.into_iter().flatten().collect())
 }
 
-/// Checks which of the old leases have ended, and passes them to [`take_unleased`].
+/// Checks which of the old leases have ended, and passes them to `take_unleased`.
 pub async fn replace_ended_leases(
     differences: &mut Vec<KeyDifference>,
     cluster: &Connection,

@@ -31,7 +31,7 @@ pub struct KeySpace {
 impl KeySpace {
     /// Reads all keys with their values, and all keys without values as of the oldest revision.
     ///
-    /// If the [`Estimate`] from those keys does not fit the size of the database, the history is read instead.
+    /// If the `Estimate` from those keys does not fit the size of the database, the history is read instead.
     pub async fn of_cluster(
         connection: &Connection,
         timeout: Duration,

@@ -69,7 +69,7 @@ fn errors_have_a_line_number_and_a_correction() {
             r#"endpoints, as in ["a:2379", "b:2379"]"#,
         ),
         ("endpoints = ['a:b']", "'b' is not a port"),
-        ("endpoints = 'u:secret@a:1'", "names no user"),
+        ("endpoints = 'u:secret@a:1'", "cannot contain a user name"),
         ("protected = 'true'", "true or false, without quotes"),
         ("dial-timeout = 5", "a quoted string"),
         ("dial-timeout = '5'", "expected a unit after the number"),

@@ -13,8 +13,8 @@ fn mistakes_have_their_line_change_nothing_and_show_no_secret() {
     let cases = [
         ("roles: {r: }\nusers:\n".to_owned(), "the file has no users, so --prune"),
         (user("roles: [shop]"), "line 11, user bob: a new user needs password_file"),
-        (user("password_env: s3cr3t"), "line 11, user bob: the variable of password_env is empty"),
-        (user("password_file: s3cr3t"), "line 11, user bob: the file of password_file does not exist"),
+        (user("password_env: s3cr3t"), "line 11, user bob: the variable named by password_env is empty"),
+        (user("password_file: s3cr3t"), "line 11, user bob: the file named by password_file does not exist"),
         (user("password_file: empty.txt"), "the password is empty"),
         (user("password_file: long.txt"), "limit of 72 bytes"),
         (user("password_hash: s3cr3t"), "line 12: password_hash is not a bcrypt hash"),

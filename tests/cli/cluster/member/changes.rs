@@ -70,7 +70,7 @@ fn add_promote_and_remove(version: &Version) {
     let late = run(&cluster, &format!("member promote {number} --wait=300ms")).expect(5);
     assert!(
         late.stderr_text()
-            .contains("the learner has not started in time"),
+            .contains("the learner did not start in time"),
         "{late}"
     );
 

@@ -77,7 +77,7 @@ fn wrong_machine_changes_nothing() {
             2,
             "the settings have /",
         ),
-        ("m3 --data-dir .", 2, "is no data directory"),
+        ("m3 --data-dir .", 2, "is not an etcd data directory"),
         ("m3 --data-dir m3 --settings elsewhere", 2, "in a container"),
         (
             "m3 --data-dir m3 --settings missing",
@@ -136,7 +136,7 @@ fn same_command_continues_after_a_failed_start() {
     assert_ends(
         site.run(&format!("{line} -- false")),
         1,
-        &["added learner", "the start command has failed"],
+        &["added learner", "the start command failed"],
     );
     let mut second = Running::start(site.tool(&format!("{line} -- touch started")));
     second.wait_for_stderr("but etcd is not running");

@@ -128,7 +128,7 @@ fn import_checks_a_whole_document_before_it_writes() {
         assert!(state(server, "late").is_empty(), "{refused}");
     }
     let twice = import_text(server, &json, "").expect(1);
-    let expected = "line 1: the key \"late/k1\" is on line 1 already";
+    let expected = "line 1: duplicate key \"late/k1\" (first seen on line 1)";
     assert!(twice.stderr_text().contains(expected), "{twice}");
 }
 

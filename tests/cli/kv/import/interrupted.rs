@@ -124,7 +124,10 @@ fn import_reports_a_file_that_changes_while_it_is_read() {
     std::fs::write(&file, lines("changing/", 0..300)).unwrap();
     let (code, stdout, stderr) = running.end();
     assert_eq!(code, 1, "{stderr}");
-    assert!(stderr.contains("has changed while"), "{stderr}");
+    assert!(
+        stderr.contains("changed while it was being imported"),
+        "{stderr}"
+    );
     let answer: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!(answer["complete"], false);
 }

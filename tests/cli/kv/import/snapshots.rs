@@ -75,5 +75,5 @@ fn prefix_selects_keys_of_every_format() {
     assert_eq!(stdout_of(server, "count left/ --prefix"), "0\n");
     let snapshot = [&[0; 16][..], &[0xed, 0xda, 0x0c, 0xed], &[0; 100]].concat();
     let error = stderr_of(import(server, "-", "").stdin(snapshot), 1);
-    assert!(error.contains("name the file"), "{error}");
+    assert!(error.contains("pass the file name"), "{error}");
 }

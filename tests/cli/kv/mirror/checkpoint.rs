@@ -203,11 +203,11 @@ fn mirror_warns_about_one_in_the_opposite_direction() {
     };
     let stderr = stderr_of_mirror("k/a/");
     let key = key_to_delete(&stderr);
-    assert!(!stderr_of_mirror("l/").contains("without end"));
+    assert!(!stderr_of_mirror("l/").contains("back and forth"));
     // Without the checkpoint there is no warning.
     let removed = run(&destination, &format!("del {key}"));
     assert_eq!(removed.stdout_text(), "1\n");
-    assert!(!stderr_of_mirror("k/").contains("without end"));
+    assert!(!stderr_of_mirror("k/").contains("back and forth"));
 }
 
 /// Keys below the reserved prefix for checkpoints are not copied.

@@ -113,7 +113,7 @@ fn key_comes_back_after_its_lease_was_revoked() {
             &format!("lease revoke {}", lease(server, "alive/c")),
         )
         .expect(0);
-        running.wait_for_stderr("is written again");
+        running.wait_for_stderr("was missing; recreated it");
         assert_eq!(value(server, "alive/c"), "mine");
         assert_eq!(running.signal(Signal::INT).0, 130);
         run(server, "get alive/c --exit-code").expect(4);
@@ -133,7 +133,7 @@ fn key_of_another_client_is_neither_overwritten_nor_deleted() {
     });
     assert_eq!(value(server, "alive/d"), "theirs");
     run(server, "del alive/d").expect(0);
-    running.wait_for_stderr("is written again");
+    running.wait_for_stderr("was missing; recreated it");
     run(server, "put alive/d theirs").expect(0);
     assert_eq!(running.signal(Signal::TERM).0, 143);
     assert_eq!(value(server, "alive/d"), "theirs");
@@ -159,7 +159,7 @@ fn key_outlives_an_outage() {
     wait_for("the deletion", || {
         members.tool(words("del k")).run().code == 0
     });
-    running.wait_for_stderr("is written again");
+    running.wait_for_stderr("was missing; recreated it");
     assert_eq!(running.signal(Signal::TERM).0, 143);
     members.tool(words("get k --exit-code")).run().expect(4);
 }

@@ -119,10 +119,14 @@ fn mistakes_with_tokens_are_refused() {
         ("lock a --detach", 2, "--ttl"),
         ("lock a --detach --ttl 1m -- true", 2, "cannot be used with"),
         ("lock a --detach --ttl 0", 2, "at least 1 second"),
-        ("lock --renew name", 2, "is no token of a lock"),
+        ("lock --renew name", 2, "is not a lock token"),
         ("lock --release other/5eed1", 4, "is no longer held"),
         ("lock --release data/of/5eed1", 4, "is no longer held"),
-        ("put a 1 --fence ''", 2, "--fence has no key of a lock"),
+        (
+            "put a 1 --fence ''",
+            2,
+            "--fence is empty: it needs a lock key",
+        ),
         ("del a --prefix --match * --fence a/1", 2, "--fence"),
     ] {
         let error = stderr_of(tool(server, words(line)), code);

@@ -74,7 +74,10 @@ fn config_set_refuses_invalid_values() {
             "config set a password=s3cr3t",
             "password-file or password-command",
         ),
-        ("config set a user=root:s3cr3t", "holds no passwords"),
+        (
+            "config set a user=root:s3cr3t",
+            "passwords cannot be stored",
+        ),
         ("config set a dial-timeout=5", "expected a unit"),
         ("config set '' user=a", "a context needs a name"),
         ("config set a password-file=x", "no effect without user"),
@@ -123,7 +126,7 @@ fn config_import_env_stores_no_secrets() {
     );
     let again = stderr_of(import("staging").env("ETCDCTL_ENDPOINTS", "a:1"), 2);
     assert!(
-        again.contains("the context staging exists already"),
+        again.contains("the context staging already exists"),
         "{again}"
     );
     let token = import("t")

@@ -109,7 +109,7 @@ fn confirm_context_flag_allows_writes() {
         assert!(other.contains("the context in use is prod"), "{other}");
         let none = stderr_of(offline_line("put a b --confirm-context prod"), 2);
         assert!(
-            none.contains("--confirm-context prod names no context in use"),
+            none.contains("--confirm-context prod does not match a context in use"),
             "{none}"
         );
     });

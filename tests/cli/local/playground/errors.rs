@@ -83,7 +83,7 @@ fn playground_refuses_other_data_directories() {
     refused(&["--size=3"], 1, "another playground is using");
     running.send(Signal::INT);
     assert_eq!(running.code(), 130);
-    refused(&["--", "true"], 2, "continue it with --size 3 --base-port ");
+    refused(&["--", "true"], 2, "restart it with --size 3 --base-port ");
 }
 
 #[test]

@@ -58,7 +58,7 @@ fn failing_command_is_an_error() {
         ("(cat > /dev/null; exit 7) | cat", "exit code 7"),
         (
             "head -c 1000 > /dev/null",
-            "has not read the whole snapshot",
+            "did not read the whole snapshot",
         ),
         ("no-such-command", "exit code 127"),
     ] {

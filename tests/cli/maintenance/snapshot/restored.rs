@@ -382,7 +382,7 @@ fn check_names_an_etcd_that_fails() {
     let unusable = (6, "etcd can't use a copy of");
     // Backups have the version since etcd 3.6.
     let old = if newest().at_least(&[3, 6]) {
-        (2, "the snapshot is of etcd")
+        (2, "the snapshot is from etcd")
     } else {
         unusable
     };

@@ -60,7 +60,7 @@ pub(crate) fn take_unleased(
     unleased
 }
 
-/// Applies `choice` to the result of [`take_unleased`]. `ttls` has the TTL of each lease in the earlier state, if known.
+/// Applies `choice` to the result of `take_unleased`. `ttls` has the TTL of each lease in the earlier state, if known.
 pub fn plan(
     mut differences: Vec<KeyDifference>,
     mut unleased: Vec<KeyDifference>,

@@ -139,7 +139,7 @@ fn check_proves_changes_and_retention_keeps_them() {
     assert_ends(
         it.run("backup check b --all"),
         0,
-        &["with its changes gives"],
+        &["with its changes matches"],
     );
     // The oldest and the newest snapshot stay, unless a year has just begun.
     let pruned = it
@@ -149,7 +149,7 @@ fn check_proves_changes_and_retention_keeps_them() {
     check("backup-prune", &pruned);
     assert_eq!(pruned["backups"][1]["keep"], false);
     assert_eq!(it.restored("k", &format!("--rev {}", revisions[1])), "1");
-    assert_ends(it.run("backup check b"), 0, &["with its changes gives"]);
+    assert_ends(it.run("backup check b"), 0, &["with its changes matches"]);
 
     let path = it.path_of(revisions[1]);
     let bytes = std::fs::read(&path).unwrap();

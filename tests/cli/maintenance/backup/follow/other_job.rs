@@ -71,7 +71,7 @@ fn check_leaves_out_a_backup_that_was_removed_meanwhile() {
     let record = it.folder.path(&format!("b/{new}.json"));
     let (code, stdout, stderr) = it.prune_while_reading(&record, "backup check b --all");
     assert!(
-        code == 0 && stderr.contains(&format!("{old} was removed meanwhile")),
+        code == 0 && stderr.contains(&format!("{old} was removed during the check")),
         "{stderr}"
     );
     assert!(stdout.contains(&new) && !stdout.contains(&old), "{stdout}");

@@ -217,7 +217,7 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
                 3 => work.change_leader(&mut members).await,
                 4 => {
                     is_away.store(true, Ordering::Relaxed);
-                    follower.wait_for_stderr("failed, and is retried");
+                    follower.wait_for_stderr("failed and will be retried");
                     work.compact().await;
                     is_away.store(false, Ordering::Relaxed);
                     wait_until_saved(work.write().await);

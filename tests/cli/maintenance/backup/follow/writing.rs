@@ -219,7 +219,7 @@ fn large_deletion_needs_little_memory() {
     // The mark of a revision in many fragments is the same when it is read again.
     it.follow("").signal(Signal::KILL);
     assert_eq!(it.periods().len(), 1);
-    assert_ends(it.run("backup check b"), 0, &["with its changes gives"]);
+    assert_ends(it.run("backup check b"), 0, &["with its changes matches"]);
 }
 
 #[test]

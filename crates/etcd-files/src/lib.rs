@@ -40,7 +40,6 @@ mod staging;
 mod stream_check;
 mod summary;
 mod temporary;
-mod tree;
 mod tree_writer;
 mod v2_data;
 mod wal;

@@ -1,8 +1,8 @@
 //! Page outlines: what the tree check needs to remember about a page after its bytes are discarded.
 
 use crate::backend::{COMPACTION_KEYS, KNOWN_BUCKETS, is_decodable};
+use crate::database::tree::{OUT_OF_ORDER, Order, Root};
 use crate::leaf::{EntryKind, Leaf};
-use crate::tree::{OUT_OF_ORDER, Order, Root};
 use crate::{Damage, Page, PageKind, Record, Revision};
 
 /// How many bytes of a key to keep: one more than the longest encoded revision.

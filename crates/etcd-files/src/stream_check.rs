@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 
+use crate::database::tree::{OUT_OF_ORDER, Order};
 use crate::database::{MAX_DEPTH, check_free_list};
 use crate::meta::{Meta, NO_FREELIST};
 use crate::page_layout::{elements, positions};
 use crate::page_outline::{Budget, Format, Observer, Outline, PREFIX, Values};
-use crate::tree::{OUT_OF_ORDER, Order};
 use crate::{Damage, Database, Page, PageKind, PageSet, Record};
 
 /// The most bytes of one page to buffer. With etcd's default request size limit, pages are at most 6 MiB.

@@ -13,8 +13,9 @@ use salsa20::XSalsa20;
 use secrecy::{ExposeSecret, SecretSlice};
 use serde_json::Value;
 
+use crate::Error;
+use crate::magic::has_magic;
 use crate::wire::bytes_field;
-use crate::{Error, is_stored};
 
 /// What follows the hour of a time in RFC 3339, with the colon that ends a name. Each 0 stands for a digit.
 const TIME_ENDS: &[&[u8]] = &[b":00:00Z:", b":00:00+00:00:", b":00:00-00:00:"];
@@ -138,7 +139,9 @@ impl Key {
             _ => secretbox(secret, data),
         };
         // Check that the result looks like an object, because AES-CBC cannot detect a wrong key.
-        value.filter(|value| value.starts_with(b"{") || is_stored(value))
+        value.filter(|value| {
+            value.starts_with(b"{") || has_magic(value) || Envelope::of(value).is_some()
+        })
     }
 
     /// Returns the whole stored value. Each provider takes its nonce from the beginning of `random`.

@@ -9,6 +9,7 @@ mod encryption_config;
 mod error;
 mod json_check;
 mod labels;
+mod magic;
 mod managers;
 mod manifest;
 mod message;

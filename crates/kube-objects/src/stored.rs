@@ -2,13 +2,11 @@
 
 use serde_json::{Map, Value};
 
+use crate::magic::{CBOR, PROTOBUF, has_magic};
 use crate::message::Decoder;
 use crate::types::TYPES;
 use crate::wire::bytes_field;
 use crate::{Envelope, Error, cbor, parts};
-
-pub(crate) const PROTOBUF: &[u8] = b"k8s\0";
-pub(crate) const CBOR: &[u8] = b"\xd9\xd9\xf7";
 
 /// A decoded object.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,7 +20,7 @@ pub struct Object {
 /// Whether the value begins like a Kubernetes object in one of the encodings that no other program uses.
 #[must_use]
 pub fn is_stored(value: &[u8]) -> bool {
-    value.starts_with(PROTOBUF) || value.starts_with(CBOR) || Envelope::of(value).is_some()
+    has_magic(value) || Envelope::of(value).is_some()
 }
 
 /// Decodes a value. `revision` is the key's last modification, which becomes the resource version.

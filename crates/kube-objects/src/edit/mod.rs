@@ -6,7 +6,7 @@ mod protobuf;
 use serde_json::Value;
 
 use self::document::Syntax;
-use crate::stored::{CBOR, PROTOBUF};
+use crate::magic::{CBOR, PROTOBUF};
 use crate::{Error, ObjectName, decode};
 
 /// The finalizer that the deletion of a definition adds, and that deletes its custom resources.

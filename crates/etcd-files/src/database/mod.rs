@@ -1,11 +1,13 @@
+pub(crate) mod tree;
+
 use std::fmt;
 
+use self::tree::{Leaves, Root};
 use crate::Damage;
 use crate::leaf::{EntryKind, Leaf};
 use crate::meta::{Meta, NO_FREELIST, likely_page_size};
 use crate::page::Page;
 use crate::page_set::PageSet;
-use crate::tree::{Leaves, Root};
 
 /// A bbolt database at its latest transaction.
 #[derive(Clone, Copy)]

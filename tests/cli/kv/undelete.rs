@@ -26,7 +26,7 @@ fn undelete_restores_the_last_deletion() {
         assert!(done.stdout_text().starts_with("written 3 "), "{done}");
         let (_, earlier) = done
             .stderr_text()
-            .split_once("before is revision ")
+            .split_once("previous one is revision ")
             .unwrap();
         let (deletion, _) = earlier.split_once(':').unwrap();
         let now = "u/1 old u/2 new u/3 old u/again new ";

@@ -138,7 +138,7 @@ pub(super) fn own_via(context: &NamedContext) -> Option<Via> {
     Via::parse(&context.text("via")?).ok()
 }
 
-/// A context that names only an SSH host has the default endpoint on that host.
+/// The default endpoint, for a context that has a tunnel to an SSH host but no address. The endpoint refers to that host.
 pub(super) fn implied_endpoint(context: &NamedContext) -> Option<&'static str> {
     let has_address = context.get("endpoints").is_some() || context.get("discovery-srv").is_some();
     if has_address || own_via(context)?.names_cluster() {

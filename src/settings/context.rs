@@ -300,7 +300,7 @@ impl Context {
         Connection::silent(&self.settings.connection)
     }
 
-    /// Prints that the program is waiting for input, if standard input is a terminal.
+    /// Prints that the program is waiting for input, if both standard input and stderr are terminals.
     pub fn announce_stdin(&self, what: &str) {
         if self.is_interactive() {
             let message = format!("reading {what} from standard input; Ctrl-D ends it");

@@ -58,7 +58,8 @@ impl<'a> Values<'a> {
             };
             match setting.check(&value, mode.is_native()) {
                 Ok(()) => values.set(setting.name, value, origin),
-                // In drop-in mode, ignore an invalid variable, because etcdctl falls back to the default.
+                // In drop-in mode, ignore an invalid variable (except for `write-out`), because etcdctl falls back to the
+                // default.
                 Err(_)
                     if mode.is_drop_in() && is_variable(&origin) && setting.name != "write-out" => {
                 }

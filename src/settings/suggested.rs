@@ -16,8 +16,8 @@ impl Settings {
     pub fn connection_flags(&self) -> ConnectionFlags {
         let mut given = self.given.settings.clone();
         let is_drop_in = self.mode.is_drop_in();
-        // If flags give the address, do not repeat all variables: as a flag, a context would send its credentials to these
-        // endpoints.
+        // If flags give the address, do not turn every variable into a flag. `ETCDTOOL_CONTEXT` would become `--context`, which
+        // would send the context's credentials to that address.
         let names_cluster = ADDRESS.iter().any(|name| given.get(name).is_some());
         let repeats_all = !names_cluster && (is_drop_in || self.contexts.chosen.is_some());
         // With a tunnel, repeat the whole address, because part of it alone would lead to another cluster.

@@ -124,15 +124,15 @@ impl DiffSource {
     }
 }
 
-/// Returns whether both sources are different members of one cluster, and if so selects a revision that both have. Each source
-/// must have a single endpoint, and both must request the same revision.
+/// Returns whether both sources are different members of one cluster. If they are and no revision was requested, selects a
+/// revision that both have. Each source must have a single endpoint, and both must request the same revision.
 pub async fn align_members(
     old: &mut DiffSource,
     new: &mut DiffSource,
     timeout: Duration,
 ) -> Result<bool> {
     let (one, other) = tokio::try_join!(old.header(timeout), new.header(timeout))?;
-    // Separate clusters started with the same flags share their IDs, so equal member IDs do not count as one cluster.
+    // Require different member IDs too, because separate clusters that were started with the same flags have the same IDs.
     if one.cluster_id != other.cluster_id || one.member_id == other.member_id {
         return Ok(false);
     }

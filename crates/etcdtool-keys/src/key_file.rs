@@ -293,7 +293,7 @@ impl Found {
         }
     }
 
-    /// Returns the next piece of keys, skipping the first `known`. Returns `None` if a running etcd has changed the file; the
+    /// Returns the next chunk of keys, skipping the first `known`. Returns `None` if a running etcd has changed the file; the
     /// caller must then look up the keys at this revision again.
     pub fn chunk(&self, known: usize) -> Result<Option<Chunk>> {
         let numbers: &mut dyn Iterator<Item = usize> = match &self.selected {

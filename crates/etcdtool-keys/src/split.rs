@@ -10,7 +10,7 @@ use crate::scan::{KeyCount, KeySource, count_keys};
 
 /// The maximum number of count requests per part. If that is not enough, the parts differ in size.
 const MAX_COUNTS: usize = 100;
-/// A part may be short by 1/TOLERANCE of its size, which saves count requests.
+/// A split point may miss its target by 1/TOLERANCE of the keys per part, because an exact split needs more count requests.
 const TOLERANCE: u64 = 16;
 /// The maximum number of bytes to examine after two keys' common prefix.
 const MAX_EXAMINED: usize = 256;

@@ -21,7 +21,8 @@ pub async fn find_undo(
     expected: Option<WriteChecksum>,
     progress: &Progress,
 ) -> Result<Undo> {
-    // Start one revision earlier, because compacting that revision also removes the previous values needed for the first one.
+    // Start one revision earlier, so that the watch also reports a compaction at the first revision. That compaction removes the
+    // values which the first revision replaced.
     let start = revisions.first() - 1;
     let mut history = History::uncompacted(cluster.clone(), range.clone(), start).await?;
     let (last, current) = (revisions.last(), history.header().revision);

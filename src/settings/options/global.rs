@@ -105,7 +105,7 @@ impl fmt::Debug for GivenSettings {
 }
 
 impl Args for GivenSettings {
-    /// Adds nothing, because these flags are added separately, and only those that the command line may contain.
+    /// Adds nothing. The flags are added separately, limited to the ones that may occur in the command line being parsed.
     fn augment_args(command: Command) -> Command {
         command
     }

@@ -244,7 +244,7 @@ impl<T: Send + 'static> BulkWriter<T> {
     }
 
     fn must_wait(&self, bytes: usize) -> bool {
-        // Send one transaction at a time until the servers have accepted one, because the size limit is not known yet.
+        // Send one transaction at a time until the servers have accepted one at the current limits, which are only estimates.
         let most = if self.limits().are_confirmed() {
             self.options.in_flight.max(1)
         } else {

@@ -8,7 +8,7 @@ use foldhash::fast::RandomState;
 
 use crate::records::Record;
 
-/// How many keys to track, to limit memory use. Longer files are usually exports, which have no duplicates.
+/// How many keys to track, to limit memory use. Exports can be longer, but they have no duplicates.
 const MAX_KEYS: usize = 100_000;
 
 #[derive(Debug, Default)]

@@ -57,7 +57,8 @@ pub(super) struct Comparison<'a> {
     pub(super) destination: &'a Connection,
     pub(super) rewrite: &'a PrefixRewrite,
     pub(super) delete: Delete,
-    /// Whether to write a key only if it is unchanged since it was read, because other mirrors may write it too.
+    /// Whether to write a key only if it is unchanged since it was read. Set with a checkpoint file, where no checkpoint key
+    /// guards the transactions, so a retried or delayed one could otherwise overwrite a newer value.
     pub(super) is_conditional: bool,
     /// The newest write among the keys of the source.
     pub(super) newest: Arc<Mutex<Option<Witness>>>,
@@ -256,7 +257,8 @@ impl BothKeys {
         Ok(self.source.take_first(&mut self.destination))
     }
 
-    /// Whether the mirror wrote this key. Must be called in key order.
+    /// Whether the source had this key at one of the `Delete::Mirrored` revisions; always false in the other modes. Must be
+    /// called in key order.
     async fn was_mirrored(&mut self, key: &[u8]) -> Result<bool> {
         let mut was_mirrored = false;
         for keys in &mut self.mirrored {

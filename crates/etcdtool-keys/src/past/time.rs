@@ -15,8 +15,8 @@ use crate::Purpose;
 /// The timeout for optional requests, which the command can do without.
 pub(super) const BRIEFLY: Duration = Duration::from_secs(1);
 
-/// Chooses the cluster whose backups to read for the time `at`. If there are several, a restore takes only the connected cluster,
-/// unless a flag selects another.
+/// Chooses the cluster whose backups to read for the time `at`. If the location has several clusters and no flag selects one, a
+/// command that writes keys accepts only the connected cluster's backups.
 async fn choose_cluster(
     all: &AllBackups,
     at: i64,

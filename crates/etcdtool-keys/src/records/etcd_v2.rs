@@ -84,7 +84,7 @@ impl Reader for V2Keys<'_> {
                 Event::Scalar(_) => return Err(RecordError::file(line, "expected a key")),
                 Event::End => {
                     let node = self.open.pop().unwrap_or_default();
-                    // An empty root is fine, so require a key: only the root has none.
+                    // The root directory, which is the only node without a key, never counts as unread.
                     let is_unread = node.is_directory && !node.has_nodes && !node.key.is_empty();
                     if is_unread && self.unread_directory.is_none() {
                         self.unread_directory = Some((node.line, node.key));

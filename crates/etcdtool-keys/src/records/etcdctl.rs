@@ -62,7 +62,8 @@ impl<R: BufRead> Pairs<R> {
         }))
     }
 
-    /// Strips the CR from CRLF line ends. In a file without CRLF, a trailing CR belongs to the value.
+    /// Strips the CR from CRLF line ends. If neither the key nor an earlier pair ended with CRLF, a trailing CR belongs to the
+    /// value.
     fn remove_cr(
         &mut self,
         key: &mut Vec<u8>,

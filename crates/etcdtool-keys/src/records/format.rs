@@ -58,7 +58,7 @@ pub fn unsupported_export_name(path: &Path) -> Option<(&'static str, &'static st
     }
 }
 
-/// Whether the name has the extension of YAML.
+/// Whether the file name has a YAML extension.
 pub fn is_yaml_name(path: &Path) -> bool {
     matches!(extension(path, &[".zst"]).as_deref(), Some("yaml" | "yml"))
 }

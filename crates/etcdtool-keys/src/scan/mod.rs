@@ -295,7 +295,7 @@ impl Drop for Scan {
 #[derive(Clone, Debug)]
 pub struct KeyCount {
     pub keys: u64,
-    /// The revision at which they were counted.
+    /// The revision at which the keys were counted.
     pub revision: i64,
     pub first_key: Option<Vec<u8>>,
 }

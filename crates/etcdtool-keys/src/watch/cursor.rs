@@ -113,7 +113,8 @@ impl CursorFile {
         Ok(Self { file, saved })
     }
 
-    /// Fails if the cursor was saved with a different `--only`, because it has then skipped events that are wanted now.
+    /// Fails if the cursor was saved with `--only` and this watch has a different filter or none, because the cursor may then
+    /// have skipped events that are wanted now.
     pub fn for_events(self, only: Option<EventKind>) -> Result<Self> {
         let saved = self.saved.as_ref().and_then(|position| position.only);
         if saved.is_some() && saved != only {

@@ -20,7 +20,8 @@ pub struct Tracker {
     pub start: Position,
     /// Whether the cluster was restored to an earlier state, so that its whole history has to be reported.
     pub is_restored: bool,
-    /// With `--resync`, the keys at the position; None if its revision was compacted before they were read.
+    /// With `--resync`, the keys that exist at the revision the watch has reached. `None` if that revision was compacted before
+    /// the keys could be listed.
     pub(super) keys: Option<Keys>,
     keys_file: Option<KeysFile>,
     position: Cursor,

@@ -8,8 +8,8 @@ use crate::PrefixRewrite;
 
 const FORMAT: &str = "etcdtool-mirror";
 const FORMAT_VERSION: u32 = 1;
-/// A `source_term` value that flags a restored source. No real cluster reaches this term, so version 1.0.0 also detects a
-/// restore.
+/// A `source_term` value that records that the source was restored. Version 1.0.0 does not know this marker, but still detects
+/// the restore, because the real term is always lower.
 const RESTORED: u64 = u64::MAX;
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq, Serialize)]

@@ -302,7 +302,7 @@ impl Checkpoint {
         self.data.source_surplus = self.data.source_surplus.max(surplus);
     }
 
-    /// Saves a newer write of the source with the next checkpoint.
+    /// Records a newer write at the source, to be saved with the next checkpoint.
     pub(super) fn note_write(&mut self, write: Option<&Witness>) {
         Witness::note(&mut self.data.last_writes, write);
     }

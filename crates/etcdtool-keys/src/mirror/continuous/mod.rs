@@ -136,8 +136,8 @@ impl ContinuousMirror {
         Ok(checkpoint)
     }
 
-    /// Returns whether the source was restored since the checkpoint or the `last` check. If so, resets the checkpoint so that all
-    /// keys are compared next.
+    /// Returns whether the source was restored since the checkpoint or the `last` check. After a restore, it fails with
+    /// `--prune`, and otherwise resets the checkpoint so that all keys are compared next.
     async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
         let (saved, cluster) = (checkpoint.data(), self.cluster(&self.source));

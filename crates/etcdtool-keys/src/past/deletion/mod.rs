@@ -44,8 +44,8 @@ impl Deleted {
         is_descending(&self.keys)
     }
 
-    /// Whether the transaction reaches etcd's default limits. Half the operation limit counts too, because `rename` needs two
-    /// operations per key.
+    /// Whether the transaction may have been cut off by etcd's default limits. Half the operation limit counts too, because
+    /// `rename` needs two operations per key.
     fn is_full(&self) -> bool {
         let bytes: usize = self.keys.iter().map(Vec::len).sum();
         [OPERATIONS, OPERATIONS / 2].contains(&self.keys.len()) || bytes > MANY_BYTES

@@ -197,7 +197,8 @@ impl Period {
             && (!is_complete || known.len() == all.len())
     }
 
-    /// Infers compacted deletions: one event for each key that `older` has and this source lacks.
+    /// Infers compacted deletions: one event for each key in `older` of which this source has no record up to
+    /// `deletion_revision`.
     fn deletions_since(&self, older: &Self) -> Vec<Event> {
         if self.compact_revision <= older.revision {
             return Vec::new();

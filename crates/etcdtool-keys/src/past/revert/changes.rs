@@ -21,7 +21,7 @@ pub struct Undo {
     pub conflicts: Vec<KeyDifference>,
     /// The number of keys whose earlier lease has ended. They would have expired by now, so their old state counts as absent.
     pub expired: usize,
-    /// Whether the revisions have written any key of the range.
+    /// Whether the revisions to undo wrote any key in the range.
     pub has_writes: bool,
 }
 
@@ -29,7 +29,7 @@ pub struct Undo {
 struct Written {
     /// From the state before the revisions to the state after them.
     change: KeyDifference,
-    /// The state after the last later write by another revision. `Some(None)` if that write deleted the key.
+    /// The latest state, if another revision wrote the key afterwards. `Some(None)` if the key was deleted.
     later: Option<Option<PbKeyValue>>,
 }
 

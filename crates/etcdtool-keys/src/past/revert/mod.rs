@@ -144,7 +144,7 @@ pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
 
 /// Fails if the earlier state must not be written. `last` is the change to undo, or `None` if the user chose a state.
 pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChange>) -> Result<()> {
-    // An empty earlier state probably means a wrong revision or prefix, so refuse to delete the whole store.
+    // Refuse to delete the whole store, because the earlier state may be empty only due to a wrong revision or prefix.
     if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
         let error =
             Error::usage("no keys existed at that point: this would delete every key in the store");
@@ -172,7 +172,7 @@ pub fn has_same_values(differences: &[KeyDifference]) -> bool {
     })
 }
 
-/// Fails if there is nothing to write because the earlier lease has ended. For a last change that only replaced the lease.
+/// Fails if there is nothing to write because the earlier lease has ended. Call this if the last change only replaced the lease.
 pub fn check_restores_lease(restoration: &Restoration) -> Result<()> {
     if restoration.differences.is_empty() {
         let error = refusal("the key has its earlier value, and its earlier lease has ended");

@@ -119,8 +119,8 @@ pub fn describe_keys(range: &KeyRange) -> String {
     }
 }
 
-/// Whether the earlier state has none of the requested keys, which is an error. A single key that exists now is an exception,
-/// because success only promises that the key exists.
+/// Whether `undelete` must fail because none of the requested keys existed in the earlier state. A request for a single key that
+/// exists now succeeds anyway, because the command only has to ensure that the key exists.
 pub fn lacks_keys(range: &KeyRange, changes: &Changes) -> bool {
     let (then, now) = changes.keys;
     then == 0 && (now == 0 || !range.is_single())

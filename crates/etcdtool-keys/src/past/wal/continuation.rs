@@ -56,7 +56,7 @@ pub enum Comparison {
 /// What the entries of a log show about a backup.
 #[derive(Default)]
 struct Evidence {
-    /// An entry after the backup adds or changes the log's member.
+    /// An entry after the backup's index adds or changes the member that wrote the log.
     has_joined: bool,
     /// An entry adds or changes a member that the backup lists.
     has_common_member: bool,
@@ -126,8 +126,9 @@ impl WriteAheadLog {
         let terms = log.term_of(index).zip(backup.term);
         let grown = self.member.as_ref().filter(|it| it.index >= index);
         let grown = grown.map_or(0, |it| it.revision.saturating_sub(revision).max(0));
-        // After a restore, the log legitimately lacks the last put if every request since then failed. Only the member's database
-        // can show whether that happened.
+        // A complete log must contain the backup's last put. But if the log starts with a restore and every write since then
+        // failed, that put is older than the log. So after a restore, require the put only if an entry up to the backup's index
+        // may have written, and there is no member database to check against.
         let needs_last_put = is_whole
             && backup.last_put.is_some()
             && (log.restore_index().is_none() || found.has_earlier_write && self.member.is_none());

@@ -318,7 +318,7 @@ impl WriteAheadLog {
         Ok(Backup { base, index })
     }
 
-    /// Whether the log continues the backup. `is_checked` is whether the member's database agrees with the backup.
+    /// Whether the log continues the backup. Set `is_checked` if the member's database agrees with the backup.
     fn continues(&self, base: &Base, index: u64, is_checked: bool) -> Result<bool> {
         match self.fit(base, index)?.0 {
             Fit::Whole => Ok(true),

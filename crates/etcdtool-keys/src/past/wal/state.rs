@@ -50,9 +50,10 @@ pub enum Chosen {
     Absent,
 }
 
-/// Command-specific knowledge about keys, used to refine the reconstructed state.
+/// Lets a command control how each key is rebuilt from the write-ahead log: at which entry, and with which value if in doubt.
 pub trait KeyRules: Send + Sync {
-    /// The log index at which to read this key, never before the state's own index. `None` if doubts about the key do not matter.
+    /// The log index at which to read this key; it must not be lower than the index passed to `keys_at`. With `None`, the key
+    /// is read at that index and is never reported as undecided.
     fn index(&self, key: &[u8]) -> Option<u64>;
 
     /// Revises the choice for an undecided key.

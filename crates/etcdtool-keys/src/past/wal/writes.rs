@@ -107,7 +107,7 @@ impl<'a> LoggedWrite<'a> {
         }
     }
 
-    /// Whether it is assumed to have deleted one of its `keys`.
+    /// Whether this write deleted, or probably deleted, at least one of its `keys`.
     pub fn deletes_key(&self) -> bool {
         let exists = |key: &&[u8]| self.before.exists(key).is_likely();
         self.is_likely()

@@ -132,8 +132,8 @@ impl Passwords<'_> {
         }
     }
 
-    /// Whether an existing user's password may differ from `wanted`. This takes a login, so it returns `None` while
-    /// authentication is off. Fails if a password would have to be added or removed, which etcd cannot do.
+    /// Checks by logging in whether an existing user's password may differ from `wanted`. Returns `None` while authentication is
+    /// off, because no login is possible. Fails if a password would have to be added or removed, which etcd cannot do.
     async fn differs(&self, user: &str, wanted: Option<&Password>) -> Result<Option<bool>> {
         let tried = match wanted {
             Some(Password::Plain(password)) => password.clone(),

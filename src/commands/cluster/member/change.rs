@@ -26,7 +26,7 @@ pub(super) struct ChangeOptions {
     force: bool,
 }
 
-/// A membership change that has passed the checks and was confirmed.
+/// A membership change that may go ahead: it has passed the checks or is forced, and any prompt was confirmed.
 pub(super) struct Confirmed {
     pub(super) id: u64,
     /// Empty if the member has never started.

@@ -160,7 +160,8 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
             .pause("waiting for the learner to start", &advice, cx)
             .await
         {
-            // A learner that never started cannot be found by name. In that case, leave the error to the caller.
+            // Report a timeout only if the learner was found. Before its first start it has no name, so the lookup can fail; the
+            // caller reports that.
             return if waiting.is_on() && survey.find(&args.member).is_ok() {
                 let message = "the learner did not start in time";
                 Err(Error::new(Kind::ConditionNotMet, message).hint(

@@ -16,7 +16,7 @@ const SETTLING_TIME: Duration = Duration::from_secs(10);
 /// After this time a wait is unusually long, so the user gets advice.
 const LONG_WAIT: Duration = Duration::from_secs(15);
 
-/// The state of a polling wait, with an optional deadline counted from the start of the command.
+/// The state of a polling wait, with an optional deadline that starts to run when the wait is created.
 pub(super) struct Waiting {
     is_on: bool,
     end: Option<Instant>,

@@ -79,7 +79,7 @@ async fn check_location(
         Some((directory, file)) => {
             let location = Location::new(&directory, &cx.storage())?;
             let Some(backup) = Catalog::backup_of(&location, file)? else {
-                // Without a JSON file, it is an ordinary snapshot.
+                // No backup's JSON record describes this file, so check it as a plain snapshot.
                 let snapshot = Snapshot::new(address, &cx.storage());
                 let checked = check_file(&snapshot, None, None, &args.boot, cx).await?;
                 return Outcome::of_verdict(printer.print(&checked), checked.failure()).map(Some);

@@ -72,7 +72,7 @@ pub struct CreateArgs {
     must_be_current: bool,
 }
 
-/// How often to retry a backup when another machine has uploaded one with the same name.
+/// How many times to retry a backup when another machine has uploaded one with the same name.
 const MAX_CONFLICTS: usize = 10;
 
 pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {

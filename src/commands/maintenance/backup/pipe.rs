@@ -59,8 +59,8 @@ impl Receiver {
             .env("ETCD_BACKUP_REVISION", revision.to_string())
             .stdin(Stdio::piped());
         if !cx.is_interactive() {
-            // Interactively, stay in the same process group, because only the terminal's foreground group can prompt for a
-            // passphrase.
+            // Use a separate process group only when not interactive, because only the terminal's foreground group can prompt for
+            // a passphrase.
             process::separate_group(&mut shell);
         }
         let mut child = shell.spawn().map_err(|error| {

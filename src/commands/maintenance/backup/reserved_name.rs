@@ -10,7 +10,7 @@ use etcdtool_client::base::error::{Error, Result, system_reason};
 
 use super::in_thread;
 
-/// How often to retry a taken name. Names have a resolution of one second.
+/// The pause before trying again if a name is taken. Names have a resolution of one second.
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// A backup name that sorts after all others of its cluster, even if clocks differ. Retention and restore detection rely on that

@@ -8,7 +8,7 @@ use etcdtool_cluster::causes::{Diagnosis, Gap};
 use crate::commands::maintenance::top::writes::sample;
 use crate::settings::context::Context;
 
-/// The causes that come from writes to certain keys.
+/// The IDs of the causes that come from a write load, for which the busiest key prefix is useful evidence.
 const OF_WRITES: [&str; 3] = ["write-flood", "many-watchers", "lease-flood"];
 const SAMPLE: Duration = Duration::from_millis(1500);
 /// The number of path levels in a prefix, as in `/registry/pods/`.

@@ -7,7 +7,7 @@ use ratatui::style::Color;
 
 use super::output::{MemberLoad, latency, rate, size};
 
-/// The time span that the charts grow to. With long intervals they show more.
+/// The time span that the charts cover once enough values are collected. With long intervals they cover more.
 const PERIOD: Duration = Duration::from_secs(5 * 60);
 /// The maximum number of points per member: enough to cover `PERIOD` at the shortest interval.
 const MAX_POINTS: usize = 3_000;

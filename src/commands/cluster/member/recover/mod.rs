@@ -224,7 +224,8 @@ fn check_best(survivors: &[Survivor]) -> Result<()> {
     Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
 }
 
-/// Fails if the old cluster may still be running, because a recovery would create a second cluster beside it.
+/// Fails if an endpoint reports a quorum or, except in a dry run, if an old member responds, because a recovery would create a
+/// second cluster. URLs in --ignore-endpoints, and servers whose state is unclear, only cause a warning.
 async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Result<()> {
     let mut explained = cx.settings().explained.iter();
     let is_given = explained.any(|it| {
@@ -249,7 +250,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
             Sighting::Quorum(endpoint) => {
                 cx.reporter().warn_always(&format!("the cluster at {endpoint} has a quorum"));
             }
-            // Refuse any running member, because without credentials it is impossible to see whether it has a quorum.
+            // Refuse a running member too, because without credentials a member that has a quorum looks the same.
             Sighting::Member(endpoint, reason) if !args.ignore_endpoints.contains(&endpoint) && !args.guard.dry_run => {
                 let message = format!("the member at {endpoint} is running; nothing was changed");
                 let error = Error::new(Kind::ConditionNotMet, message).local_cause(reason);

@@ -162,8 +162,8 @@ pub(super) async fn run(
     }
 }
 
-/// Handles an etcd that already runs on the member's files, as after an earlier run. Succeeds only if the member is a learner or
-/// a healthy voter in a cluster of several members.
+/// Checks an etcd that already runs on the member's files, as after an earlier run. Succeeds only if the cluster has other
+/// members, and this member is a learner, or a healthy voter without a CORRUPT alarm.
 fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<()> {
     if survey.members.len() == 1 {
         let message = format!(
@@ -209,7 +209,7 @@ fn check_directories(
     wal_dir: Option<&Path>,
     file: &SettingsFile,
 ) -> Result<Option<PathBuf>> {
-    // A manifest's paths are inside its container, so compare them only if this machine has the data there.
+    // A manifest's paths are inside its container, so compare such a path only if it holds data here and `data_dir` does not.
     let has_data = |path: &Path| exists(&path.join("member"));
     let is_local = |path: &Path| file.is_editable() || has_data(path) && !has_data(data_dir);
     let configured = |flag| {

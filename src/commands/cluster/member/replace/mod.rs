@@ -122,7 +122,7 @@ impl ReplaceArgs {
         }
     }
 
-    /// Waits for the learner, and promotes it. `settings` are given on the learner's own machine.
+    /// Waits for the learner, and promotes it. `settings` is set only when the command runs on the learner's own machine.
     async fn promote(
         &self,
         new: &PbMember,

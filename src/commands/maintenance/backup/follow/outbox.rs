@@ -1,4 +1,5 @@
-//! The queue of change files that are waiting to be stored. They are already encrypted, so they can spill to a temporary file.
+//! The queue of change files that are waiting to be stored. Any encryption is already done, so they can spill to a temporary
+//! file.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;

@@ -139,7 +139,8 @@ impl<'a> Recorder<'a> {
         self.handle(Event::LookedUp(ttls)).map(drop)
     }
 
-    /// Passes the current lease list to the state machine. Errors are ignored, because the next list shows the same changes.
+    /// Passes the current lease list to the state machine, unless there are too many leases. A failed listing is ignored, because
+    /// the next list shows the same changes.
     async fn list_leases(&mut self, cluster: &Connection) -> Result<()> {
         if !self.has_many_leases
             && let Ok(list) = list_leases(&cluster.with_command_timeout()).await

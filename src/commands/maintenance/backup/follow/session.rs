@@ -14,7 +14,7 @@ use etcdtool_client::{Connection, refusal};
 use etcdtool_keys::{ScanOptions, count_keys};
 use tokio::time::timeout;
 
-/// How long to wait for the events of the last saved revision. They never arrive if a compaction has removed its deletions.
+/// How long to wait for the events of the last saved revision. None arrive if that revision had only deletions and was compacted.
 const VERIFICATION: Duration = Duration::from_secs(15);
 /// How long to wait for a new watch's first events. If none arrive, the first file merely lacks a fingerprint.
 const FIRST_EVENTS: Duration = Duration::from_secs(1);

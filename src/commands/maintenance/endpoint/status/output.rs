@@ -339,7 +339,8 @@ fn text<'v, T: ToString>(
 }
 
 impl StatusView<'_> {
-    /// The connection error, or the member's own errors. Alarms of `members` are omitted, because their own rows show them.
+    /// The status request's error, or the errors that the member reports. Alarms of `members` are omitted, because their own rows
+    /// show them.
     fn errors(&self, members: &[u64]) -> String {
         let Some(status) = &self.status else {
             return self.error.clone().unwrap_or_default();

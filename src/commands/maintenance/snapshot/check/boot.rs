@@ -79,7 +79,7 @@ pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<
     }
 }
 
-/// Restores a single-member cluster with authentication off and a peer URL that no other member has.
+/// Restores a single-member cluster with authentication off. The original cluster's members do not know this member.
 fn restore(file: &MappedFile, data_dir: &Path, is_cancelled: &AtomicBool) -> Result<()> {
     let member = ("m1".to_owned(), vec!["http://localhost:2380".to_owned()]);
     let cluster = NewCluster::new([member], "snapshot-check");

@@ -21,7 +21,7 @@ pub(super) async fn until_revision(
     // If the wanted entry exists, its index in `entries` is between `low` and `high`.
     let mut low = distance(position.revision).saturating_sub(1);
     let mut high = entries.len().saturating_sub(1);
-    // The latest result before the revision, from which the next replay continues.
+    // `before` is the latest result below the wanted revision; the next replay continues from it.
     let (mut before, mut extra) = (None::<Replayed>, 0);
     loop {
         let index = low.saturating_add(extra).min(low.midpoint(high)).min(high);

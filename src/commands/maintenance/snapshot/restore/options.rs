@@ -68,8 +68,8 @@ pub(super) const DEFAULT_NAME: &str = "default";
 const DEFAULT_URL: &str = "http://localhost:2380";
 const TOKEN_START: &str = "restored-";
 
-/// The error for --in-place on a member of a larger cluster. Running it on every machine would create separate clusters, and
-/// running it on one would create a second cluster next to the old one.
+/// The error for --in-place without --initial-cluster if the old cluster has several members. Running that command on every
+/// machine would create separate clusters, and running it on one would create a second cluster next to the old one.
 fn one_of_several(members: &[Member]) -> Error {
     let urls = members.iter().filter(|it| !it.name.is_empty());
     let urls = urls.flat_map(|it| it.peer_urls.iter().map(|url| format!("{}={url}", it.name)));

@@ -22,7 +22,7 @@ pub(super) struct Job {
     pub(super) reporter: Reporter,
     pub(super) cluster: NewCluster,
     pub(super) members: Vec<RestoredMember>,
-    /// The parent of all data directories, if they appear together.
+    /// The directory given by --into, which receives the data directories of all members.
     pub(super) into: Option<PathBuf>,
     /// The directories of the only member, if its data is replaced.
     pub(super) in_place: Option<InPlace>,

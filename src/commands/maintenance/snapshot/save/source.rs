@@ -62,7 +62,7 @@ impl Source {
         Ok(source)
     }
 
-    /// Waits until the member has applied all confirmed writes. If that fails, switches to the leader.
+    /// Waits until the member has applied all confirmed writes. If that fails, tries the leader if it is among the endpoints.
     pub(in crate::commands) async fn catch_up(&mut self, cx: &Context) -> Result<Position> {
         let ask = async |endpoint: &Endpoint| {
             Position::ask(&cx.connector().endless_connection_to(endpoint.clone())).await

@@ -36,10 +36,10 @@ the alarm is raised, and can be interrupted and run again.
 A member serves no requests while it defragments. So all members have to respond, before the first
 defragmentation and between them. Exit code 6 if they don't, or if the databases are still full.";
 
-/// The alarm is disarmed only if every member uses less than this fraction of its quota.
+/// The alarm stays raised if a member is known to use at least this fraction of its quota.
 const MAX_USED: f64 = 0.9;
 const PAUSE: Duration = Duration::from_millis(300);
-/// A compaction counts as complete after this many polls in which no page was freed.
+/// A compaction counts as complete after this many consecutive polls in which no page was freed.
 const QUIET_PAUSES: u32 = 3;
 const NOSPACE: i32 = 1;
 

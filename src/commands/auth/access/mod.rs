@@ -111,7 +111,7 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
         (is_granted, roles) = (coverage == Coverage::All, granting);
     } else if auth_enabled {
         let error = Error::usage("no user to check");
-        return Err(error.hint("log in with --user, or name the user with --as"));
+        return Err(error.hint("log in with --user, or specify the user with --as"));
     }
     if !auth_enabled {
         let later = match &user {

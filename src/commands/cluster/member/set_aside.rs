@@ -78,7 +78,7 @@ struct Moved {
 fn parse_id(text: &str) -> Result<String> {
     let id = u64::from_str_radix(hex_digits(text), 16).map_err(|_| {
         Error::usage(format!("{} is not a member ID", printable(text.as_bytes()))).hint(message!(
-            "`{}` shows the IDs",
+            "run `{}` to see the IDs",
             Suggestion::on_cluster("member list")
         ))
     })?;

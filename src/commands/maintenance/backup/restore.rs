@@ -148,7 +148,7 @@ pub(super) async fn run(
     Err(match chosen.previous {
         Some(previous) => {
             let time = previous.timestamp();
-            error.hint(format!("--at {time} selects the backup before this one"))
+            error.hint(format!("use --at {time} to restore the previous backup"))
         }
         None => error,
     })

@@ -112,7 +112,7 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     if is_report {
         let message = format!("{} is a file", args.survivor.display());
         return Err(Error::usage(message).hint(
-            "name the data directory of the survivor first; only --dry-run compares reports alone",
+            "specify the survivor's data directory first; only --dry-run compares reports alone",
         ));
     }
     let data_dir = &absolute(&args.survivor).map_err(anyhow::Error::from)?;
@@ -199,7 +199,7 @@ fn read_other(path: &Path, reporter: &Reporter) -> Result<Vec<Survivor>> {
     report.map(|report| report.survivors).map_err(|reason| {
         let error = Error::usage(format!("{} is not a survivor report", path.display()));
         error.local_cause(reason).hint(message!(
-            "`{}` with a data directory creates one",
+            "to create a report, run `{}` on a data directory",
             Suggestion::local("member recover --dry-run -o json")
         ))
     })
@@ -207,7 +207,7 @@ fn read_other(path: &Path, reporter: &Reporter) -> Result<Vec<Survivor>> {
 
 fn warn_of_v2_keys(old: Directories<'_>, reporter: &Reporter) {
     if V2Data::find(old.data_dir, old.wal_dir).is_ok_and(|it| it.in_snapshot || it.in_log) {
-        reporter.warn_always("the member has v2 API data, which the new cluster lacks: only etcd's own --force-new-cluster keeps it");
+        reporter.warn_always("the member has v2 API data that will not be carried over to the new cluster; to keep it, use etcd's own --force-new-cluster");
     }
 }
 

@@ -23,7 +23,7 @@ use crate::commands::maintenance::snapshot::restore::{cancellable, explain, owne
 use crate::output::Id;
 use crate::settings::context::Context;
 
-const WHERE_TO_GET_ETCD: &str = "--etcd PATH names it. If etcd runs in a container, `find /var/lib/containerd /var/lib/containers /var/lib/docker -type f -name etcd` shows the program; otherwise unpack a release from https://github.com/etcd-io/etcd/releases";
+const WHERE_TO_GET_ETCD: &str = "use --etcd PATH to specify the etcd binary. If etcd runs in a container, `find /var/lib/containerd /var/lib/containers /var/lib/docker -type f -name etcd` shows the program; otherwise unpack a release from https://github.com/etcd-io/etcd/releases";
 
 const TLS_FLAGS: &str =
     "add the TLS flags of the old members to each etcd command, such as --peer-cert-file";
@@ -55,7 +55,7 @@ pub(super) async fn etcd_if_needed<'a>(
     let version = check_version(program, files.version).await?;
     if let Some(original) = files.version.filter(|it| *it != version) {
         reporter.warn_always(&format!(
-            "the cluster has version {original}, and etcd {version} may apply requests differently: --etcd PATH names another one"
+            "the cluster runs version {original}, and etcd {version} may apply requests differently; use --etcd PATH to choose a matching binary"
         ));
     }
     Ok(Some(Etcd { spec, reporter }))

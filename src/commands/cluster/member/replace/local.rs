@@ -80,7 +80,7 @@ pub(super) async fn run(
     {
         check_running(new, &survey, data_dir)?;
         cx.reporter().status(&format!(
-            "etcd is already running on {}: nothing is replaced",
+            "etcd is already running on {}: nothing to replace",
             shown(data_dir)
         ));
         return args.promote(new, Some(&file.settings), cx, printer).await;
@@ -234,7 +234,7 @@ fn check_directories(
                 shown(own)
             );
             return Err(Error::usage(message).hint(format!(
-                "give the directory that etcd uses; if etcd runs in a container that has the directory under another path, {WITHOUT_SETTINGS}"
+                "specify the directory that etcd uses; if etcd runs in a container that has the directory under another path, {WITHOUT_SETTINGS}"
             )));
         }
     }
@@ -246,7 +246,7 @@ fn check_directories(
             "the settings have the wal-dir {}",
             printable(own.as_bytes())
         ))
-        .hint("give its path on this machine as --wal-dir")),
+        .hint("pass that directory's local path as --wal-dir")),
         (wal_dir, _) => Ok(wal_dir.map(Path::to_owned)),
     }
 }
@@ -287,7 +287,7 @@ fn peer_urls(
     let listed = survey.find(name).map(|it| &it.member);
     if let Some(member) = listed.as_ref().ok().filter(|it| it.name != name) {
         let message = format!(
-            "with --data-dir, give the name of the member, not the ID of {}",
+            "with --data-dir, specify the member's name, not the ID of {}",
             naming::name(member)
         );
         return Err(Error::usage(message).hint("use the --name with which etcd starts here"));

@@ -96,7 +96,7 @@ pub struct ReplaceArgs {
 impl ReplaceArgs {
     /// Returns the member and its start command. A single word after `--` can also be a member name that looks like a flag.
     fn operands(&self) -> Result<(&str, &[OsString])> {
-        let missing = || Error::usage("the member is missing").hint("name it before --");
+        let missing = || Error::usage("the member is missing").hint("specify it before --");
         match (&self.member, self.start.as_slice()) {
             (Some(_), [_, ..]) if self.settings.is_none() => Err(Error::usage(
                 "a command after -- needs --data-dir and --settings",
@@ -204,7 +204,7 @@ pub(super) async fn run(
             "{} exists, but is not a member's environment file",
             path.display()
         );
-        return Err(Error::usage(message).hint("--env FILE names another file"));
+        return Err(Error::usage(message).hint("use --env FILE to choose another file"));
     }
     // Open the file now, so that an unwritable path fails before any change.
     let file = (!is_dry_run).then(|| Draft::beside(&path)).transpose()?;
@@ -337,7 +337,7 @@ fn default_urls(
 
 fn no_such_member(error: Error) -> Error {
     error.add_hint(message!(
-        "name the dead one, or add a member with a new name with `{}`",
+        "specify the dead member, or add a member with a new name with `{}`",
         Suggestion::on_cluster("member add")
     ))
 }

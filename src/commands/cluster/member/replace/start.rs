@@ -51,7 +51,7 @@ pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context)
         Err(error) => system_reason(&error),
     };
     Error::failed(format!("the start command failed: {reason}")).hint(message!(
-        "`{}` explains the log output of etcd; after fixing the problem, {CONTINUE}",
+        "run `{}` to analyze etcd's log; after fixing the problem, {CONTINUE}",
         Suggestion::on_cluster("diagnose --log").arg("FILE")
     ))
 }

@@ -157,7 +157,7 @@ async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printe
     }
     if printer.is_terminal() {
         return Err(Error::usage("a snapshot can't be written to a terminal")
-            .hint("name a file, or redirect standard output"));
+            .hint("specify a file, or redirect standard output"));
     }
     let source = Source::current(cx).await?;
     let (endpoint, status) = (source.endpoint.clone(), source.status.clone());

@@ -341,7 +341,7 @@ impl Setting {
                 Err("only ~/ is supported, not another user's home directory".to_owned())
             }
             Text(_) if self.name == "user" && value.contains(':') => Err(
-                "passwords cannot be stored in the config file: give only the user name, and set password-file or password-command"
+                "passwords cannot be stored in the config file: specify only the user name, and set password-file or password-command"
                     .to_owned(),
             ),
             Endpoints => match Endpoint::parse(value, false) {

@@ -50,7 +50,7 @@ impl LogCheck {
         let check = Self::run(data_dir, None);
         match (check.lack(), &check.verdict) {
             (Some(lack), _) => reporter.warn_always(&format!(
-                "{lack}, so their writes are missing in the result"
+                "{lack}, so those writes are missing from the result"
             )),
             (None, LogVerdict::Damaged(reason) | LogVerdict::Unknown(reason)) => {
                 reporter.warn_always(&format!("the latest writes can be missing: {reason}"));

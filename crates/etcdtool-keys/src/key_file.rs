@@ -131,7 +131,7 @@ impl KeyFile {
     pub fn find(&self, request: &GetRequest) -> Result<Found> {
         if request.range.key().is_empty() {
             let error = Error::usage("the key is empty");
-            return Err(error.hint("--prefix selects all keys"));
+            return Err(error.hint("use --prefix to select all keys"));
         }
         let mut opened = self.opened.lock().unwrap_or_else(PoisonError::into_inner);
         let known = match &*opened {

@@ -137,7 +137,7 @@ fn check_owner(path: &Path, file: &File) -> Result<()> {
         let reason =
             "it belongs to another user, who could redirect your password to another server";
         return Err(refused(reason).hint(format!(
-            "`chown {user} {shown}` makes it yours; --config names another file"
+            "run `chown {user} {shown}`, or choose another file with --config"
         )));
     }
     if metadata.mode() & 0o022 != 0 {

@@ -179,7 +179,7 @@ const INSTEAD: &[(&str, &str)] = &[
     ),
     (
         "password-stdin",
-        "give --password-stdin on the command line",
+        "pass --password-stdin on the command line",
     ),
 ];
 

@@ -135,7 +135,7 @@ fn format_of(sample: &Sample<'_>) -> Result<RecordFormat, RecordError> {
         Some((_, Ok(_))) => (
             "a list of keys without values, as `etcdctl get --keys-only` writes it",
             Remedy::Text(
-                "leave out --keys-only; if all values are empty, name the format with --format",
+                "leave out --keys-only; if all values are empty, specify the format with --format",
             ),
         ),
         Some((_, Err((kind, hint)))) => (*kind, Remedy::Text(hint)),

@@ -122,7 +122,7 @@ impl RecordError {
                 .hint("to import a file that you have edited, remove its first and its last line"),
             Problem::Empty => error,
             _ if self.is_truncated() => {
-                error.hint("the program that wrote it did not finish: write the file again")
+                error.hint("the program that wrote the file did not finish: create the file again")
             }
             _ => error,
         }

@@ -45,7 +45,7 @@ impl TreeWriter {
         if self.syntax == TreeSyntax::Json && !is_text {
             let key = printable(key);
             let message = format!("JSON cannot hold '{key}': its name or value is not UTF-8");
-            return Err(Error::failed(message).hint("--format yaml holds binary data"));
+            return Err(Error::failed(message).hint("use --format yaml for binary data"));
         }
         self.bytes += key.len() + value.len();
         self.entries.push((key.to_vec(), value.to_vec()));

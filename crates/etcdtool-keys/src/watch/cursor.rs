@@ -185,7 +185,7 @@ impl CursorFile {
         if !resync {
             let reason = format!("{reason}: was the cluster restored from a snapshot?");
             return Err(unusable(path, &reason)
-                .hint("--resync reports all keys and continues; or use another file"));
+                .hint("use --resync to report all keys and continue, or use another file"));
         }
         position.last_writes = None;
         Ok(Some((position, true)))

@@ -78,6 +78,7 @@ pub fn check_limit(deletions: &[KeyDifference], limit: Option<usize>) -> Result<
     let keys = counted(deletions.len(), "key", "keys");
     let message =
         format!("nothing was written: --prune would delete {keys}, and --max-deletes is {limit}");
-    Err(Error::new(Kind::ConditionNotMet, message)
-        .hint("--dry-run lists the first keys: check the file and the prefix, or raise the limit"))
+    Err(Error::new(Kind::ConditionNotMet, message).hint(
+        "use --dry-run to list the first keys; check the file and the prefix, or raise the limit",
+    ))
 }

@@ -500,7 +500,7 @@ impl Checkpoint {
         let (message, hint) = match &self.storage {
             Storage::Key { key, .. } => (
                 format!("{message}: '{}' has changed", printable(key)),
-                "only one process can run a mirror; --checkpoint-key separates two mirrors",
+                "only one process can run a mirror; use --checkpoint-key to separate two mirrors",
             ),
             Storage::File { .. } => (message.to_owned(), "run only one process for each mirror"),
         };

@@ -234,7 +234,7 @@ impl ContinuousMirror {
             "the destination holds the keys of another mirror, {description}: --prune would delete the keys that this source, cluster {source_cluster:x}, lacks"
         );
         Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-            "check that the source is the right cluster; if it replaces the other one, remove the other checkpoint at the destination: `{}`",
+            "check that the source is the right cluster; if it replaces the previous source, delete the old mirror's checkpoint from the destination: `{}`",
             self.delete_at_destination(&key, "")
         )))
     }

@@ -14,7 +14,7 @@ use super::restoration::Restoration;
 use crate::Notice;
 use crate::diff::KeyDifference;
 
-const SNAPSHOT_HINT: &str = "--from FILE takes the earlier state from a snapshot";
+const SNAPSHOT_HINT: &str = "use --from FILE to take the earlier state from a snapshot";
 
 /// The hint for finding a revision.
 pub fn history_hint() -> Message {

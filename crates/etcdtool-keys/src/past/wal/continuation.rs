@@ -79,7 +79,7 @@ impl WriteAheadLog {
         if index < self.content.start_index {
             let (start, revision) = (self.content.start_index, backup.revision);
             return Err(self.does_not_continue(self.reach(backup)).hint(format!(
-                "nothing after revision {revision} can be replayed: use a snapshot from entry {start} on, or the write-ahead log of another member"
+                "nothing after revision {revision} can be replayed: use a snapshot taken at entry {start} or later, or another member's write-ahead log"
             )));
         }
         match self.contradiction(backup, &self.evidence(backup)?) {

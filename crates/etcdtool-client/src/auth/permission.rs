@@ -23,7 +23,7 @@ impl Connection {
         let Failure::Status(status) = &error.failure else {
             return error;
         };
-        // Calls that need the root role report an unknown caller as "user not found", so treat that as a denial too.
+        // Calls that need the root role report an unknown caller as "user not found", so that may be a denial too.
         let is_unknown = !error.rpc.names_user() && error.is(ServerError::UserNotFound);
         if !is_unknown && !error.is(ServerError::PermissionDenied) {
             return error;

@@ -171,7 +171,7 @@ impl Environment {
         Self::new(mode, variables)
     }
 
-    /// Ignores the variables that set endpoints and credentials.
+    /// Ignores all settings variables, such as endpoints and credentials, except those in `WITHOUT_CLUSTER`.
     pub fn without_cluster(mut self) -> Self {
         let is_unused = |(name, _): &mut (String, String)| {
             let ours = [OURS, ETCDCTLS]
@@ -203,8 +203,8 @@ impl Environment {
         })
     }
 
-    /// How long shell completion waits for the cluster. Drop-in mode reads this too, because it does not use
-    /// etcdctl's completion.
+    /// How long shell completion waits for the cluster. Unlike [`Self::get`], this reads etcdtool's own variable in drop-in mode
+    /// too, because that mode also uses etcdtool's completion.
     pub fn completion_timeout(&self) -> Option<&str> {
         let (_, value) = find(&self.settings, |name| COMPLETION_TIMEOUT.has_name(name))?;
         Some(value)
@@ -228,7 +228,7 @@ impl Environment {
         variable.etcdctl.then(|| name.clone())
     }
 
-    /// [`LOCK_KEY`] or [`LOCK_REV`] of an enclosing lock, even if it is empty.
+    /// Reads [`LOCK_KEY`] or [`LOCK_REV`], which are set when this process runs under a lock. An empty value counts as set.
     pub fn of_enclosing_lock(&self, name: &str) -> Option<&str> {
         let (_, value) = find(&self.others, |it| it == name)?;
         Some(value)

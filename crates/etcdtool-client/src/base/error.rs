@@ -266,7 +266,7 @@ impl Error {
             return self;
         }
         if self.kind() == Kind::OutcomeUnknown {
-            // Replace the usual hint to check first, because running the command again is harmless and completes the work.
+            // Replace the usual "check before you try again" hint, because a rerun is harmless and finishes the work.
             return self.hint(format!(
                 "keys written: {keys}, perhaps more; run the command again to write the others, which --dry-run counts"
             ));
@@ -437,8 +437,8 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// Formats an operating system error for use inside a sentence: in lower case, without Rust's `(os error N)`, and without the
-/// temporary path that `tempfile` adds.
+/// Formats an operating system error for use inside a sentence: with a lower-case first letter, without Rust's
+/// `(os error N)`, and without the temporary path that `tempfile` adds.
 pub fn system_reason(error: &std::io::Error) -> String {
     as_ours(error.to_string())
 }

@@ -61,8 +61,8 @@ fn is_printable_ascii(bytes: &[u8]) -> bool {
     bytes.iter().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
-/// Makes text safe for a terminal by escaping invalid UTF-8, control characters and text direction marks. The
-/// escapes are also valid in JSON.
+/// Makes text safe for a terminal by escaping invalid UTF-8, text direction marks, and control characters other than newline
+/// and tab. Valid JSON stays valid.
 pub fn without_controls(bytes: &[u8]) -> Cow<'_, str> {
     let is_shown = |c: char| match c {
         '\n' | '\t' => true,

@@ -31,7 +31,7 @@ impl Deadline {
         }
     }
 
-    /// A deadline that only ends calls that make no progress.
+    /// A deadline that is extended, up to a limit, while the member makes progress on a call.
     pub fn soft(allowed: Duration) -> Self {
         Self {
             is_soft: true,

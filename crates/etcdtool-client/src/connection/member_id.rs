@@ -123,8 +123,8 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
                 Err(error) => error,
             };
             let member = other(&error);
-            // The first attempt failed without reaching a wrong member. Give up, because any later attempts
-            // have had their time too.
+            // The first attempt failed, and no attempt has reached a wrong member. Give up without waiting for the later
+            // attempts, which have already had time to succeed.
             if round == 0 && member.is_none() && others.is_empty() {
                 return Err(error);
             }

@@ -24,7 +24,7 @@ const CONFIG_TIMEOUT: Duration = Duration::from_secs(2);
 pub struct ProtectedContexts {
     /// Each context's name and endpoints.
     contexts: Vec<(String, Vec<Endpoint>)>,
-    /// The contexts that use a tunnel. Their endpoints include loopback addresses on the tunnel's host.
+    /// The contexts that use a tunnel. Their endpoints can be loopback addresses on the tunnel's host.
     tunneled: Vec<(String, Vec<Endpoint>, Via)>,
     /// `--confirm-context`.
     confirmed: Option<String>,
@@ -209,8 +209,8 @@ async fn locations(endpoint: &Endpoint, limit: Deadline) -> Vec<Location> {
     found.chain([Location::Name(name, port)]).collect()
 }
 
-/// Whether `ip` belongs to this machine, where one server usually listens on several addresses. Loopback addresses such as
-/// 127.0.0.2 do not count, because they are used to tell local servers apart.
+/// Whether `ip` belongs to this machine, where one server usually listens on several addresses. IPv4 loopback addresses other
+/// than 127.0.0.1 do not count, because they are used to tell local servers apart.
 fn is_this_machine(ip: IpAddr, port: u16) -> bool {
     if ip.is_loopback() || ip.is_unspecified() {
         return ip.is_ipv6() || ip.is_unspecified() || ip == Ipv4Addr::LOCALHOST;

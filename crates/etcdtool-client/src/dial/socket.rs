@@ -20,7 +20,7 @@ const UNREACHABLE: &str = "a firewall or a route drops the packets, or the machi
 const NO_ROUTE: &str = "check the address, and this machine's network: its routes, a VPN";
 const NO_NAME: &str = "check the name in --endpoints, /etc/hosts and the name server";
 
-/// Waits for a step after the connection was accepted.
+/// Runs a dial step, such as the TLS handshake, until `limit`. A timeout is reported as an open connection to a silent server.
 pub(crate) async fn wait<T>(
     limit: Deadline,
     stage: Stage,

@@ -16,7 +16,8 @@ use crate::connection::call::call_error::CallError;
 use crate::kv::{Compare, GetRequest, KeyRange};
 use crate::rpc;
 
-/// The servers' default limit on a transaction's operations, and on its conditions. With nesting, the levels are added up.
+/// The servers' default limit on a transaction's operations, and on its conditions. With nesting, the counts of all
+/// levels are added up.
 pub const OPERATIONS: usize = 128;
 /// How many writes a nested [`Batch`] can have under the default limit: one at the top level, and 63 groups of 64.
 pub const NESTED_OPERATIONS: usize = 1 + 63 * 64;

@@ -27,7 +27,8 @@ pub fn shown_name(path: &Path) -> Cow<'_, str> {
     }
 }
 
-/// Like [`shown_name`], for a password file. A password can look like anything, so only names that look like paths are shown.
+/// Like [`shown_name`], for a password file. A password can look like anything, so the name is shown only if the file
+/// exists or the name looks like a path.
 pub fn shown_password_file(path: &Path) -> Cow<'_, str> {
     let name = shown_name(path);
     let is_plain = |c: char| c.is_alphanumeric() || " ._-:/\\".contains(c);

@@ -20,7 +20,7 @@ pub fn hex_digits(text: &str) -> &str {
         .unwrap_or(text)
 }
 
-/// The suffix for an error about an invalid hex ID. If the text is decimal, as IDs are in Go's JSON, it suggests the hex form.
+/// The suffix for an error about an invalid hex ID. Suggests the hex form of a decimal ID, as printed by `-w json`.
 pub fn hex_form(text: &str) -> String {
     let id = text.parse::<u64>().ok();
     let form = id.map(|id| format!("; if this is a decimal ID, as in -w json, use {id:x}"));

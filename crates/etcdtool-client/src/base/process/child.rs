@@ -75,7 +75,8 @@ pub async fn wait_for_service(child: &mut Child, signals: &mut Signals) -> io::R
     }
 }
 
-/// Forwards the signal to the child. Returns the child's exit code if the signal terminates it.
+/// Forwards the signal, except for Ctrl-C on a terminal, which the child has already received. After SIGTERM or SIGHUP, waits
+/// for the child to end and returns its exit code.
 async fn pass_on(signal: Signal, child: &mut Child) -> io::Result<Option<u8>> {
     match signal {
         Signal::Interrupt if io::stdin().is_terminal() => {}

@@ -27,7 +27,8 @@ impl Pipeline {
         if has_own_group && has_prompt != Some(false) && reads_terminal(parent) {
             return Some(Self::Typed);
         }
-        // Check for a prompt too, because the subshell of a function or of parentheses has its shell's command line.
+        // The parent may be a subshell (a function or parentheses), which keeps its interactive shell's command line. So
+        // `has_prompt` counts here even without a separate process group.
         let is_unclear = has_own_group || has_prompt == Some(true) || getsid(None) == Ok(parent);
         is_unclear.then_some(Self::Unclear)
     }

@@ -1,4 +1,4 @@
-//! Reads the position of a cluster.
+//! Queries a cluster for its [`Position`]: the revision, raft term and raft index that are used to detect a restore.
 
 use etcd_client::proto::PbStatusResponse;
 
@@ -24,7 +24,7 @@ impl Position {
         let Some(before) = before else {
             return Ok(Self::from(&now));
         };
-        // A proxy can route each call to a different member, so retry until the status comes from the member
+        // A proxy can route each call to a different member, so try several times to get the status of the member
         // that served the read.
         for _ in 0..MAX_MEMBERS {
             let Some(after) = raft_status(&connection).await? else {

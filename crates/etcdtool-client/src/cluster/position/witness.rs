@@ -22,7 +22,8 @@ const KEYS: usize = 3;
 pub struct Witness {
     /// One write per key, oldest first.
     writes: Vec<Write>,
-    /// The keys are unchanged up to this revision. They are checked at it, because it is compacted later than the writes' own.
+    /// The keys are unchanged up to this revision. The check reads at this revision, because the older revisions of the writes
+    /// are compacted sooner.
     until: i64,
 }
 

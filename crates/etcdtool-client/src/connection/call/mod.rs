@@ -116,7 +116,7 @@ impl Connection {
             retries: self.retries(),
             deadline: self.deadline.renewed().or(self.command_timeout()),
             is_parallel: !is_stream && (rpc.access == Access::Read || rpc.is_repeatable),
-            // Keep retrying while all members are down, because a lock must survive a restart of a single-member cluster.
+            // Retry a repeatable write even while all members are down, so that a lock survives a restart of its only member.
             waits_for_members: rpc.is_repeatable && self.shared.cluster.is_known(),
         };
         let call = Call {

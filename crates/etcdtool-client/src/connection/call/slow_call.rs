@@ -62,7 +62,7 @@ pub(crate) async fn ask(
             Failure::Deadline { .. } if members.as_ref().is_err_and(|it| is_late(it)) => {
                 return Some(MemberState::Silent);
             }
-            // Only the status timed out, so the store is locked, as during a large deletion.
+            // Only the status timed out, so the member is alive. Its store may be locked, as during a large deletion.
             Failure::Deadline { .. } => return Some(MemberState::Busy),
             // The member checks for a leader before it checks the user, so any other refusal means that it has one.
             Failure::Status(_) => MemberState::Undecided {
@@ -96,8 +96,8 @@ pub(crate) async fn ask(
 }
 
 impl Connection {
-    /// Waits for a call, and keeps probing the member's state if the call is slow. A soft deadline ends the call only if the
-    /// member makes no progress; otherwise the deadline is extended by `TIMEOUT_FACTOR`.
+    /// Waits for a call, and keeps probing the member's state if the call is slow. While the member makes progress, a soft
+    /// deadline is multiplied by `TIMEOUT_FACTOR`, or by `LONG_TIMEOUT_FACTOR` for a long call. Drop-in mode only waits.
     pub(crate) async fn wait_for_call<T>(
         &self,
         rpc: Rpc,

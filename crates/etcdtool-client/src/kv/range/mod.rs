@@ -74,7 +74,8 @@ pub struct RangeAnswer {
 }
 
 impl Connection {
-    /// Reads a range. The connection's deadline applies to the start of the response, and `timeout` to each later chunk.
+    /// Reads a range. The connection's deadline applies to the start of the response. After that, the read fails if no data
+    /// arrives for `timeout`.
     pub async fn range(
         &self,
         request: &GetRequest,

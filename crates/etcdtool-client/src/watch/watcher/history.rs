@@ -204,7 +204,7 @@ impl Watcher {
         Ok(())
     }
 
-    /// The highest lower bound of the surplus so far, for a caller that saves its position.
+    /// The best known lower bound on the cluster's surplus (raft index minus revision). Callers save it to detect a restore.
     pub fn min_surplus(&self) -> Option<i64> {
         self.furthest.min_surplus
     }

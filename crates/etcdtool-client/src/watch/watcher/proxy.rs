@@ -17,7 +17,7 @@ const TIMEOUT: Duration = Duration::from_secs(3);
 pub enum ProxyHandling {
     /// Do not check whether the server is the proxy.
     None,
-    /// Restart the stream after each batch, without a warning. For callers that detect missing events themselves.
+    /// Restart the stream after each batch that may not be the last. For callers that detect missing events themselves.
     Resume,
     /// Like `Resume`, but also warn once that events can be dropped unnoticed.
     Warn,

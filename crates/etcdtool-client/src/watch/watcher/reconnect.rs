@@ -116,7 +116,7 @@ impl Watcher {
         loss.error = error.clone();
         let (failing_for, attempts) = (loss.since.elapsed(), loss.attempts);
         loss.attempts += 1;
-        // With no member reachable, the first attempt is not retried, so a second attempt means that one was reached.
+        // A new watch gives up at once if no member is reachable, so a second attempt implies that a member was reached.
         let was_reached = self.was_connected || attempts > 0;
         if !self
             .policy

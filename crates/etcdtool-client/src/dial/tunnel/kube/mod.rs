@@ -296,7 +296,7 @@ impl Kube {
         trace.begin(Step::Connect);
         trace.forwarder = Some((log, Instant::now()));
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await;
-        // A failure means that kubectl has just exited. Report it as closed, so that the next dial restarts kubectl.
+        // A failure means that kubectl has just exited. Report it as closed, so that a redial restarts kubectl.
         let stream = stream
             .map_err(|error| DialError::closed(Stage::Connect, format!("{KUBECTL}: {error}")))?;
         let _ = stream.set_nodelay(true);

@@ -98,8 +98,8 @@ fn write_script(path: &Path, text: &str) -> io::Result<()> {
     )
 }
 
-/// Creates a private folder for the control socket. Falls back to /tmp, because a socket path is limited to 104 bytes and ssh
-/// expands some characters in it.
+/// Creates a private folder for the control socket. Uses /tmp if the temporary folder's path is long or contains `%`, `$` or
+/// `~`, because a socket path is limited to 104 bytes and ssh expands those characters.
 fn socket_folder() -> io::Result<tempfile::TempDir> {
     let is_plain = |path: &str| path.len() < 56 && !path.contains(['%', '$', '~']);
     let parent = Some(std::env::temp_dir()).filter(|path| path.to_str().is_some_and(is_plain));

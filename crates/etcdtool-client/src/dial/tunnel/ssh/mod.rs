@@ -123,7 +123,7 @@ impl Ssh {
         self.is_shared.store(is_shared, Ordering::Relaxed);
         let seconds = |time: Duration| time.as_millis().div_ceil(1000).min(3600);
         let mut options = Vec::new();
-        // Set no timeout with a jump host or proxy command either, because its prompts would count against the timeout.
+        // Keep the user's own timeout. Add none for a jump host or proxy command, because their prompts would count against it.
         if !["connecttimeout", "proxyjump", "proxycommand"]
             .into_iter()
             .any(is_set)

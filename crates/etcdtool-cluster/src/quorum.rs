@@ -61,7 +61,7 @@ impl Quorum {
     }
 
     /// Whether etcd would accept a new member. etcd counts it as a voter that is down, even if it is a learner. With `needs_all`,
-    /// as in older versions, all voters must be up instead.
+    /// as in older versions, or with a single voter, all current voters must be up instead.
     pub(crate) fn admits_member(&self, needs_all: bool) -> bool {
         let needed = if needs_all || self.voters == 1 {
             self.voters

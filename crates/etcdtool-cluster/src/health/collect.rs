@@ -39,7 +39,7 @@ pub struct Scope {
     pub causes: bool,
 }
 
-/// Measures all members at the same time. Only wrong settings are an error.
+/// Measures all members concurrently. Fails only if the settings are invalid.
 pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation> {
     let seen = if connector.settings().tls.lacks_host_files() {
         let reason = "the certificates could not be read from the SSH host".to_owned();

@@ -58,8 +58,8 @@ fn alarms(member: &Member) -> impl Iterator<Item = Finding> {
     })
 }
 
-/// Reports an alarm of a member that is not in the cluster. It still blocks writes, but its cause is gone, because a member that
-/// is really full raises its own alarm.
+/// Reports an alarm of an unlisted member. Behind the gRPC proxy, that member may just be hidden. Otherwise the alarm still
+/// blocks writes, but its cause is gone, because a member that is really full raises its own alarm.
 fn stray_alarm(StrayAlarm { member, name }: &StrayAlarm, seen: &Observation) -> Finding {
     if seen.proxy.is_some() {
         let message =

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::activity::{REQUESTS, WAL_FSYNC};
 use crate::metrics::Sample;
 
-/// A shorter sample can fall between two heartbeats.
+/// The minimum sample length in seconds. A shorter sample can fall between two heartbeats.
 const MIN_SECONDS: f64 = 0.9;
 /// The size of each message in a snapshot stream, in bytes.
 const SNAPSHOT_CHUNK: f64 = 32768.0;

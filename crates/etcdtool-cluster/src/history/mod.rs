@@ -41,10 +41,10 @@ pub async fn compare(files: &MemberFiles, cluster_id: &str, connection: &Connect
     })
 }
 
-/// Whether the database and the write-ahead log could both be read, and neither has any write: no key of either API, and no
-/// user, role or lease.
+/// Whether the database and the write-ahead log are both readable and contain no writes: no v2 or v3 keys, users, roles or
+/// leases.
 ///
-/// Debian's package leaves such data when it starts etcd during the installation, and moving it aside needs no check.
+/// Debian's package leaves such data when it starts etcd during the installation.
 pub fn is_unwritten(files: &MemberFiles) -> bool {
     let is_empty = |tail: Tail| {
         tail.revision <= 1 && tail.writes.is_empty() && !tail.is_partial && !tail.has_unread_entries

@@ -196,7 +196,7 @@ impl Settings {
         Some(first_word(text.trim_start())).filter(|value| !value.starts_with('-'))
     }
 
-    /// The lines that name the setting in any form, and do not certainly turn it off.
+    /// Returns the indexes of the lines that set `flag` in any syntax, except lines that certainly turn it off.
     fn lines_that_set(&self, flag: &str) -> Vec<usize> {
         let pattern = Regex::new(&format!(
             r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{}\b)",
@@ -211,7 +211,7 @@ impl Settings {
                 .peekable();
             match own.peek() {
                 Some(_) => !own.all(Occurrence::is_off),
-                // Match a bare name only for `FORCE`, because the other settings' names are ordinary words.
+                // The line has none of the known syntaxes. Fall back to the looser pattern only for `FORCE`.
                 None => {
                     flag == FORCE
                         && pattern
@@ -276,7 +276,7 @@ impl Settings {
         Some(occurrence.value).filter(|value| !value.is_empty())
     }
 
-    /// Whether the file lacks a setting, although the member's peer URLs are in this file.
+    /// Whether the file defines the member's peer URLs but leaves `flag` unset or off.
     pub(super) fn leaves_unset(&self, flag: &str) -> bool {
         self.occurrence(PEER_URLS).is_some()
             && self.occurrences(flag).iter().all(Occurrence::is_off)

@@ -263,8 +263,8 @@ async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Erro
     }
 }
 
-/// Counts the cluster's keys, and warns that other clients will slow down if there are any. Returns `None` if
-/// the user may not count them.
+/// Counts the cluster's keys, or returns `None` if the user may not count them. Warns that other clients will slow down, unless
+/// the cluster is known to be empty.
 pub async fn count_all_keys(connector: &Connector) -> Result<Option<i64>> {
     let mut kv = connector.connection().kv().await?;
     let count = GetOptions::new().with_count_only().with_all_keys();

@@ -308,7 +308,7 @@ impl<'a> Entry<'a> {
         after(&self.message, start)?.split(end).next()
     }
 
-    /// The words of the message that look like IDs of members and clusters.
+    /// Returns the words in the message that look like member or cluster IDs.
     pub(super) fn ids(&self) -> impl Iterator<Item = String> {
         let words = self.message.split(|c: char| !c.is_ascii_alphanumeric());
         let ids = words.filter(|word| word.len() >= 10 && u64::from_str_radix(word, 16).is_ok());

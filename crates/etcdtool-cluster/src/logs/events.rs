@@ -43,7 +43,7 @@ pub enum LogEvent {
     DiskError,
     NoMemory,
     Locked,
-    /// No member of the cluster has answered a new one.
+    /// A joining member got no answer from any member of the cluster.
     JoinUnanswered,
     OldStore,
     /// The database differs from those of the peers.

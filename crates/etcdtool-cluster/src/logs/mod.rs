@@ -165,7 +165,7 @@ impl LogOutput {
         }
     }
 
-    /// Drops what ended long before `now`, the Unix time at which the cluster was seen.
+    /// Drops warnings that ended long before `now`, the Unix time at which the cluster was observed.
     pub fn age_to(&mut self, now: i64) {
         self.expire(Some(now - self.uncertainty()), RECENT, RECENT);
     }

@@ -10,18 +10,18 @@ use super::{LogEvent, LogOutput, Precision};
 
 /// Lines of different threads can be out of order by this number of seconds.
 const SLACK: i64 = 1;
-/// The maximum number of bytes to keep for sorting. Only warnings, errors and starts are kept.
+/// The maximum number of bytes to keep for sorting. Only the lines that the scan parses are kept, not the whole log.
 const MAX_SIZE: usize = 32 << 20;
 
 /// How the order of the lines affects the result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Order {
-    /// The lines are in order, or both readings agree.
+    /// The lines are in order, or the scans in file order and in time order agree.
     #[default]
     Certain,
-    /// Only the order of time shows a failure or a loss.
+    /// A failure or a data loss appears only when the lines are sorted by time.
     FailedByTime,
-    /// Only the last lines show a failure, and other lines have a later time.
+    /// The file ends with a failure, but lines with later timestamps show a successful start.
     FailedByPosition,
     /// The lines are out of order, and too many to sort.
     TooLong,

@@ -64,7 +64,7 @@ impl LogOutput {
         }
     }
 
-    /// Adds the starts of an older log to those before the last start of this one.
+    /// Merges an older log's starts into this log's record of earlier starts.
     fn continue_after(&mut self, older: &Self) {
         let before = Resets::after(older);
         // Skip overlapping copies of one log, because the data in the older copy was then written after the empty start.

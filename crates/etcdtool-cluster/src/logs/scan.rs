@@ -25,7 +25,7 @@ const TIMEOUTS: [&str; 3] = [
 const HOSTS: [&str; 3] = ["etcd", "k3s", "rke2"];
 
 impl LogOutput {
-    /// Reads whole lines, and adds those that count to `parts`.
+    /// Scans a block of whole lines, and keeps the relevant ones in `parts` for sorting.
     pub(super) fn scan(&mut self, lines: &[u8], parts: &mut Parts) {
         self.lines += memchr_iter(b'\n', lines).count() as u64;
         // `untimed` holds the lines after the last one that supplied a timestamp.
@@ -181,7 +181,8 @@ impl LogOutput {
                 self.note(LogEvent::BadFlags, entry);
                 self.note(LogEvent::Fatal, entry);
             }
-            // Ignore this while etcd runs, because a helper process, such as a reload command, may be what failed.
+            // While etcd runs, ignore this unless it is about the main process, because a helper such as a reload command can
+            // fail too.
             Some(LogEvent::NotLaunched)
                 if self.has(LogEvent::Ready)
                     && !self.has(LogEvent::Stop)
@@ -427,7 +428,8 @@ impl LogOutput {
                 }
                 self.note(event, entry);
             }
-            // Ignore these once etcd is running, because they probably come from another program or concern a client.
+            // Once etcd is running, ignore these unless the line is fatal. They probably come from another program or concern a
+            // client.
             LogEvent::Fatal
             | LogEvent::Denied
             | LogEvent::PortInUse

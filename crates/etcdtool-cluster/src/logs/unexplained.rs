@@ -11,7 +11,7 @@ const MAX_TEXT: usize = 400;
 const KIND: usize = 60;
 /// The group name for all crashes.
 const CRASH: &str = "crash";
-/// The words of an error in a line without a level.
+/// Words that indicate an error in a line without a level.
 const COMPLAINTS: [&str; 5] = ["failed", "error", "cannot", "could not", "invalid"];
 
 #[rustfmt::skip]
@@ -27,7 +27,7 @@ const HARMLESS: &[&str] = &[
     // Clients that leave, or that are refused.
     "gRPC stream", "context canceled", "transport is closing", "connection reset by peer", "failed to revoke", "required revision",
     "learner is not ready", "server is likely overloaded", "avoid queries with large", "grpc service status changed",
-    // A connection that is only opened, as by a probe.
+    // A client, such as a probe, connected and then closed the connection without sending anything.
     ": EOF", "\"EOF\"",
 ];
 /// A secret or a value can follow these words.

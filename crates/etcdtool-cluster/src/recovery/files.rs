@@ -35,7 +35,7 @@ pub struct SurvivorFiles {
     pub has_logged_members: bool,
 }
 
-/// What the database shows.
+/// The member's state as stored in its database.
 struct Applied {
     index: u64,
     term: Option<u64>,

@@ -75,8 +75,8 @@ impl MemberStatus {
         !self.member.client_ur_ls.is_empty() && self.endpoint().is_err()
     }
 
-    /// Whether no connection to the member could be made. If a member connects but does not respond, the address
-    /// is not the problem.
+    /// Whether no connection to the member could be made. If the member accepts connections but does not respond, the address is
+    /// not the problem.
     pub(super) fn is_unreached(&self) -> bool {
         self.is_missing() && self.answer.as_ref().is_err_and(Error::is_unconnected)
     }

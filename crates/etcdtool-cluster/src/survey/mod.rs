@@ -41,8 +41,8 @@ pub struct Survey {
     pub other_clusters: Vec<Endpoint>,
     /// The given endpoints that respond with the IDs of a member, but may be another server.
     pub twins: Vec<Twins>,
-    /// The given endpoints that returned no status, except where the error is already reported for a member. The endpoint that
-    /// listed the members is pinned to its IDs.
+    /// The given endpoints whose status request failed, with the errors. Omits `Kind::Refused` and errors reported for a member.
+    /// If one of these endpoints returned the member list, it is pinned to the cluster ID and member ID of that response.
     pub unanswered: Vec<(Endpoint, Error)>,
     /// The member that has answered through the gRPC proxy, if that has listed the members.
     pub behind_proxy: Option<MemberStatus>,
@@ -230,8 +230,8 @@ impl Survey {
         self.twins.iter().filter(|it| it.are_separate)
     }
 
-    /// The healthy voters that can't be reached from here at any of their peer URLs. One such member continues to work, since
-    /// it connects to the others itself.
+    /// Returns the healthy voters whose peer URLs are all unreachable from here. A single voter with this problem keeps working,
+    /// because it opens the connections to the others itself.
     pub async fn unreachable_peers(&self, connector: &Connector) -> Vec<u64> {
         // Leaves time for the change itself if a firewall drops the packets.
         let time = connector
@@ -378,8 +378,8 @@ impl Survey {
     }
 }
 
-/// Returns half of the remaining time, which leaves time for the next step and for the change itself if a member
-/// does not respond.
+/// Returns the timeout for one step: half of the remaining time, or half of the full timeout if the deadline is soft. This leaves
+/// time for the next step and for the change itself if a member does not respond.
 fn time_for_step(deadline: Deadline) -> Duration {
     let left = deadline.left().filter(|_| !deadline.is_soft());
     left.unwrap_or(deadline.allowed()) / 2

@@ -1,4 +1,5 @@
-//! Distinguishes a member that is down from one that is not reached from here, by the messages that another member receives.
+//! Distinguishes a member that is down from one that is only unreachable from here, by checking whether another member receives
+//! its messages.
 
 use std::time::Duration;
 

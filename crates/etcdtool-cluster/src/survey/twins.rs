@@ -35,7 +35,8 @@ impl Twins {
         connector: &Connector,
         deadline: Deadline,
     ) -> Option<Self> {
-        // Up to six requests follow each other, so they get all the time that no later step needs.
+        // Each comparison sends up to six requests in a row, so allow the full timeout if the deadline is soft. With a hard
+        // deadline, leave time for the later steps.
         let limit = Deadline::after(if deadline.is_soft() {
             deadline.allowed()
         } else {
@@ -63,7 +64,7 @@ pub fn describe_copy(first: &str, other: &str) -> String {
     )
 }
 
-/// Whether the numbers can be those of one server; `None` if they cannot be read.
+/// Whether the counters read through both connections can come from one server; `None` if they cannot be read.
 async fn is_in_order(
     [first, other]: &[Connection; 2],
     read: impl AsyncFn(&Connection) -> Option<[f64; 2]>,

@@ -7,7 +7,7 @@ use crate::health::{
     BACKUPS, Finding, Level, MEMBERS, Member, Observation, Status, VERSIONS, judge,
 };
 
-/// The first patch of the previous minor version from which a rolling upgrade to a minor version works.
+/// For each target minor version, the oldest release from which a rolling upgrade works.
 const FIRST_PATCHES: &[(Minor, [u32; 3])] = &[
     (Minor::new(3, 6), [3, 5, 32]),
     (Minor::new(3, 7), [3, 6, 11]),
@@ -73,7 +73,7 @@ pub(super) fn members(seen: &Observation) -> impl Iterator<Item = (&Member, &Sta
     members.filter_map(|member| Some((member, member.status.as_ref().ok()?)))
 }
 
-/// What prevents the upgrade (`critical`) or needs attention.
+/// Returns the findings that block the upgrade (level `critical`) or need attention.
 pub fn gates(seen: &Observation, upgrade: Option<Upgrade>) -> Vec<Finding> {
     let mut findings = Vec::new();
     if let Some(upgrade) = upgrade {

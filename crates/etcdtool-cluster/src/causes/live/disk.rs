@@ -10,7 +10,7 @@ use crate::health::{Member, readable};
 const MIN_CPU_RATIO: f64 = 1.5;
 /// Replaces `MIN_CPU_RATIO` for a member that is short of CPU, because throttling can pause it in the middle of a sync.
 const MIN_LIMITED_CPU_RATIO: f64 = 4.0;
-/// Sync times in seconds that load cannot explain: the first if only one member is slow, the second if all are.
+/// Sync times in seconds that load cannot explain: the first if the member is an outlier, the second otherwise.
 const VERY_SLOW: [f64; 2] = [0.05, 0.1];
 /// Stalls count as recent or regular if there is at least one per this many seconds of uptime. The metrics have no timestamps.
 const STALL_INTERVAL: f64 = 3600.0;

@@ -9,7 +9,8 @@ const GOOD_ROUND_TRIP: f64 = 0.1;
 /// Blame the network only if a delay is this many times longer than a member's CPU or disk can explain.
 const MIN_RATIO: f64 = 2.0;
 const MIN_LATE_READS: usize = 3;
-/// Late reads needed at every follower. One is too few, because a single pause of the leader delays a read at every member.
+/// Late reads needed at every follower to blame the leader's link. One is too few, because a single pause of the leader delays a
+/// read at every member.
 const MIN_LATE_READS_OF_EACH: usize = 2;
 
 const REPAIR: &str = "repair the network between the members";
@@ -71,8 +72,8 @@ fn involved<'a>(it: &'a Subject<'_>) -> impl Iterator<Item = &'a Member> {
     members.filter(move |member| it.leads() || member.id == it.member.id || is_leader(member))
 }
 
-/// The leader's mean read time minus its fastest one; 0 if this member is the leader. A follower's reads include this delay, so a
-/// slow member in the majority slows them even over a good link.
+/// How long reads typically wait for the majority: the leader's mean read time minus its fastest read time. 0 for the leader
+/// itself. A follower's reads include this wait, so a slow member in the majority delays them even over a good link.
 fn majority_pause(it: &Subject<'_>) -> f64 {
     let pause = |leader: &Member| Some(leader.latency.read? - leader.latency.fastest_read?);
     it.other_leader().and_then(pause).unwrap_or(0.0)
@@ -147,7 +148,8 @@ fn typical_pause(member: &Member) -> f64 {
     }
 }
 
-/// Like `typical_pause`, but for the worst moment of the sample.
+/// The longest time that a read waits for the member itself: the maximum of its slowest CPU-only request, its p99 WAL sync time
+/// and `typical_pause`.
 fn longest_pause(member: &Member) -> f64 {
     let sync = member
         .metrics

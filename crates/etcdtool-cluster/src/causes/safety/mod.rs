@@ -47,7 +47,7 @@ pub(super) fn quorum<'a>(seen: &'a Observation, id: &str, now: i64) -> Option<Ve
         .then(|| others.map(Member::shown_name).collect())
 }
 
-/// Checks that the files are those of the stopped member `id`, in hex, and that the cluster works without them.
+/// Checks that the files belong to the stopped member with the hex ID `id`, and that the cluster works without them.
 pub fn check_member(
     files: &MemberFiles,
     id: &str,

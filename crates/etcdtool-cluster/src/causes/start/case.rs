@@ -294,7 +294,7 @@ fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
     items.next().filter(|_| items.next().is_none())
 }
 
-/// The last message of a series, with its file.
+/// Quotes the last message of a series, together with the log's name.
 pub(super) fn quote(log: &LogOutput, tally: &Tally) -> String {
     let mut characters = tally.text.chars();
     let start = String::from_iter(characters.by_ref().take(MAX_QUOTE));

@@ -67,7 +67,7 @@ impl Deployment {
         found.map_or(Self::Plain, |(_, deployment)| deployment)
     }
 
-    /// Whether a person sets `--initial-cluster` and adds the member. The other deployments do both themselves.
+    /// Whether the operator sets `--initial-cluster` and adds the member by hand. Other deployments do both automatically.
     pub(super) fn has_own_flags(self) -> bool {
         matches!(self, Self::Plain | Self::Kubeadm)
     }

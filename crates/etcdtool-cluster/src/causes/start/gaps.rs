@@ -15,7 +15,7 @@ fn gap(subject: impl Into<String>, needs: &str, is_essential: bool) -> Gap {
     }
 }
 
-/// The sources that are missing or unusable.
+/// Returns a gap for each source that is missing or unusable.
 pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
     let logs = sources.logs.iter().filter_map(|log| match &log.read_error {
         Some(error) => {

@@ -71,7 +71,7 @@ const FAILURES: &[Row] = &[
         "start the previous etcd again, and migrate the keys and the clients of API v2 before the upgrade"),
 ];
 
-/// Reasons for an unsuccessful start, checked only if no other rule applies.
+/// Reasons for an unsuccessful start that are checked late, after most other rules.
 #[rustfmt::skip]
 const BLOCKERS: &[Row] = &[
     (LogEvent::NotListed, "peer-url-changed", "the list of members has another address or name for {} than its host has now",
@@ -92,7 +92,7 @@ pub(super) fn cause(case: &Case<'_>, &(event, id, summary, text): &Row) -> Optio
     Some(cause.now(remedy(event, text)))
 }
 
-/// The remedy of a row, with the command that ends its sentence.
+/// Builds a row's remedy. For some events, appends the command that completes the sentence.
 pub(super) fn remedy(event: LogEvent, text: &str) -> Step {
     let command = match event {
         LogEvent::Incompatible => Suggestion::local("help upgrades"),

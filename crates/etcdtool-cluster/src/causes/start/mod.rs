@@ -25,8 +25,8 @@ use crate::logs::{LogEvent, LogOutput};
 
 type Rule = fn(&Case<'_>) -> Option<Cause>;
 
-/// The first rule that applies names the cause of a member. Those whose remedy keeps the data come first: a full disk or a
-/// wrong program also looks like damage.
+/// The first matching rule determines a member's cause. Rules whose remedy keeps the data come first, because a full disk or the
+/// wrong etcd binary can also look like damage.
 const RULES: &[Rule] = &[
     environment::unknown_flag,
     environment::port_in_use,
@@ -144,7 +144,7 @@ impl Diagnosis {
         self.notes = Vec::from_iter(cases.iter().flat_map(|it| notes::of_case(it, self)));
     }
 
-    /// Drops what a more specific cause explains.
+    /// Drops the causes and gaps that a more specific cause already covers.
     fn drop_repetitions(&mut self) {
         let causes = &mut self.causes;
         if causes.iter().any(|it| OF_OTHER_CLUSTER.contains(&it.id)) {

@@ -42,7 +42,7 @@ impl Case<'_> {
         cause
     }
 
-    /// The names of the others, if the sources are about this member and the cluster works without it.
+    /// Checks that the sources are about this member and that the cluster works without it. Returns the other members' names.
     pub(super) fn check_change(&self) -> Result<Vec<&str>, Blocker> {
         if let Some(doubt) = self.doubt() {
             let next = format!("{AGAIN} with its current log, or with its --data-dir");

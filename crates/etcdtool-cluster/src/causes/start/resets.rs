@@ -6,7 +6,7 @@ use super::case::{Case, quote};
 use crate::causes::{Cause, Gap, Step};
 use crate::logs::{LogEvent, Tally};
 
-/// An earlier empty or forced start that is older than this many seconds no longer prevents "nothing found".
+/// An earlier empty or forced start no longer prevents "nothing found" if the log ends more than this many seconds after it.
 const DAY: i64 = 24 * 3600;
 
 pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {

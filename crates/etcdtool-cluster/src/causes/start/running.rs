@@ -14,7 +14,7 @@ use crate::logs::{LogEvent, Tally};
 const MIN_RESTARTS: u64 = 4;
 /// A signal after more than this number of seconds is an ordinary stop.
 const SHORT_RUN: i64 = 600;
-/// This number of delays in a row is a cause.
+/// How many delays in a row count as a cause.
 const MANY_DELAYS: u64 = 20;
 /// This many delays are also a cause, if one of them lasts at least `LONG_DELAY` seconds.
 const FEW_DELAYS: u64 = 5;
@@ -81,7 +81,7 @@ fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
     })
 }
 
-/// The cause of a member for which no other rule has found one. `known` has the causes of all members.
+/// Looks for a cause when no other rule found one for this member. `known` holds the causes found so far for all members.
 pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
     let log = case.log?;
     let symptom = || {

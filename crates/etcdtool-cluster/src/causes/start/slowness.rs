@@ -105,8 +105,8 @@ fn stalled_disk(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-/// Detects clock drift. The member that is ahead logs it, so blame that member if it is ahead of a majority of
-/// several peers, and otherwise the peer.
+/// Detects clock drift, which the member that is ahead logs. Blames that member if it is ahead of at least two peers and they are
+/// a majority of its peers. Otherwise blames each peer that is behind.
 fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let Some(log) = case.log else {
         return Vec::new();

@@ -24,7 +24,8 @@ pub(super) fn is_script(text: &str) -> bool {
     })
 }
 
-/// Returns the lines without comments. A comment starts with `#` outside quotes and words, or with `;` in a systemd unit.
+/// Returns the lines without comments. A comment starts with `#` outside quotes and words, or with `;` at the start of a line, as
+/// in a systemd unit.
 pub(super) fn code(text: &str) -> impl Iterator<Item = &str> {
     let is_comment = |line: &str| line.starts_with(['#', ';']) && !line.starts_with(";;");
     let lines = text

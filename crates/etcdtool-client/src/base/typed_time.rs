@@ -78,7 +78,7 @@ impl TypedTime {
         {
             let Zone::Known(zone) = zone else {
                 return Err(
-                    "the time zone of this machine is unknown: write an offset, as in 14:02+01:00"
+                    "the time zone of this machine is unknown: specify an offset, as in 14:02+01:00"
                         .to_owned(),
                 );
             };
@@ -239,7 +239,7 @@ mod tests {
         assert!(read("14:02", now, &Zone::Unknown).ends_with("its rules are missing"));
         assert_eq!(read("2h", now, &Zone::Unknown), "2027-01-31T13:30:00Z");
         for zone in [Zone::Unset, Zone::Unknown] {
-            assert!(read("14:02 local", now, &zone).contains("write an offset"));
+            assert!(read("14:02 local", now, &zone).contains("specify an offset"));
         }
     }
 

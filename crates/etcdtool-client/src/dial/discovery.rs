@@ -27,7 +27,7 @@ impl Discovery {
     pub async fn endpoints(&self, allowed: Duration, reporter: &Reporter) -> Result<Vec<Endpoint>> {
         if cfg!(windows) && self.dns_server.is_none() {
             let error = Error::usage("the DNS server of Windows can't be determined");
-            return Err(error.hint("name one with --dns-server"));
+            return Err(error.hint("specify a server with --dns-server"));
         }
         let resolver = self
             .dns_server

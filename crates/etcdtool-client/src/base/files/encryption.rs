@@ -77,7 +77,7 @@ fn recipient(text: &str) -> Result<Box<dyn age::Recipient>> {
     Err(
         Error::usage("--encrypt-to needs a public key in age format")
             .cause(Stage::Settings, None, reason)
-            .hint("`age-keygen -y key.txt` prints the public key of a key file"),
+            .hint("run `age-keygen -y key.txt` to print a key file's public key"),
     )
 }
 

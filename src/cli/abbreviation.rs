@@ -8,7 +8,8 @@ use etcdtool_client::base::error::Result;
 use crate::commands::shared::likely_mistake;
 use crate::settings::context::Context;
 
-/// Commands that are read-only by default, so their abbreviations need no confirmation. All others, including new ones, do.
+/// Commands that are read-only by default, so their abbreviations need no confirmation. All others, including new ones, are
+/// guarded.
 #[rustfmt::skip]
 pub(super) const READING: &[&str] = &[
     "get", "ls", "tree", "browse", "count", "du", "history", "export", "diff", "watch", "wait",

@@ -1,4 +1,4 @@
-//! The hint for a context that reaches only the member on its SSH host, if that member is down.
+//! Suggests how to reach the other members when a context's only endpoint, the member on its SSH host, is down.
 
 use std::path::Path;
 use std::time::Duration;

@@ -46,7 +46,8 @@ fn next_name_for_cobra(path: &[&Command], words: &[OsString]) -> Option<usize> {
     })
 }
 
-/// The index of the next subcommand's name: the first one that accepts all the flags before it.
+/// The index of the first word that names a subcommand and is preceded only by known flags and their values. A flag is known if
+/// a command in `path`, that subcommand, or one below it defines it.
 fn next_name(
     path: &[&Command],
     words: &[OsString],

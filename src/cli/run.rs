@@ -270,7 +270,7 @@ fn reach_cluster(
         && !matches!(command, Command::Config(_))
         && settings.connection.tunnel.is_some()
     {
-        // `version` and `member recover` succeed without a server.
+        // Do not fail if the tunnel cannot be opened, because `version` and `member recover` work without a server.
         let opened = block_on(settings.connection.open_tunnel(Duration::ZERO, reporter));
         if let (Err(error), Command::Member(_)) = (opened, command) {
             reporter.warn_always(&format!(

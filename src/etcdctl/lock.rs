@@ -157,7 +157,7 @@ async fn execute(
         (env::LOCK_REV, place.revision.to_string().into()),
     ];
     for (name, value) in variables {
-        // Do not override a variable that is already set, as by an enclosing lock.
+        // Do not override a variable that is already set, for example by an enclosing lock.
         if cx.environment().of_enclosing_lock(name).is_none() {
             command.env(name, value);
         }

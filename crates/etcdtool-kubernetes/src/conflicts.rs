@@ -24,23 +24,23 @@ pub struct Planned {
     pub manifest: Manifest,
     /// The owners that the manifest does not refer to any more.
     pub owners: Vec<String>,
-    /// Whether the cluster has it, and is not deleting it.
+    /// Whether the object exists in the cluster and is not being deleted.
     pub exists: bool,
 }
 
-/// What a user must know before the objects are created.
+/// The warnings, notes and preparatory steps to show before the objects are created.
 #[derive(Default)]
 pub struct Conflicts {
-    /// Lost data, and reasons why kubectl will fail.
+    /// Warnings about data loss, and reasons why kubectl will fail.
     pub warnings: Vec<String>,
     pub notes: Vec<String>,
     /// Commands that must run first.
     pub commands: Vec<String>,
-    /// Manifests that free volumes.
+    /// Manifests that free volumes which are still reserved for deleted claims.
     pub volumes: Vec<Manifest>,
     /// Whether an existing object has fields that `kubectl replace` would drop, such as its owner or the selector of a job.
     pub needs_merge: bool,
-    /// Whether an existing object cannot get its earlier state.
+    /// Whether an existing object cannot be reverted, because an immutable field differs.
     pub is_immutable: bool,
     /// Whether one of the objects is a `default` service account that the cluster has recreated.
     pub has_new_account: bool,
@@ -54,8 +54,8 @@ pub struct Conflicts {
     pub(super) definitions: BTreeMap<String, Value>,
     /// The keys of the left-out objects' controllers that exist in the cluster and are not being deleted.
     pub(super) controllers: BTreeSet<String>,
-    /// The workloads that were restarted since the restored state, each with whether its manifest has the time of an earlier
-    /// restart.
+    /// The workloads that were restarted after the state being restored. The flag is set if the manifest has the annotation of an
+    /// earlier restart.
     pub(super) restarted: Vec<(ObjectName, bool)>,
     /// Whether any existing object holds data that the cluster could not recreate.
     has_current_data: bool,
@@ -154,7 +154,8 @@ impl Conflicts {
         }
     }
 
-    /// Marks the objects that exist. Returns the arguments of those whose deletion must end first, by key.
+    /// Sets `exists` on the objects that the cluster has. Returns the terminating objects and parents that the restore must wait
+    /// for, as kubectl arguments by key.
     async fn find_existing(
         &mut self,
         cluster: &ObjectReader,

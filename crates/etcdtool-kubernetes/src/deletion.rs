@@ -45,7 +45,8 @@ pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<
     Ok(())
 }
 
-/// Whether the revision has deleted a key of the range. An API server writes one key in each revision.
+/// Whether `revision` deleted a key in the range. Comparing key counts is enough, because an API server writes only one key per
+/// revision.
 async fn deletes(reader: &ObjectReader, range: &ObjectRange, revision: i64) -> bool {
     let after = reader.count(range, revision).await;
     let before = reader.count(range, revision - 1).await;
@@ -69,8 +70,8 @@ pub(super) async fn last_deletion(
     Ok(last)
 }
 
-/// The last revision up to `start` at which the object had no `deletionTimestamp`. Later versions have other finalizers.
-/// Without `any_kind`, only namespaces and definitions are moved back.
+/// The last revision up to `start` at which the object had no `deletionTimestamp`; later versions have different finalizers.
+/// Returns `start` if that revision cannot be read or, without `any_kind`, if the object is neither a namespace nor a CRD.
 pub(super) async fn before_termination(
     reader: &mut ObjectReader,
     range: &ObjectRange,

@@ -14,10 +14,11 @@ use crate::installations::{INSTALLATIONS, existing};
 
 const FLAG: &str = "encryption-provider-config";
 
-/// The keys of a configuration file, or those that are found on this machine when the first encrypted value is read.
+/// The encryption keys from the given configuration file. Without a file, this machine is searched for keys when the first
+/// encrypted value is read.
 pub struct KeyRing {
     given: Option<EncryptionKeys>,
-    /// A file that is read only when its keys are needed.
+    /// A configuration file on the SSH host, which is not read until its keys are needed.
     on_host: Option<(Arc<Tunnel>, String)>,
     found: OnceLock<EncryptionKeys>,
     reporter: Reporter,
@@ -40,7 +41,7 @@ impl KeyRing {
         })
     }
 
-    /// Without any key.
+    /// A key ring that has no keys and does not search for any.
     pub fn empty() -> Self {
         Self {
             given: None,

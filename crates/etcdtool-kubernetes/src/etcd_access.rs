@@ -24,7 +24,7 @@ pub struct EtcdAccess {
     pub encryption_config: Option<PathBuf>,
     /// The API server's `--etcd-prefix`, unless it is the default.
     pub prefix: Option<String>,
-    /// The API server's `--etcd-servers-overrides`: resources in other clusters.
+    /// The API server's `--etcd-servers-overrides`, which lists the resources that are stored in other etcd clusters.
     pub overrides: Option<String>,
 }
 

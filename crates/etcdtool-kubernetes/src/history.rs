@@ -13,10 +13,10 @@ use serde_json::Value;
 
 use crate::{ObjectRange, ObjectReader, StoredObject};
 
-/// The key in a [`History`] of a deletion whose revision is compacted.
+/// The placeholder revision in a [`History`] for a deletion whose real revision was compacted. It sorts after all others.
 pub const UNKNOWN_REVISION: i64 = i64::MAX;
 
-/// The versions of an object by revision; none for its deletion.
+/// An object's versions by revision. `None` marks a deletion.
 pub type History = BTreeMap<i64, Option<Value>>;
 
 /// Adds a version to the history. Fails if the object cannot be decoded.
@@ -87,8 +87,8 @@ pub async fn each_change(
     .await
 }
 
-/// Like [`each_change`], with the saved changes and their times. `start` reads the objects from before them. Changes that were
-/// received before the Unix second `since` are left out.
+/// Like [`each_change`], but also includes the changes saved in backups, with the times at which they were received. `start`
+/// reads the state before those changes. Changes received before the Unix time `since` are skipped.
 pub async fn each_saved_change(
     [reader, start]: [&ObjectReader; 2],
     range: &ObjectRange,

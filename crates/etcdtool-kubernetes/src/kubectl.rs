@@ -36,7 +36,7 @@ pub struct Refused {
     pub name: ObjectName,
     /// The list item that occurs twice in the object.
     pub duplicate: String,
-    /// Whether `create` or `replace` would rewrite its annotation of `kubectl apply`.
+    /// Whether it has the last-applied annotation, which `create` or `replace` would rewrite.
     pub is_applied: bool,
     pub exists: bool,
 }
@@ -93,7 +93,7 @@ fn verb_for_existing(objects: &[Planned], conflicts: &Conflicts) -> Option<Verb>
     }
 }
 
-/// Whether the object is missing, and `kubectl create` is wrong for it.
+/// Whether the object is missing and must be created with `kubectl apply` instead of `kubectl create`.
 fn needs_apply(object: &Planned) -> bool {
     // The cluster creates this account immediately, so `kubectl create` would find that it already exists.
     let is_default_account =

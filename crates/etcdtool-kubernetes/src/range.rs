@@ -21,7 +21,7 @@ pub struct StoredObject {
     pub unknown_fields: usize,
 }
 
-/// The keys of objects, with a filter for what the keys do not show.
+/// A key or key prefix that selects objects, plus filters for the namespace, name and labels.
 #[derive(Clone, Debug, Default)]
 pub struct ObjectRange {
     /// The key below the API server's prefix, or the common beginning of several keys.

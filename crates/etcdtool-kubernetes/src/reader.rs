@@ -179,7 +179,7 @@ impl ObjectReader {
         self.each_in_parts(range, WHOLE, handle).await
     }
 
-    /// Like [`Self::each`], but decodes only the fields at these JSON pointers, the name and the labels.
+    /// Like [`Self::each`], but only the name, the labels and the fields at these JSON pointers are certain to be decoded.
     pub async fn each_in_parts(
         &self,
         range: &ObjectRange,

@@ -12,7 +12,7 @@ const DEFAULT_NAMESPACE: &str = "default";
 /// What the command line selects.
 #[derive(Clone, Debug, Default)]
 pub struct Selection {
-    /// Kinds, and names if there are any.
+    /// The selected kinds, each with an object name if one was given.
     words: Vec<(String, Option<String>)>,
     /// The selected namespace; `None` for all.
     namespace: Option<String>,
@@ -23,7 +23,7 @@ pub struct Selection {
 #[derive(Clone, Debug)]
 pub struct Selected {
     pub range: ObjectRange,
-    /// What the user has named, for a message if it does not exist.
+    /// The object's description for messages, such as `pod web in the namespace shop`; `None` if the user gave no name.
     pub named: Option<String>,
 }
 
@@ -100,7 +100,7 @@ impl Selection {
         range.is_single.then_some(range.key)
     }
 
-    /// Finds the keys. Names of custom resources are looked up in their definitions.
+    /// Resolves the selection to key ranges. Custom kinds are looked up in the CRDs.
     pub async fn resolve(&self, reader: &ObjectReader) -> Result<Vec<Selected>> {
         if self.words.is_empty() {
             let range = ObjectRange {

@@ -1,5 +1,5 @@
-//! Connects restored claims with their volumes. A volume keeps the UID of the deleted claim, and refuses a new claim until that
-//! is removed. With the reclaim policy Delete, the end of the claim destroys its disk.
+//! Reconnects restored claims to their volumes. A volume keeps the deleted claim's UID, and refuses a new claim until that UID is
+//! removed. With the reclaim policy Delete, deleting the claim destroys the disk.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -138,8 +138,8 @@ pub(super) struct EndingVolume {
     pub(super) terminating: Option<StoredObject>,
 }
 
-/// The ending volumes whose own key, claim key or namespace key is in `keys`. The `doomed` claims count as ending even before
-/// their deletion begins, because their owners are being deleted.
+/// Finds the `EndingVolume`s whose own key, claim key or namespace key is in `keys`. The `doomed` claims count as being deleted
+/// even before their deletion begins, because their owners are gone or being deleted.
 pub(super) async fn ending_volumes(
     cluster: &ObjectReader,
     keys: &BTreeSet<&str>,

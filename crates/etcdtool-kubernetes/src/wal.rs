@@ -37,8 +37,8 @@ pub fn prefix(log: &LoggedHistory) -> Result<Option<&'static str>> {
     Ok(most.map(|(_, prefix)| prefix))
 }
 
-/// The index of the last entry that is known to be from before a Unix time. Leaders and nodes write the time into their Lease
-/// objects, every 2 and 10 seconds.
+/// The index of the last entry known to predate the Unix time `at`. Times come from Kubernetes Lease objects, which leaders renew
+/// every 2 seconds and nodes every 10.
 pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result<u64> {
     let mut times = Vec::new();
     log.each_write(&KeyRange::prefix(""), log.log().committed(), |write| {
@@ -166,9 +166,10 @@ fn decode(reader: &ObjectReader, key: &[u8], value: &[u8]) -> StoredObject {
 
 /// The selected objects, each with the log entry at which it is read.
 pub struct LoggedObjects {
-    /// Used only to decode values.
+    /// Used only to decode values and for its key prefix.
     reader: ObjectReader,
-    /// The key ranges with their log indexes. Named objects precede the contents of namespaces and definitions.
+    /// Each key range with the log index to read it at. The first match wins, so the selected ranges come before the ranges that
+    /// `with_contents` adds for namespaces and CRDs.
     ranges: Vec<(ObjectRange, u64)>,
     /// Whether the user chose the log entry. A later version may then be the very mistake that is being undone.
     is_entry_chosen: bool,
@@ -246,7 +247,8 @@ impl LoggedObjects {
         Ok(deleted)
     }
 
-    /// The name of an undecided object; none if the cluster makes the object itself.
+    /// The name of an object whose state the log does not determine; `None` if the cluster generates the object and the user did
+    /// not name it.
     pub fn name(&self, key: &[u8], undecided: &Undecided) -> Option<ObjectName> {
         let mut candidates = undecided.candidates.iter();
         let later = undecided.later.as_ref().map(|(_, value)| &**value);

@@ -3,8 +3,9 @@
 use etcdtool_client::base::{Suggestion, printable, shell_word};
 use kube_objects::ObjectName;
 
-/// The arguments of kubectl that create objects and keep the annotation of an earlier `kubectl apply`. `create`, `replace` and
-/// the default manager write the whole object into it, so that the next `kubectl apply` deletes the fields that its file lacks.
+/// The kubectl arguments that create objects without changing the last-applied annotation. `create`, `replace` and the default
+/// field manager write the whole object into that annotation, so the next `kubectl apply` would delete every field that is not in
+/// its file.
 pub const APPLY: &str = "apply --server-side --field-manager etcdtool";
 
 /// How many object names to keep per finding.
@@ -87,7 +88,7 @@ pub fn rewrite_command(kinds: &str) -> String {
     format!("kubectl get {kinds} -A -o json | kubectl patch --type merge -p '{{}}' -f -")
 }
 
-/// Any number of objects, with the names of the first ones.
+/// A count of objects, with the names of the first ones.
 #[derive(Clone, Debug, Default)]
 pub struct Sample {
     pub count: u64,

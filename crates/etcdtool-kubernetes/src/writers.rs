@@ -20,7 +20,7 @@ pub struct Writers {
 }
 
 impl Writers {
-    /// Counts the writes that are not compacted, and the earlier ones of the same objects.
+    /// Counts the writes in the uncompacted history. For each object that appears there, also counts its compacted writes.
     pub async fn read(reader: &ObjectReader) -> Result<Self> {
         let mut writers = Self::default();
         let range = ObjectRange::all();

@@ -1,4 +1,4 @@
-//! Finds completion candidates: context names in the config file, and all other names in the cluster that the line selects.
+//! Finds completion candidates: context names in the config file, and other names in the cluster or backup that the line selects.
 
 use std::ffi::OsString;
 use std::io;

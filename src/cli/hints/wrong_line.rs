@@ -1,5 +1,5 @@
-//! Hints for a command line that does not parse. A hint never repeats an argument that may be a secret, and suggests another
-//! command only if that command is read-only or has the name that was typed.
+//! Hints for a command line that does not parse. A hint never repeats an argument that may be a secret. The general rules suggest
+//! another command only if that command is read-only or has the name that was typed.
 
 use std::ffi::OsString;
 

@@ -97,7 +97,7 @@ impl Current<'_> {
         match envelope {
             // Only the KMS plugin knows the current key ID, so rely on --current-key.
             Some(envelope) if is_first && envelope.key_id().is_some() => has_name,
-            // Resources other than secrets can be unencrypted on purpose, so ignore --current-key for them.
+            // Resources other than secrets can be unencrypted on purpose, so ignore --current-key for their unencrypted values.
             None if resource != "secrets" => Some(is_first),
             _ => Some(is_first && has_name.unwrap_or(true)),
         }

@@ -222,7 +222,7 @@ impl Printer {
         })
     }
 
-    /// Refuses `-o` and `-w` for output that has only one format. `text` names that output in the error.
+    /// Refuses a format requested with `-o` or `-w`, for output that has only one format. `text` names that output in the error.
     pub fn refuse_formats(&mut self, text: &str) -> Result<()> {
         if self.fall_back() || self.format == Format::Ours(OutputChoice::Auto) {
             return Ok(());

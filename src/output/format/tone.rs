@@ -50,7 +50,7 @@ static ESCAPES: LazyLock<[(Tone, Escapes); 6]> = LazyLock::new(|| {
 });
 
 impl Tone {
-    /// The escape sequences before and after a text that is written in parts.
+    /// The escape sequences that start and end this tone's colour.
     pub(super) fn escapes(self) -> (&'static str, &'static str) {
         let found = ESCAPES.iter().find(|(tone, _)| *tone == self);
         found.map_or(("", ""), |(_, (start, end))| (start, end))

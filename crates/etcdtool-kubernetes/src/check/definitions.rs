@@ -11,8 +11,8 @@ use super::item::Item;
 use crate::fields::text;
 use crate::wording::{APPLY, rewrite_command, shown, word};
 
-/// The resources that Kubernetes removed before 1.30, where the table of types begins: the name in their keys, and the last
-/// version that had them. Their objects stay in etcd after an upgrade.
+/// Resources that Kubernetes removed before 1.30, the oldest release in our type table. Each entry has the name used in keys and
+/// the last API version with that resource. Their objects stay in etcd after an upgrade.
 const REMOVED: &[(&str, &str)] = &[
     ("auditsinks", "auditregistration.k8s.io/v1alpha1"),
     ("clustercidrs", "networking.k8s.io/v1alpha1"),

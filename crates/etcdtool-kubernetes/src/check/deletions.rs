@@ -1,4 +1,4 @@
-//! Finds deletions that cannot begin or do not end, and their causes.
+//! Finds deletions that cannot start or are stuck, and their causes.
 
 use etcdtool_client::base::{Message, Suggestion, message};
 use kube_objects::metadata_time;
@@ -31,15 +31,15 @@ const PROTECTIONS: &[(&str, &str)] = &[
     ),
 ];
 
-/// The reason and the command.
+/// Why a deletion is stuck, and the command to suggest.
 type Cause = (String, Message);
 
 pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Findings) {
     let Some(deleted) = metadata_time(item.json(), "deletionTimestamp") else {
         return check_size(item, findings);
     };
-    // Count from the end of the last grace period, because other objects wait for their pods. For a pod, that is its
-    // `deletionTimestamp`.
+    // An object may be waiting for its pods to terminate, so measure from the end of their last grace period. A pod's own
+    // `deletionTimestamp` is already the end of its grace period.
     if now - deleted.max(facts.grace_end(item).unwrap_or(deleted)) < MAX_TERMINATING {
         return;
     }
@@ -68,8 +68,9 @@ pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Fin
     findings.add(Problem::Terminating, &object, &reason, &command);
 }
 
-/// Reports an object that is too large to delete. A graceful deletion first writes the object with a `deletionTimestamp`, which
-/// fails just below the request limit. An object above a limit proves that the limit was raised.
+/// Reports an object that is too large to delete. A deletion that is not immediate first writes the object with a
+/// `deletionTimestamp`, which fails if the object is just below the request limit. An object above a limit proves that the limit
+/// was raised.
 fn check_size(item: &Item<'_>, findings: &mut Findings) {
     let is_immediate = list(item.json(), "/metadata/finalizers").is_empty()
         && !["customresourcedefinitions", "namespaces", "pods"].contains(&item.plural());

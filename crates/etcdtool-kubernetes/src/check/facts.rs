@@ -19,9 +19,9 @@ pub(super) enum Fact<'a> {
     UnreadName(&'a str),
     /// An object of this built-in resource cannot be decoded.
     UnreadResource(&'a str),
-    /// An object with this kind in lower case and this name owns another one.
+    /// The object with this lowercase kind and this name owns another object.
     Owner(&'a str, &'a str),
-    /// The key with this name decrypts an object of this resource.
+    /// The encryption key with this name decrypts at least one object of this resource.
     Decrypts {
         key: &'a str,
         resource: &'a str,
@@ -70,7 +70,7 @@ pub(super) struct Facts {
     volumes: HashMap<u64, String>,
     /// When the last relevant pod's grace period ends, keyed by the hash of a pod's UID, its namespace or a claim that it uses.
     grace_ends: HashMap<u64, i64>,
-    /// The latest time that the control plane has written.
+    /// The latest creation time or `kube-system` lease renewal among the objects, as Unix time.
     pub(super) last_write: i64,
     pub(super) has_encrypted: bool,
 }
@@ -92,8 +92,8 @@ impl Facts {
         }
     }
 
-    /// The volumes whose data can be destroyed by deleting this object: it is their claim, or it owns, contains or holds that
-    /// claim.
+    /// The volumes whose data can be destroyed by deleting this object: the object is the volume or its claim, or owns, contains
+    /// or uses that claim.
     pub(super) fn volumes_at_risk<'a>(&'a self, item: &'a Item<'_>) -> BTreeSet<&'a str> {
         let (namespace, name) = (item.namespace(), item.name.name.as_str());
         let start = match item.plural() {
@@ -264,7 +264,7 @@ impl Facts {
                     self.insert(Fact::ReachableService(namespace, service));
                 }
             }
-            // Use only control plane leases, because node leases carry the time of other clocks.
+            // Use only `kube-system` leases, because node leases are stamped by the clocks of the nodes.
             "leases" if namespace == "kube-system" => {
                 let renewed = time::parse(text(json, "/spec/renewTime"));
                 self.last_write = self.last_write.max(renewed.unwrap_or_default());

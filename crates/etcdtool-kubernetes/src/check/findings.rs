@@ -71,16 +71,16 @@ pub struct Report {
     /// Whether any value is encrypted.
     pub has_encrypted: bool,
     pub problems: Vec<ObjectProblem>,
-    /// Number of problems above the limit.
+    /// How many problems were left out because of `MAX_FINDINGS`.
     pub omitted: u64,
     pub unchecked: Vec<ObjectProblem>,
-    /// The findings that also occur during an intended deletion.
+    /// Findings that are only warnings, because an intended deletion causes them too.
     pub warnings: Vec<ObjectProblem>,
     /// Number of objects of each resource that Kubernetes has removed.
     pub leftovers: BTreeMap<String, u64>,
     /// The first objects with a stuck deletion that `kube undelete` can cancel.
     pub cancellable: Vec<ObjectName>,
-    /// Remaining steps that are not problems.
+    /// Follow-up advice that is not a problem, such as removing an unused version from a CRD's `storedVersions`.
     pub notes: Vec<String>,
 }
 
@@ -88,7 +88,7 @@ pub(super) struct Findings {
     is_backup: bool,
     flags: ConnectionFlags,
     found: BTreeMap<Problem, Vec<ObjectProblem>>,
-    /// Objects by their problem, resource and state, with the command.
+    /// Objects grouped by problem, resource and state. Each group has its suggested command.
     groups: BTreeMap<(Problem, String, String), (Sample, Message)>,
     omitted: u64,
     cancellable: Vec<ObjectName>,

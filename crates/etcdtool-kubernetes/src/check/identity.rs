@@ -7,7 +7,7 @@ use super::facts::{Fact, Facts};
 use super::item::{Item, OTHER_KIND};
 use crate::fields::text;
 
-/// The damage that only the key and the other objects reveal.
+/// Detects damage that decoding alone cannot find: an invalid kind or version, or a name or namespace that differs from the key.
 pub(super) fn damage(item: &Item<'_>, facts: &Facts) -> Option<DecodeError> {
     let json = match &item.content {
         Ok(json) => json,
@@ -39,8 +39,8 @@ pub(super) fn damage(item: &Item<'_>, facts: &Facts) -> Option<DecodeError> {
     ))
 }
 
-/// Whether an unknown type can be that of an older or newer Kubernetes. The API server serves every stable version that it
-/// stores.
+/// Whether an unknown type may come from an older or newer Kubernetes rather than from damage. A stable version that is not
+/// served counts as damage, because the API server serves every stable version that it stores.
 fn can_be_other_release(kind: &str, item: &Item<'_>, facts: &Facts) -> bool {
     let stored = item.api_version();
     let version = stored.rsplit('/').next().unwrap_or_default();

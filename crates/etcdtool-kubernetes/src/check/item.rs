@@ -52,12 +52,12 @@ impl Item<'_> {
         self.resource.built_in.map_or("", |it| &it.plural)
     }
 
-    /// Whether this is the address of an API server, which that server writes again every few seconds.
+    /// Whether this key holds an API server's address, which that server rewrites every few seconds.
     pub(super) fn is_server_address(&self) -> bool {
         ["masterleases", "peerserverleases"].contains(&self.resource.name.as_str())
     }
 
-    /// Whether this is one of the API server's own records. They are not part of its API, and it writes missing ones again.
+    /// Whether this is one of the API server's internal records. They are not part of its API, and it recreates missing ones.
     pub(super) fn is_record(&self) -> bool {
         self.is_server_address() || self.resource.name == "ranges"
     }

@@ -29,8 +29,9 @@ pub(super) fn check_namespace(item: &Item<'_>, facts: &Facts, findings: &mut Fin
     }
 }
 
-/// Warns of an object that the garbage collector is about to delete. That is intended after a deletion of its owner, but not after
-/// a restore. No patch stops a deletion that has begun, and `deletions.rs` reports it once it is stuck.
+/// Warns about an object that the garbage collector is about to delete because all its owners are gone. That is intended after
+/// deleting the owner, but not after a restore. Terminating objects are skipped, because no patch stops their deletion;
+/// `deletions.rs` reports them once they are stuck.
 pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     let owners = list(item.json(), "/metadata/ownerReferences");
     let is_deleting = metadata_time(item.json(), "deletionTimestamp").is_some();
@@ -97,7 +98,7 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
                 );
             }
         }
-        // With one version, nothing is converted.
+        // A CRD with a single version needs no conversion, so its webhook does not matter.
         "customresourcedefinitions" if list(json, "/spec/versions").len() > 1 => {
             let cause = cause(json, "/spec/conversion/webhookClientConfig/service")
                 .or_else(|| cause(json, "/spec/conversion/webhook/clientConfig/service"));

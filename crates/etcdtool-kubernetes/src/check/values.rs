@@ -1,5 +1,5 @@
-//! Finds values that the API server cannot decrypt or decode, and its addresses that never expire. One unreadable value makes it
-//! fail to list the whole resource.
+//! Finds values that the API server cannot decrypt or decode, and API server addresses that never expire. A single unreadable
+//! value makes listing the whole resource fail.
 
 use etcdtool_client::base::{Suggestion, message};
 use kube_objects::{Envelope, Error as DecodeError, ObjectName, Refusal};
@@ -13,8 +13,8 @@ use crate::wording::{arguments, shown};
 pub(super) const NAME_CONFIG: &str =
     "# name the API server's EncryptionConfiguration with --encryption-config";
 
-/// Resources whose keys can be removed without Kubernetes deleting anything else, unless the object is an owner. Removing a
-/// claim, by contrast, would delete its volume.
+/// Resources whose keys are safe to remove: Kubernetes deletes nothing else as a result, unless the object owns other objects.
+/// PVCs are not listed, because removing one can delete its volume.
 const REMOVABLE: &[&str] = &["configmaps", "events", "leases", "secrets"];
 
 pub(super) struct ValueCheck<'a> {

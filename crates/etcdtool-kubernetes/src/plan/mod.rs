@@ -13,7 +13,7 @@ use crate::conflicts::{Conflicts, Planned, arguments};
 use crate::volumes::fate_of_disk;
 use crate::{ObjectRange, StoredObject};
 
-/// The longest chain of controllers: a claim belongs to a pod, a job and a cron job.
+/// How many levels of owners to follow. The longest chain leads from a claim to a pod, a Job and a CronJob.
 const MAX_OWNERS: usize = 3;
 
 #[derive(Default)]
@@ -28,7 +28,7 @@ pub struct Plan {
     pub warnings: Vec<String>,
     /// The controllers that the manifest lacks, by key, each with the keys of the left-out objects that depend on it.
     pub controllers: BTreeMap<String, Vec<String>>,
-    /// The earlier claims that the objects are or use, by key, each with the name of its volume.
+    /// The volume that each restored or mounted claim had in the earlier state: its name, by claim key.
     pub earlier_volumes: BTreeMap<String, String>,
     /// The earlier definitions of the custom resources, by key.
     definitions: BTreeMap<String, Value>,
@@ -84,8 +84,8 @@ impl Plan {
         objects.insert(object.key, planned);
     }
 
-    /// Finds the missing controllers: follows the owners of each left-out object, such as pod, replica set and deployment, until
-    /// one is in the manifest. The error is a kind that must be read first.
+    /// Finds the missing controllers by following the owners of each left-out object (pod, ReplicaSet, Deployment) until one is
+    /// in the manifest. `Err` names a kind that the caller must read before calling this again.
     fn follow_owners(
         &mut self,
         objects: &BTreeMap<String, Planned>,
@@ -115,7 +115,7 @@ impl Plan {
         Ok(())
     }
 
-    /// Adapts the manifests to the cluster's definitions, or else to the earlier ones, and names the missing volumes and
+    /// Adapts the manifests to the cluster's CRDs, falling back to the earlier CRDs. Also warns about missing volumes and
     /// controllers.
     pub fn complete(&mut self, conflicts: &Conflicts) {
         for name in &conflicts.missing_volumes {

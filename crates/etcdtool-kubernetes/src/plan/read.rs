@@ -28,7 +28,7 @@ impl Plan {
         let asked = earlier.revision();
         let mut namespaces: BTreeMap<i64, Vec<String>> = BTreeMap::new();
         let mut objects = BTreeMap::new();
-        // The parts that have several objects, and whose revision etcdtool has chosen.
+        // The multi-object parts that are read at a different revision than the user asked for.
         let mut moved = Vec::new();
         parts.reverse();
         while let Some(part) = parts.pop() {

@@ -16,7 +16,8 @@ const KEEP_CLAIMS: &str =
 /// How many levels of owners to follow. The limit is needed because owners can form a cycle.
 const MAX_OWNERS: usize = 10;
 
-/// Objects by their keys below the API server's prefix. A key that a relevant object refers to is missing only if it is gone.
+/// Objects by their key below the API server's prefix. Everything that a relevant object refers to is included, so a missing key
+/// means that the object is gone.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Facts(pub(super) BTreeMap<String, Object>);
 
@@ -51,7 +52,7 @@ pub(super) struct Object {
     pub(super) lacks_finalizer: bool,
     /// The number of pods that a workload wants.
     pub(super) wanted_pods: Option<i64>,
-    /// Whether `kubectl rollout restart` makes its pods again.
+    /// Whether `kubectl rollout restart` recreates its pods.
     pub(super) can_restart: bool,
     pub(super) scale: Option<Scale>,
     /// Whether it is a running Job that fails if one more pod is lost.
@@ -82,7 +83,7 @@ pub(super) struct SetPosition<'a> {
 }
 
 impl Object {
-    /// Whether it is unknown if the object is being deleted.
+    /// Whether the object cannot be read and may have a `deletionTimestamp`.
     pub(super) fn is_doubtful(&self) -> bool {
         self.name.is_none() && !self.is_untouched
     }
@@ -95,7 +96,7 @@ pub(super) struct Reference {
     pub(super) uid: String,
 }
 
-/// The keys of objects whose deletion is cancelled. They lose the references to owners that are gone.
+/// The keys of objects whose deletion is being cancelled. Cancelling also removes their references to deleted owners.
 pub(super) type Cancelled<'a> = BTreeSet<&'a str>;
 
 pub(super) fn is_claim(key: &str) -> bool {
@@ -106,14 +107,14 @@ pub(super) fn is_volume(key: &str) -> bool {
     key.starts_with("/persistentvolumes/")
 }
 
-/// Whether this claim or its namespace is named.
+/// Whether the user named this claim or its namespace.
 pub(super) fn is_named_claim(claim: &str, named: &[String]) -> bool {
     let namespace = claim.split('/').nth(2);
     let is_named = |it: &String| it == claim || it.strip_prefix("/namespaces/") == namespace;
     is_claim(claim) && named.iter().any(is_named)
 }
 
-/// The keys of the namespace and the definition of an object, which can be gone.
+/// The keys of an object's namespace and CRD. They are derived from its key, so the object need not exist.
 pub(super) fn parents_of(key: &str) -> Vec<String> {
     let (resource, namespace) = (KeyResource::of(key), ObjectName::of_key(key).namespace);
     let namespace = namespace.map(|name| format!("/namespaces/{name}"));
@@ -186,7 +187,8 @@ impl Facts {
             })
     }
 
-    /// The keys of the StatefulSet whose scale-down includes this pod or claim, and of that pod. The pod can be gone.
+    /// If a scale-down removes this pod or claim, returns the keys of the StatefulSet and of the surplus pod. That pod may
+    /// already be gone.
     pub(super) fn surplus_pod(&self, key: &str) -> Option<(&str, String)> {
         let is_deleted =
             |it: &SetPosition<'_>| !it.is_wanted && (it.scale.deletes_claims || !is_claim(key));
@@ -216,7 +218,7 @@ impl Facts {
             .then_some(set)
     }
 
-    /// Why a controller will delete this object, also without its own `deletionTimestamp`.
+    /// Why a controller will delete this object even if it has no `deletionTimestamp` itself, and how to prevent that.
     pub(super) fn blocker(&self, key: &str, cancelled: &Cancelled<'_>) -> Option<String> {
         let other = self.deleted_with(key, cancelled, MAX_OWNERS)?;
         let (object, name) = (arguments(&self.name(key)), arguments(&self.name(other)));

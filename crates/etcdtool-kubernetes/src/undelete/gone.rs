@@ -18,8 +18,8 @@ use crate::volumes::fate_of_disk;
 use crate::wording::{arguments, naming};
 use crate::{ObjectRange, ObjectReader};
 
-/// Adds the lost contents of namespaces and definitions to the plan, and a command to each gone object. `now` are the
-/// latest facts, and `restore` is `kube restore` with the flags of the reader. Returns warnings.
+/// Adds the lost contents of namespaces and CRDs to the plan, and gives each deleted object a restore command. `now` holds the
+/// latest facts, and `restore` is `kube restore` with the reader's flags. Returns warnings.
 pub async fn list_gone(
     reader: &mut ObjectReader,
     plan: &mut Plan,
@@ -122,8 +122,8 @@ fn from_revision(restore: Suggestion, revision: Option<i64>) -> Suggestion {
     }
 }
 
-/// A warning for each claim of the named objects that has lost its disk to a new one, or is about to. The old volume is known
-/// from its reference to the claim, or from the history.
+/// A warning for each of the named objects' claims that has been, or is about to be, replaced by a claim with a new disk. The old
+/// volume is found by its `claimRef` or in the history.
 async fn new_disks(
     reader: &ObjectReader,
     named: &[String],
@@ -185,7 +185,7 @@ async fn new_disks(
     warnings
 }
 
-/// Compares the contents with those at the last revision before the deletion of their parent.
+/// Adds the lost contents of a namespace or CRD to the plan, by comparing with the last revision before its deletion.
 async fn add_contents(
     reader: &mut ObjectReader,
     plan: &mut Plan,

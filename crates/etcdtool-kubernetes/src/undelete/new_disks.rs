@@ -21,8 +21,8 @@ impl Facts {
         released
     }
 
-    /// Whether a person has bound the claim to a volume that is older than the `released` one, as the steps of
-    /// [`Facts::steps_to_old_disk`] do. The released volume is then the empty one, so it must not be called the old data.
+    /// Whether the claim was manually bound to a volume older than `released`, as [`Facts::steps_to_old_disk`] advises. In that
+    /// case `released` is the empty replacement disk, so warnings must not say that it holds the old data.
     pub(super) fn was_moved_back(&self, claim: &str, released: &str) -> bool {
         let current = self.0.get(claim).filter(|it| !it.is_bound_by_controller);
         let volume = current.and_then(|it| self.0.get(&it.partner.as_ref()?.key));
@@ -81,7 +81,8 @@ impl Facts {
                 "stop its pods, run `{retain} && {replace}`, and then {create}"
             ));
         };
-        // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down would delete further claims.
+        // Scale the StatefulSet down first, because it would otherwise recreate the deleted claim at once. Set `whenScaled` to
+        // Retain meanwhile, so that the scale-down does not delete the other pods' claims.
         let set = arguments(&self.name(set));
         let scale_to = |end: i64, policy| {
             let replicas = end.saturating_sub(scale.ordinals.start);

@@ -1,4 +1,4 @@
-//! Reads the facts with which `kube restore` judges its own manifest.
+//! Predicts how applying the manifest of `kube restore` would affect disks.
 
 use std::collections::BTreeMap;
 

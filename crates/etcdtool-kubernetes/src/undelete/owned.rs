@@ -15,7 +15,8 @@ impl Scope {
         Self::around(roots)
     }
 
-    /// The namespaces of these objects, also if they are claims. An object without a namespace counts for all.
+    /// The namespaces of these objects, including claims. A cluster-scoped object other than a namespace widens the scope to the
+    /// whole cluster.
     pub(super) fn around<'a>(keys: impl IntoIterator<Item = &'a String>) -> Self {
         let namespace = |key: &String| match key.strip_prefix("/namespaces/") {
             Some(name) => Some(name.to_owned()),
@@ -49,7 +50,8 @@ pub(super) struct OwnedClaims<'a> {
     /// Claims whose owner chain, or whose namespace's owner chain, reaches one of the `roots` or an object in it, even a deleted
     /// one.
     pub(super) certain: Vec<&'a str>,
-    /// Claims whose owner chain ends at another deleted or unreadable owner, which may have belonged to one of the `roots`.
+    /// Claims that may have belonged to one of the `roots`: unreadable claims, and claims about to be deleted whose owner chain
+    /// ends at another deleted or unreadable owner.
     pub(super) possible: Vec<&'a str>,
 }
 

@@ -230,9 +230,9 @@ impl Plan {
         self.steps.push(Step { key, change });
     }
 
-    /// Judges each object by the facts from some time after the writes. A successful write proves nothing: a request that had
-    /// read the earlier value still deletes the object, or removes its finalizer. `skipped` are the keys whose write was not
-    /// made, because they had changed.
+    /// Checks each object against facts read some time after the writes. A successful write proves nothing, because a request
+    /// that read the earlier value can still delete the object or remove its finalizer. `skipped` holds the keys that were not
+    /// written because they had changed.
     pub fn verify(&mut self, before: &Facts, after: &Facts, skipped: &BTreeSet<String>) {
         // Also check the contents of named namespaces and definitions, because a controller that has begun to empty one does not
         // stop.
@@ -291,7 +291,7 @@ impl Plan {
     }
 }
 
-/// The named objects, their waiting contents, their claims, and the volume or the claim of each.
+/// Selects the named objects, their terminating contents and their claims, plus the volume or claim bound to each.
 fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTreeSet<&'a str> {
     let mut selected = BTreeSet::from_iter(named.iter().map(String::as_str));
     selected.extend(claims);
@@ -303,8 +303,8 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
             }
         }
     }
-    // Select a named claim's volume even if the claim is gone or replaced, because its disk can still exist, for example until it
-    // is detached.
+    // Select a named claim's endangered volume even if the claim is gone or replaced, because its disk can still exist, for
+    // example until it is detached.
     for (key, volume) in facts.0.iter().filter(|(key, _)| is_volume(key)) {
         let claim = volume
             .partner

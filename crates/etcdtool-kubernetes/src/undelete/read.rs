@@ -28,7 +28,7 @@ pub struct Reading {
     kinds: Kinds,
 }
 
-/// The keys of the objects that are named, and of the other selected ones that are being deleted or cannot be decoded.
+/// The keys of the named objects, plus any other selected objects that are terminating or cannot be decoded.
 pub async fn selected_keys(reader: &ObjectReader, selected: &[Selected]) -> Result<Vec<String>> {
     let mut keys = BTreeSet::new();
     for Selected { range, .. } in selected {
@@ -65,7 +65,7 @@ pub(crate) async fn ending_claims(
 }
 
 impl Reading {
-    /// Reads which kinds the cluster has.
+    /// Starts a reading by loading the cluster's CRDs and aggregated APIs.
     pub(super) async fn start(reader: &ObjectReader) -> Result<Self> {
         let mut reading = Self {
             revision: reader.revision(),

@@ -1,4 +1,4 @@
-//! Judges the state that a manifest of `kube restore` would produce, with the rules for the present state.
+//! Simulates applying the manifest of `kube restore`, and checks the result with the same rules as the current state.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume, parents
 pub(crate) struct Restored {
     /// The StatefulSets that kubectl creates or overwrites.
     pub(super) sets: BTreeMap<String, Scale>,
-    /// The volumes that kubectl overwrites, each with its new reclaim policy if that destroys the data.
+    /// The volumes that kubectl overwrites. The value is the new reclaim policy if it destroys data, and otherwise `None`.
     pub(super) volumes: BTreeMap<String, Option<String>>,
     /// The claims that kubectl creates.
     pub(super) new_claims: BTreeSet<String>,

@@ -16,7 +16,7 @@ use super::read::Reading;
 use crate::ObjectReader;
 use crate::fields::text;
 
-/// How many times to try writing a volume that keeps changing. Controllers update it when its claim is deleted, and after Retain.
+/// How many times to retry a write on the current value. Controllers update a volume when its claim is deleted, and after Retain.
 const ATTEMPTS: usize = 3;
 
 pub struct Writer<'a> {
@@ -51,7 +51,7 @@ impl Writer<'_> {
         draft.finish()
     }
 
-    /// Makes the steps in their order. Returns the keys that were skipped, because another client has changed them.
+    /// Performs the steps in order. Returns the keys that were skipped because another client changed them.
     pub async fn write(
         &self,
         connection: &Connection,

@@ -79,7 +79,7 @@ pub(super) async fn run(
     let selection = args.filter.selection(&args.objects)?;
     let when = args.wal.given(&args.when, &cx.storage())?;
     let is_log = matches!(when, Some(When::Wal { .. }));
-    // Deletions after the end of the WAL matter only if the user has not chosen an entry, so that the last deletion is wanted.
+    // Deletions after the end of the WAL matter only when searching for the last deletion, not if the user chose an entry.
     let log_end = match &when {
         Some(When::Wal { index, .. }) if !args.wal.has_end(&args.when) => Some(*index),
         _ => None,

@@ -229,7 +229,7 @@ fn directory(path: &Path) -> Result<PathBuf> {
             "cannot open the directory {}: {reason}",
             path.display()
         ))
-        .hint("run this command as the user that runs etcd; if the directory is gone, give only --log")
+        .hint("run this command as the user that runs etcd; if the directory is gone, pass only --log")
     })
 }
 

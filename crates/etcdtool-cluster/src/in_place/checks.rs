@@ -28,7 +28,7 @@ fn members_below(directory: &Path) -> Option<String> {
 pub fn member_below(directory: &Path) -> Option<Error> {
     let found = members_below(directory).filter(|_| !exists(&directory.join("member")))?;
     Some(Error::usage(format!("{} is not an etcd data directory", directory.display())).hint(format!(
-        "a member's data is in {found}: name the directory that etcd uses as --data-dir or ETCD_DATA_DIR"
+        "a member's data is in {found}: specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR"
     )))
 }
 
@@ -50,7 +50,7 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
     if !exists(&member) && entries.any(is_foreign) {
         let error = Error::usage(format!("{data} has other files, and no data of etcd"));
         return Err(error.hint(
-            "name the directory that etcd uses as --data-dir or ETCD_DATA_DIR; if this is the right one, create an empty directory `member` in it",
+            "specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR; if this is the right directory, create an empty directory `member` in it",
         ));
     }
     if let Some(link) = [member, layout.snap_dir()]
@@ -58,17 +58,17 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
         .find(|it| it.is_symlink())
     {
         let error = Error::usage(format!("{} is a symbolic link", link.display()));
-        return Err(error.hint("leave out --in-place, and give etcd a new --data-dir"));
+        return Err(error.hint("omit --in-place, and run etcd with a new --data-dir"));
     }
     let has_log = |directory| log_files(directory).is_ok_and(|files| !files.is_empty());
     if wal_dir != inside && has_log(inside) {
         let error = Error::usage(format!("{data} has a write-ahead log of its own"));
-        return Err(error.hint("give --wal-dir only if etcd runs with it"));
+        return Err(error.hint("pass --wal-dir only if etcd runs with it"));
     }
     if exists(&layout.snap_dir()) && !exists(wal_dir) {
         let message = format!("{data} has a database, but {wal} does not exist");
         return Err(Error::usage(message).hint(
-            "if etcd runs with --wal-dir, give the same directory; if the write-ahead log is lost, create the empty directory",
+            "if etcd runs with --wal-dir, pass the same directory here; if the write-ahead log is lost, create the empty directory",
         ));
     }
     let other_data = members_below(data_dir).map(|found| format!("{found} has a member, too"));

@@ -95,7 +95,7 @@ impl InPlace {
             let message =
                 format!("{data_dir} has the member {old}, not {name}; nothing was changed");
             let error = Error::new(Kind::ConditionNotMet, message);
-            return Err(error.hint(format!("run the command of {old} on this machine; if it is the machine of {name}, leave out --in-place, and give etcd a new --data-dir")));
+            return Err(error.hint(format!("run the command for {old} on this machine; if this is the machine of {name}, omit --in-place, and run etcd with a new --data-dir")));
         }
         let log = LogContent::read(wal_dir);
         if log.is_ok_and(|it| it.restore_index() == Some(it.last_index)) {

@@ -75,7 +75,7 @@ impl Facts<'_> {
                 printable(self.name.as_bytes())
             );
             return Err(Error::new(Kind::ConditionNotMet, message)
-                .hint("remove the old ones with 'member remove' first"));
+                .hint("remove the old members with 'member remove' first"));
         }
         let others = self
             .members

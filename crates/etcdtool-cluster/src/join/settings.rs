@@ -341,7 +341,7 @@ impl Settings {
         {
             return refuse(
                 format!("etcd reads only {file}, and ignores all other settings"),
-                "name that file in --settings",
+                "pass that file to --settings",
             );
         }
         let peers = self
@@ -353,7 +353,7 @@ impl Settings {
         {
             return refuse(
                 "the file contains settings for several members".to_owned(),
-                "leave out --settings and the start: the command then prints the settings",
+                "leave out --settings and the start command: the command then prints the settings",
             );
         }
         let listed = self
@@ -371,7 +371,7 @@ impl Settings {
             (None, None) => {
                 return refuse(
                     format!("the settings have neither the name nor the peer URLs of {name}"),
-                    "name the file that etcd reads. If this is that file, leave out --settings and the start: the command then prints the settings",
+                    "specify the file that etcd reads; if this is the right file, leave out --settings and the start command: the command then prints the settings",
                 );
             }
             _ => return Ok(()),

@@ -63,7 +63,7 @@ impl Spec {
     pub fn check(&self) -> Result<()> {
         check_command(&[self.etcd.clone().into()]).map_err(|error| {
             Error::failed(error.message()).hint(
-                "install etcd (https://etcd.io/docs/latest/install/), or name the program with --etcd PATH",
+                "install etcd (https://etcd.io/docs/latest/install/), or specify the binary with --etcd PATH",
             )
         })?;
         if (1..=MAX_SIZE).contains(&self.size) {

@@ -64,7 +64,7 @@ impl SurvivorFiles {
         if damage.is_some() && has_received_database(data_dir, applied.index) {
             let message = "the member was stopped while it was receiving the leader's database";
             return Err(Error::new(Kind::ConditionNotMet, message)
-                .hint("start etcd on it for a minute, stop it, and repeat this command"));
+                .hint("run the member for a minute, stop it, and repeat this command"));
         }
         if log.last_index < applied.index && damage.is_none() {
             reporter.warn_always(&format!(
@@ -166,7 +166,7 @@ fn read_database(
     {
         let error = Error::usage(format!("{shown} has no etcd database"));
         let error = error.hint(
-            "name the directory that etcd uses as --data-dir, on a machine whose disk has survived",
+            "specify the directory that etcd uses as --data-dir, on a machine whose disk has survived",
         );
         return Err(member_below(data_dir).unwrap_or(error));
     }
@@ -324,7 +324,7 @@ fn add_operation(operation: &Operation<'_>, writes: &mut Vec<String>) {
 fn no_log(error: &FileError) -> Error {
     let failed = Error::usage("cannot read the write-ahead log").local_cause(error.to_string());
     failed.hint(message!(
-        "if etcd runs with --wal-dir, give the same directory; if the log is lost, `{}` restores the database alone",
+        "if etcd runs with --wal-dir, pass the same directory here; if the log is lost, use `{}` to restore just the database",
         Suggestion::local("snapshot restore --skip-hash-check")
     ))
 }

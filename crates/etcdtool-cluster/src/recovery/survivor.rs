@@ -130,7 +130,7 @@ impl Survivor {
                 let message =
                     format!("the write-ahead log cannot be read beyond entry {last}: {damage}");
                 Err(Error::new(Kind::Unhealthy, message).hint(format!(
-                    "use another survivor; --until-index {last} continues without the later writes"
+                    "use another survivor, or pass --until-index {last} to continue without the later writes"
                 )))
             }
             (Some(until), _) if (applied..=last).contains(&until) => Ok(until),

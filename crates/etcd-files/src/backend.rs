@@ -191,7 +191,7 @@ impl<'a> Backend<'a> {
         Ok(latest)
     }
 
-    /// Revision of the last change; 0.0 if there was none since the last compaction.
+    /// Revision of the last stored change; 0.0 if the database contains no changes.
     pub fn latest_revision(&self) -> Result<Revision, Damage> {
         let Some(keys) = self.database.bucket("key")? else {
             return Ok(Revision::default());

@@ -37,7 +37,8 @@ pub enum Mismatch {
     LogBehind(u64),
 }
 
-/// How often to try the check. A running etcd can append to or remove a file during the read, so one failure may be transient.
+/// How many times to try the check. A running etcd can append to or remove a file during the read, so one failure may be
+/// transient.
 const ATTEMPTS: usize = 3;
 /// The first version that starts without `.snap` files.
 const WITHOUT_SNAP_FILES: StorageVersion = StorageVersion { major: 3, minor: 7 };

@@ -190,7 +190,7 @@ struct SortedLocation {
 }
 
 const LIMIT: usize = 1 << 20;
-/// The number of bytes of a key in [`SortedPlace::head`].
+/// The number of bytes of a key in [`SortedLocation::head`].
 const HEAD: usize = 15;
 
 impl<'a> Builder<'a> {
@@ -285,7 +285,7 @@ impl<'a> Builder<'a> {
         Ok(Index { locations })
     }
 
-    /// Sorts the places by their keys, and keeps the last change of each key.
+    /// Sorts the locations by key, and keeps the last change of each key.
     ///
     /// Keys are scattered over the file, so each pass compares only a few key bytes, which are copied next to the location.
     fn sort(&mut self) {
@@ -339,7 +339,7 @@ struct Next<'a> {
     run: usize,
 }
 
-/// Merges sorted places, and keeps the last change of each key, without deletions.
+/// Merges sorted runs of locations, and keeps the last change of each key, without deletions.
 fn merge<'a>(file: &'a [u8], runs: &[&'a [Entry]]) -> impl Iterator<Item = Entry> + use<'a> {
     let count = runs.len();
     let mut runs: Vec<_> = runs.iter().map(|run| run.iter()).collect();

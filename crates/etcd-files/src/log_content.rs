@@ -62,8 +62,8 @@ impl LogContent {
         log.damage.take().map_or(Ok(log), Err)
     }
 
-    /// Reads the log up to the first damage. With `needed`, files before that index are skipped, and a later gap counts as
-    /// damage. Without it, the log starts after its last gap.
+    /// Reads the log up to the first damage. With `needed`, files that contain only earlier entries are skipped, and a later gap
+    /// counts as damage. Without it, the log starts after its last gap.
     pub fn read_intact(directory: &Path, needed: Option<u64>) -> Result<Self, FileError> {
         let mut files = log_files(directory).map_err(|error| FileError::new(directory, error))?;
         let first = files.iter().rposition(|it| index_in_name(it) <= needed);

@@ -42,7 +42,8 @@ pub(crate) fn position(index: usize, element: &[u8; ELEMENT], at: usize) -> usiz
     (HEADER + ELEMENT * index).saturating_add(number(element, at))
 }
 
-/// Reads field `at` of an element, which has four 32-bit fields.
+/// Reads the 32-bit field number `at` of an element. A leaf element has four such fields; a branch element has two, followed by a
+/// 64-bit page number.
 pub(crate) fn number(element: &[u8; ELEMENT], at: usize) -> usize {
     u32_at(element, 4 * at).unwrap_or_default() as usize
 }

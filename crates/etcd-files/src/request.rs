@@ -39,7 +39,8 @@ pub enum Action<'a> {
     ChangeAuth,
     /// Another request for the database, for example for a compaction.
     Other,
-    /// A request that does not affect a snapshot: a new leader, a login, a v2 request, or a member or cluster version update.
+    /// A request that is not needed to bring a snapshot up to date: a new leader, a login, a v2 request, or a member or cluster
+    /// version update.
     #[default]
     None,
 }
@@ -65,7 +66,7 @@ pub enum Operation<'a> {
     },
     /// Reads a given revision. If etcd lacks that revision, it refuses the whole transaction.
     ReadRevision,
-    /// A transaction, without its reads of the current revision.
+    /// A transaction. Its reads at the current revision are omitted.
     Txn {
         /// The comparisons.
         conditions: Vec<Condition<'a>>,

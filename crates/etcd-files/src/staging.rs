@@ -54,7 +54,8 @@ impl Staging {
         Some(self.root.join(rest))
     }
 
-    /// Syncs the staged files and renames them into place. Fails if something has appeared at the target in the meantime.
+    /// Syncs the staged directories, but not the files in them, and renames `root` into place. Fails if something has appeared at
+    /// the target in the meantime.
     pub(crate) fn finish(&self) -> io::Result<()> {
         sync_folders(&self.root)?;
         fs::rename(&self.root, &self.target)?;

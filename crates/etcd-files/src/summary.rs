@@ -28,7 +28,7 @@ impl Summary {
         Self::read_with(backend, &|_| (), &mut |_| ())
     }
 
-    /// Like [`read`](Self::read), and calls `on_page` with the size of each page, and `on_record` with each change of a key.
+    /// Like [`read`](Self::read), but also calls `on_page` with the size of each page, and `on_record` with each change of a key.
     // Not generic, so that it is compiled with this crate's optimisation level.
     pub fn read_with(
         backend: &Backend<'_>,

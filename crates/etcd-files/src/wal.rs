@@ -1,4 +1,4 @@
-//! The write-ahead log. Each file of it has records with a length, a checksum, and zeros up to a multiple of 8 bytes.
+//! The write-ahead log. Its files consist of records, each with a length, a checksum, and zero padding to a multiple of 8 bytes.
 
 use crate::Damage;
 use crate::protobuf::{self, Message, Value, take_field};

@@ -130,8 +130,9 @@ impl Change {
     }
 }
 
-/// A reduction from readwrite to `access`. etcd's grant replaces only the first permission with the same start key and otherwise
-/// adds a duplicate, so the role must be read back afterwards.
+/// Narrows a role's readwrite permission to `access` by granting the same keys again. etcd looks only at the first permission
+/// with that start key: it is replaced if the range end matches too, and otherwise a duplicate is added. So the role must be read
+/// back to check that the old access is gone.
 pub struct Reduction<'a> {
     pub role: &'a str,
     keys: &'a Keys,

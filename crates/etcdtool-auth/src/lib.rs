@@ -42,7 +42,7 @@ fn pending_role(user: &str) -> String {
     format!("{TEMPORARY}password/{user}")
 }
 
-/// The role that has a permission of `role` while that permission is revoked and granted again.
+/// Names the temporary role that lets the users of `role` keep their access while a permission is revoked and granted again.
 fn keeping_role(role: &str) -> String {
     format!("{TEMPORARY}permission/{role}")
 }
@@ -130,7 +130,7 @@ impl Access {
         }
     }
 
-    /// The part that `other` lacks, if any.
+    /// The part of this access that `other` does not include, if any.
     fn without(self, other: Option<Self>) -> Option<Self> {
         match (self, other) {
             (Self::Readwrite, Some(Self::Read)) => Some(Self::Write),

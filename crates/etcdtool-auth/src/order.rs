@@ -1,5 +1,5 @@
 //! Orders the changes so that, at every step, a user keeps any access that it has both before and after the run, and gains no
-//! access that it has neither before nor after.
+//! access that it has neither before nor after. If these two rules conflict, the first one wins and the plan gets a warning.
 
 use std::collections::VecDeque;
 
@@ -46,7 +46,8 @@ impl Order<'_> {
             (Revoke { role, .. }, Grant { role: same, .. }) if role == same => true,
             // Delete a leftover temporary role first, because the revocation may need its name.
             (Revoke { role, .. }, DeleteRole(left)) => *left == keeping_role(role),
-            // Delete the user first, because only the pending role shows that it has a random password.
+            // Delete the user before its pending role. Otherwise an interruption could leave the user with a random password,
+            // and without the role that marks that password as random.
             (DeleteRole(role), DeleteUser(user)) => *role == pending_role(user),
             (RevokeRole { user, .. }, _) => self.gives_access(other, user),
             (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => {

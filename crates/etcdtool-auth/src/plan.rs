@@ -26,7 +26,7 @@ pub enum Caller {
     #[default]
     Anonymous,
     User(String),
-    /// Logged in with a token. It does not reveal its user, which can be any user with the root role.
+    /// Logged in with a token. etcdtool does not decode the token, so the caller may be any user with the root role.
     Token,
 }
 
@@ -63,7 +63,7 @@ impl fmt::Display for Warning {
     }
 }
 
-/// Returns the changes that make `current` match `wanted`. Fails if they may take the role root from the caller.
+/// Returns the changes that make `current` match `wanted`. Fails if they may revoke the caller's root role.
 pub fn plan(current: &Definitions, wanted: &Definitions, options: Options) -> Result<Plan> {
     let planner = Planner {
         current,
@@ -90,8 +90,8 @@ impl Planner<'_> {
         let mut needed = self.add_users(&mut passwords, &mut changes);
         self.grant_roles(&mut changes);
         self.revoke_roles(&mut changes, &mut warnings);
-        // Keep the temporary roles of roles that are not in the file: an interrupted run may have left a permission there, and
-        // only a file with that role can restore it.
+        // If a role is not in the file and is not pruned, keep its temporary role. After an interrupted run, the temporary role
+        // may hold the only copy of a permission, and this file cannot grant that permission again.
         let roles = self.current.roles.keys();
         let others = roles.filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
         needed.extend(others.map(|role| keeping_role(role)));
@@ -152,8 +152,8 @@ impl Planner<'_> {
         }
     }
 
-    /// Adds new users, and completes those of an interrupted run. Returns the [`pending_role`] names that must not be deleted as
-    /// leftovers.
+    /// Adds new users, and sets the real password of users that an interrupted run left with a random one. Returns the
+    /// [`pending_role`] names that the cleanup of temporary roles must skip.
     fn add_users(
         &self,
         passwords: &mut BTreeMap<String, Password>,
@@ -167,8 +167,8 @@ impl Planner<'_> {
             let role = pending_role(user);
             if !self.current.users.contains_key(user) {
                 let password = passwords.remove(user);
-                // With a hash, the change itself deletes the role. Otherwise a leftover role must go first: after an
-                // interruption it would mark the user's password as one to replace.
+                // Delete a leftover pending role before adding the user. Otherwise, if this run is interrupted, the next run
+                // would take the user's password for a random one. With a hash, `AddUser` deletes that role itself.
                 let has_hash = matches!(password, Some(Password::Hash(_)));
                 if !has_hash && self.current.roles.contains_key(&role) {
                     changes.push(Change::DeleteRole(role.clone()));
@@ -245,7 +245,7 @@ impl Planner<'_> {
         changes.extend(roles.cloned().map(Change::DeleteRole));
     }
 
-    /// Fails if a change may take the role root from the user of this command.
+    /// Fails if a change may revoke the caller's root role.
     fn check_own_access(&self, changes: &[Change]) -> Result<()> {
         let has_token = self.caller == Caller::Token;
         let mut demoted = changes.iter().filter_map(|change| match change {

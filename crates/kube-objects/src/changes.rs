@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use serde_json::{Map, Value, json};
 
-/// Fields that change with every write, or whenever an object is recreated.
+/// Bookkeeping fields of `metadata` that the API server maintains. They are ignored when comparing versions.
 const IGNORED: &[&str] = &[
     "creationTimestamp",
     "generation",
@@ -17,7 +17,7 @@ const IGNORED: &[&str] = &[
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// Fields that identify the items of a list.
 pub(crate) const ITEM_NAMES: &[&str] = &["name", "type", "key", "containerPort", "port"];
-/// The fields of a secret that can have its data. Tools such as kapp keep a copy of the object in an annotation.
+/// The Secret fields whose values are hidden. Annotations are included, because tools such as kapp copy the object into one.
 const SECRET_FIELDS: &[&str] = &["data", "stringData", "metadata.annotations"];
 const HIDDEN: &str = "(hidden)";
 

@@ -34,7 +34,7 @@ enum Provider {
 pub enum Refusal {
     /// The value is encrypted, and no entry has its resource.
     NotListed,
-    /// The value is plain, and its resource lacks the provider `identity`.
+    /// The value is unencrypted, but the configuration does not list the `identity` provider for its resource.
     NoIdentity,
     /// Its resource has no key with the name that is in the value.
     NoKey,
@@ -69,7 +69,7 @@ impl EncryptionKeys {
         self
     }
 
-    /// The envelope of an encrypted value. If the configuration has its key, the name is exact, also with colons.
+    /// The envelope of an encrypted value. If its key is in the configuration, the key name is exact even if it contains colons.
     #[must_use]
     pub fn envelope<'a>(&self, value: &'a [u8]) -> Option<Envelope<'a>> {
         let envelope = Envelope::of(value)?;
@@ -77,7 +77,7 @@ impl EncryptionKeys {
         named.max_by_key(|it| it.key.len()).or(Some(envelope))
     }
 
-    /// Decrypts the value of a key of etcd with the keys of all resources, also if the API server would not.
+    /// Decrypts the value stored at `etcd_key`. Tries the encryption keys of all resources, even if the API server would not.
     pub fn decrypt(&self, etcd_key: &[u8], envelope: Envelope<'_>) -> Result<Vec<u8>, Error> {
         match decrypt(self.all(), etcd_key, envelope) {
             Ok(Some(value)) => Ok(value),
@@ -130,7 +130,7 @@ impl EncryptionKeys {
         providers.first().is_some_and(|it| it.name().is_some())
     }
 
-    /// Whether a value has the provider and the key with which the API server writes this resource: the first ones.
+    /// Whether a value uses this resource's first provider and key, which the API server uses for writing.
     #[must_use]
     pub fn is_current(&self, resource: &str, etcd_key: &[u8], value: &[u8]) -> bool {
         let first = self.providers(resource).first().copied();
@@ -233,7 +233,7 @@ impl Provider {
         }
     }
 
-    /// The envelope with this provider's name, if the value begins with its prefix.
+    /// If the value's prefix matches this provider's type, version and name, returns the envelope with that name as its key name.
     fn accept<'a>(&self, envelope: Envelope<'a>) -> Option<Envelope<'a>> {
         let (provider, name) = self.name()?;
         let version = match self {

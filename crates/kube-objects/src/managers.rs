@@ -116,10 +116,10 @@ fn add_owned(owned: &Map<String, Value>, path: &str, fields: &mut Vec<String>) {
     }
 }
 
-/// The fields of the `current` manifest that `applied` lacks, and that a server-side apply therefore keeps.
+/// The fields that a server-side apply of `applied` would leave in `current`, although `applied` does not contain them.
 ///
-/// An apply merges some lists and maps, and replaces others. `managed` has the entries of the object's `managedFields`, which
-/// list the items of only the merged ones. Without entries, all added fields are returned.
+/// An apply merges some lists and maps and replaces others, and extra items survive only in the merged ones. `managed` (the
+/// object's `managedFields`) lists items only for those. If `managed` is empty, all extra fields are returned.
 #[must_use]
 pub fn kept_fields(applied: &Value, current: &Value, managed: &[Value]) -> Vec<String> {
     if managed.is_empty() {
@@ -156,7 +156,7 @@ fn add_kept(
     }
 }
 
-/// The field or the item that a name of `fieldsV1` selects, and its path. `v:` stands before the value of an item.
+/// The field or the item that a name of `fieldsV1` selects, and its path. `v:` prefixes an item's value.
 fn child<'a>(parent: &'a Value, step: &str, path: &str) -> Option<(&'a Value, String)> {
     let (kind, name) = step.split_once(':')?;
     if kind == "f" {

@@ -125,7 +125,7 @@ impl Resource {
                 || after_version(group) == Some(&self.group))
     }
 
-    /// The key of an object below the API server's prefix, or the common beginning of the keys of several objects.
+    /// The key of an object below the API server's prefix, or the common key prefix of several objects.
     #[must_use]
     pub fn key(&self, namespace: Option<&str>, name: Option<&str>) -> String {
         let mut key = format!("/{}/", self.path);

@@ -1,4 +1,4 @@
-//! The values of etcd's keys.
+//! Decodes Kubernetes objects from the values that the API server stores in etcd.
 
 use serde_json::{Map, Value};
 
@@ -13,7 +13,7 @@ use crate::{Envelope, Error, cbor, parts};
 pub struct Object {
     /// The object as the API server returns it.
     pub json: Value,
-    /// The number of stored fields that the table of types lacks. They are missing in `json`.
+    /// How many stored protobuf fields are not in the built-in type table, and are therefore missing from `json`.
     pub unknown_fields: usize,
 }
 

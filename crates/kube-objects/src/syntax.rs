@@ -44,7 +44,7 @@ pub(crate) fn decimals_of_time(text: &str) -> Option<usize> {
     is_valid.then_some(decimals.len())
 }
 
-/// Parses numbers that have exactly these numbers of digits.
+/// Parses `N` numbers separated by `separator`. Each must have exactly the digit count given in `widths`.
 fn numbers<const N: usize>(text: &str, separator: char, widths: [usize; N]) -> Option<[u16; N]> {
     let (mut parts, mut numbers) = (text.split(separator), [0; N]);
     for (number, width) in numbers.iter_mut().zip(widths) {

@@ -38,7 +38,7 @@ const INTEGER_ANNOTATIONS: &[(&str, &str)] = &[
 ];
 
 /// Checks that the API server can read a built-in object: the types of its fields, and the syntax of quantities and times.
-/// Unknown fields are ignored, as there.
+/// Like the API server, it ignores unknown fields.
 pub fn validate(object: &Value) -> Result<(), Error> {
     let text = |name| object.get(name).and_then(Value::as_str).unwrap_or_default();
     let kind = format!("{}/{}", text("apiVersion"), text("kind"));

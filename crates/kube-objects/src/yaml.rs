@@ -82,7 +82,8 @@ fn inline(value: &Value, indent: usize, text: &mut String) {
     }
 }
 
-/// Writes a number with the digits that Go's JSON has. In YAML 1.1, a number with an exponent needs a dot and a sign.
+/// Writes a number in the same notation as Go's JSON encoder. If it has an exponent, adds the decimal point and the exponent's
+/// sign, because YAML 1.1 requires both.
 fn number(value: &Number, text: &mut String) {
     let json = value.to_string();
     _ = match (json.split_once('e'), value.as_f64()) {

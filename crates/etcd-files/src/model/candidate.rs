@@ -191,7 +191,7 @@ pub(super) fn merge(candidates: impl IntoIterator<Item = Candidate>) -> Vec<Cand
     merged
 }
 
-/// Whether a statement holds for a key with these candidates.
+/// Evaluates `holds` on each possible state of a key. If the results differ, the answer is uncertain and leans towards the first.
 pub(super) fn judge(candidates: &[Candidate], holds: impl Fn(&Candidate) -> Truth) -> Truth {
     let results = candidates.iter().map(holds);
     results.reduce(Truth::or_perhaps).unwrap_or(Truth::No)

@@ -10,7 +10,7 @@ use super::candidate::{Candidate, judge};
 use super::truth::Truth;
 use crate::{Condition, Target};
 
-/// The candidates of all keys. A range is a key and an end, as in etcd's API.
+/// The possible states (candidates) of every key. Methods take a range as a start key and a range end, as in etcd's API.
 #[derive(Clone, Debug)]
 pub struct Keys {
     /// The candidates of each key that a request has named.

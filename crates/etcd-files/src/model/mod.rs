@@ -239,7 +239,7 @@ impl Model {
         candidates.any(|it| it.value.is_some() && it.fits(Some(record)))
     }
 
-    /// Whether the requests can have led to this revision.
+    /// Whether the cluster may be at this revision after the requests applied so far.
     pub fn may_have_revision(&self, revision: i64) -> bool {
         self.revision.contains(revision)
     }
@@ -275,7 +275,7 @@ impl Model {
         }
     }
 
-    /// What the requests have shown about the state before them.
+    /// What the applied requests have revealed about the cluster's state before the first request.
     pub fn origin(&self) -> &Origin {
         &self.origin
     }

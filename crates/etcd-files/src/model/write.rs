@@ -9,8 +9,8 @@ use super::truth::Truth;
 use super::{Change, Model, NOSPACE, Reason, Report, Verdict, Write};
 use crate::{Condition, Operation};
 
-/// After requests have expected this many rising revisions of one key, the last revision is assumed not to predate the requests.
-/// Otherwise that many clients would each have held a different stale revision, and sent them in ascending order.
+/// Once requests have compared one key with this many increasing revisions, assume that the latest of them was created after the
+/// first request. Otherwise that many clients would each have held a different stale revision, and sent them in ascending order.
 const RISING_REVISIONS: usize = 16;
 
 /// One of the two branches of a request, with its nested transactions resolved.

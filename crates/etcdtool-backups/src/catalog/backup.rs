@@ -49,8 +49,8 @@ pub struct Backup {
     pub predecessor: Option<Predecessor>,
     /// The previous backup, if only other files, such as change files, prove that both have the same history.
     pub confirmed_predecessor: Option<BackupName>,
-    /// Whether it probably continues the previous backup's history, but a rollback to the data from before a restore would look
-    /// the same.
+    /// Whether the cluster may have been rolled back to its pre-restore data since the previous backup. This backup still counts
+    /// as part of the same history, but retention keeps the preceding good backup in case there was a rollback.
     pub may_follow_rollback: bool,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
@@ -109,8 +109,8 @@ impl Backup {
         })
     }
 
-    /// Its snapshot, with the expected size. A download of another size, such as a maintenance page, then counts as a store error
-    /// and not as damage.
+    /// Its snapshot, with the expected size unless the backup has a problem other than recorded damage. A download of another
+    /// size, such as a maintenance page, then counts as a store error and not as damage.
     pub fn snapshot(&self, location: &Location, storage: &Storage) -> Snapshot {
         let size = self.size.filter(|_| self.problem == self.damage);
         Snapshot::new(&location.address_of(&self.file()), storage).with_size(size)

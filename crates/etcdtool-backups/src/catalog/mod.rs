@@ -1,4 +1,4 @@
-//! The backups in a directory or a bucket: for each a snapshot and a JSON file, whose name has the time and the cluster.
+//! The backups in a directory or a bucket: each is a snapshot plus a JSON file, both named after the time and the cluster ID.
 
 mod backup;
 mod choice;
@@ -166,8 +166,8 @@ impl Catalog {
         self
     }
 
-    /// Which of `backups` another job's retention has removed since the listing: the snapshot or the JSON file has vanished, no
-    /// snapshot is left, and a newer backup exists.
+    /// Returns those `backups` that another job's retention has removed since the listing. A backup counts as removed if one of
+    /// its listed files has vanished, its snapshot does not exist now, and its cluster has a newer backup.
     pub fn removed_since<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Vec<BackupName> {
         let mut backups = backups.peekable();
         let Some(Ok(now)) = backups.peek().map(|_| self.location.files()) else {

@@ -1,4 +1,4 @@
-//! Which backups and files of changes are removed, and what must be verified before that.
+//! Decides which backups and change files to remove, and which backups to verify first.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -126,7 +126,7 @@ fn confirm_new_neighbours(backups: &mut [Kept]) {
     }
 }
 
-/// For each snapshot that the plan removes, the next good one of its cluster that it keeps.
+/// For each snapshot that the plan removes, the same cluster's next good snapshot that the plan keeps.
 fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
     let mut next = HashMap::new();
     let stored = plan.iter().rev().filter(|kept| !kept.backup.is_piped);
@@ -157,7 +157,8 @@ impl PrunePlan {
         catalog.problems_of(self.kept())
     }
 
-    /// Fails if the store failed to return a backup, because the policy then cannot remove it, and perhaps no older one either.
+    /// Fails if the store failed to return a kept backup that is not archived, because the policy then cannot remove it, and
+    /// perhaps no older one either.
     pub fn check_judged(&self) -> Result<()> {
         // Tolerate archived files, because Azure's lifecycle rules cannot exclude the JSON files.
         let failures = self.kept().filter_map(|backup| backup.failure.clone());

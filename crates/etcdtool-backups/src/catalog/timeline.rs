@@ -1,4 +1,4 @@
-//! The good backups of one cluster. etcd has no times, but each backup has a time and a revision.
+//! The good backups of one cluster. etcd stores no timestamps, but each backup links a time to a revision.
 
 use etcdtool_client::base::error::Result;
 use etcdtool_client::cluster::Position;
@@ -67,8 +67,9 @@ impl ClusterSpan {
     }
 }
 
-/// Chooses the cluster whose backups to use for time `at`, or for the latest state: the connected cluster, or else the only one
-/// that used the location then, such as the cluster before a restore. `None` if the location was shared.
+/// Chooses the cluster whose backups to use for time `at`, or for the latest state. Prefers the connected cluster if its backups
+/// had started by then. Next comes the last cluster to start by then, such as the one before a restore, unless its span overlaps
+/// another cluster's. The last resort is the connected cluster, if it has any backups.
 pub fn cluster_at(spans: &[ClusterSpan], connected: Option<u64>, at: Option<i64>) -> Option<u64> {
     let has_begun = |it: &&ClusterSpan| at.is_none_or(|at| it.first <= at);
     let is_alone = |span: &&ClusterSpan| {

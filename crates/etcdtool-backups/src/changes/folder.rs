@@ -122,7 +122,7 @@ impl ChangeFolder {
         })
     }
 
-    /// Passes the content of each file to `handle`, in their order, until that breaks.
+    /// Passes the content of each file to `handle` in order, until `handle` returns `Break`.
     pub(super) fn read_each(
         &self,
         files: &[ChangeFile],
@@ -223,7 +223,7 @@ fn read_all(input: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Works on each file in a thread of its own.
+/// Processes the files in parallel, with one thread per file.
 fn at_once<T: Send>(
     files: &[ChangeFile],
     work: impl Fn(&ChangeFile) -> Result<T> + Sync,

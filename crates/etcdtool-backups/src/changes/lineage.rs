@@ -13,7 +13,7 @@ use super::name::RECEIVED_LATE;
 use super::{ChangeFile, ChangeFolder, Route};
 use crate::{Address, Storage};
 
-/// When a follower has received a revision, in Unix milliseconds.
+/// When a follower received a revision, in Unix milliseconds.
 #[derive(Clone, Copy, Debug)]
 pub struct Receipt {
     pub time: i64,
@@ -27,7 +27,7 @@ impl Receipt {
     }
 }
 
-/// A file and those before it, back to a restore.
+/// The change files of one history: a file and its predecessors, back to a restore.
 #[derive(Clone)]
 pub struct Lineage {
     pub(super) folder: ChangeFolder,
@@ -48,14 +48,15 @@ pub struct Lineage {
 pub struct SavedEvents {
     /// The oldest first.
     pub events: Vec<Event>,
-    /// For the revisions of the events.
+    /// When each event was received, by revision.
     pub receipts: BTreeMap<i64, Receipt>,
     /// Whether a file could not be read.
     pub has_damage: bool,
 }
 
 impl SavedEvents {
-    /// The first revision from a Unix second on. `route` leads to that second.
+    /// Returns the first revision received at or after Unix second `at`, or the revision after the end of `route` if there is
+    /// none. `route` must be the route to `at`.
     pub fn first_since(&self, at: i64, route: &Route) -> i64 {
         let mut receipts = self.receipts.range(..=route.end.last);
         let first = receipts.find(|(_, it)| it.time >= at.saturating_mul(1000));

@@ -65,8 +65,10 @@ fn is_followed(catalog: &Catalog) -> bool {
     names.iter().any(|name| catalog.has_file(name))
 }
 
-/// The name prefixes (hours or days) of the files around Unix second `at`. The range starts three snapshots earlier, because a
-/// file can name a snapshot long after it began, and a damaged snapshot needs the previous one.
+/// Returns the name prefixes (hours or days) of the change files needed to restore Unix second `at`.
+///
+/// The range starts three snapshots before `at`, because a snapshot may first appear in a change file's name long after the
+/// snapshot began, and because a damaged snapshot requires a fallback to the previous one.
 fn starts_around(catalog: &Catalog, at: i64) -> Option<Vec<String>> {
     let good = catalog
         .backups()

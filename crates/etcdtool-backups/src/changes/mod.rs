@@ -167,7 +167,7 @@ impl Changes {
         self.nodes.get(index)
     }
 
-    /// A file and the ones before it, back to a gap.
+    /// Iterates backwards from a file through its predecessors, and stops at a gap.
     fn back_from(&self, index: Option<usize>) -> impl Iterator<Item = (usize, &Node)> {
         let at = |index: Option<usize>| Some((index?, self.node(index?)?));
         std::iter::successors(at(index), move |(_, node)| at(node.previous))

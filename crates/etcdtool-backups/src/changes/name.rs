@@ -31,7 +31,7 @@ pub struct ChangeFile {
     pub id: u64,
     /// A short hash of the events of revision `last`; 0 if they are unknown.
     pub fingerprint: u32,
-    /// A lower bound of the raft index minus the revision.
+    /// A lower bound of (raft index - revision). That difference never decreases within one history, so a drop reveals a restore.
     pub surplus: i64,
     /// A snapshot of the same history that was complete before `until`.
     pub snapshot: Option<BackupName>,

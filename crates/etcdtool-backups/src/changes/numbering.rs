@@ -133,8 +133,8 @@ impl Changes {
 }
 
 impl ChangeListing {
-    /// Corrects the numbers with what a follower has seen: an unbroken chain of files rules out a rollback, and a new chain shows a
-    /// restore that no position shows. The backups are sorted by name.
+    /// Corrects the history numbers using a follower's files: an unbroken chain of files rules out a rollback, and a new chain
+    /// shows a restore that no position shows. The backups are sorted by name.
     pub(crate) fn number_histories(&self, backups: &mut [Backup]) {
         let chained = self.chained_snapshots();
         if !chained.is_empty() {

@@ -12,7 +12,7 @@ const KEY: &str = "the encryption key has changed";
 const USERS: &str = "users or roles have changed";
 /// In milliseconds.
 const HOUR: i64 = 3_600_000;
-/// Extra time, in milliseconds, to keep a follower's last file, because the next file needs it as its parent.
+/// Extra time, in milliseconds, to keep a file that has no successor yet, such as a follower's last file.
 const GRACE: i64 = 600_000;
 /// The `--keep-changes` period is split into this many parts, each of which keeps a snapshot. Otherwise the kept changes would
 /// always start at the same snapshot, and none could be removed.
@@ -115,8 +115,8 @@ impl Changes {
         Vec::from_iter(old.map(|(_, it)| it.file))
     }
 
-    /// Decides whether to keep either of two consecutive snapshots that kept changes connect. `indexes` are the files that name
-    /// them.
+    /// Given two consecutive snapshots with kept change files between them, adds any reasons to keep them to `needed`. `indexes`
+    /// are the indexes of the change files that name the two snapshots.
     fn keep_further_start(
         &self,
         indexes: (usize, usize),

@@ -9,8 +9,8 @@ use super::{ChangeFile, ChangeFolder, Changes, Node, Period};
 use crate::catalog::{Backup, BackupName};
 
 const NEWER_USERS: &str = "the users and roles are those of that snapshot, and have changed since";
-/// A follower counts as stopped if a snapshot is this many seconds newer than its last file. A follower writes a file much
-/// sooner, even if it is killed right after its snapshot.
+/// A follower counts as stopped if the newest good snapshot is more than this many seconds newer than its last file. A follower
+/// writes a file much sooner, even if it is killed right after its snapshot.
 const ABANDONED_AFTER: i64 = 600;
 
 /// The state that is asked for; the latest one by default.
@@ -48,7 +48,7 @@ pub struct Route {
 /// The target's time is in an outage of the follower, whose revisions have no exact times.
 pub(super) struct Outage {
     pub(super) warning: String,
-    /// A snapshot from the outage, which is nearer to the target than the changes.
+    /// A route to a snapshot taken during the outage, if there is one. It gets closer to the target time than the change files.
     pub(super) nearer: Option<Route>,
 }
 
@@ -195,8 +195,8 @@ impl Changes {
         files.max_by_key(|(_, node, _)| node.file.last)
     }
 
-    /// The file with the latest state; `None` if a snapshot is newer. A snapshot with the same revision counts as newer, because
-    /// it can have newer users.
+    /// The file with the latest state; `None` if a snapshot other than the file's own base is newer. A snapshot with the same
+    /// revision counts as newer, because it can have newer users.
     fn newest_file(&self) -> Option<usize> {
         let (second, snapshot) = self.snapshots().next_back()?;
         let (index, node, base) = self.furthest(snapshot.history)?;
@@ -204,7 +204,7 @@ impl Changes {
         (!is_newer || snapshot.name == base.name).then_some(index)
     }
 
-    /// The last file of a snapshot's history, unless the snapshot has further revisions.
+    /// The last file of a snapshot's history; `None` if the snapshot has a higher revision than that file.
     pub fn last_file_after(&self, snapshot: BackupName) -> Option<ChangeFile> {
         let snapshot = self.backups.iter().find(|it| it.name == snapshot)?;
         let (_, node, base) = self.furthest(snapshot.history)?;

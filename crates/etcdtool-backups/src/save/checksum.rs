@@ -50,7 +50,7 @@ impl Checksum {
         self.sha256.finish().as_ref().to_vec()
     }
 
-    /// Returns the checksum if it is that of the bytes before it.
+    /// Returns the checksum if it matches the preceding bytes.
     pub(super) fn verify(self) -> Result<[u8; LENGTH], Damage> {
         let is_complete = self.size > SECTOR && self.size % SECTOR == LENGTH as u64;
         let checksum = <[u8; LENGTH]>::try_from(self.tail.as_slice()).ok();

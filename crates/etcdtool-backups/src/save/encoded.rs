@@ -1,4 +1,4 @@
-//! Streams a snapshot to a file or an object, compressed and encrypted if that is wanted.
+//! Streams a snapshot to a file or an object, with optional compression and encryption.
 
 use std::io;
 

@@ -84,7 +84,7 @@ pub fn can_be_database(start: &[u8]) -> bool {
     container_of(start).is_some() || kind_of(start).is_none()
 }
 
-/// Names a file that another program has to unpack or decrypt, with its remedy.
+/// Detects a file that another program must unpack or decrypt. Returns a description and the remedy.
 pub(super) fn container_of(start: &[u8]) -> Option<(String, Remedy)> {
     if is_database(start) {
         return None;
@@ -112,7 +112,7 @@ pub(super) fn container_of(start: &[u8]) -> Option<(String, Remedy)> {
     Some(((*kind).to_owned(), *remedy))
 }
 
-/// Names a file that contains no snapshot, with its remedy.
+/// Detects a file that contains no snapshot. Returns a description and the remedy.
 pub(super) fn kind_of(start: &[u8]) -> Option<(String, Remedy)> {
     if is_database(start) {
         return None;

@@ -44,7 +44,7 @@ pub enum Verify {
     PagesRead,
 }
 
-/// Takes what a caller needs from a database. It is called again if the database has changed meanwhile.
+/// A callback that reads from a database. It is called again if the database has changed meanwhile.
 pub trait ReadBackend<T>: Fn(&Backend<'_>) -> std::result::Result<T, etcd_files::Error> {}
 
 impl<T, F: Fn(&Backend<'_>) -> std::result::Result<T, etcd_files::Error>> ReadBackend<T> for F {}

@@ -292,7 +292,7 @@ fn undecompressed(error: &io::Error) -> String {
     }
 }
 
-/// Fails if the first bytes show that the content is something else than a database.
+/// Fails if the first bytes show that the content is not a database.
 fn check_kind(path: &Path, start: &[u8]) -> Result<()> {
     let (error, (kind, remedy)) = match (container_of(start), kind_of(start)) {
         (Some(container), _) if is_encrypted(start) => (cannot_decrypt(path), container),

@@ -37,7 +37,7 @@ pub(super) struct Completion {
     pub(super) may_replace: bool,
 }
 
-/// The client for a bucket, with the calls for which `object_store` has no common form.
+/// The client for a bucket, with the calls for which `object_store` has no provider-independent API.
 #[async_trait]
 pub(super) trait Client: Send + Sync {
     fn store(&self) -> &dyn Store;

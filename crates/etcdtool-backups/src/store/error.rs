@@ -50,7 +50,7 @@ pub(super) fn wrap(error: impl StdError + Send + Sync + 'static) -> object_store
     }
 }
 
-/// The first line, up to any markup or query of a URL.
+/// The first line of `text`, cut off at any markup or URL query.
 fn first_words(text: &str) -> String {
     let words: String = text.split(['<', '{', '?', '\r', '\n']).take(1).collect();
     without_controls(words.trim_end_matches([':', ' ', '.']).as_bytes()).to_string()

@@ -23,7 +23,7 @@ use super::xml;
 /// The limit for responses other than objects.
 const MAX_RESPONSE: usize = 64 << 20;
 
-/// What a request is for. The caller passes the first three as an extension of the request.
+/// What a request is for. The caller passes the first three variants as a request extension.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
     Listing,
@@ -35,7 +35,7 @@ pub(super) enum Purpose {
     Completion,
     /// Any other request for an object.
     Object,
-    /// A request to another service than the store.
+    /// A request to a service other than the store.
     Credentials,
 }
 

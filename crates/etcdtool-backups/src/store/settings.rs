@@ -92,7 +92,7 @@ impl StoreSettings {
         self.parsed(&[name], "true or false", boolean::parse)
     }
 
-    /// A value that becomes part of an address.
+    /// Reads a name, such as a region or an account. Only a few characters are allowed, because the name becomes part of a URL.
     pub(super) fn name(&self, names: &[&str]) -> Result<Option<String>> {
         let name = |text: &str| is_name(text).then(|| text.to_owned());
         self.parsed(names, "letters, digits, '.', '-' and '_'", name)

@@ -12,7 +12,7 @@ const DERIVED: &[(&str, &str)] = &[
     ("controllerrevision.apps", "daemonset.apps"),
     ("controllerrevision.apps", "statefulset.apps"),
     ("job.batch", "cronjob.batch"),
-    // An ephemeral volume. Its pod does not start with a claim that it does not own.
+    // Leave an ephemeral volume's claim to be recreated, because its pod does not start with a claim that it does not own.
     ("persistentvolumeclaim", "pod"),
     ("pod", "daemonset.apps"),
     ("pod", "job.batch"),
@@ -36,7 +36,8 @@ pub enum LeftOut {
         /// The name of the controller.
         name: String,
     },
-    /// This controller would make it, but is missing. [`LeftOut::of`] cannot detect that.
+    /// The named controller would recreate the object, but is neither in the cluster nor being restored. [`LeftOut::of`] never
+    /// returns this variant, because it sees only one object.
     NeedsController(String),
     /// The job or pod has ended, and would run again.
     Finished,

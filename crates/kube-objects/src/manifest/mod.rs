@@ -14,7 +14,8 @@ pub use self::version::VersionProblem;
 use crate::changes::field;
 use crate::{ObjectName, Resource, managers};
 
-/// Fields of `metadata` that the API server sets. An object that kept the old values would be rejected or deleted again.
+/// Fields of `metadata` that the API server sets, so a manifest omits them. For example, a create request that contains
+/// `resourceVersion` is rejected.
 const SET_BY_SERVER: &[&str] = &[
     "uid",
     "resourceVersion",
@@ -55,7 +56,7 @@ const ORDER: &[&str] = &[
     "resourcequota",
 ];
 
-/// Fields that differ if an object was created again, and that an update cannot change, or only with a loss of data.
+/// Fields that differ in a recreated object, and that an update cannot change at all or not without losing data.
 const IMMUTABLE: &[(&str, &str)] = &[
     ("job.batch", "spec.template"),
     ("persistentvolume", "spec.claimRef"),
@@ -184,8 +185,8 @@ impl Manifest {
         &self.json
     }
 
-    /// The sort key for creation order. An object follows the objects that it needs or that its controller would otherwise
-    /// recreate; for example, an operator must find its password.
+    /// The sort key for creation order. An object comes after the objects that it needs, and after the objects that its
+    /// controller would otherwise recreate. For example, an operator must find its existing password.
     #[must_use]
     pub fn rank(&self) -> usize {
         let kind = self.name().kind;
@@ -200,7 +201,7 @@ impl Manifest {
         index(&kind).or_else(other).unwrap_or_default()
     }
 
-    /// The finalizers of other programs than Kubernetes. A deletion waits for them.
+    /// The finalizers of programs other than Kubernetes. A deletion waits for them.
     #[must_use]
     pub fn finalizers(&self) -> Vec<&str> {
         let finalizers = self

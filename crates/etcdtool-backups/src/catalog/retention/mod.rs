@@ -113,7 +113,7 @@ impl RetentionPolicy {
         }
     }
 
-    /// Adds the reasons to the backups of a series, which begins with the newest.
+    /// Records the policy's reasons for keeping each backup. `series` is sorted newest first.
     fn explain(&self, series: &mut [&mut Kept]) {
         let newest = series.first().map(|it| it.backup.name.time);
         let oldest = series.last().map(|it| it.backup.name.time);
@@ -122,7 +122,7 @@ impl RetentionPolicy {
             let mut left = count;
             for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
                 let period = Some(backup.name.time.strftime(format).to_string());
-                // Until all periods are filled, the oldest backup is kept as well.
+                // While a rule has kept fewer backups than it allows, it also keeps the oldest backup.
                 let is_needed = period != previous || Some(backup.name.time) == oldest;
                 if left == 0 || !is_needed {
                     continue;
@@ -183,8 +183,8 @@ fn keep_before_unchecked(series: Vec<&mut Kept>) {
     }
 }
 
-/// Keeps all backups that are older than a JSON file that the store failed to return, because that file may be the only evidence
-/// of a restore. `backups` is sorted by time.
+/// If the store failed to return a backup's JSON file, keeps all older backups of that cluster, because the file may be the only
+/// evidence of a restore. `backups` is sorted by time.
 fn keep_before_unread(backups: &mut [Kept]) {
     let mut clusters = Vec::new();
     for Kept { backup, reasons } in backups.iter_mut().rev() {

@@ -60,7 +60,7 @@ pub enum Event {
     /// A watch was started after this position.
     Started(TimedPosition, Start),
     Received(WatchedRevision),
-    /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::auth_marker`] marker
+    /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::auth_marker`]
     /// if it is known.
     Asked(TimedPosition, Option<u64>),
     /// The revision of a linearizable read, and the uptime before that. One is due in each [`PROBE_INTERVAL`].
@@ -102,7 +102,7 @@ struct Awaited {
     asked: TimedPosition,
     /// The time of the answer. All revisions up to the position were made before then.
     answered: i64,
-    /// A snapshot that was complete before the position was asked for.
+    /// A snapshot that was complete before the position was requested.
     snapshot: Option<SavedSnapshot>,
 }
 

@@ -53,7 +53,7 @@ impl Snapshots {
         self.is_named.then_some(self.period)
     }
 
-    /// Returns the current period if it is time to check that the store still has the period's files.
+    /// If it is time to check that the store still has the change files written since the last gap, returns their period number.
     pub(super) fn check_if_due(&mut self, uptime: Duration, interval: Duration) -> Option<u64> {
         let is_idle = self.is_named && !self.is_running && self.complete.is_none();
         (is_idle && uptime.saturating_sub(self.checked) >= interval).then(|| {

@@ -34,8 +34,8 @@ impl FollowState {
         self.tip.is_none_or(|tip| tip.cluster != cluster)
     }
 
-    /// The revision at which to restart the watch in order to verify the last file's history. If it cannot be verified, the error
-    /// says how the watch starts instead.
+    /// Returns the last change file's last revision, so that a watch can restart there and compare its events with the file's.
+    /// If no comparison is possible, returns the reason as the error.
     pub fn resume_revision(&self, position: &Position) -> Result<i64, Start> {
         match self.tip.filter(|tip| !position.has_left(&tip.position())) {
             Some(tip) if tip.fingerprint != 0 || tip.last == 1 => Ok(tip.last),

@@ -26,7 +26,7 @@ const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 #[derive(Clone, Debug, Default)]
 pub(super) struct Content {
     pub summary: String,
-    /// The lines to display, with control characters removed.
+    /// The lines to display, with control characters escaped.
     pub lines: Vec<Line<'static>>,
     /// Whether `lines` show the whole stored value, unchanged.
     pub is_whole: bool,

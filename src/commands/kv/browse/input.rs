@@ -175,7 +175,7 @@ impl State {
         Action::Draw
     }
 
-    /// The wheel moves the part under the pointer. A click selects a row, and opens or closes a directory.
+    /// Handles the mouse. The wheel scrolls the area under the pointer. A click selects a row, and opens or closes a directory.
     pub(super) fn point(&mut self, mouse: MouseEvent) {
         let position = Position::new(mouse.column, mouse.row);
         let is_on_pane = self.areas.pane.contains(position);

@@ -2,7 +2,7 @@
 
 use etcdtool_client::kv::KeyRange;
 
-/// How often the parts of a range are halved in one step.
+/// How many times `split` halves each part of a range.
 const HALVINGS: usize = 4;
 
 /// Splits a range where each prefix of `key` ends, from the longest prefix to the shortest.

@@ -72,7 +72,7 @@ async fn delete(
     };
     let mut writer = BulkWriter::new(connection, options);
     let mut written = Ok(());
-    // Queue one conditional delete per key. The writer sends its first transaction on its own, before any other.
+    // `arrange_for_deletion` needs the first transaction to finish before the others are sent, which the writer ensures.
     for (index, unchanged) in selected.iter().enumerate() {
         let entry = Entry {
             conditions: std::slice::from_ref(unchanged),

@@ -107,7 +107,7 @@ impl DuArgs {
         Ok((state.keys, state.revision))
     }
 
-    /// Interprets the value of `--since`: as a file if that exists, and otherwise as a time.
+    /// Interprets the value of `--since`: as a time if it parses as one and no such file exists, and otherwise as a file.
     fn since(&self, since: &Address) -> Result<When> {
         let (text, file) = (since.to_string(), When::snapshot(since.clone()));
         if since.file().is_none_or(Path::exists) {

@@ -93,7 +93,7 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
         return Err(Error::usage("--default needs a filter after the key"));
     }
     let mut edit = Edit::open(&key, &cx.connection()).await?;
-    // Do not indent JSON in a script, because an editor such as sed expects the stored text.
+    // Do not indent JSON in a script or with --yes, because an editor such as sed expects the stored text.
     if !args.asks(cx) {
         edit.keep_layout();
     }

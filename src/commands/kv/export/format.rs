@@ -58,7 +58,8 @@ pub(super) fn choose(
     })
 }
 
-/// Notes on a terminal that a `.json` file gets JSON lines, because a person may expect a tree. Scripts rely on the lines.
+/// Notes on a terminal that a `.json` file gets JSON lines by default. A person may expect a tree, but scripts rely on this
+/// default.
 pub(super) fn mention_tree(flag: Option<ExportFormat>, file: &Path, cx: &Context) {
     let is_json = file.extension().is_some_and(|it| it == "json");
     if is_json && flag.is_none() && cx.reporter().is_terminal() {

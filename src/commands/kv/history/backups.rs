@@ -1,4 +1,4 @@
-//! `history --backups`: the changes that the backups and the cluster have together.
+//! `history --backups`: combines the changes in the backups with the cluster's history.
 
 use etcd_client::proto::PbResponseHeader;
 use etcdtool_backups::changes::SavedEvents;

@@ -110,7 +110,7 @@ impl HistoryOutput {
         !self.times.is_empty() || !self.receipts.is_empty()
     }
 
-    /// The known times between which this revision was made.
+    /// The last known time before this revision, and the first known time at or after it.
     fn times_around(&self, revision: i64) -> (Option<&str>, Option<&str>) {
         let next = self.times.partition_point(|(known, _)| *known < revision);
         let time = |index: usize| self.times.get(index).map(|(_, time)| time.as_str());

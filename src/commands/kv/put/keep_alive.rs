@@ -86,7 +86,7 @@ impl Registration<'_> {
         printer: &mut Printer,
     ) -> Result<Outcome> {
         let put = signals.until_signal(self.register(args)).await?;
-        // Print the result only if no command runs, because standard output belongs to the command.
+        // Standard output belongs to the command, so print the result only if there is no command or the write was refused.
         if args.command.is_empty() || !put.written {
             show(args, &put, printer)?;
         }

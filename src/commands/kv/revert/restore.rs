@@ -167,7 +167,8 @@ pub(crate) async fn restore(
         .at
         .as_ref()
         .filter(|at| at.warning.is_some());
-    // Also confirm a single key after a warning, which may be the only sign that the backups are of another cluster or history.
+    // With --backups, also confirm a single key after any warning, because only a warning shows that the backups come from
+    // another cluster or history.
     let is_plain = doubtful.is_none()
         && (options.when.time.backups().is_none() || cx.reporter().warnings().is_empty());
     if cx.must_ask(options.guard) && differences.len() > usize::from(is_plain) {

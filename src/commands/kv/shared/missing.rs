@@ -1,4 +1,4 @@
-//! Remarks on stderr if no key was found.
+//! Notes that are printed on stderr if no key was found.
 
 use etcdtool_client::base::{counted, printable};
 use etcdtool_client::kv::{GetRequest, KeyRange};

@@ -78,7 +78,8 @@ async fn find_deletion(
     Ok((deletion, last_incomplete))
 }
 
-/// Whether the log belongs to the current cluster, and that cluster has entries beyond the end of the log.
+/// Whether the log belongs to the current cluster, and that cluster has entries beyond the end of the log. If the cluster
+/// refuses a check, that part is assumed to be true.
 async fn has_later_entries(log: &WriteAheadLog, cx: &Context) -> Result<bool> {
     let connection = cx.endless_connection().with_command_timeout();
     // Ignore a failure, because some etcd versions allow the status call only for root.

@@ -44,8 +44,8 @@ pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> 
     outcome
 }
 
-/// Shows each new leader, failing over to another member if necessary. Returns an error if no member responds within the command
-/// timeout.
+/// Shows each new leader, failing over to another member if necessary. Returns the error if the first connection fails,
+/// if no member responds within the command timeout, or if the failure is not about reaching a member.
 pub(crate) async fn show_leaders(
     name: &[u8],
     cx: &Context,

@@ -176,8 +176,8 @@ fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static str, &Path)>
         .filter_map(|(name, path)| Some((name, path.as_deref()?)))
 }
 
-/// Keeps the installations whose CA file is readable, or all if none is. Below a folder that only root can enter, every kind of
-/// installation appears to be present.
+/// Drops the installations whose CA file cannot be read, unless that would leave none. This is needed because below a folder
+/// that only root can enter, every kind of installation appears to be present.
 async fn with_readable_authority(found: Vec<EtcdAccess>, tunnel: &Tunnel) -> Vec<EtcdAccess> {
     let mut readable = Vec::new();
     for access in found.iter().filter(|_| found.len() > 1) {

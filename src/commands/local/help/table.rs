@@ -1,4 +1,4 @@
-//! Lays out the tables of the manual for a terminal. Their cells have whole sentences, which narrow columns would tear apart.
+//! Lays out the tables of the manual for a terminal. Cells hold whole sentences, which are hard to read in narrow columns.
 
 use clap::builder::styling::Style;
 

@@ -17,7 +17,7 @@ macro_rules! pages {
     };
 }
 
-/// In the order of reading.
+/// The manual's pages, in reading order.
 pub const PAGES: &[Page] = pages! {
     "install"         "Packages, completion, Windows"
     "tutorial"        "Ten minutes on a local cluster"
@@ -47,8 +47,8 @@ pub const PAGES: &[Page] = pages! {
     "measurements"    "Reference: speed, size and accuracy"
 };
 
-/// Further topics: the name, the page, and the headings of its sections, or none for the whole page. Hints and the
-/// scripts of users have these names, so none is removed.
+/// Further topics: the name, the page, and the headings of its sections, or none for the whole page. Hints and users'
+/// scripts refer to these names, so do not remove any.
 #[rustfmt::skip]
 const PARTS: &[(&str, &str, &[&str])] = &[
     ("auth",              "security",        &[]),

@@ -8,7 +8,7 @@ use etcdtool_client::base::error::Error;
 use super::etcdctl_errors::{self, command, text};
 use super::{etcdctl_code, lossy};
 
-/// Maximum length of an argument that errors repeat: longer ones are probably a key or a token.
+/// The longest argument that an error may quote. Longer ones are probably a key or a token.
 const MAX_LENGTH: usize = 40;
 /// Commands whose arguments include values or passwords, so an apparent unknown flag may be part of a secret.
 const WITH_SECRETS: &[&str] = &["put", "elect", "user add", "user passwd"];

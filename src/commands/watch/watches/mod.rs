@@ -198,7 +198,8 @@ impl<'a> Watches<'a> {
     async fn run_until(&mut self, mut deadline: Deadline) -> Result<Option<End>> {
         let mut extensions = 0..self.watches.len();
         loop {
-            // Ignore the deadline during a resync, because that would kill its command and the next run would start over.
+            // Ignore the deadline during a resync, because an interruption would kill its command and the next run would repeat
+            // the resync.
             let is_resync = self.commands.is_empty() && !self.missing.is_empty();
             let step = tokio::select! {
                 // Check the deadline first, because during a flood of events the next step is always ready.

@@ -49,13 +49,13 @@ pub(super) struct Browser<'c> {
     write: Option<Write<'c>>,
     /// The writes that can be undone, the newest one last.
     written: Vec<Written>,
-    /// The commands for the deletions that are too large for `u`.
+    /// The `undelete` commands for deletions that are too large to undo with `u`.
     pub(super) undo_commands: Vec<Suggestion>,
     /// An edit for which the event loop has to open the editor.
     opened: Option<Box<Edit>>,
     /// The last filter, whose matches `n` and `N` find.
     search: Option<Filter>,
-    /// The directory that the argument names. None after the first page.
+    /// The directory from the PREFIX argument, to open when the first page arrives; `None` after that.
     first_directory: Option<Vec<u8>>,
     /// The state of the watch; `None` until it has started.
     watch: Option<Status>,

@@ -11,7 +11,7 @@ use super::{Gap, Kind, Row, Tree, Wanted, gap};
 
 /// The maximum number of keys in a page.
 const MAX_PAGE: i64 = 5_000;
-/// The maximum number of rows in memory, apart from those of many small directories.
+/// The maximum number of rows in memory. Many small open directories can exceed it.
 const MAX_ROWS: usize = 20_000;
 /// How many rows on each side of the selection are never replaced by a gap.
 const KEPT: usize = 5_000;

@@ -76,7 +76,9 @@ impl Catalog {
             let last = format!("the newest backup of {cluster:x} is from {time}");
             error.cause(Stage::Settings, None, last)
         });
-        Err(error.hint("select one with --cluster-id; a cluster gets a new ID when it is restored"))
+        Err(error.hint(
+            "select a cluster with --cluster-id; a cluster gets a new ID when it is restored",
+        ))
     }
 
     /// Fails if the store failed to return a backup that is newer than `chosen` and not after `until`. That backup may be good,
@@ -90,7 +92,7 @@ impl Catalog {
             (Some(error), None) => Err(error),
             (Some(error), Some(chosen)) => {
                 let time = chosen.timestamp();
-                Err(error.hint(format!("try again; --at {time} selects an older backup")))
+                Err(error.hint(format!("try again, or use --at {time} for an older backup")))
             }
         }
     }

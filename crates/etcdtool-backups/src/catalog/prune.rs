@@ -76,7 +76,7 @@ impl RetentionPolicy {
         if catalog.newest().is_none_or(|newest| newest.name < new) {
             let message = "no old backup was removed, because the new one cannot be read back";
             let list = Suggestion::local("backup list").operand(catalog.location().to_string());
-            return Err(Error::failed(message).hint(message!("`{}` shows the problem", list)));
+            return Err(Error::failed(message).hint(message!("run `{}` to see the problem", list)));
         }
         let mut backups = catalog.backups().to_vec();
         listing.number_histories(&mut backups);

@@ -303,7 +303,7 @@ impl Changes {
         let choices = [other, &(index, last)].map(|(index, span)| {
             let id = self.node(*index).map_or(0, |it| it.file.id);
             format!(
-                "--last-file {id:016x} selects that of {}",
+                "use --last-file {id:016x} for the revision saved at {}",
                 date_and_time(span.to / 1000)
             )
         });
@@ -318,7 +318,7 @@ impl Changes {
         let status = Suggestion::local("backup status").operand(self.folder.backups().to_string());
         match Vec::from_iter(nearest).as_slice() {
             [] => error.hint(message!(
-                "`{}` shows the periods that can be restored",
+                "run `{}` to see the periods that can be restored",
                 status
             )),
             [flag] => error.hint(format!("the nearest state is {flag}")),
@@ -384,7 +384,7 @@ impl Route {
         let intact = self.files.iter().rfind(|it| it.last <= revision);
         let time = intact.map_or(self.base.name.time.as_second(), |it| it.until / 1000);
         error.hint(format!(
-            "--at {} selects a state before this file, and --rev {revision} the last one",
+            "use --at {} to select a state before this file, or --rev {revision} for the latest state before it",
             date_and_time(time)
         ))
     }

@@ -95,7 +95,7 @@ impl Spool {
         // The file is freed as soon as its chunks have been taken.
         (self.has_room, self.file) = (false, None);
         self.reporter.warn(&format!(
-            "cannot buffer the snapshot in {}: {}; so the member sends at the speed of the receiver, and a defragmentation during the transfer would block the member; set TMPDIR to use another directory",
+            "cannot buffer the snapshot in {}: {}; the member can now send only as fast as the receiver reads, and defragmenting during the transfer would block the member; set TMPDIR to use another directory",
             std::env::temp_dir().display(),
             system_reason(error)
         ));

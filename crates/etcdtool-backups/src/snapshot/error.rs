@@ -13,7 +13,7 @@ pub fn cannot_read(path: &Path, error: &io::Error) -> Error {
         Some(file) => {
             let file = file.to_string_lossy();
             error.hint(format!(
-                "the newest snapshot there is {}",
+                "the newest snapshot in that directory is {}",
                 shell_word(&file)
             ))
         }

@@ -113,7 +113,7 @@ fn open_start(
         let stdin = io::stdin();
         if stdin.is_terminal() {
             return Err(Error::usage("a snapshot can't be read from a terminal")
-                .hint("name a file, or redirect standard input"));
+                .hint("specify a file, or redirect standard input"));
         }
         return unpack(path, stdin, None, storage);
     }

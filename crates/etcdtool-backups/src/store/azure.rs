@@ -25,7 +25,7 @@ use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
 use super::token_file::TokenFile;
 use super::xml;
 
-pub(super) const URL_HINT: &str = "write az://CONTAINER/PATH; set the account in AZURE_STORAGE_ACCOUNT, and a SAS in AZURE_STORAGE_SAS_TOKEN";
+pub(super) const URL_HINT: &str = "use az://CONTAINER/PATH; set the account in AZURE_STORAGE_ACCOUNT, and a SAS in AZURE_STORAGE_SAS_TOKEN";
 
 const DIALECT: Dialect = Dialect {
     prefix: "AZURE_",

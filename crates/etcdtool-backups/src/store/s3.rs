@@ -22,7 +22,7 @@ use super::http::{Http, no_retries};
 use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
 use super::{profile, xml};
 
-pub(super) const URL_HINT: &str = "write s3://BUCKET/PATH; set the server in AWS_ENDPOINT_URL";
+pub(super) const URL_HINT: &str = "use s3://BUCKET/PATH; set the server in AWS_ENDPOINT_URL";
 
 const DIALECT: Dialect = Dialect {
     prefix: "AWS_",

@@ -73,7 +73,7 @@ pub fn run(process: Process) -> u8 {
 fn warn_of_name(resembled: Option<Mode>, style: Style, reporter: &Reporter) {
     if let Some(name) = resembled.map(Mode::program) {
         reporter.clone().structured(style.structured).warn(&format!(
-            "under this name, the program uses etcdtool's output and exit codes: only the name {name} makes it behave like {name}"
+            "using etcdtool's output and exit codes: to behave like {name}, the program must be named exactly {name}"
         ));
     }
 }

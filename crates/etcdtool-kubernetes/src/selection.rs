@@ -53,7 +53,7 @@ impl Selection {
         } else {
             let message = "KIND/NAME cannot be mixed with other arguments";
             return Err(Error::usage(message)
-                .hint("write KIND/NAME for each object, or one KIND and its names"));
+                .hint("use KIND/NAME for each object, or one KIND followed by names"));
         };
         let selection = Self {
             words,
@@ -122,10 +122,10 @@ impl Selection {
             let Some(resource) = resources.iter().find(|it| it.is_named(kind)) else {
                 let message = format!("there is no kind '{kind}' below {}", reader.prefix());
                 return Err(Error::new(Kind::NotFound, message).hint(if kind == "all" {
-                    "without a kind, every kind is selected".into()
+                    "omit the kind to select every kind".into()
                 } else {
                     message!(
-                        "`{}` lists custom kinds; --etcd-prefix selects another prefix",
+                        "run `{}` to list custom kinds, or use --etcd-prefix to select another prefix",
                         Suggestion::on_cluster("kube get crd")
                     )
                 }));

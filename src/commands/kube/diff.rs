@@ -193,7 +193,7 @@ pub(super) async fn run(
     if stats.equal + stats.different() == 0 {
         let message = format!("neither source has objects below {}", new_reader.prefix());
         return Err(
-            Error::new(Kind::NotFound, message).hint("--etcd-prefix selects another prefix")
+            Error::new(Kind::NotFound, message).hint("use --etcd-prefix to select another prefix")
         );
     }
     let failure = (differ > 0).then_some(Kind::ConditionNotMet);

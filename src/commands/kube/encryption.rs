@@ -164,7 +164,8 @@ fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
         return Err(Error::new(Kind::Unhealthy, "no object is encrypted"));
     }
     if groups.values().any(|it| it.is_undecided) {
-        let hint = "name it with --current-key, for KMS v2 by its ID, or use --encryption-config";
+        let hint =
+            "specify the key with --current-key (its ID for KMS v2), or use --encryption-config";
         return Err(Error::failed("the current key is unknown").hint(hint));
     }
     Ok(())
@@ -195,7 +196,7 @@ fn report(groups: &BTreeMap<GroupName, Group>, rewrite: Option<&str>, cx: &Conte
     if groups.keys().any(|(_, key, _)| key.is_some()) {
         reporter.status(HISTORY);
         reporter.status(&message!(
-            "`{}` and `{}` remove earlier values only from the database",
+            "`{}` and `{}` remove earlier values from the database, but not from backups or write-ahead logs",
             Suggestion::on_cluster("compaction --latest"),
             Suggestion::on_cluster("defrag --cluster")
         ));

@@ -22,7 +22,7 @@ pub(super) fn configuration(reader: &ObjectReader, cx: &Context) -> Result<Optio
 pub(super) fn no_objects(reader: &ObjectReader) -> Error {
     let message = format!("there are no Kubernetes objects below {}", reader.prefix());
     Error::new(Kind::NotFound, message).hint(message!(
-        "`{}` lists the prefixes, and --etcd-prefix selects one",
+        "run `{}` to list the prefixes, then pass the right one to --etcd-prefix",
         Suggestion::on_cluster("ls /")
     ))
 }

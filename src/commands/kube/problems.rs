@@ -73,7 +73,7 @@ impl<'a> Problems<'a> {
         let reasons = self.reasons.into_iter();
         let error = reasons.fold(error, |error, reason| error.local_cause(reason));
         Err(if self.encrypted > 0 {
-            error.hint("--encryption-config names the file with the API server's keys")
+            error.hint("use --encryption-config to specify the file with the API server's keys")
         } else {
             error
         })

@@ -83,7 +83,7 @@ pub(super) async fn wait(
     if holders.is_empty() {
         let message = format!("there is no control plane lease below {}", reader.prefix());
         return Err(
-            Error::new(Kind::NotFound, message).hint("--etcd-prefix selects another prefix")
+            Error::new(Kind::NotFound, message).hint("use --etcd-prefix to select another prefix")
         );
     }
     let mut waiting = Waiting {

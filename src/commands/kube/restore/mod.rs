@@ -73,7 +73,9 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     if args.when.given().is_none() {
         let error = Error::usage("no source for the earlier objects was given");
-        return Err(error.hint("--from FILE names a snapshot, --rev REVISION an earlier revision"));
+        return Err(
+            error.hint("use --from FILE for a snapshot, or --rev REVISION for an earlier revision")
+        );
     }
     let mut show = ShowObjects::documents(printer)?;
     let selection = args.filter.selection(&args.objects)?;

@@ -148,7 +148,7 @@ async fn write(
     });
     Writer::save(before, &plan.steps, &file).map_err(|error| {
         let error = error.about("nothing was changed");
-        error.hint("--save-to names another file for the old values")
+        error.hint("use --save-to to save the old values to another file")
     })?;
     cx.reporter().status(&format!(
         "the old values are in {}",

@@ -172,7 +172,7 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
     };
     let first = printable(first);
     let message = format!("{taken} of the new keys already exist; the first one is '{first}'");
-    Err(Error::new(Kind::ConditionNotMet, message).hint("--overwrite replaces them"))
+    Err(Error::new(Kind::ConditionNotMet, message).hint("use --overwrite to replace them"))
 }
 
 /// Whether the keys are too many or too large for one transaction. Other errors are left for the rename itself to report.

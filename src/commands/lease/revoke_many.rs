@@ -115,9 +115,8 @@ pub(super) async fn run(
             "not revoked: {} keys",
             counted(kept, "lease has", "leases have")
         );
-        return Err(
-            Error::new(Kind::ConditionNotMet, message).hint("--with-keys deletes the keys, too")
-        );
+        return Err(Error::new(Kind::ConditionNotMet, message)
+            .hint("use --with-keys to delete the keys too"));
     }
     shown.map(|()| Outcome::DONE)
 }

@@ -138,7 +138,7 @@ fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
             file.display()
         );
         return Err(Error::usage(message).hint(message!(
-            "name a file, and upload it; `{}` uploads snapshots",
+            "write to a local file and upload it, or use `{}` to upload snapshots",
             Suggestion::on_cluster("backup create")
         )));
     }
@@ -154,5 +154,5 @@ fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
         return Ok(());
     };
     let message = format!("{} cannot be replaced: {reason}", file.display());
-    Err(Error::usage(message).hint("name another file"))
+    Err(Error::usage(message).hint("specify another file"))
 }

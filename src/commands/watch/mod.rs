@@ -175,7 +175,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
     if watch.only == Some(EventKind::Delete) && args.filter.needs_values() {
         let error = Error::usage("--grep cannot select deletions, which have no value");
-        return Err(error.hint("--match selects keys by their name"));
+        return Err(error.hint("use --match to select keys by name"));
     }
     let mut requests = watch.requests(cx)?;
     let first = requests.first().map(|request| request.range.clone());

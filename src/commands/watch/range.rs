@@ -24,7 +24,7 @@ impl OneWatchArgs {
         }
         if words.len() > 2 {
             return Err(Error::usage("a range takes only a first key and an end")
-                .hint("--prefix watches several prefixes"));
+                .hint("use --prefix to watch several prefixes"));
         }
         Ok(vec![range_of(&words, false)?])
     }

@@ -97,7 +97,7 @@ impl CopyArgs {
             None => (source.clone(), true),
         };
         check_names(&rewrite, self.exact, is_one_cluster)
-            .map_err(|error| error.hint("--to names the source cluster"))?;
+            .map_err(|error| error.hint("--to points to the source cluster"))?;
         Ok(CopyRequest {
             source,
             destination,

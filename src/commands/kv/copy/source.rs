@@ -93,6 +93,6 @@ pub(super) fn is_folder(name: &[u8]) -> bool {
 /// The error for overlapping prefixes: copies would be copied again, or would overwrite keys that are not copied yet.
 fn overlapping_prefixes() -> Error {
     Error::usage("within one cluster, neither prefix may begin with the other").hint(
-        "--exact selects a single key; for all keys with the prefix, use a third prefix in between",
+        "use --exact to select a single key; for all keys with the prefix, use a third prefix in between",
     )
 }

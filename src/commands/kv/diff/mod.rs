@@ -276,7 +276,7 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
             // The user may mean a mirror's destination outside the tunnel, so refuse to compare the cluster with itself.
             if may_be_itself && !are_members && is_same_behind_tunnel(old, new, timeout).await? {
                 return Err(Error::usage("OLD and NEW are the same cluster: HOST:PORT is also reached through the tunnel")
-                    .hint("for a cluster outside the tunnel, create a context and write @NAME; to compare two members, name both"));
+                    .hint("for a cluster outside the tunnel, create a context and use @NAME; to compare two members, specify both endpoints"));
             }
             let ranges = [&*old, &*new].map(|source| (&source.keys, source.request(are_members)));
             reading::progress("comparing", ranges, cx).await?

@@ -121,7 +121,7 @@ impl Compared {
             }
             Self::File(Address::File(path)) if !path.exists() && !database_path(path).exists() => {
                 let message = format!("there is no file {}", path.display());
-                let hint = "a context is written @NAME, and an endpoint HOST:PORT";
+                let hint = "use @NAME for a context, or HOST:PORT for an endpoint";
                 return Err(Error::usage(message).hint(hint));
             }
             Self::File(address) => {

@@ -118,7 +118,7 @@ impl DuArgs {
             (Some(backups), Ok(at)) => Ok(When::Time { at, backups }),
             (Some(_), Err(expected)) => Err(no_file().hint(expected)),
             (None, Ok(_)) => Err(no_file().hint(
-                "a time needs --backups DIR, because etcd has no times; --since-rev takes a revision",
+                "a time needs --backups DIR, because etcd stores no timestamps; for a revision, use --since-rev",
             )),
             (None, Err(_)) => Ok(file),
         }

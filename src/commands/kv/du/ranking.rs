@@ -123,7 +123,7 @@ impl<R: Ranked> Ranking<R> {
     pub(super) fn report_omitted(&self, reporter: &Reporter) {
         if self.omitted > 0 {
             let more = counted(self.omitted, "more prefix", "more prefixes");
-            reporter.status(&format!("… and {more}: -o plain lists all"));
+            reporter.status(&format!("… and {more}; use -o plain to list them all"));
         }
     }
 }

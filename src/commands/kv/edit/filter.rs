@@ -43,7 +43,7 @@ pub(super) async fn run(
         let start = Instant::now();
         let (current, header) = read(key, &connection.with_command_timeout()).await?;
         let current = current.or_else(|| default(args, key)).ok_or_else(|| {
-            missing(key).hint("--default VALUE passes VALUE to the filter, and creates the key")
+            missing(key).hint("use --default VALUE to pass VALUE to the filter and create the key")
         })?;
         refuse_object(&current)?;
         let value = in_form_of(&current.value, apply(filter, &current.value).await?);

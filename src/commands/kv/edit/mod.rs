@@ -74,7 +74,7 @@ impl EditArgs {
             (None, [key, separator, filter @ ..]) if separator == "--" => {
                 Ok((bytes_of(key), filter))
             }
-            (None, _) => Err(Error::usage("the key is missing").hint("write the key before --")),
+            (None, _) => Err(Error::usage("the key is missing").hint("specify the key before --")),
         }
     }
 }

@@ -46,7 +46,7 @@ pub(super) async fn check(
     let export = Suggestion::on_cluster("export --prefix")
         .arg(&file)
         .arg(&prefix);
-    let hint = message!("the prefix follows --prefix: `{}`", export);
+    let hint = message!("put the prefix after --prefix: `{}`", export);
     if is_certain {
         return Err(Error::usage(message).hint(hint));
     }

@@ -176,7 +176,7 @@ impl ImportSource {
         {
             let error = broken.explained(&name);
             return Err(if inspected.is_truncated() && !args.prune {
-                error.hint("nothing was sent; --partial imports the complete lines")
+                error.hint("nothing was sent; use --partial to import the complete lines")
             } else {
                 error
             });
@@ -190,7 +190,7 @@ impl ImportSource {
             return Err(if args.prune {
                 error
             } else {
-                error.hint("--keep-going imports the others")
+                error.hint("use --keep-going to import the remaining lines")
             });
         }
         Ok(())

@@ -150,7 +150,7 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
     let request = args.request(cx.request_limit(), || {
         if cx.is_interactive() && bytes_of(&args.key).contains(&b'=') {
             cx.reporter()
-                .status("note: '=' is part of this key; write KEY VALUE with a space between them");
+                .status("note: '=' is part of this key; separate KEY and VALUE with a space");
         }
         cx.announce_stdin("the value");
         cx.read_stdin(cx.request_limit())

@@ -49,5 +49,5 @@ async fn find_deletion(key: &KeyRange, cx: &Context) -> Result<i64> {
     missing::mention_prefix(cx.endless_connection().into(), &now, cx).await;
     let message = format!("the history has no changes to '{}'", printable(key.key()));
     Err(Error::new(Kind::NotFound, message)
-        .hint("after a compaction, --from FILE takes the earlier state from a snapshot"))
+        .hint("after a compaction, use --from FILE to read the earlier state from a snapshot"))
 }

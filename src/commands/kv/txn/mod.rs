@@ -102,11 +102,11 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         return Err(Error::failed(format!(
             "the transaction writes the key '{key}' more than once"
         ))
-        .hint("each part may write a key once, either by a put or by a del"));
+        .hint("a branch cannot put the same key twice, or both put and delete it"));
     }
     if request.compares.is_empty() && !request.failure.is_empty() {
         let message = "the requests of the third part can never run: there is no condition";
-        return Err(Error::usage(message).hint("a blank line ends each part"));
+        return Err(Error::usage(message).hint("end each part with a blank line"));
     }
     if request.compares.is_empty() && request.success.is_empty() {
         cx.reporter().warn("the transaction is empty");
@@ -191,7 +191,8 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
         }
     }
     let script = reader.finish().map_err(|error| {
-        syntax_error(&error).hint("a blank line ends each of the three parts, also an empty one")
+        syntax_error(&error)
+            .hint("end each of the three parts with a blank line, even if the part is empty")
     })?;
     requests(&script, cx.request_limit())
 }

@@ -108,7 +108,7 @@ async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
     let is_directory = range.is_single() && range.key().ends_with(b"/");
     if matches!(found, LastDeletion::None) && is_directory {
         cx.reporter()
-            .status("note: this is one key; --prefix searches the keys below it");
+            .status("note: this is one key; use --prefix to search the keys below it");
     }
     let (deletion, notice) = undelete::accept(found, range, &HISTORY)?;
     report_notices([&notice], cx);

@@ -76,7 +76,7 @@ async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
     let Some(lease) = lease_of_key(token) else {
         let message = format!("'{}' is not a lock token", printable(token));
         return Err(Error::usage(message).hint(message!(
-            "`{}` prints one",
+            "use the token that `{}` prints",
             Suggestion::on_cluster("lock --detach")
         )));
     };

@@ -230,7 +230,7 @@ fn not_one(found: &[EtcdAccess], name: &str, tunnel: Option<&Tunnel>) -> Error {
             "{} has no API server, and no certificate for etcd",
             tunnel.via()
         );
-        return Error::new(Kind::NotFound, message).hint("name a control plane node");
+        return Error::new(Kind::NotFound, message).hint("specify a control plane node");
     }
     if found.is_empty() {
         let message =

@@ -68,7 +68,7 @@ impl ConfigCommand {
 fn file(cx: &Context) -> Result<PathBuf> {
     cx.settings().contexts.file.clone().ok_or_else(|| {
         Error::usage("the config file cannot be found: HOME is not set")
-            .hint("set HOME, or name the file with --config")
+            .hint("set HOME, or specify the file with --config")
     })
 }
 

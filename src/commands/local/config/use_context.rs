@@ -46,7 +46,7 @@ pub fn run(args: &UseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcom
     let environment = cx.environment();
     if let Some(variable) = variables.find_map(|it| environment.for_other_commands(it)) {
         cx.reporter().warn(&format!(
-            "{variable} has priority over the current context: unset it, or name the context with --context"
+            "{variable} has priority over the current context: unset it, or specify the context with --context"
         ));
     }
     printer.print(&ConfigChangeOutput {

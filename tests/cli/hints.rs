@@ -207,11 +207,14 @@ fn file_as_the_output_format_gets_a_hint() {
 #[test]
 fn first_guesses_get_a_note_on_a_terminal() {
     for (line, note) in [
-        ("put guess=1", "write KEY VALUE"),
+        ("put guess=1", "separate KEY and VALUE"),
         ("get guess/*", "leave it out, and use --prefix"),
         ("watch guess/*", "leave it out, and use --prefix"),
         ("ls guess/*", "leave it out"),
-        ("undelete guess/", "--prefix searches the keys below it"),
+        (
+            "undelete guess/",
+            "use --prefix to search the keys below it",
+        ),
         ("del guess/*/old", "--match takes a pattern"),
     ] {
         Terminal::start(tool(SERVERS.newest(), words(line))).wait_for(note);

@@ -14,7 +14,7 @@ fn similar_name_prints_a_warning() {
                 .env("ETCDTOOL_ENDPOINTS", &endpoint)
                 .run()
         };
-        let warning = format!("only the name {meant} makes it behave like");
+        let warning = format!("the program must be named exactly {meant}");
         for line in ["options", "--version", "nope", "get k --retries x"] {
             let done = run(line);
             assert_eq!(done.stderr_text().matches(&warning).count(), 1, "{done}");

@@ -79,7 +79,7 @@ fn watch_prints_ranges_history_and_previous_values() {
     });
     run(SERVERS.newest(), "watch").expect(2);
     for (line, hint) in [
-        ("watch a b c", "--prefix watches several prefixes"),
+        ("watch a b c", "use --prefix to watch several prefixes"),
         (
             "get a/ b/ --prefix",
             "for two prefixes, run the command for each",

@@ -250,7 +250,7 @@ fn recovery_keeps_the_writes_that_only_the_log_has() {
     site.members.kill(0);
     let parent = site.sh("etcdtool member recover .").expect(2);
     assert!(
-        parent.stderr_text().contains("/m1: name the directory"),
+        parent.stderr_text().contains("/m1: specify the directory"),
         "{parent}"
     );
     let without_etcd = site

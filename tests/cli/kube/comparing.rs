@@ -190,7 +190,7 @@ fn encrypted_objects_are_counted_by_key() {
     widgets.demo.example.com: 1 object with the aesgcm key key2
     to encrypt all of them with the current key: kubectl get secret,widgets.demo.example.com -A -o json | kubectl patch --type merge -p '{}' -f -
     earlier values, unencrypted or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored unencrypted or with a leaked key
-    `etcdtool compaction --latest` and `etcdtool defrag --cluster` remove earlier values only from the database
+    `etcdtool compaction --latest` and `etcdtool defrag --cluster` remove earlier values from the database, but not from backups or write-ahead logs
     ");
     let file = offline(
         [line, "--from", &kubernetes.backup()]

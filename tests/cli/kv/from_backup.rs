@@ -150,7 +150,7 @@ fn directory_of_backups_is_no_data_directory() {
     let file = save(SERVERS.newest(), folder.path());
     let line = ["get", "a", "--from", folder.path().to_str().unwrap()];
     let refused = offline(line).run().expect(2);
-    let hint = format!("hint: the newest snapshot there is {file}\n");
+    let hint = format!("hint: the newest snapshot in that directory is {file}\n");
     assert!(refused.stderr_text().ends_with(&hint), "{refused}");
 }
 

@@ -100,14 +100,14 @@ fn txn_mistakes_have_line_and_column() {
         --- stdout
         --- stderr
         error: line 3, column 1: the input ends before the blank line that ends the success requests
-          hint: a blank line ends each of the three parts, also an empty one
+          hint: end each of the three parts with a blank line, even if the part is empty
 
         $ etcdtool txn <<< ""
         code: 2
         --- stdout
         --- stderr
         error: line 1, column 1: the input ends before the blank line that ends the compares
-          hint: a blank line ends each of the three parts, also an empty one
+          hint: end each of the three parts with a blank line, even if the part is empty
 
         $ etcdtool txn --file <<< "{\"compare\": [{\"key\": \"a\", \"target\": \"value\", \"operator\": \"=\"}]}"
         code: 2

@@ -31,7 +31,7 @@ fn playground_reports_a_port_in_use() {
 
 #[test]
 fn playground_reports_a_missing_etcd() {
-    let hint = "  hint: install etcd (https://etcd.io/docs/latest/install/), or name the program with --etcd PATH\n";
+    let hint = "  hint: install etcd (https://etcd.io/docs/latest/install/), or specify the binary with --etcd PATH\n";
     let missing = offline(["playground", "--etcd", "/nowhere/etcd"])
         .run()
         .expect(1);

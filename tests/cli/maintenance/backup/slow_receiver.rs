@@ -46,6 +46,6 @@ fn snapshot_waits_in_an_encrypted_file_or_else_in_the_member() {
     finish(running);
 
     let mut running = start("missing");
-    running.wait_for_stderr("the member sends at the speed of the receiver");
+    running.wait_for_stderr("the member can now send only as fast as the receiver reads");
     finish(running);
 }

@@ -121,7 +121,7 @@ fn wrong_directories_and_backups_change_nothing() {
             2,
             "typo does not exist",
         ),
-        ("backup.db --data-dir .", 2, "/m1: name the directory"),
+        ("backup.db --data-dir .", 2, "/m1: specify the directory"),
         ("backup.db --data-dir other", 2, "no data of etcd"),
         ("backup.db --data-dir m1/member", 2, "no data of etcd"),
         ("cut.db --data-dir m1 --wal-dir log", 6, "damaged"),

@@ -215,5 +215,5 @@ fn zone_without_rules_gives_a_warning_and_no_local_time() {
             .run()
     };
     assert_ends(run(""), 4, &["rules are missing"]);
-    assert_ends(run("local"), 2, &["write an offset"]);
+    assert_ends(run("local"), 2, &["specify an offset"]);
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::undeleting::{SET, assert_prints};
 use super::{Kubernetes, assert_says, held};
-use crate::support::run;
+use crate::support::{revision, run};
 
 const PVC: &str = "v1 PersistentVolumeClaim";
 
@@ -108,10 +108,11 @@ fn both_commands_name_the_old_volume_of_a_recreated_claim() {
     let claim = kubernetes.kube("restore pvc/data-db-0 -n shop --from monday.db");
     let steps = [
         "run `kubectl patch pv new --type json",
-        r#""whenScaled":"Retain""#,
         "&& kubectl patch pv old",
-        "&& kubectl delete persistentvolumeclaim/data-db-0 -n shop`",
-        r#""whenScaled":"Delete"},"replicas":1}"#,
+        r#"{"op":"test","path":"/spec/replicas","value":1},{"op":"replace","path":"/spec/replicas","value":0}"#,
+        r#"whenScaled","value":"Retain"}]' && kubectl delete persistentvolumeclaim/data-db-0 -n shop`"#,
+        r#"{"op":"test","path":"/spec/replicas","value":0},{"op":"replace","path":"/spec/replicas","value":1}"#,
+        r#"whenScaled","value":"Delete"}"#,
     ];
     assert_says(&claim, &steps);
     // After these steps, the released volume is the empty one.
@@ -123,6 +124,28 @@ fn both_commands_name_the_old_volume_of_a_recreated_claim() {
     let lost = kubernetes.undelete("pvc/data-db-0");
     assert_says(&lost, &["the old persistentvolume/old is gone"]);
     assert!(!lost.stderr_text().contains("prints the steps"), "{lost}");
+}
+
+#[test]
+fn interrupted_steps_to_the_old_disk_do_not_lead_to_the_empty_one() {
+    let kubernetes = Kubernetes::start();
+    kubernetes.store_set(1);
+    kubernetes.store_replica(0, "old");
+    kubernetes.save();
+    kubernetes.store_replica(0, "new");
+    let key = "persistentvolumes/old";
+    let mut freed = kubernetes.object(key);
+    freed["spec"]["claimRef"] = json!({"namespace": "shop", "name": "data-db-0"});
+    kubernetes.store(key, "v1 PersistentVolume", freed);
+    let restore = || kubernetes.kube("restore pvc/data-db-0 -n shop --from monday.db");
+    let again = restore();
+    assert_says(&again, &["To bring the old PVC back"]);
+    assert!(!again.stderr_text().contains("patch pv old"), "{again}");
+    let claim = "/registry/persistentvolumeclaims/shop/data-db-0";
+    let before = revision(&kubernetes.server, "/registry/persistentvolumes/new");
+    run(&kubernetes.server, &format!("del {claim}")).expect(0);
+    let empty = kubernetes.kube(&format!("restore pvc/data-db-0 -n shop --rev {before}"));
+    assert_says(&empty, &["the older persistentvolume/old has had this PVC"]);
 }
 
 #[test]

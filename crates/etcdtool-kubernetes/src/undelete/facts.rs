@@ -37,6 +37,8 @@ pub(super) struct Object {
     pub(super) partner: Option<Reference>,
     /// Whether Kubernetes has chosen the volume of this claim, as it does for a claim that a StatefulSet creates.
     pub(super) is_bound_by_controller: bool,
+    /// Whether a provisioner has created this volume for a claim.
+    pub(super) is_provisioned: bool,
     /// The revision at which the key was created.
     pub(super) created: i64,
     /// The reclaim policy of a volume, if it destroys the data.

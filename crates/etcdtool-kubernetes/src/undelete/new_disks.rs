@@ -21,13 +21,31 @@ impl Facts {
         released
     }
 
-    /// Whether the claim was manually bound to a volume older than `released`, as [`Facts::steps_to_old_disk`] advises. In that
-    /// case `released` is the empty replacement disk, so warnings must not say that it holds the old data.
+    /// Whether the claim is back on a volume that is older than the `released` one, as after [`Facts::steps_to_old_disk`]. The
+    /// released volume is then the empty one, so it must not be called the old data.
     pub(super) fn was_moved_back(&self, claim: &str, released: &str) -> bool {
-        let current = self.0.get(claim).filter(|it| !it.is_bound_by_controller);
-        let volume = current.and_then(|it| self.0.get(&it.partner.as_ref()?.key));
-        let both = volume.zip(self.0.get(released));
-        both.is_some_and(|(volume, released)| volume.created < released.created)
+        let is_back = || {
+            let claim = self.0.get(claim)?;
+            let volume = self.0.get(&claim.partner.as_ref()?.key)?;
+            // Kubernetes can also choose an old volume that was never used, if a person has created that volume in advance.
+            let was_used = !claim.is_bound_by_controller || volume.is_provisioned;
+            Some(was_used && volume.created < self.0.get(released)?.created)
+        };
+        is_back() == Some(true)
+    }
+
+    /// A warning if a claim is about to be created on `volume`, although an older volume still refers to its name.
+    pub(super) fn older_disk_warning(&self, claim: &str, volume: &str) -> Option<String> {
+        let created = self.0.get(volume)?.created;
+        let (older, _) = self.0.iter().find(|(key, other)| {
+            is_volume(key)
+                && other.created < created
+                && other.partner.as_ref().is_some_and(|it| it.key == claim)
+        })?;
+        let [claim, volume, older] = [claim, volume, older].map(|key| arguments(&self.name(key)));
+        Some(format!(
+            "{claim} comes back on {volume}, but the older {older} has had this PVC, too: check which disk has your data"
+        ))
     }
 
     /// A warning if a claim has, or is about to get, another volume than its `old` one. Both are given by their keys.
@@ -60,15 +78,22 @@ impl Facts {
         })
     }
 
-    /// The steps that replace the current claim with the manifest's claim. `None` unless its `old` volume is released.
+    /// The steps that replace the current claim with the manifest's claim. `None` unless the `old` volume still refers to the claim.
     pub(super) fn steps_to_old_disk(&self, claim: &str, old: &str) -> Option<String> {
-        let old_volume = self.0.get(old).filter(|it| self.is_released(it))?;
+        let old_volume = self.0.get(old)?;
         let reference = old_volume.partner.as_ref().filter(|it| it.key == claim)?;
+        let current = self.partner(claim).filter(|current| *current != old)?;
         // This fails once the current claim is gone, so that pasting the commands again cannot delete the restored one.
-        let retain = policy_command_if_bound(&self.name(self.partner(claim)?).name, "Retain");
-        let free = free_command(&self.name(old).name, &reference.uid);
+        let mut first = policy_command_if_bound(&self.name(current).name, "Retain");
+        // Freeing the old volume fails if that volume is gone, so it comes before any pod is stopped.
+        if self.is_released(old_volume) {
+            first = format!(
+                "{first} && {}",
+                free_command(&self.name(old).name, &reference.uid)
+            );
+        }
         // The deletion comes last: it waits for the pod, so it is the command that gets interrupted, and it finishes anyway.
-        let replace = format!("{free} && kubectl delete {}", arguments(&self.name(claim)));
+        let delete = format!("kubectl delete {}", arguments(&self.name(claim)));
         let create = "pass this manifest to `kubectl create -f`";
         let Some(SetPosition {
             set,
@@ -78,28 +103,30 @@ impl Facts {
         }) = self.set_that_needs(claim)
         else {
             return Some(format!(
-                "stop its pods, run `{retain} && {replace}`, and then {create}"
+                "stop its pods, run `{first} && {delete}`, and then {create}"
             ));
         };
-        // Scale the StatefulSet down first, because it would otherwise recreate the deleted claim at once. Set `whenScaled` to
-        // Retain meanwhile, so that the scale-down does not delete the other pods' claims.
+        // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down would delete further claims.
         let set = arguments(&self.name(set));
-        let scale_to = |end: i64, policy| {
-            let replicas = end.saturating_sub(scale.ordinals.start);
-            let spec = if scale.deletes_claims {
-                json!({"replicas": replicas, "persistentVolumeClaimRetentionPolicy": {"whenScaled": policy}})
-            } else {
-                json!({"replicas": replicas})
-            };
-            let patch = word(&json!({"spec": spec}).to_string());
-            format!("kubectl patch {set} --type merge -p {patch}")
+        let [few, all] =
+            [ordinal, scale.ordinals.end].map(|end| end.saturating_sub(scale.ordinals.start));
+        let command = |from: i64, to: i64, policy: &str| {
+            // Without the test, a late paste could scale down a StatefulSet that has grown, and delete its claims.
+            let mut patch = vec![
+                json!({"op": "test", "path": "/spec/replicas", "value": from}),
+                json!({"op": "replace", "path": "/spec/replicas", "value": to}),
+            ];
+            if scale.deletes_claims {
+                patch.push(json!({"op": "replace", "path": "/spec/persistentVolumeClaimRetentionPolicy/whenScaled", "value": policy}));
+            }
+            format!(
+                "kubectl patch {set} --type json -p {}",
+                word(&json!(patch).to_string())
+            )
         };
-        let (down, up) = (
-            scale_to(ordinal, "Retain"),
-            scale_to(scale.ordinals.end, "Delete"),
-        );
+        let (down, up) = (command(all, few, "Retain"), command(few, all, "Delete"));
         Some(format!(
-            "run `{retain} && {down} && {replace}`, which stops the pods from number {ordinal} upwards; then {create}; and then run `{up}`"
+            "run `{first} && {down} && {delete}`, which stops the pods from number {ordinal} upwards; then {create}; and then run `{up}`"
         ))
     }
 }

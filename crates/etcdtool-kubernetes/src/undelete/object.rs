@@ -60,6 +60,9 @@ impl Kinds {
             is_bound_by_controller: json
                 .pointer("/metadata/annotations/pv.kubernetes.io~1bound-by-controller")
                 .is_some(),
+            is_provisioned: json
+                .pointer("/metadata/annotations/pv.kubernetes.io~1provisioned-by")
+                .is_some(),
             created: 0,
             destructive_policy: destructive_policy(json)
                 .filter(|_| is_volume(key))

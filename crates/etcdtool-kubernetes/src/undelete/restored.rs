@@ -123,7 +123,12 @@ impl Facts {
                 None => warning,
             })
         });
-        warnings.collect()
+        let created = restored
+            .earlier_volumes
+            .iter()
+            .filter(|(claim, _)| restored.new_claims.contains(*claim));
+        let doubts = created.filter_map(|(claim, volume)| self.older_disk_warning(claim, volume));
+        warnings.chain(doubts).collect()
     }
 
     /// The claims that a restored StatefulSet needs, and that are about to be deleted.

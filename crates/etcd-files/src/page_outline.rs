@@ -58,7 +58,8 @@ impl Format {
 /// A callback that receives each record of a leaf.
 pub(crate) type Observer<'a> = &'a mut dyn FnMut(&Record<'_>);
 
-/// Limits CPU time and memory, because free pages and values can look like any number of overlapping pages.
+/// Limits the CPU time and memory spent on parsing pages. Bytes inside free pages and values can look like page headers, so
+/// without a limit the same bytes could be parsed many times.
 #[derive(Default)]
 pub(crate) struct Budget {
     /// Bytes of entries that may still be decoded.

@@ -110,7 +110,8 @@ impl Change {
         vec![request]
     }
 
-    /// The cleanup request for when another client has added the user meanwhile, so that the next run keeps that user's password.
+    /// The request to send if this change failed because another client added the user first. It deletes the temporary role that
+    /// marks the user's password as random, because the next run would otherwise overwrite that password.
     pub fn cleanup_if_user_exists(&self) -> Option<Request> {
         match self {
             Self::AddUser(user, Some(Password::Hash(_))) => {

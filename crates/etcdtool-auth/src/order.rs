@@ -42,7 +42,8 @@ impl Order<'_> {
             (Grant { role, .. } | DeleteRole(role), RevokeRole { role: same, .. })
             | (GrantRole { role, .. }, Revoke { role: same, .. }) => role == same,
             (Grant { role, .. }, DeleteUser(user)) => self.current.has_role(user, role),
-            // Grant first, because a revocation's result already includes the grant for the same keys.
+            // Grant before revoking. When the access to the same keys changes, as from read to write, the grant sets readwrite
+            // and the revocation sets the final access, so the opposite order would leave readwrite.
             (Revoke { role, .. }, Grant { role: same, .. }) if role == same => true,
             // Delete a leftover temporary role first, because the revocation may need its name.
             (Revoke { role, .. }, DeleteRole(left)) => *left == keeping_role(role),

@@ -35,7 +35,8 @@ impl Definitions {
 
     /// Drops what a file cannot express: temporary roles, and users' references to roles that were deleted meanwhile.
     pub fn for_file(mut self) -> Self {
-        // Merge each temporary role into its role, because after an interrupted run it may hold the only copy of a permission.
+        // After an interrupted run, a role's temporary `keeping_role` may hold the only copy of one of its permissions, so copy
+        // those permissions back before dropping the temporary roles.
         for name in Vec::from_iter(self.roles.keys().cloned()) {
             let kept = self.roles.get(&keeping_role(&name)).cloned();
             let permissions = self.roles.entry(name).or_default();

@@ -54,8 +54,8 @@ pub struct Conflicts {
     pub(super) definitions: BTreeMap<String, Value>,
     /// The keys of the left-out objects' controllers that exist in the cluster and are not being deleted.
     pub(super) controllers: BTreeSet<String>,
-    /// The workloads that were restarted after the state being restored. The flag is set if the manifest has the annotation of an
-    /// earlier restart.
+    /// The workloads that had a `kubectl rollout restart` since the state being restored. The bool is true if the manifest has
+    /// its own `restartedAt` annotation, from an earlier restart.
     pub(super) restarted: Vec<(ObjectName, bool)>,
     /// Whether any existing object holds data that the cluster could not recreate.
     has_current_data: bool,
@@ -88,8 +88,11 @@ pub(super) fn new_definitions(objects: &[Planned]) -> Vec<String> {
     new.map(|it| it.manifest.name().name).collect()
 }
 
-/// Compares the objects with the cluster, and removes requested addresses and volumes that it would refuse. With `frees_volumes`,
-/// reserved volumes are freed by manifests instead of commands where possible.
+/// Finds conflicts between the objects to restore and the cluster. Removes unavailable Service addresses and volume bindings from
+/// the manifests, so that the cluster assigns new ones.
+///
+/// A volume that is still reserved for a deleted claim must be freed first. With `frees_volumes`, an extra manifest does that
+/// where possible; otherwise the user gets a kubectl command.
 pub async fn resolve(
     cluster: &ObjectReader,
     objects: &mut [Planned],

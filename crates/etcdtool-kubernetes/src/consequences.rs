@@ -28,7 +28,7 @@ impl Conflicts {
         Ok(())
     }
 
-    /// Sets Retain, before any other command, for the volumes that the manifest would endanger.
+    /// Prepends commands that set the reclaim policy to Retain on each volume whose disk the restore could destroy.
     fn retain_volumes(&mut self, dangers: &BTreeMap<String, String>, objects: &mut [Planned]) {
         let mut commands = Vec::new();
         for (name, reason) in dangers {

@@ -11,7 +11,7 @@ pub(super) struct Installation {
     pub(super) cacerts: &'static [&'static str],
     pub(super) cert: &'static str,
     pub(super) key: &'static str,
-    /// The API server's `EncryptionConfiguration`, unless only the flags of the API server name it.
+    /// Path of the API server's `EncryptionConfiguration`; `None` if the distribution has no standard path for it.
     pub(super) encryption_config: Option<&'static str>,
     /// The file with the settings of the node's etcd, if that lists the members.
     pub(super) etcd_settings: Option<&'static str>,

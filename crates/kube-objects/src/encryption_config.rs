@@ -159,7 +159,8 @@ impl EncryptionKeys {
     }
 }
 
-/// Tries each provider that has the name in the value. Returns none if only a KMS plugin can decrypt it.
+/// Decrypts the value, trying each provider that matches the envelope's type and key name. Returns `Ok(None)` if the matching
+/// provider is a KMS plugin, because only the plugin can decrypt the value.
 fn decrypt<'a>(
     providers: impl IntoIterator<Item = &'a Provider>,
     etcd_key: &[u8],

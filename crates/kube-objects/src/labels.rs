@@ -11,7 +11,7 @@ pub struct LabelSelector(Vec<Condition>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Condition {
     label: String,
-    /// The allowed values; `None` if only the label's presence counts.
+    /// The values to match, or to exclude if `is_negated`; `None` if only the label's presence is tested.
     values: Option<Vec<String>>,
     is_negated: bool,
 }

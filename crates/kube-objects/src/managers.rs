@@ -118,8 +118,9 @@ fn add_owned(owned: &Map<String, Value>, path: &str, fields: &mut Vec<String>) {
 
 /// The fields that a server-side apply of `applied` would leave in `current`, although `applied` does not contain them.
 ///
-/// An apply merges some lists and maps and replaces others, and extra items survive only in the merged ones. `managed` (the
-/// object's `managedFields`) lists items only for those. If `managed` is empty, all extra fields are returned.
+/// An apply merges some lists and maps and replaces others, so extra items survive only in the merged ones. `managed` (the
+/// object's `managedFields`) identifies the merged ones, because it lists their items individually. If `managed` is empty, all
+/// extra fields are returned.
 #[must_use]
 pub fn kept_fields(applied: &Value, current: &Value, managed: &[Value]) -> Vec<String> {
     if managed.is_empty() {

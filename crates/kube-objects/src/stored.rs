@@ -17,7 +17,8 @@ pub struct Object {
     pub unknown_fields: usize,
 }
 
-/// Whether the value begins like a Kubernetes object in one of the encodings that no other program uses.
+/// Whether the value starts with the prefix of a protobuf, CBOR or encrypted Kubernetes object. JSON objects are not detected,
+/// because other programs store JSON too.
 #[must_use]
 pub fn is_stored(value: &[u8]) -> bool {
     has_magic(value) || Envelope::of(value).is_some()
@@ -60,7 +61,7 @@ pub fn decode_parts(value: &[u8], revision: i64, pointers: &[&str]) -> Result<Ob
     Ok(object)
 }
 
-/// The `apiVersion`, the kind and the name of the message of a `runtime.Unknown`.
+/// Reads the type of the object in a `runtime.Unknown`. Returns its `apiVersion`, its kind and its protobuf message name.
 pub(crate) fn type_of(message: &[u8]) -> Result<(String, String, &'static str), Error> {
     let type_meta = bytes_field(message, 1)?;
     let text = |number| {

@@ -58,7 +58,7 @@ pub fn validate(object: &Value) -> Result<(), Error> {
 /// Whether `[GROUP/]VERSION/KIND`, as in [`Error::UnknownKind`], is a built-in kind in a version that Kubernetes could have.
 #[must_use]
 pub fn is_built_in_kind(name: &str) -> bool {
-    /// The group with the kind, and the version.
+    /// Splits `[GROUP/]VERSION/KIND` into `((group, kind), version)`.
     fn split(name: &str) -> ((Option<&str>, Option<&str>), &str) {
         let mut parts = name.rsplitn(3, '/');
         let (kind, version) = (parts.next(), parts.next().unwrap_or_default());

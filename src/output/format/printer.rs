@@ -163,7 +163,7 @@ impl Printer {
         Ok(Outcome::of_verdict(self.print(&output), output.failure())?)
     }
 
-    /// Refuses a format that the output lacks, before the command changes anything.
+    /// Fails if `O` does not support the requested output format. Call it before the command changes anything.
     pub fn check<O: Output>(&mut self) -> Result<()> {
         if self.checks_late {
             return Ok(());

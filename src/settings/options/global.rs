@@ -105,7 +105,8 @@ impl fmt::Debug for GivenSettings {
 }
 
 impl Args for GivenSettings {
-    /// Adds nothing. The flags are added separately, limited to the ones that may occur in the command line being parsed.
+    /// Adds no flags, because `cli::grammar` adds them itself. That lets it skip the flags that a command line does not use,
+    /// which makes parsing faster.
     fn augment_args(command: Command) -> Command {
         command
     }

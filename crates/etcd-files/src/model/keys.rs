@@ -1,4 +1,4 @@
-//! The candidates of all keys.
+//! Tracks the possible states (candidates) of every key while the write-ahead log is replayed.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap};

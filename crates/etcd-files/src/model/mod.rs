@@ -104,7 +104,7 @@ pub enum Reason {
     Permission,
     /// The entry must be committed.
     Uncommitted,
-    /// No alarm may be active.
+    /// A CORRUPT or NOSPACE alarm that blocks the write is, or may be, active.
     Alarm,
 }
 

@@ -88,8 +88,8 @@ impl Backup {
             .raft
             .unwrap_or_default()
             .at(self.name.cluster, revision);
-        // Without a recorded raft index, assume the lowest one, 0, so that a raised revision is also detected after a backup from
-        // an earlier release.
+        // Backups from earlier releases do not record the surplus (raft index minus revision). Assume raft index 0 as a lower
+        // bound, so that a later restore that bumps the revision can still be detected.
         position.min_surplus = position
             .min_surplus
             .or(self.revision.map(i64::saturating_neg));

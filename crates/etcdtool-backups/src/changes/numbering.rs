@@ -153,7 +153,7 @@ impl ChangeListing {
         }
     }
 
-    /// For each snapshot that a file names, the previous snapshot in the same chain of files, if no revision is missing between them.
+    /// Maps each snapshot to the previous one, if a chain of change files connects the two with no missing revisions.
     fn chained_snapshots(&self) -> BTreeMap<BackupName, BackupName> {
         // The latest snapshot in each chain, keyed by a file's ID and last revision.
         let mut latest = HashMap::<(u64, i64), BackupName>::new();

@@ -19,8 +19,10 @@ const GRACE: i64 = 600_000;
 const PARTS: i64 = 7;
 
 impl Changes {
-    /// Adds the snapshots that kept changes need to the plan, and returns the files to remove. Changes are kept from the oldest
-    /// kept snapshot of their history on. With a `limit`, they are kept for that period instead, from the last snapshot before it.
+    /// Returns the change files to remove, and updates `plan` to keep the snapshots that the remaining files need.
+    ///
+    /// By default, each history keeps the changes since its oldest kept snapshot. With a `limit`, the changes in that time window
+    /// are kept instead, plus the earlier ones back to the last snapshot before the window.
     pub fn retain(
         listing: &ChangeListing,
         plan: &mut [Kept],

@@ -294,7 +294,8 @@ impl Changes {
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
             return Err(self.gap(message, flags));
         };
-        // Followers of one history share a file or receive the revision at the same time. Otherwise the revision is ambiguous.
+        // Several files can contain the revision. If two have no common ancestor file and their times do not overlap, the cluster
+        // may have been restored in between, so the user must choose one.
         let root = |index| std::iter::successors(Some(index), |it| self.node(*it)?.parent).last();
         let is_other = |(at, it): &&(usize, Period)| it.to < last.from && root(*at) != root(index);
         let Some(other) = found.iter().find(is_other) else {

@@ -95,7 +95,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         return Err(refused(&reason));
     }
     let source = |key: &str| format!("{key} of the AWS profile {name}");
-    // The keys belong together, so a session token in a variable is replaced, too.
+    // A session token is valid only with its own access key, so overwrite AWS_SESSION_TOKEN even if the profile has no token.
     for key in [KEY_ID, "aws_secret_access_key", "aws_session_token"] {
         let value = value(&profile.keys, key);
         if value.is_empty() && key != "aws_session_token" {

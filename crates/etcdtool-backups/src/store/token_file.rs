@@ -1,4 +1,5 @@
-//! Files with the token of an identity. Errors name only the variable, whose value may be the token itself.
+//! Reads an identity token from a file whose path is in an environment variable. Errors show the variable's name but not its
+//! value, because the user may have set it to the token itself.
 
 use std::fs::File;
 use std::path::PathBuf;

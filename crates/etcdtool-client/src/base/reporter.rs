@@ -244,7 +244,7 @@ impl Reporter {
         }
     }
 
-    /// Turns all messages off or on again. They would otherwise overwrite a full-screen view.
+    /// Turns all messages off or on again, for example so that they do not overwrite a full-screen view.
     pub fn set_silent(&self, is_silent: bool) {
         self.is_silent.store(is_silent, Ordering::Relaxed);
     }

@@ -84,8 +84,8 @@ impl ProtectedContexts {
         self.found.get_or_init(search).await.as_ref()
     }
 
-    /// Searches the contexts that use the same SSH host. The host's addresses are unknown, so a loopback address matches any
-    /// address with the same port.
+    /// Finds a protected context that reaches one of `endpoints` through the same SSH host as `via`. That host's own addresses
+    /// are unknown, so two endpoints also match if they have the same port and either is a loopback address.
     async fn search_on_host(
         &self,
         endpoints: &[Endpoint],

@@ -37,7 +37,7 @@ const SUPPORTED: [ObjectIdentifier; 10] = [
 /// An issuer that is not allowed to sign the chain.
 pub(super) struct Unfit {
     pub(super) subject: String,
-    /// As in `has expired on 2020-01-01`.
+    /// What is wrong with the issuer, as a phrase for the error message, such as `has expired on 2020-01-01`.
     pub(super) fault: String,
 }
 

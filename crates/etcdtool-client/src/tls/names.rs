@@ -63,7 +63,7 @@ fn matches_with_suffix(certificate: &CertificateDer<'_>, name: &str) -> bool {
         let extension = extensions.find(|it| it.extn_id == SubjectAltName::OID)?;
         let mut names = SubjectAltName::from_der(extension.extn_value.as_bytes()).ok()?;
         for name in &mut names.0 {
-            // Leave a lone `*` unchanged, because in Go it matches no name.
+            // Do not append the suffix to a lone `*`. That would make it a valid wildcard, but in Go it matches no host name.
             if let GeneralName::DnsName(name) = name
                 && name.as_bytes() != b"*"
             {

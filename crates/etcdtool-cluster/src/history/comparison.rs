@@ -111,7 +111,7 @@ impl<'a> Comparison<'a> {
         is_applied && self.outcome == Outcome::Missing
     }
 
-    /// Whether the write is missing, or its key is absent at a revision at which the write may have happened.
+    /// Whether the write is missing, or its key is absent at a revision no higher than the write's `max_revision`, if known.
     pub(crate) fn seems_missing(&self) -> bool {
         let is_absent = self.readings.map(Readings::nearest).is_some_and(|reading| {
             reading.found.is_none() && Some(reading.revision) <= self.write.max_revision

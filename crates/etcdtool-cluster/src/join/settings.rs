@@ -87,7 +87,7 @@ fn without_comment(line: &str) -> &str {
     before(before(line, " #"), "\t#")
 }
 
-/// Returns the first word, without surrounding quotes or list punctuation.
+/// Returns the first word, without surrounding quotes or trailing commas, closing brackets and backslashes.
 fn first_word(text: &str) -> &str {
     let text = text.trim_start_matches(['"', '\'']);
     let mut words = text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'');

@@ -124,7 +124,7 @@ impl Step {
         Ok(Self(RefCell::new(Measured::new()?)))
     }
 
-    /// Measures one step. A failure counts for the whole request only.
+    /// Runs `step` and records its latency. An error is returned but not recorded here; it is counted for the whole request.
     pub async fn time<T>(&self, step: impl Future<Output = Result<T>>) -> Result<T> {
         let start = Instant::now();
         let answer = step.await?;

@@ -217,7 +217,8 @@ impl LogOutput {
         };
         let times = self.end.zip(earlier.end);
         let is_recent = times.is_none_or(|(end, earlier)| end - earlier <= RETRY);
-        // Without a new start, the later lines either come from another member, or show that it was another program that crashed.
+        // If an info-level log shows no restart, the later lines come from another member, so the failure still applies. A crash
+        // is the exception: etcd kept logging, so it was another program that crashed.
         let is_crash = (earlier.get(LogEvent::Fatal)).is_some_and(|it| entry::is_crash(&it.text));
         let is_unsolved = self.has(LogEvent::Start) || (self.has_info && !is_crash);
         if is_recent && is_unsolved && !has_result {

@@ -67,7 +67,8 @@ impl LogOutput {
     /// Merges an older log's starts into this log's record of earlier starts.
     fn continue_after(&mut self, older: &Self) {
         let before = Resets::after(older);
-        // Skip overlapping copies of one log, because the data in the older copy was then written after the empty start.
+        // Do not merge two overlapping copies of one log. Otherwise data that was written after the member started empty would
+        // look like earlier data that this start had lost.
         let start = Resets::after(self).new.and_then(|it| it.line.time);
         let is_shared =
             start < older.end || start == before.new.as_ref().and_then(|it| it.line.time);

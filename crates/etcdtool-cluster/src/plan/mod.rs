@@ -116,7 +116,8 @@ impl Plan {
             .peer_ur_ls
             .iter()
             .all(|url| new_urls.contains(url));
-        // If the member itself is unreachable, the update corrects its URLs, or this machine has no access to the peers.
+        // Do not refuse the update if the member's own peer URLs are unreachable, because then either the update corrects them,
+        // or this machine has no access to the peers.
         if keeps_urls || unreachable.contains(&self.member.id) {
             return false;
         }

@@ -145,7 +145,7 @@ fn learner(member: &Member) -> Option<Finding> {
     Some(finding.command(promote.words("--wait")))
 }
 
-/// A downgrade in progress, which may be what the user wants.
+/// Returns a critical finding if a downgrade is in progress. It may be intended, so the finding also explains how to finish it.
 fn downgrade(seen: &Observation) -> Option<Finding> {
     let target = members(seen).find_map(|(_, status)| status.downgrade_target.as_deref())?;
     let target: Minor = target.parse().ok()?;

@@ -35,7 +35,7 @@ pub struct Differences {
     /// Differences that were not written, because the key has changed since it was read.
     #[serde(skip)]
     pub unmet: u64,
-    /// Keys that have a lease at the source, and get or have none at the destination.
+    /// Number of keys that have a lease at the source but end up without one at the destination.
     #[serde(skip)]
     pub leases_dropped: u64,
 }

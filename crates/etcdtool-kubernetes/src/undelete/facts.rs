@@ -47,8 +47,8 @@ pub(super) struct Object {
     pub(super) is_derived: bool,
     /// Why the value cannot be decoded, or cannot be written.
     pub(super) problem: Option<String>,
-    /// For an undecodable value, whether it is known to have no `deletionTimestamp`, for example because it predates its parent's
-    /// deletion.
+    /// Whether the object is known to have no `deletionTimestamp` without decoding it: it was written only once, or was last
+    /// written before the deletion of its namespace or CRD began. Used only for undecodable values.
     pub(super) is_untouched: bool,
     /// Whether it is a namespace without the finalizer `kubernetes`. Its deletion would leave its objects behind.
     pub(super) lacks_finalizer: bool,

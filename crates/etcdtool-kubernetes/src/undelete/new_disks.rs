@@ -83,7 +83,8 @@ impl Facts {
         let old_volume = self.0.get(old)?;
         let reference = old_volume.partner.as_ref().filter(|it| it.key == claim)?;
         let current = self.partner(claim).filter(|current| *current != old)?;
-        // This fails once the current claim is gone, so that pasting the commands again cannot delete the restored one.
+        // Start with a command that fails once the current claim is gone. Otherwise, pasting the commands a second time would
+        // delete the restored claim.
         let mut first = policy_command_if_bound(&self.name(current).name, "Retain");
         // Freeing the old volume fails if that volume is gone, so it comes before any pod is stopped.
         if self.is_released(old_volume) {

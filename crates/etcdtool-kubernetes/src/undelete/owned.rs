@@ -47,8 +47,8 @@ impl Scope {
 /// The keys of claims that a deletion has reached, or will reach.
 #[derive(Default)]
 pub(super) struct OwnedClaims<'a> {
-    /// Claims whose owner chain, or whose namespace's owner chain, reaches one of the `roots` or an object in it, even a deleted
-    /// one.
+    /// Claims owned, directly or indirectly, by one of the `roots` passed to `of`, or by an object in a root namespace or CRD.
+    /// The owner may already be deleted, and may own the claim's namespace instead of the claim itself.
     pub(super) certain: Vec<&'a str>,
     /// Claims that may have belonged to one of the `roots`: unreadable claims, and claims about to be deleted whose owner chain
     /// ends at another deleted or unreadable owner.

@@ -15,7 +15,7 @@ pub(crate) struct Restored {
     pub(super) volumes: BTreeMap<String, Option<String>>,
     /// The claims that kubectl creates.
     pub(super) new_claims: BTreeSet<String>,
-    /// The claims of the manifest that the cluster has, possibly with another volume.
+    /// The manifest's claims that already exist in the cluster, where they may be bound to a different volume.
     pub(super) existing_claims: BTreeSet<String>,
     /// The volume that each claim of the restored objects had in the earlier state.
     pub(super) earlier_volumes: BTreeMap<String, String>,
@@ -98,7 +98,8 @@ impl Facts {
         let earlier = restored.earlier_volumes.iter();
         let mut old =
             BTreeMap::from_iter(earlier.map(|(claim, volume)| (&**claim, vec![&**volume])));
-        // Also use the cluster's released volumes, because the earlier state may lack the claim, as a write-ahead log can.
+        // The claim can be missing from the restore source, such as a write-ahead log, so also look for its old volume among the
+        // cluster's released volumes.
         for (claim, volumes) in self.released_volumes() {
             if self.is_of_restored_set(claim, restored) {
                 old.entry(claim).or_insert(volumes);

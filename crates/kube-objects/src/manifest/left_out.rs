@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::{ObjectName, Resource, managers};
 
-/// Kinds, and the kinds of the controllers that make them from a template.
+/// Pairs of (object kind, owner kind) where the owner's controller creates the object from a template.
 const DERIVED: &[(&str, &str)] = &[
     ("controllerrevision.apps", "daemonset.apps"),
     ("controllerrevision.apps", "statefulset.apps"),
@@ -55,7 +55,7 @@ impl fmt::Display for LeftOut {
 }
 
 impl LeftOut {
-    /// Returns none if the object needs a manifest.
+    /// The reason to leave this object out of a restore; `None` if it needs a manifest.
     #[must_use]
     pub fn of(object: &Value) -> Option<Self> {
         let name = ObjectName::of(object);

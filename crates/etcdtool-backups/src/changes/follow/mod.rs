@@ -63,7 +63,8 @@ pub enum Event {
     /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::auth_marker`]
     /// if it is known.
     Asked(TimedPosition, Option<u64>),
-    /// The revision of a linearizable read, and the uptime before that. One is due in each [`PROBE_INTERVAL`].
+    /// The revision of a linearizable read, and the uptime when the read was sent. Probes run every [`PROBE_INTERVAL`], but only
+    /// if `--interval` is longer than that.
     Probed(i64, Duration),
     /// All leases of the cluster.
     ListedLeases(BTreeSet<i64>),

@@ -19,7 +19,7 @@ pub struct SavedSnapshot {
 pub(super) struct Snapshots {
     /// The number of gaps so far. A snapshot continues only the files of the period in which it was requested.
     period: u64,
-    /// The revision after which this period has all changes.
+    /// The revision at which the current gap-free period began. Snapshots with a lower revision are rejected.
     start: i64,
     /// If the watch was restarted since the last request, the revision up to which the history is verified. A snapshot with a
     /// higher revision may be from before a restore.

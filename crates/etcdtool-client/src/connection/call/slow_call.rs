@@ -1,7 +1,11 @@
 //! Finds out why a member does not respond to a call, while the call still waits.
 //!
-//! The client requests the member's status, which needs no other member, its list of members, which needs no data, and a small read,
-//! which needs a majority. The result is printed at once and becomes part of the error. etcdctl does nothing like it.
+//! The client sends three probes to the member:
+//! - a status request, which needs no other member;
+//! - a member list request, which does not need the store;
+//! - a small read, which needs a quorum.
+//!
+//! The result is printed at once and becomes part of the error. etcdctl does nothing like it.
 
 use std::pin::pin;
 use std::time::Duration;

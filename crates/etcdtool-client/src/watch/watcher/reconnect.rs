@@ -16,7 +16,8 @@ use crate::{CallError, Connection, Deadline, Failure, rpc};
 const PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(1);
 
-/// How many status probes fit into the retry limit, and the bounds of the interval between them.
+/// While a watch is quiet, the member's status is probed at intervals. The interval is the retry time limit divided by this
+/// number, clamped to the two bounds below.
 const STATUS_REQUESTS: u32 = 4;
 const SHORTEST_INTERVAL: Duration = Duration::from_millis(250);
 const LONGEST_INTERVAL: Duration = Duration::from_secs(5);

@@ -156,8 +156,9 @@ enum Storage {
         /// The revision of the last checkpoint; 0 if there is none.
         mod_revision: i64,
     },
-    /// Written after each transaction. If a response is lost, only the keys can show whether the transaction was applied, so it
-    /// is retried. Each write requires its key to be unchanged since the last response, so a delayed duplicate has no effect.
+    /// A checkpoint file, written after each transaction. No checkpoint key shows whether a transaction was applied, so the
+    /// transaction is retried if its response is lost. Each write requires its key to be unchanged since the last response, so a
+    /// delayed duplicate has no effect.
     File {
         file: Arc<CheckpointFile>,
         /// The destination's last known position.

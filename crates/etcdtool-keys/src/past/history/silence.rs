@@ -30,7 +30,7 @@ pub(super) enum Silence {
     Unknown(WatchRequest),
 }
 
-/// Finds out whether a silent watch on `range` has events to come in `revisions`.
+/// Checks whether any key in `range` changed in `revisions`, to find out whether a silent watch will still get a response.
 pub(super) async fn explain(
     connection: &Connection,
     range: &KeyRange,

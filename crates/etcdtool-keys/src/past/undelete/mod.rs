@@ -165,7 +165,8 @@ pub fn plan(
     }
 }
 
-/// Whether `deletion` deleted the key. Always true without a deletion, because the user then chose a whole state.
+/// Whether `deletion` deleted the key. Always true for `None`, which means that the user restores the missing keys from an
+/// earlier state instead of undoing one deletion.
 fn is_part_of(deletion: Option<&Deletion>, key: &[u8]) -> bool {
     deletion.is_none_or(|deletion| deletion.keys.contains(key))
 }

@@ -64,7 +64,7 @@ struct Evidence {
     has_earlier_write: bool,
     /// An entry up to the backup's index contains the backup's last put.
     has_last_put: bool,
-    /// The maximum possible number of revisions between the backup and the member's database.
+    /// An upper bound on how many revisions the member's database can be ahead of the backup, judging by the log entries.
     later_revisions: u64,
 }
 

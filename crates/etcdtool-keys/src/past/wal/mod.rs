@@ -64,7 +64,7 @@ pub struct WriteAheadLog {
     member: Option<Position>,
     /// Index of the last entry that is known to be committed.
     committed: u64,
-    /// The damage that makes the entries after `committed` unreadable, if any.
+    /// The damage at which reading the log stopped, if any. In a damaged log, `end` refuses an index after `committed`.
     damage: Option<String>,
     reporter: Reporter,
 }

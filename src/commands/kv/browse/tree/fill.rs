@@ -176,7 +176,8 @@ impl Tree {
             let (Some(first), Some(last)) = (rows.first(), rows.last()) else {
                 return;
             };
-            // Use the directories' own names instead of their chains, because a gap must cover whole directories.
+            // A row can merge nested directories, as in `a/b/c/`. Use only the outermost one (`a/`), because a gap must cover
+            // whole directories.
             let [first, last] = [first, last].map(|it| self.row_of(&it.name, it.known, it.depth));
             let range = KeyRange::between(&*first.name, last.end());
             let mut removed = gap(range, first.known, first.depth);

@@ -112,7 +112,7 @@ trait Reader: Send {
 
 /// The records of a file, in the file's order.
 ///
-/// After an error that [affects one record](RecordError::affects_one_record) the iteration continues. Any other error is the
+/// After an error that affects one record the iteration continues. Any other error is the
 /// last item; so a truncated or modified file is detected after its last record.
 pub struct Records<'r> {
     format: RecordFormat,

@@ -28,6 +28,7 @@ demo: ## Show etcdtool on a local cluster of three members
 
 test: tools ## Run the quick tests, on the newest etcd
 	scripts/get-etcd $(or $(ETCD_VERSIONS),newest)
+	scripts/test-release
 	scripts/test quick
 	cargo test --quiet --workspace --doc
 

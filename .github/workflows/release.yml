@@ -1,5 +1,5 @@
-# Tests a tagged version, builds its packages, and tries those for macOS. The packages are attached to the run, with an
-# attestation of their origin.
+# Tests a tagged version, builds and tests its packages, attests their origin, and publishes them as a release.
+# CONTRIBUTING.md has the checklist.
 name: release
 on:
   push:
@@ -10,10 +10,7 @@ jobs:
   checks:
     uses: ./.github/workflows/checks.yml
   advisories:
-    runs-on: ubuntu-24.04
-    steps:
-      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
-      - run: scripts/deny --for-release
+    uses: ./.github/workflows/advisories.yml
   packages:
     needs: [checks, advisories]
     runs-on: ubuntu-24.04
@@ -24,7 +21,7 @@ jobs:
       attestations: write
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
-      - run: make packages
+      - run: make test-packages
         env:
           RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
       - uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
@@ -58,3 +55,25 @@ jobs:
               ./etcdtool member list
               ./etcdtool snapshot save backup.db
               ./etcdtool snapshot status backup.db'
+  publish:
+    needs: [packages, macos]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    env:
+      IMAGE_REGISTRY: ${{ vars.IMAGE_REGISTRY }}
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+        with:
+          name: packages
+          path: target/packages/
+      - name: Log in to the registry
+        if: env.IMAGE_REGISTRY != ''
+        env:
+          REGISTRY_USER: ${{ secrets.REGISTRY_USER }}
+          REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
+        run: skopeo login --username "$REGISTRY_USER" --password-stdin "${IMAGE_REGISTRY%%/*}" <<<"$REGISTRY_PASSWORD"
+      - run: scripts/release "$GITHUB_REF_NAME"
+        env:
+          GH_TOKEN: ${{ github.token }}

@@ -1,0 +1,15 @@
+# Looks for known vulnerabilities in the dependencies. New advisories appear without a commit, so this also runs once a week.
+name: advisories
+on:
+  schedule:
+    - cron: "17 5 * * 1"
+  workflow_dispatch:
+  workflow_call:
+permissions:
+  contents: read
+jobs:
+  advisories:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - run: scripts/deny --for-release

@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help tools etcd minio servers build demo test test-slow test-all packages test-packages test-windows lint check-oldest-rust bench bench-package bench-cargo-install generated clean
+.PHONY: help tools etcd minio servers build demo test test-slow test-all packages test-packages test-windows lint lint-workflows check-oldest-rust bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
@@ -53,6 +53,9 @@ lint: tools ## Check format, lints, documentation and dependencies
 	cargo clippy --quiet --all-targets -- -D warnings
 	RUSTDOCFLAGS="-D warnings" cargo doc --quiet --workspace --no-deps
 	scripts/deny
+
+lint-workflows: ## Check the workflows for GitHub
+	scripts/lint-workflows
 
 check-oldest-rust: tools ## Check that the code compiles with the oldest supported Rust
 	scripts/check-oldest-rust

@@ -1,4 +1,4 @@
-# The steps of .ci/run, as parallel jobs.
+# The steps of .ci/run as parallel jobs, and a check that the program compiles on Windows and macOS.
 name: checks
 on:
   push:
@@ -16,25 +16,50 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, check-oldest-rust, demo, test, test-slow]
+        # test-slow runs test first.
+        target: [lint, lint-workflows, check-oldest-rust, demo, test-slow]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - name: Pin Rust for the lints, so that a new clippy cannot fail an unchanged commit
+        if: matrix.target == 'lint'
+        run: |
+          rustup toolchain install 1.95.0 --profile minimal --component clippy,rustfmt
+          rustup default 1.95.0
+      - name: Cache the downloaded crates, the tools and the test servers
+        uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+        with:
+          path: |
+            ~/.cargo/registry
+            target/etcd
+            target/kine
+            target/tools
+          key: ${{ matrix.target }}-${{ hashFiles('Cargo.lock', 'tools/**/go.sum', 'scripts/get-*', 'scripts/deny') }}
       - name: Install Go, which builds etcd and kine
-        if: startsWith(matrix.target, 'test')
+        if: matrix.target == 'test-slow'
         uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0
         with:
           go-version-file: tools/etcd/3.7/go.mod
           cache: false
       - name: Allow the tests to trace members and to create namespaces
-        if: startsWith(matrix.target, 'test')
-        run: sudo sysctl kernel.yama.ptrace_scope=0 kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Install micromamba, which installs MinIO and Kubernetes
         if: matrix.target == 'test-slow'
+        run: sudo sysctl kernel.yama.ptrace_scope=0 kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Install micromamba, which installs MinIO, Kubernetes and actionlint
+        if: matrix.target == 'test-slow' || matrix.target == 'lint-workflows'
         run: |
           "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
           sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
       - run: make ${{ matrix.target }}
         env:
           ALLOWED_SKIPS: needs root
+  compile:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [windows-2025, macos-15]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - run: cargo check --locked --bin etcdtool

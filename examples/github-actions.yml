@@ -2,7 +2,8 @@
 #
 # Variables of the repository:
 #   ETCD_ENDPOINTS   the client URLs of all members, separated by commas
-#   ARCHIVE_URL      where you keep etcdtool-VERSION-x86_64-linux.tar.gz from `make packages`
+#   RELEASE_URL      the address of a release of etcdtool: the directory with its archives and SHA256SUMS
+#   RELEASE_VERSION  the version of that release, without a v
 # Secrets, in PEM format: ETCD_CA, ETCD_CERT and ETCD_KEY. For a cluster without TLS, delete the line with `export`.
 name: etcd health
 on:
@@ -16,15 +17,20 @@ jobs:
     runs-on: self-hosted
     timeout-minutes: 10
     env:
-      ARCHIVE_URL: ${{ vars.ARCHIVE_URL }}
+      RELEASE_URL: ${{ vars.RELEASE_URL }}
+      RELEASE_VERSION: ${{ vars.RELEASE_VERSION }}
       ETCDTOOL_ENDPOINTS: ${{ vars.ETCD_ENDPOINTS }}
     steps:
       - name: Install etcdtool
         shell: bash
         run: |
           mkdir -p "$RUNNER_TEMP/etcdtool"
-          curl -fsSL "$ARCHIVE_URL" | tar -xz --strip-components=1 -C "$RUNNER_TEMP/etcdtool"
-          echo "$RUNNER_TEMP/etcdtool" >> "$GITHUB_PATH"
+          cd "$RUNNER_TEMP/etcdtool"
+          archive=etcdtool-$RELEASE_VERSION-$(uname -m)-linux.tar.gz
+          curl -fsSL -O "$RELEASE_URL/$archive"
+          curl -fsSL "$RELEASE_URL/SHA256SUMS" | sha256sum --check --ignore-missing --quiet
+          tar -xzf "$archive" --strip-components=1
+          echo "$PWD" >> "$GITHUB_PATH"
       - name: Check the cluster
         shell: bash
         env:

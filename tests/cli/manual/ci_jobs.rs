@@ -20,10 +20,11 @@ fn parsed(name: &str) -> Value {
 }
 
 /// The names of the variables and secrets are those in the comment of the file.
-fn github(cluster: &Cluster, archive: &str) -> Job {
+fn github(cluster: &Cluster, release: &str) -> Job {
     let secret = |name| fs::read_to_string(&cluster.environment[name]).unwrap();
     let value = |expression: &Value| match expression.as_str().unwrap() {
-        "${{ vars.ARCHIVE_URL }}" => archive.to_owned(),
+        "${{ vars.RELEASE_URL }}" => release.to_owned(),
+        "${{ vars.RELEASE_VERSION }}" => "1".to_owned(),
         "${{ vars.ETCD_ENDPOINTS }}" => cluster.endpoint_list(),
         "${{ secrets.ETCD_CA }}" => secret("ETCDTOOL_CACERT"),
         "${{ secrets.ETCD_CERT }}" => secret("ETCDTOOL_CERT"),
@@ -48,13 +49,14 @@ fn github(cluster: &Cluster, archive: &str) -> Job {
     }
 }
 
-fn gitlab(cluster: &Cluster, archive: &str) -> Job {
+fn gitlab(cluster: &Cluster, release: &str) -> Job {
     let job = &parsed("gitlab-ci.yml")["etcd-health"];
     let scripts = ["before_script", "script"].map(|it| job[it].as_array().unwrap());
     let names = ["ENDPOINTS", "CACERT", "CERT", "KEY"].map(|it| format!("ETCDTOOL_{it}"));
     let mut variables =
         Vec::from(names.map(|name| (name.clone(), cluster.environment[&name].clone())));
-    variables.push(("ARCHIVE_URL".to_owned(), archive.to_owned()));
+    variables.push(("RELEASE_URL".to_owned(), release.to_owned()));
+    variables.push(("RELEASE_VERSION".to_owned(), "1".to_owned()));
     Job {
         script: String::from_iter(scripts.into_iter().flatten().filter_map(Value::as_str)),
         variables,
@@ -75,12 +77,13 @@ impl Job {
     }
 }
 
-/// An archive with the layout of the packages. Returns its URL.
-fn archive(folder: &Path) -> String {
-    let script = r#"mkdir etcdtool-1; ln -s "$PROGRAM" etcdtool-1/etcdtool; tar -czf tool.tar.gz etcdtool-1"#;
+/// Makes a release of version 1 with one archive, and returns its URL.
+fn release(folder: &Path) -> String {
+    let script = r#"mkdir etcdtool-1; ln -s "$PROGRAM" etcdtool-1/etcdtool; mkdir release
+        tar -czf "release/etcdtool-1-$(uname -m)-linux.tar.gz" etcdtool-1; cd release; sha256sum *.tar.gz >SHA256SUMS"#;
     let tar = Program::new("sh", ["-ec", script]).env("PROGRAM", binary());
     tar.in_folder(folder).run().expect(0);
-    format!("file://{}/tool.tar.gz", folder.display())
+    format!("file://{}/release", folder.display())
 }
 
 fn last_line(job: &Finished) -> &str {
@@ -96,8 +99,8 @@ fn ci_jobs_pass_on_a_healthy_cluster_and_name_a_dead_member() {
         // m3 is killed below. As the leader, it would also cause an election.
         run(&cluster, "move-leader m1").expect(0);
         let folder = tempfile::tempdir().unwrap();
-        let archive = archive(folder.path());
-        let jobs = [github(&cluster, &archive), gitlab(&cluster, &archive)];
+        let release = release(folder.path());
+        let jobs = [github(&cluster, &release), gitlab(&cluster, &release)];
         let program = |job: &Job, wait| job.program(wait, folder.path());
         for job in &jobs {
             let passed = program(job, "1m").run().expect(0);
@@ -118,14 +121,27 @@ fn ci_jobs_pass_on_a_healthy_cluster_and_name_a_dead_member() {
     }
 }
 
+#[test]
+fn ci_jobs_refuse_an_archive_with_another_checksum() {
+    let cluster = Cluster::start(&newest(), 1, &["--tls"]);
+    let folder = tempfile::tempdir().unwrap();
+    let release = release(folder.path());
+    let damage = Program::new("sh", ["-ec", "truncate -s +512 release/*.tar.gz"]);
+    damage.in_folder(folder.path()).run().expect(0);
+    for job in [github(&cluster, &release), gitlab(&cluster, &release)] {
+        let failed = job.program("1s", folder.path()).run().expect(1);
+        assert!(last_line(&failed).ends_with("tar.gz: FAILED"), "{failed}");
+    }
+}
+
 /// `health` warns about two voters, for which `diagnose` has no cause.
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn ci_jobs_end_with_the_finding_if_there_is_no_cause() {
     let cluster = Cluster::start(&newest(), 2, &["--tls"]);
     let folder = tempfile::tempdir().unwrap();
-    let archive = archive(folder.path());
-    for job in [github(&cluster, &archive), gitlab(&cluster, &archive)] {
+    let release = release(folder.path());
+    for job in [github(&cluster, &release), gitlab(&cluster, &release)] {
         let failed = job.program("1s", folder.path()).run().expect(6);
         assert!(!failed.stdout_text().contains("nothing found"), "{failed}");
         assert!(

@@ -1,7 +1,7 @@
 # A formula for Homebrew. `make packages` fills in the version and the checksums.
 class Etcdtool < Formula
   desc "Command-line tool for etcd clusters"
-  homepage "@RELEASE_URL@"
+  homepage "@HOMEPAGE@"
   version "@VERSION@"
   license any_of: ["MIT", "Apache-2.0"]
 

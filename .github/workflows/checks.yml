@@ -40,7 +40,7 @@ jobs:
         if: matrix.target == 'test-slow'
         uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0
         with:
-          go-version-file: tools/etcd/3.7/go.mod
+          go-version: stable
           cache: false
       - name: Allow the tests to trace members and to create namespaces
         if: matrix.target == 'test-slow'

@@ -7,7 +7,14 @@ on:
 permissions:
   contents: read
 jobs:
+  # Finds a wrong tag at once, instead of after the hours that the other jobs take.
+  tag:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - run: scripts/release --check "$GITHUB_REF_NAME"
   checks:
+    needs: tag
     uses: ./.github/workflows/checks.yml
   advisories:
     uses: ./.github/workflows/advisories.yml
@@ -25,6 +32,8 @@ jobs:
         env:
           RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
       - uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+        # Most private repositories cannot have attestations.
+        if: ${{ !github.event.repository.private }}
         with:
           subject-path: target/packages/*
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
@@ -32,15 +41,14 @@ jobs:
           name: packages
           path: target/packages/
           if-no-files-found: error
-  # The only place where the programs for macOS run.
+  # The only place where the programs for macOS run. Rosetta runs the one for Intel processors.
   macos:
     needs: packages
     strategy:
       matrix:
-        include:
-          - { runner: macos-15, platform: aarch64-darwin }
-          - { runner: macos-15-intel, platform: x86_64-darwin }
-    runs-on: ${{ matrix.runner }}
+        platform: [aarch64-darwin, x86_64-darwin]
+    runs-on: macos-15
+    timeout-minutes: 30
     steps:
       - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:

@@ -202,7 +202,7 @@ fn one_of_several_members_is_not_restored_alone_or_twice() {
 fn data_and_log_can_be_mount_points() {
     let mut stopped = Stopped::new(&newest(), true);
     if stopped.sh("unshare --mount true").code != 0 {
-        skip("needs the permission to mount");
+        skip("needs root, with the permission to mount");
     }
     let mounted = |line: &str| {
         let line = line.replace('\'', r"'\''");

@@ -3,7 +3,7 @@
 # Variables of the repository:
 #   ETCD_ENDPOINTS   the client URLs of all members, separated by commas
 #   RELEASE_URL      the address of a release of etcdtool: the directory with its archives and SHA256SUMS
-#   RELEASE_VERSION  the version of that release, without a v
+#   RELEASE_VERSION  the version of that release
 # Secrets, in PEM format: ETCD_CA, ETCD_CERT and ETCD_KEY. For a cluster without TLS, delete the line with `export`.
 name: etcd health
 on:
@@ -26,9 +26,10 @@ jobs:
         run: |
           mkdir -p "$RUNNER_TEMP/etcdtool"
           cd "$RUNNER_TEMP/etcdtool"
-          archive=etcdtool-$RELEASE_VERSION-$(uname -m)-linux.tar.gz
-          curl -fsSL -O "$RELEASE_URL/$archive"
-          curl -fsSL "$RELEASE_URL/SHA256SUMS" | sha256sum --check --ignore-missing --quiet
+          : "${RELEASE_URL:?set this variable}" "${RELEASE_VERSION:?set this variable}"
+          archive=etcdtool-${RELEASE_VERSION#v}-$(uname -m)-linux.tar.gz
+          curl -fsSL -O "${RELEASE_URL%/}/$archive"
+          curl -fsSL "${RELEASE_URL%/}/SHA256SUMS" | sha256sum --check --ignore-missing --quiet
           tar -xzf "$archive" --strip-components=1
           echo "$PWD" >> "$GITHUB_PATH"
       - name: Check the cluster

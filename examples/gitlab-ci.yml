@@ -3,7 +3,7 @@
 # CI/CD variables of the project:
 #   ETCDTOOL_ENDPOINTS   the client URLs of all members, separated by commas
 #   RELEASE_URL          the address of a release of etcdtool: the directory with its archives and SHA256SUMS
-#   RELEASE_VERSION      the version of that release, without a v
+#   RELEASE_VERSION      the version of that release
 # For TLS, add these with the type File, in PEM format: ETCDTOOL_CACERT, ETCDTOOL_CERT and ETCDTOOL_KEY.
 etcd-health:
   # The runner must be able to reach the members.
@@ -12,9 +12,10 @@ etcd-health:
   before_script:
     - |
       bin=$(mktemp -d)
-      archive=etcdtool-$RELEASE_VERSION-$(uname -m)-linux.tar.gz
-      curl -fsSL -o "$bin/$archive" "$RELEASE_URL/$archive"
-      curl -fsSL "$RELEASE_URL/SHA256SUMS" | (cd "$bin" && sha256sum --check --ignore-missing --quiet)
+      : "${RELEASE_URL:?set this variable}" "${RELEASE_VERSION:?set this variable}"
+      archive=etcdtool-${RELEASE_VERSION#v}-$(uname -m)-linux.tar.gz
+      curl -fsSL -o "$bin/$archive" "${RELEASE_URL%/}/$archive"
+      curl -fsSL "${RELEASE_URL%/}/SHA256SUMS" | (cd "$bin" && sha256sum --check --ignore-missing --quiet)
       tar -xzf "$bin/$archive" --strip-components=1 -C "$bin"
       export PATH="$bin:$PATH"
   script:

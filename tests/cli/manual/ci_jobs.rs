@@ -24,7 +24,7 @@ fn github(cluster: &Cluster, release: &str) -> Job {
     let secret = |name| fs::read_to_string(&cluster.environment[name]).unwrap();
     let value = |expression: &Value| match expression.as_str().unwrap() {
         "${{ vars.RELEASE_URL }}" => release.to_owned(),
-        "${{ vars.RELEASE_VERSION }}" => "1".to_owned(),
+        "${{ vars.RELEASE_VERSION }}" => "v1".to_owned(),
         "${{ vars.ETCD_ENDPOINTS }}" => cluster.endpoint_list(),
         "${{ secrets.ETCD_CA }}" => secret("ETCDTOOL_CACERT"),
         "${{ secrets.ETCD_CERT }}" => secret("ETCDTOOL_CERT"),
@@ -56,7 +56,7 @@ fn gitlab(cluster: &Cluster, release: &str) -> Job {
     let mut variables =
         Vec::from(names.map(|name| (name.clone(), cluster.environment[&name].clone())));
     variables.push(("RELEASE_URL".to_owned(), release.to_owned()));
-    variables.push(("RELEASE_VERSION".to_owned(), "1".to_owned()));
+    variables.push(("RELEASE_VERSION".to_owned(), "v1".to_owned()));
     Job {
         script: String::from_iter(scripts.into_iter().flatten().filter_map(Value::as_str)),
         variables,

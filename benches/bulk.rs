@@ -10,7 +10,7 @@ use etcd_files::{Checksum, MappedFile};
 
 use crate::builds::{Builds, print_row, with_speed};
 use crate::load::load_pairs;
-use crate::measure::{Runs, median};
+use crate::measure::{Runs, with_range};
 use crate::support::{Cluster, Program, newest, tool, words};
 
 const REPETITIONS: usize = 3;
@@ -70,13 +70,13 @@ impl Bench<'_> {
         let runs = self
             .builds
             .in_turns(repetitions, line, |it| self.placed(it), baseline);
-        let cells = runs.iter().map(|it| with_speed(it.wall(), real.wall()));
-        print_row(name, cells, &format!("etcdctl {:.1?}", real.wall()));
+        let cells = runs.iter().map(|it| with_speed(it, &real));
+        print_row(name, cells, &format!("etcdctl {}", real.wall_with_range()));
     }
 
     fn cpu_times(&self) {
         let print = |name: &str, runs: &[Runs], baseline: &str| {
-            let cells = runs.iter().map(|it| format!("{:.2?}", it.cpu()));
+            let cells = runs.iter().map(Runs::cpu_with_range);
             print_row(&format!("{name}, CPU time"), cells, baseline);
         };
         let placed = |program| self.placed(program);
@@ -89,7 +89,7 @@ impl Bench<'_> {
         print(
             "get -o jsonl",
             &runs,
-            &format!("etcdctl -w json {:.2?}", real.cpu()),
+            &format!("etcdctl -w json {}", real.cpu_with_range()),
         );
 
         self.placed(tool(&self.cluster, ["export", "keys.jsonl"]))
@@ -103,15 +103,18 @@ impl Bench<'_> {
         let runs = self
             .builds
             .in_turns(REPETITIONS, "export keys.jsonl.zst --yes", placed, sum);
-        let checksum = format!("its checksum alone {:.2?}", median(&sums));
+        let checksum = format!("its checksum alone {}", with_range(&sums));
         print("export to .zst", &runs, &checksum);
 
-        // One run each: most of the time is the member's, and each run needs a new one.
-        let imports = self.builds.programs("import keys.jsonl").map(|program| {
+        let into_empty_cluster = |runs: &mut Runs, program: Program| {
             let target = empty();
-            Runs::once(program.at(&target).in_folder(self.folder))
-        });
-        print("import", &Vec::from_iter(imports), &checksum);
+            runs.measure_time(program.at(&target).in_folder(self.folder));
+        };
+        let line = "import keys.jsonl";
+        let runs = self
+            .builds
+            .measure_in_turns(REPETITIONS, line, into_empty_cluster, || {});
+        print("import", &runs, &checksum);
     }
 
     fn snapshots(&self) {
@@ -151,13 +154,13 @@ impl Bench<'_> {
                 real.measure_time(placed(self.original("etcdutl", &line)));
                 limits();
             });
-            let (sum, copy) = (median(&sums.take()), median(&copies.take()));
+            let (sum, copy) = (with_range(&sums.take()), with_range(&copies.take()));
             print_row(
                 &format!("snapshot {command} of {megabytes} MB"),
-                runs.iter().map(|it| with_speed(it.wall(), real.wall())),
+                runs.iter().map(|it| with_speed(it, &real)),
                 &format!(
-                    "etcdutl {:.2?}, checksum alone {sum:.2?}, copy alone {copy:.2?}",
-                    real.wall()
+                    "etcdutl {}, checksum alone {sum}, copy alone {copy}",
+                    real.wall_with_range()
                 ),
             );
         }

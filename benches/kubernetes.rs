@@ -8,13 +8,14 @@ use prost::encoding::{WireType, bytes, decode_key, decode_varint};
 
 use crate::builds::{Builds, print_row};
 use crate::load::load_pairs;
-use crate::measure::time_and_own_memory;
-use crate::support::{Cluster, newest, tool, words};
+use crate::measure::{Runs, with_range};
+use crate::support::{Cluster, Program, newest, tool, words};
 
 /// What a real API server has stored for the tests.
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/kube");
 const POD: &str = "/registry/pods/shop/web-59f7f597b6-wdz4v";
 const POD_SIZE: usize = 10_000;
+const REPETITIONS: usize = 3;
 
 pub(crate) fn main() {
     let most: usize = std::env::var("BENCH_PODS").map_or(150_000, |pods| pods.parse().unwrap());
@@ -36,24 +37,25 @@ pub(crate) fn main() {
         let title = format!("{} pods of {} bytes", pods.end, pod.len());
         load_pairs(&cluster, pods.map(copies_of(&pod)));
         run("snapshot save backup.db --yes");
-        let (file, start) = (
-            MappedFile::open(folder.path().join("backup.db")).unwrap(),
-            Instant::now(),
-        );
-        assert_eq!(Checksum::verify(&file), Checksum::Correct);
-        let limit = format!(
-            "checksum of {} MB alone {:.1?}",
-            file.len() / 1_000_000,
+        let file = MappedFile::open(folder.path().join("backup.db")).unwrap();
+        let sums = [(); REPETITIONS].map(|()| {
+            let start = Instant::now();
+            assert_eq!(Checksum::verify(&file), Checksum::Correct);
             start.elapsed()
-        );
+        });
+        let megabytes = file.len() / 1_000_000;
+        let limit = format!("checksum of {megabytes} MB alone {}", with_range(&sums));
         builds.print_heading(&title);
         for command in ["kube get pods -A", "kube check", "kube du"] {
             let line =
                 format!("{command} --from backup.db --encryption-config {DATA}/encryption.yaml");
-            let cells = builds.programs(&line).map(|program| {
-                let (time, memory) = time_and_own_memory(program.in_folder(folder.path()));
-                format!("{time:.1?} {} MiB", memory >> 20)
-            });
+            let measure = |runs: &mut Runs, program: Program| {
+                runs.measure_time_and_own_memory(program.in_folder(folder.path()));
+            };
+            let runs = builds.measure_in_turns(REPETITIONS, &line, measure, || {});
+            let cells = runs
+                .iter()
+                .map(|it| format!("{} {} MiB", it.wall_with_range(), it.memory() >> 20));
             print_row(command, cells, &limit);
         }
     }

@@ -27,8 +27,8 @@ pub(crate) fn main() {
         let mut real = Runs::default();
         let baseline = || real.measure_time(original(line_of_etcdctl));
         let runs = builds.in_turns(REPETITIONS, line, |it| it.at(&cluster), baseline);
-        let cells = runs.iter().map(|it| with_speed(it.wall(), real.wall()));
-        print_row(line, cells, &format!("etcdctl {:.1?}", real.wall()));
+        let cells = runs.iter().map(|it| with_speed(it, &real));
+        print_row(line, cells, &format!("etcdctl {}", real.wall_with_range()));
     }
     let baseline = format!("etcdctl {}", size(original("version")));
     print_row("size", builds.programs("--version").map(size), &baseline);

@@ -29,9 +29,9 @@ pub(crate) fn main() {
     let get_at = |port| get(&format!("--endpoints 127.0.0.1:{port}"));
     let compare = |name: &str, other: &dyn Fn() -> Program| {
         let (ours, other) = side_by_side(REPETITIONS, || get("--via ssh://bastion"), other);
-        let (ours, other) = (ours.wall().as_secs_f64(), other.wall().as_secs_f64());
-        let ratio = ours / other;
-        println!("--via takes {ours:.3} s, {ratio:.2} times as long as {name} ({other:.3} s)");
+        let ratio = ours.wall().div_duration_f64(other.wall());
+        let (ours, other) = (ours.wall_with_range(), other.wall_with_range());
+        println!("--via takes {ours}, {ratio:.2} times as long as {name}: {other}");
         ratio
     };
     println!("{keys} keys");

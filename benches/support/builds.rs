@@ -1,7 +1,6 @@
 //! Several builds of the program, measured in turns.
 
 use std::path::PathBuf;
-use std::time::Duration;
 
 use crate::measure::Runs;
 use crate::support::{Program, binary, words};
@@ -44,12 +43,24 @@ impl Builds {
         repetitions: usize,
         line: &str,
         prepare: impl Fn(Program) -> Program,
+        baseline: impl FnMut(),
+    ) -> Vec<Runs> {
+        let measure = |runs: &mut Runs, program| runs.measure_time(prepare(program));
+        self.measure_in_turns(repetitions, line, measure, baseline)
+    }
+
+    /// Like `in_turns`, but `measure` runs each program and adds its figures.
+    pub(crate) fn measure_in_turns(
+        &self,
+        repetitions: usize,
+        line: &str,
+        measure: impl Fn(&mut Runs, Program),
         mut baseline: impl FnMut(),
     ) -> Vec<Runs> {
         let mut runs = Vec::from_iter(self.0.iter().map(|_| Runs::default()));
         for _ in 0..repetitions {
             for (runs, program) in runs.iter_mut().zip(self.programs(line)) {
-                runs.measure_time(prepare(program));
+                measure(runs, program);
             }
             baseline();
         }
@@ -57,12 +68,13 @@ impl Builds {
     }
 }
 
-/// A time, and how many times as fast as the baseline it is.
-pub(crate) fn with_speed(time: Duration, baseline: Duration) -> String {
-    format!("{time:.2?} {:.1}x", baseline.div_duration_f64(time))
+/// The wall time, and how many times as fast as the baseline it is.
+pub(crate) fn with_speed(runs: &Runs, baseline: &Runs) -> String {
+    let speed = baseline.wall().div_duration_f64(runs.wall());
+    format!("{} {speed:.1}x", runs.wall_with_range())
 }
 
 pub(crate) fn print_row(name: &str, cells: impl IntoIterator<Item = String>, baseline: &str) {
-    let cells = String::from_iter(cells.into_iter().map(|cell| format!("{cell:>18}")));
+    let cells = String::from_iter(cells.into_iter().map(|cell| format!("{cell:>38}")));
     println!("{name:<36}{cells}   {baseline}");
 }

@@ -70,6 +70,14 @@ impl Runs {
         median(&self.cpu)
     }
 
+    pub(crate) fn wall_with_range(&self) -> String {
+        with_range(&self.wall)
+    }
+
+    pub(crate) fn cpu_with_range(&self) -> String {
+        with_range(&self.cpu)
+    }
+
     /// The maximum, in bytes.
     pub(crate) fn memory(&self) -> u64 {
         self.memory
@@ -92,34 +100,45 @@ impl Runs {
         let (status, errors) = (ended.status, std::fs::read_to_string(&errors).unwrap());
         assert!(status.success(), "{command:?}: {status}\n{errors}");
     }
-}
 
-/// The time of one run, and its peak memory in bytes without mapped files, whose pages the system can take back.
-pub(crate) fn time_and_own_memory(program: Program) -> (Duration, u64) {
-    let (mut command, start) = (program.command(), Instant::now());
-    let mut child = command
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .spawn()
-        .unwrap();
-    let mut peak = 0;
-    loop {
-        std::thread::sleep(Duration::from_millis(5));
-        let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).unwrap();
-        let own = status
-            .lines()
-            .find_map(|line| line.strip_prefix("RssAnon:")?.strip_suffix("kB"));
-        peak = peak.max(own.map_or(0, |kilobytes| {
-            kilobytes.trim().parse::<u64>().unwrap() << 10
-        }));
-        if let Some(ended) = child.try_wait().unwrap() {
-            assert!(ended.success(), "{command:?}: {ended}");
-            return (start.elapsed(), peak);
+    /// Measures the wall time, and the peak memory without mapped files, whose pages the system can take back.
+    pub(crate) fn measure_time_and_own_memory(&mut self, program: Program) {
+        let (mut command, start) = (program.command(), Instant::now());
+        let mut child = command
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap();
+        loop {
+            std::thread::sleep(Duration::from_millis(5));
+            self.memory = self.memory.max(own_memory(child.id()));
+            if let Some(ended) = child.try_wait().unwrap() {
+                assert!(ended.success(), "{command:?}: {ended}");
+                self.wall.push(start.elapsed());
+                return;
+            }
         }
     }
 }
 
-pub(crate) fn median(times: &[Duration]) -> Duration {
+/// The memory of a process without mapped files, in bytes; 0 if the process has ended.
+fn own_memory(process: u32) -> u64 {
+    let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap();
+    let own = status
+        .lines()
+        .find_map(|line| line.strip_prefix("RssAnon:")?.strip_suffix("kB"));
+    own.map_or(0, |kilobytes| {
+        kilobytes.trim().parse::<u64>().unwrap() << 10
+    })
+}
+
+/// The median, followed by the shortest and the longest time.
+pub(crate) fn with_range(times: &[Duration]) -> String {
+    let (shortest, longest) = (times.iter().min().unwrap(), times.iter().max().unwrap());
+    format!("{:.2?} ({shortest:.2?} to {longest:.2?})", median(times))
+}
+
+fn median(times: &[Duration]) -> Duration {
     let mut sorted = times.to_vec();
     sorted.sort();
     sorted[sorted.len() / 2]

@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use etcdtool_client::base::Suggestion;
 use etcdtool_client::base::files::shown_name;
 use etcdtool_client::base::golang::boolean;
+use etcdtool_client::base::{Reporter, Suggestion};
 use secrecy::{ExposeSecret, SecretString};
 
 /// The flags of the destination.
@@ -35,6 +35,16 @@ pub struct DestinationOptions {
 }
 
 impl DestinationOptions {
+    pub fn warn_of_visible_password(&self, reporter: &Reporter) {
+        if self.dest_password.is_some() {
+            reporter.warn_of_visible("password", "--dest-password");
+        }
+        let user = self.dest_user.as_ref();
+        if user.is_some_and(|user| user.expose_secret().contains(':')) {
+            reporter.warn_of_visible("password", "--dest-user NAME:PASSWORD");
+        }
+    }
+
     /// Appends the given flags to a suggested command. The password is left out, so the suggested command prompts for it.
     pub fn add_to(&self, mut command: Suggestion) -> Suggestion {
         for (flag, file) in [

@@ -311,6 +311,24 @@ fn secrets_on_the_command_line_cause_a_warning() {
     }
 }
 
+#[test]
+fn password_of_a_destination_on_the_command_line_causes_a_warning() {
+    // The list of endpoints is invalid, so that each command ends before it connects.
+    let to = "ftp://127.0.0.1:1";
+    for command in ["mirror", "make-mirror", "copy a b --to"] {
+        for (flags, is_visible) in [
+            ("--dest-user root:hunter2", true),
+            ("--dest-user root --dest-password hunter2", true),
+            ("--dest-user root", false),
+        ] {
+            let line = format!("{command} {to} {flags}");
+            let refused = offline_line(&line).run().expect(2);
+            let has_warning = refused.stderr_text().contains("process list");
+            assert_eq!(has_warning, is_visible, "{refused}");
+        }
+    }
+}
+
 fn words_of(line: &str, endpoints: &str) -> Vec<String> {
     let line = format!("{line} --endpoints {endpoints}");
     words(&line).map(str::to_owned).collect()

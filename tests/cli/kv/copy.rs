@@ -391,7 +391,7 @@ fn hint_for_a_denied_write_is_about_the_destination() {
     let to = &destination.endpoints[0];
     let line = format!("copy denied/ copied/ --to {to} --dest-user guest:secret");
     let denied = run(source, &line).expect(7);
-    let error = denied.stderr_text();
+    let (_, error) = denied.stderr_text().split_once("error:").unwrap();
     assert!(
         error.contains("--dest-user") && !error.contains("`etcdtool"),
         "{error}"

@@ -89,6 +89,7 @@ impl CopyArgs {
         let (destination, is_one_cluster) = match &self.to {
             Some(to) => {
                 let (settings, flags) = (cx.settings(), &self.destination_options);
+                flags.warn_of_visible_password(cx.reporter());
                 let settings = settings.named_destination(to, flags, cx.environment())?;
                 let destination = connect(settings, cx).await?;
                 let is_one = is_same_cluster(&source, &destination, &rewrite).await?;

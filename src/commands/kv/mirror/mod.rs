@@ -133,6 +133,7 @@ impl MirrorArgs {
 
 pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let (flags, environment) = (&args.destination_options, cx.environment());
+    flags.warn_of_visible_password(cx.reporter());
     let settings = cx
         .settings()
         .named_destination(&args.destination, flags, environment)?;

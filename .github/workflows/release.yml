@@ -21,6 +21,7 @@ jobs:
   packages:
     needs: [checks, advisories]
     runs-on: ubuntu-24.04
+    timeout-minutes: 300
     permissions:
       contents: read
       # Both are for the attestation.

@@ -84,7 +84,10 @@ impl Progress {
     }
 
     pub fn advance(&self, by: u64) {
-        self.bar.inc(by);
+        // Even a hidden bar reads the clock, which is noticeable if it happens for each of a million keys.
+        if self.is_visible {
+            self.bar.inc(by);
+        }
     }
 }
 

@@ -2,10 +2,11 @@
 
 use std::process::ExitCode;
 
-/// Replaces musl's allocator, which would take half of a short command's run time.
+/// Replaces musl's allocator, which would take half of a short command's run time. mimalloc has no lock that threads share, which
+/// would take a quarter of the CPU time of `import`.
 #[cfg(target_env = "musl")]
 #[global_allocator]
-static ALLOCATOR: dlmalloc::GlobalDlmalloc = dlmalloc::GlobalDlmalloc;
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
     ExitCode::from(etcdtool::run(etcdtool::Process::this()))

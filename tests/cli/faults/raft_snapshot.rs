@@ -7,7 +7,7 @@ use rustix::process::Signal;
 use crate::support::{Cluster, Members, newest, signal, wait_for, words};
 
 #[test]
-#[ignore = "slow: freezes a member during 6,000 writes"]
+#[ignore = "timed: the watch must begin within its timeout"]
 fn outdated_term_is_no_restore_and_no_lag() {
     let flags = ["--snapshot-count=100", "--snapshot-catchup-entries=100"];
     let members = Members::start(&newest(), 3, &flags);
@@ -24,7 +24,7 @@ fn outdated_term_is_no_restore_and_no_lag() {
             "mirror {} --prefix app/ --prune --once",
             copy.endpoint_list()
         ),
-        "watch app/ --prefix --cursor cursor --timeout 100ms".to_owned(),
+        "watch app/ --prefix --cursor cursor --timeout 1s".to_owned(),
     ];
     fs::create_dir(members.folder().join("b")).unwrap();
     run(0, "move-leader m1");

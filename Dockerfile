@@ -1,6 +1,6 @@
 # The container image of `make packages`, which prepares the files: a static program for each architecture, CA certificates, and
-# root/ with the licences and tmp, where a backup is downloaded and unpacked. Without a shell, only a copy can create a directory that
-# all users may write.
+# root/, which has the licences and an empty tmp. A backup is downloaded and unpacked in /tmp. Without a shell, only a copy can create
+# a directory that all users may write.
 FROM scratch
 ARG TARGETARCH
 COPY $TARGETARCH/etcdtool /usr/bin/

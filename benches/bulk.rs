@@ -4,13 +4,12 @@
 use std::cell::RefCell;
 use std::fs::{self, File};
 use std::path::Path;
-use std::time::{Duration, Instant};
 
 use etcd_files::{Checksum, MappedFile};
 
 use crate::builds::{Builds, print_row, with_speed};
 use crate::load::load_pairs;
-use crate::measure::{Runs, with_range};
+use crate::measure::{Runs, timed, with_range};
 use crate::support::{Cluster, Program, newest, tool, words};
 
 const REPETITIONS: usize = 3;
@@ -165,10 +164,4 @@ impl Bench<'_> {
             );
         }
     }
-}
-
-fn timed<T>(work: impl FnOnce() -> T) -> Duration {
-    let start = Instant::now();
-    std::hint::black_box(work());
-    start.elapsed()
 }

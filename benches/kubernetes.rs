@@ -1,14 +1,12 @@
 //! `kube` on a snapshot with 150,000 pods of 10 kB, which is the published limit of Kubernetes, and with a tenth of them, for each
 //! build. `BENCH_PODS=N` changes the larger number.
 
-use std::time::Instant;
-
 use etcd_files::{Checksum, MappedFile};
 use prost::encoding::{WireType, bytes, decode_key, decode_varint};
 
 use crate::builds::{Builds, print_row};
 use crate::load::load_pairs;
-use crate::measure::{Runs, with_range};
+use crate::measure::{Runs, timed, with_range};
 use crate::support::{Cluster, Program, newest, tool, words};
 
 /// What a real API server has stored for the tests.
@@ -38,11 +36,8 @@ pub(crate) fn main() {
         load_pairs(&cluster, pods.map(copies_of(&pod)));
         run("snapshot save backup.db --yes");
         let file = MappedFile::open(folder.path().join("backup.db")).unwrap();
-        let sums = [(); REPETITIONS].map(|()| {
-            let start = Instant::now();
-            assert_eq!(Checksum::verify(&file), Checksum::Correct);
-            start.elapsed()
-        });
+        let verify = || assert_eq!(Checksum::verify(&file), Checksum::Correct);
+        let sums = [(); REPETITIONS].map(|()| timed(verify));
         let megabytes = file.len() / 1_000_000;
         let limit = format!("checksum of {megabytes} MB alone {}", with_range(&sums));
         builds.print_heading(&title);

@@ -2,8 +2,8 @@
 
 use std::process::ExitCode;
 
-/// Replaces musl's allocator, which would take half of a short command's run time. mimalloc has no lock that threads share, which
-/// would take a quarter of the CPU time of `import`.
+/// Replaces musl's allocator, which would take half of a short command's run time. Each thread has its own heap in mimalloc:
+/// an allocator with one lock for all threads takes a quarter of the CPU time of `import`.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -132,6 +132,12 @@ fn own_memory(process: u32) -> u64 {
     })
 }
 
+pub(crate) fn timed<T>(work: impl FnOnce() -> T) -> Duration {
+    let start = Instant::now();
+    std::hint::black_box(work());
+    start.elapsed()
+}
+
 /// The median, followed by the shortest and the longest time.
 pub(crate) fn with_range(times: &[Duration]) -> String {
     let (shortest, longest) = (times.iter().min().unwrap(), times.iter().max().unwrap());

@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help build-tools tools etcd minio servers build demo test test-plain test-slow test-all packages test-packages test-windows lint lint-workflows check-oldest-rust bench bench-package bench-cargo-install generated clean
+.PHONY: help build-tools tools etcd minio servers build demo playground test test-plain test-slow test-all packages test-packages test-windows lint lint-workflows check-oldest-rust bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
@@ -28,6 +28,9 @@ build: build-tools ## Build the release binary
 
 demo: ## Show etcdtool on a local cluster of three members
 	scripts/demo
+
+playground: ## Open a shell with etcdtool and a local cluster of three members
+	scripts/demo shell
 
 test: tools ## Run the quick tests, on the newest etcd
 	scripts/get-etcd $(or $(ETCD_VERSIONS),newest)

@@ -9,11 +9,15 @@ use etcdtool_client::base::error::{Error, Kind, ServerError};
 use super::{Cli, Command};
 use crate::commands::auth::user::UserCommand;
 
-/// Adds a hint that depends on the failed command, usually a flag that avoids the failure.
-pub(super) fn for_failure(cli: &Cli, error: Error) -> Error {
+/// Adds a hint that depends on the failed command, usually a flag that avoids the failure. `has_user` is whether any
+/// setting names a user who logs in.
+pub(super) fn for_failure(cli: &Cli, error: Error, has_user: bool) -> Error {
     let command = &cli.command;
-    if let Some(hint) = for_new_password(cli).filter(|_| error.kind() == Kind::Usage) {
-        return error.hint(hint);
+    if error.kind() == Kind::Usage
+        && !has_user
+        && let Some(hint) = for_new_password(cli)
+    {
+        return error.add_hint(hint);
     }
     let lacks_quorum = error.lacks_quorum() && !error.is(ServerError::TooManyRequests);
     match command {
@@ -31,8 +35,11 @@ pub(super) fn for_failure(cli: &Cli, error: Error) -> Error {
 }
 
 /// The hint for an error in the settings, if one of their flags was probably meant as another flag.
-pub(super) fn for_wrong_setting(cli: &Cli) -> Option<&'static str> {
-    for_output_file(cli).or_else(|| for_new_password(cli))
+pub(super) fn for_wrong_setting(cli: &Cli, error: &Error) -> Option<&'static str> {
+    if error.summary().contains("password") {
+        return for_new_password(cli);
+    }
+    for_output_file(cli).or_else(|| for_raw_value(cli))
 }
 
 /// The hint for `user add --password-file`: that flag gives the caller's own password, not the new user's.
@@ -46,6 +53,15 @@ fn for_new_password(cli: &Cli) -> Option<&'static str> {
         .any(has);
     (has_password && !has("user")).then_some(
         "the flags that begin with --password are for your own log-in; for the new password, use --new-password-file or --new-password-stdin",
+    )
+}
+
+/// The hint for `-o value` and `-o raw`, with which other programs print only a value.
+fn for_raw_value(cli: &Cli) -> Option<&'static str> {
+    let format = cli.options.settings.get("output")?;
+    let means_value = matches!(format, "value" | "values" | "raw" | "val");
+    (means_value && matches!(cli.command, Command::Get(_))).then_some(
+        "--raw prints the value byte for byte, and --print-value-only one value on each line",
     )
 }
 

@@ -127,7 +127,7 @@ fn resolve_and_run(
                 .with_connection_flags(cli.options.settings.connection_flags(false))
                 .on_terminal(terminals.stderr);
             warn_of_line(style, &reporter);
-            let error = match for_wrong_setting(cli).filter(|_| mode.is_native()) {
+            let error = match for_wrong_setting(cli, &error).filter(|_| mode.is_native()) {
                 Some(hint) => error.add_hint(hint),
                 None => error,
             };
@@ -158,7 +158,8 @@ fn resolve_and_run(
     } else {
         process.stdout
     };
-    let mut printer = printer(stdout, terminals.stdout, &cli.command, mode, &settings);
+    let mut printer = printer(stdout, terminals.stdout, &cli.command, mode, &settings)
+        .with_notes(reporter.clone(), style.color);
     let context = Context::new(
         settings,
         process.environment,
@@ -187,7 +188,10 @@ fn resolve_and_run(
 fn run_command(cli: &Cli, mode: Mode, context: &Context, printer: &mut Printer) -> Result<Outcome> {
     let ready = get_ready(cli, mode, context);
     let outcome = ready.and_then(|()| block_on(cli.command.run(context, printer)));
-    outcome.map_err(|error| other_members::add_hint(for_failure(cli, error), &cli.command, context))
+    outcome.map_err(|error| {
+        let has_user = context.settings().connection.identity.is_some();
+        other_members::add_hint(for_failure(cli, error, has_user), &cli.command, context)
+    })
 }
 
 fn run_as_etcdctl(

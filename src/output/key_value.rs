@@ -1,19 +1,19 @@
 //! A key and its value, which most outputs contain.
 
 use std::borrow::Cow;
+use std::collections::HashMap;
 use std::io::{self, Write};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::printable;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::lease::hex_id;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
 use super::json_text::{self, Token};
-use super::{Table, Text, Tone, table};
+use super::{Cell, Table, Text, Tone, human_duration};
 
 /// The YAML of a Kubernetes object; none for other values, and for encrypted objects.
 pub fn object_as_yaml(value: &[u8], revision: i64) -> Option<String> {
@@ -194,7 +194,7 @@ pub fn write_key_value<'a>(
     out.write_all(b"\n")
 }
 
-fn write_json(out: &mut Text<'_>, json: &str) -> io::Result<()> {
+pub(super) fn write_json(out: &mut Text<'_>, json: &str) -> io::Result<()> {
     json_text::tokens(json).try_for_each(|(token, text)| {
         let tone = match token {
             Token::Name => Tone::Name,
@@ -205,28 +205,85 @@ fn write_json(out: &mut Text<'_>, json: &str) -> io::Result<()> {
     })
 }
 
+/// The remaining time of leases in seconds, as far as it was looked up.
+#[derive(Clone, Debug, Default)]
+pub struct LeaseTimes(pub HashMap<i64, i64>);
+
+impl LeaseTimes {
+    /// The cell for a key's lease: its remaining time, or else its ID. Empty for a key without a lease.
+    pub(crate) fn cell(&self, lease: i64) -> Cell {
+        match self.0.get(&lease) {
+            Some(seconds @ 0..) => human_duration(*seconds).into(),
+            _ => self.remark(lease).unwrap_or_default().into(),
+        }
+    }
+
+    /// The remark after a key that has a lease.
+    pub(crate) fn remark(&self, lease: i64) -> Option<String> {
+        let id = lease_id(lease)?;
+        Some(match self.0.get(&lease) {
+            Some(seconds @ 0..) => format!("expires in {}", human_duration(*seconds)),
+            Some(_) => "expired".to_owned(),
+            None => format!("lease {id}"),
+        })
+    }
+}
+
+/// How a table shows the values of keys.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Values {
+    Absent,
+    /// A terminal cuts long values.
+    Cut,
+    /// For values that the command has overwritten or deleted, which it cannot show a second time.
+    Whole,
+}
+
+/// A table of keys. With `times`, a terminal also shows when the keys expire.
 pub(crate) fn table<'a>(
     kvs: impl IntoIterator<Item = impl Into<Pair<'a>>>,
-    with_value: bool,
+    values: Values,
+    times: Option<&LeaseTimes>,
 ) -> Table {
-    let kvs = kvs.into_iter().map(Into::into);
-    let table = if with_value {
-        table!(kvs, |kv| {
-            "KEY" => printable(kv.key),
-            "VALUE" => printable(kv.value),
-            "CREATED" => kv.create_revision,
-            "MODIFIED" => kv.mod_revision,
-            "VERSION" => kv.version,
-            "LEASE" => lease_id(kv.lease).unwrap_or_default(),
-        })
-    } else {
-        table!(kvs, |kv| {
-            "KEY" => printable(kv.key),
-            "CREATED" => kv.create_revision,
-            "MODIFIED" => kv.mod_revision,
-            "VERSION" => kv.version,
-            "LEASE" => lease_id(kv.lease).unwrap_or_default(),
-        })
+    let mut header = vec!["KEY"];
+    if values != Values::Absent {
+        header.push("VALUE");
+    }
+    header.extend(["CREATED", "MODIFIED", "VERSION", "LEASE"]);
+    if times.is_some() {
+        header.push("TTL");
+    }
+    let mut table = Table::new(&header);
+    for kv in kvs {
+        let kv: Pair<'_> = kv.into();
+        let mut cells = Vec::with_capacity(header.len());
+        cells.push(Cell::key(kv.key));
+        match values {
+            Values::Absent => {}
+            Values::Cut => cells.push(Cell::value(kv.value)),
+            Values::Whole => cells.push(Cell::whole_value(kv.value)),
+        }
+        cells.extend([kv.create_revision, kv.mod_revision, kv.version].map(Cell::from));
+        cells.push(lease_id(kv.lease).unwrap_or_default().into());
+        if let Some(times) = times {
+            cells.push(times.cell(kv.lease));
+        }
+        table.row(cells);
+    }
+    let table = match times {
+        Some(_) => table
+            .details(["LEASE", "VERSION", "CREATED"])
+            .expendable(["MODIFIED", "TTL"]),
+        None => table
+            .details(["VERSION", "CREATED"])
+            .expendable(["VERSION", "CREATED", "MODIFIED", "LEASE"]),
     };
-    table.expendable(["VERSION", "CREATED", "MODIFIED", "LEASE"])
+    table
+        .only_on_terminal("TTL")
+        .optional("LEASE")
+        .optional("TTL")
+        .renamed("CREATED", "CREATED REV")
+        .renamed("MODIFIED", "REV")
+        // The commands say on stderr that there are no keys.
+        .if_empty("")
 }

@@ -8,11 +8,13 @@
 pub mod diff;
 pub(crate) mod done;
 mod durations;
+pub(crate) mod entry;
 pub(crate) mod etcdctl;
 mod format;
 mod header;
 pub mod json_text;
 pub mod key_value;
+pub(crate) mod literal;
 pub(crate) mod prefixes;
 mod strings;
 pub mod undecided;
@@ -33,6 +35,12 @@ pub(crate) use etcdtool_client::base::{go_duration, readable_duration};
 /// A size with a unit, for example `2.1 GB`.
 pub(crate) fn readable_size(bytes: u64) -> String {
     humanize::bytes(i64::try_from(bytes).unwrap_or(i64::MAX))
+}
+
+/// The sort key for member names: `etcd-2` comes before `etcd-10`, and an empty name last.
+pub(crate) fn name_order(name: &str) -> (bool, &str, usize, &str) {
+    let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
+    (name.is_empty(), stem, name.len(), name)
 }
 
 /// Writes a duration as a number of seconds.

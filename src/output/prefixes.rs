@@ -35,10 +35,19 @@ pub(crate) fn write_row(
 
 /// The first cell of a row on a terminal: the name, followed by the note if there is one.
 pub(crate) fn label(out: &Text<'_>, name: &[u8], note: &str) -> Cell {
-    match (out.key_text(name), note) {
-        (name, "") => name.into(),
-        (name, note) if name.is_empty() => format!("({note})").into(),
-        (name, note) => format!("{name} ({note})").into(),
+    Cell::unwrapped(match (out.key_text(name), note) {
+        (name, "") => name,
+        (name, note) if name.is_empty() => format!("({note})"),
+        (name, note) => format!("{name} ({note})"),
+    })
+}
+
+/// The cell for a row's note, in a column without a heading.
+pub(crate) fn note_cell(note: &str) -> Cell {
+    if note.is_empty() {
+        Cell::blank()
+    } else {
+        note.into()
     }
 }
 
@@ -51,7 +60,7 @@ pub(crate) fn write_table(
 ) -> io::Result<()> {
     let headings = ["PREFIX", "KEYS", "SIZE", "WRITTEN"].into_iter();
     let count = 3 + usize::from(with_written);
-    let mut table = Table::new(&Vec::from_iter(headings.take(count))).of_keys();
+    let mut table = Table::new(&Vec::from_iter(headings.take(count)));
     let rows = prefixes.iter().map(|Prefix { name, sizes }| {
         let note = if name.is_empty() {
             "keys without /"

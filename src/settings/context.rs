@@ -26,8 +26,8 @@ use etcdtool_keys::past::Access;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::mpsc;
 
-use crate::settings::Settings;
-use crate::settings::options::GuardOptions;
+use crate::settings::options::{GuardOptions, OutputChoice};
+use crate::settings::{Format, Settings};
 
 /// An offer, such as creating a missing backup directory, counts as declined if it gets no answer within this time.
 const OFFER_TIMEOUT: Duration = Duration::from_secs(20);
@@ -119,6 +119,16 @@ impl Context {
     /// Whether both standard input and stderr are terminals.
     pub fn is_interactive(&self) -> bool {
         self.terminals.stdin && self.terminals.stderr
+    }
+
+    /// Whether standard output is a terminal that shows tables in our own format.
+    pub fn shows_terminal_tables(&self) -> bool {
+        use OutputChoice::{Auto, Table, Wide};
+        self.terminals.stdout
+            && matches!(
+                self.settings.output.format,
+                Format::Ours(Auto | Table | Wide)
+            )
     }
 
     /// Whether a person is at the terminal, and has not skipped the prompts with `--yes`.

@@ -157,7 +157,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("max-recv-bytes", Bytes, "2147483647", ALL, "Maximum size of a response"),
     ]),
     (OUTPUT, &[
-        setting("output", Choice("FORMAT", values::choices::<OutputChoice>), "auto", OURS, "Output format: auto, table, plain, json, jsonl or yaml\nauto is a table for lists on a terminal, and otherwise plain. Streams have no table. `health` also has metrics, and `kube get` has name."),
+        setting("output", Choice("FORMAT", values::choices::<OutputChoice>), "auto", OURS, "Output format: auto, table, wide, plain, json, jsonl or yaml\nauto is a table for lists on a terminal, and otherwise plain. wide is a table that hides and cuts nothing. Of the streams, only `watch` has a table. `health` also has metrics, and `kube get` has name."),
         setting("write-out", Choice("FORMAT", values::choices::<WriteOut>), "", ALL, "Output format of etcdctl: simple, fields, json, protobuf or table"),
         setting("hex", Switch, "false", NO_FILE, "Print byte strings as hex in etcdctl's formats"),
         setting("color", Choice("WHEN", values::choices::<ColorChoice>), "auto", OURS, "Colour the output: auto, always or never"),

@@ -300,7 +300,10 @@ fn missing_password_is_prompted_for() {
     };
     let (shown, code) = typed("pw");
     assert_eq!(code, 0, "{shown}");
-    assert!(shown.contains("alice") && !shown.contains("pw"), "{shown}");
+    assert!(
+        shown.contains("no roles") && !shown.contains("pw"),
+        "{shown}"
+    );
     assert_eq!(typed("wrong").1, 7);
     // A command without a cluster needs no password.
     let version = as_user(&cluster, "alice", "version").run().expect(0);

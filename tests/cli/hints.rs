@@ -290,7 +290,7 @@ fn offered_formats_are_accepted() {
         let offered = offline_line(&line).run().expect(0);
         let formats = offered.stdout_text().lines();
         let formats = Vec::from_iter(formats.filter_map(|line| line.split('\t').next()));
-        assert_eq!(formats.len() > 6, has_own, "{offered}");
+        assert_eq!(formats.len() > 7, has_own, "{offered}");
         assert!(formats.contains(&"json"), "{offered}");
         for format in formats {
             let line = format!("{command} -o {format} --endpoints 127.0.0.1:1");
@@ -340,4 +340,56 @@ fn endpoints_can_stand_in_brackets() {
     for put in [offline(line), tool_as("etcdctl", line)] {
         assert_eq!(put.run().expect(0).stdout_text(), "OK\n");
     }
+}
+
+#[test]
+fn decimal_id_that_may_be_rounded_gets_no_hex_form() {
+    // 7012340880467497367 as jq 1.6 prints it, and as Python does after a conversion to a float.
+    for id in [7_012_340_880_467_497_000_u64, 7_012_340_880_467_496_960] {
+        for line in ["lease timetolive", "lease revoke", "put k v --lease"] {
+            let failed = tool(SERVERS.newest(), words(&format!("{line} {id}"))).run();
+            let error = failed.stderr_text();
+            assert!(error.contains("-o json has the exact ID"), "{error}");
+            assert!(!error.contains(&format!("{id:x}")), "{error}");
+        }
+    }
+}
+
+#[test]
+fn hints_name_what_the_user_was_looking_for() {
+    for (line, expected) in [
+        ("get k -o value", "--raw"),
+        ("get k -o raw", "--raw"),
+        ("whoami", "config explain"),
+        ("user whoami", "config explain"),
+    ] {
+        let failed = offline(words(line)).run();
+        assert!(failed.stderr_text().contains(expected), "{failed}");
+    }
+}
+
+#[test]
+fn hint_about_new_passwords_does_not_replace_another_one() {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("password"), "secret").unwrap();
+    let in_folder = |line: &str| {
+        let program = offline(words(line)).in_folder(folder.path());
+        program
+            .env("XDG_CONFIG_HOME", folder.path())
+            .without_terminal()
+    };
+    let endpoint = &SERVERS.newest().endpoints[0];
+    let set = format!("config set prod endpoints={endpoint} user=root protected=true");
+    in_folder(&set).run().expect(0);
+    let error = stderr_of(
+        in_folder("user add shop --password-file password --dial-timeout x"),
+        2,
+    );
+    assert!(!error.contains("--new-password"), "{error}");
+    let add = "--context prod user add shop --password-file password --no-password";
+    let error = stderr_of(in_folder(add), 2);
+    assert!(
+        error.contains("--confirm-context") && !error.contains("--new-password"),
+        "{error}"
+    );
 }

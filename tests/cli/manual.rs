@@ -125,7 +125,8 @@ pub(crate) const ERASED: &str = "\u{1b}[2K";
 
 /// Replaces IDs, ports, times and sizes, which differ between runs, and the widths of columns, which depend on them.
 fn normal(text: &str) -> Vec<String> {
-    let varying = r"\b([0-9a-f]{12,}|[\d-]+T[\d:]+Z|\d{5}|[\d.]+ ?(kB|ms))\b|[─═]{3,}";
+    let varying =
+        r"\b([0-9a-f]{12,}|[\d-]+T[\d:]+Z|\d{5}|[\d.]+ ?(kB|ms))\b|[─═]{3,}|Server version [\d.]+";
     let varying = Regex::new(varying).unwrap();
     // Known faults depend on the version of etcd. The disks and the network are checked only if the sample has events of them.
     let optional = Regex::new(r"(?m)^(note: etcd \d|not measured: ).*\n(  .*\n)*").unwrap();

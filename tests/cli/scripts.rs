@@ -68,6 +68,17 @@ fn demo_without_etcd_says_how_to_get_one() {
 }
 
 #[test]
+fn playground_has_both_programs_in_its_path() {
+    let machine = Machine::new();
+    machine.install("bin/etcd", "echo etcd Version: 3.10.0");
+    machine.install("target/debug/etcdtool", "echo \"$*\"; command -v etcd");
+    let shell = machine.run("scripts/demo shell").expect(0);
+    for text in ["playground --size 3 -- bash --norc\n", "bin/etcd\n"] {
+        assert!(shell.stdout_text().contains(text), "{shell}");
+    }
+}
+
+#[test]
 fn demo_needs_only_etcd_itself_in_path() {
     let machine = Machine::new();
     machine.install("bin/etcd", "echo etcd Version: 3.10.0");

@@ -32,11 +32,15 @@ fn hint_finding_and_warning_reach_the_same_cluster() {
     let reclaim = format!("{flag} space reclaim");
     let at_full = |line: &str| run(default, &format!("{line} {flag}"));
 
+    let disarm = format!("{flag} alarm disarm --type nospace");
     let refused = at_full("put a 1").expect(1);
-    assert_eq!(commands(refused.stderr_text()), [&reclaim]);
+    assert_eq!(commands(refused.stderr_text()), [&disarm, &reclaim]);
     let refused = at_full("put a 1 -o json").expect(1);
     let error: serde_json::Value = serde_json::from_str(refused.stderr_text()).unwrap();
-    assert_eq!(commands(error["hint"].as_str().unwrap()), [&reclaim]);
+    assert_eq!(
+        commands(error["hint"].as_str().unwrap()),
+        [&disarm, &reclaim]
+    );
 
     let health = at_full("health -o json").expect(6).json();
     let mut findings = health["findings"].as_array().unwrap().iter();
@@ -65,14 +69,18 @@ fn hint_about_a_destination_reaches_the_destination() {
     let (from, to) = (source.endpoint_list(), full.endpoint_list());
     let copy = format!("copy copied/ other/ --endpoints {from} --to");
     let refused = run(source, &format!("{copy} {to}")).expect(1);
-    let reclaim = format!("--endpoints {to} space reclaim");
-    assert_eq!(commands(refused.stderr_text()), [reclaim]);
+    let remedies = ["alarm disarm --type nospace", "space reclaim"];
+    let expected = remedies.map(|remedy| format!("--endpoints {to} {remedy}"));
+    assert_eq!(commands(refused.stderr_text()), expected);
 
     let text = format!("[contexts.full]\nendpoints = [\"{to}\"]\n");
     let config = file("suggested-context.toml", &text);
     let copy = tool(source, words(&format!("{copy} @full")));
     let error = stderr_of(copy.env("ETCDTOOL_CONFIG", config), 1);
-    assert_eq!(commands(&error), ["--context full space reclaim"]);
+    assert_eq!(
+        commands(&error),
+        remedies.map(|remedy| format!("--context full {remedy}"))
+    );
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! The style and the width of tables on terminals.
 
+mod members;
 mod page;
+mod screens;
 
 use unicode_width::UnicodeWidthStr;
 
@@ -11,7 +13,9 @@ fn run_on_terminal(program: Program, columns: usize) -> String {
     let program = program.env("NO_COLOR", "1").with_columns(columns);
     let (shown, code) = Terminal::start(program).end();
     assert_eq!(code, 0, "{shown}");
-    let widest = shown.lines().map(UnicodeWidthStr::width).max();
+    // The path of the config file is never cut, so its row can be wider.
+    let lines = shown.lines().filter(|line| !line.starts_with("config "));
+    let widest = lines.map(UnicodeWidthStr::width).max();
     assert!(widest <= Some(columns), "{columns} columns:\n{shown}");
     shown
 }

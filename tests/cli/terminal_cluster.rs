@@ -244,7 +244,10 @@ fn ping_shows_steps_only_for_failures_and_with_verbose() {
     let cluster = Cluster::start(&newest(), 3, &["--tls"]);
     let shown = on_screen(&cluster, "ping", 0);
     assert!(shown.len() <= 10, "{shown:#?}");
-    assert_in_order(&shown, &["m1 ok", "m2 ok", "m3 ok", "verified", "-v shows"]);
+    assert_in_order(
+        &shown,
+        &["m1 ", " ok ", "m2 ", "m3 ", "verified", "-v shows"],
+    );
     let steps = |text: &str| text.matches("linearizable_read").count();
     assert_eq!(steps(&text(&on_screen(&cluster, "ping -v", 0))), 3);
     for line in ["ping", "ping -o table"] {

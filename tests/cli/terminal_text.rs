@@ -240,11 +240,11 @@ fn tables_have_no_borders_and_durations_have_units() {
     let shown = screen(tool(server, words("lease list")), 80);
     let (heading, row) = shown.trim_end().rsplit_once('\n').unwrap();
     assert!(
-        heading.ends_with("LEASE              TTL     GRANTED TTL   KEYS"),
+        heading.ends_with("LEASE                TTL   GRANTED TTL   KEYS"),
         "{shown}"
     );
     let (lease, times) = row.split_once(' ').unwrap();
-    assert_eq!(times, "  2d 2h   2d 2h");
+    assert_eq!(times, "  2d 2h         2d 2h   -");
     let line = format!("lease timetolive {lease}");
     result(server, &line, " expires in 2d 2h, granted for 2d 2h\n");
     assert!(stdout_of(server, &line).contains("granted with TTL(180000s)"));

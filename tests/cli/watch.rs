@@ -238,7 +238,7 @@ fn ctrl_c_ends_a_watch() {
     let server = SERVERS.newest();
     put(server, "interrupt", "1");
     let mut terminal = Terminal::start(tool(server, words("watch interrupt --rev 1")));
-    terminal.wait_for("interrupt\r\n1\r\n");
+    terminal.wait_for("  1\r\n");
     terminal.press_control('c');
     assert_eq!(terminal.end().1, 130);
 }

@@ -5,9 +5,9 @@ use clap_complete::engine::{ArgValueCandidates, possible_value_candidates};
 
 use crate::settings::options::OutputChoice;
 
-/// The commands whose output is a stream, which has no table.
+/// The commands whose output is a stream without a table.
 #[rustfmt::skip]
-const STREAMS: &[&str] = &["watch", "export", "diff", "mirror", "make-mirror", "lease keep-alive", "elect", "ping", "top", "kube diff"];
+const STREAMS: &[&str] = &["export", "diff", "mirror", "make-mirror", "lease keep-alive", "elect", "ping", "top", "kube diff"];
 
 /// If the argument is `-o`, makes it complete only the formats that this command accepts.
 pub(super) fn with_formats(argument: Arg, command: &str) -> Arg {
@@ -15,7 +15,7 @@ pub(super) fn with_formats(argument: Arg, command: &str) -> Arg {
         return argument;
     }
     let is_accepted = |format: &&OutputChoice| match format {
-        OutputChoice::Table => !STREAMS.contains(&command),
+        OutputChoice::Table | OutputChoice::Wide => !STREAMS.contains(&command),
         OutputChoice::Metrics => matches!(command, "health" | "backup status"),
         OutputChoice::Name => command == "kube get",
         _ => true,

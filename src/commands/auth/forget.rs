@@ -72,6 +72,7 @@ impl Output for AuthForgetOutput {
             "FOLDER" => folder.folder.display(),
             "TOKENS REMOVED" => folder.tokens,
         })
+        .if_empty("no cached tokens")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -11,10 +11,13 @@ pub mod role;
 pub mod status;
 pub mod user;
 
+use std::time::Duration;
+
 use clap::Subcommand;
 use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
 use etcdtool_auth::ROOT;
+use etcdtool_client::Deadline;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
@@ -24,6 +27,8 @@ use crate::settings::context::Context;
 
 /// Number of concurrent requests for users or roles.
 const CONCURRENT: usize = 32;
+/// How long a table waits for details that were not requested.
+const DETAILS_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Turn authentication on or off, check access, manage users as a file
 #[derive(Clone, Debug, Subcommand)]
@@ -65,6 +70,14 @@ impl AuthCommand {
 
 async fn connect(cx: &Context) -> Result<AuthClient> {
     cx.connection().auth().await
+}
+
+/// The details for a table on a terminal; `None` if the user may not read them, or if reading them is slow.
+async fn if_quick<T>(details: impl Future<Output = Result<T>>) -> Option<T> {
+    Deadline::after(DETAILS_TIMEOUT)
+        .limit(Box::pin(details))
+        .await?
+        .ok()
 }
 
 /// Turns the "not found" error for a user or role into `None`.

@@ -46,12 +46,16 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
     let response = if target.member.id == leader.member.id {
         None
     } else {
-        let (from, to) = (naming::name(&leader.member), naming::name(&target.member));
+        let from = naming::name(&leader.member);
+        let to = naming::name(&target.member);
         if let Some(problem) = blocker(target) {
             let message = format!("{to} cannot become the leader: {problem}");
             return Err(Error::new(Kind::ConditionNotMet, message));
         }
-        cx.reporter().status(&format!("leader: {from} → {to}"));
+        // On a terminal, the result names both members, so the status would only repeat it.
+        if !cx.reporter().is_human_readable() {
+            cx.reporter().status(&format!("leader: {from} → {to}"));
+        }
         Some(hand_over(leader, target, cx).await?)
     };
     let named = |it: &MemberStatus| Leader {

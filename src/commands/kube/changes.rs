@@ -345,7 +345,8 @@ impl List for KubeLogOutput {
                 "OBJECT" => item.object.to_string(),
                 "INDEX" => item.index.map(|index| index.to_string()).unwrap_or_default(),
                 "CHANGE" => item.lines().join("\n"),
-            });
+            })
+            .if_empty("no changes");
         }
         let table = table!(items, |item| {
             "TIME" => item.time.as_deref().unwrap_or_default(),
@@ -353,7 +354,8 @@ impl List for KubeLogOutput {
             "OBJECT" => item.object.to_string(),
             "REVISION" => item.revision.map(|revision| revision.to_string()).unwrap_or_default(),
             "CHANGE" => item.lines().join("\n"),
-        });
+        })
+        .if_empty("no changes");
         table.expendable(["REVISION"])
     }
 }

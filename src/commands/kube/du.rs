@@ -187,6 +187,7 @@ impl Output for KubeDuOutput {
             "SIZE" => readable_size(group.bytes),
             "WRITES" => group.writes,
         })
+        .if_empty("no objects")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

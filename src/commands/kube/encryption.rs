@@ -283,6 +283,7 @@ impl Output for KubeEncryptionOutput {
             "KEY" => kind.key_with_id(),
             "OBJECTS" => kind.objects,
         })
+        .if_empty("no objects")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

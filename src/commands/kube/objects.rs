@@ -69,7 +69,7 @@ impl List for KubeGetOutput {
             "AGE" => metadata_time(item.json, "creationTimestamp").map_or_else(|| "".into(), |created| age(now - created)),
             "SIZE" => readable_size(item.size as u64),
             "REVISION" => item.revision,
-        });
+        }).optional("NAMESPACE").if_empty("no objects");
         table.expendable(["REVISION", "SIZE"])
     }
 }

@@ -90,7 +90,10 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
         null: args.null,
         names,
     };
-    let show = if args.long && printer.is_auto_on_terminal() {
+    let is_for_person =
+        printer.is_table_on_terminal() || args.long && printer.is_auto_on_terminal();
+    let has_sizes = args.has_sizes() || is_for_person;
+    let show = if is_for_person {
         ShowRows::as_table(style, printer)?
     } else {
         ShowRows::new(style, printer)?
@@ -101,17 +104,17 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
         let scan = scan
             .filtered(&args.filter.patterns(), 0)
             .with_progress(cx.reporter());
-        all(args, scan, show).await?;
+        all(has_sizes, scan, show).await?;
     } else {
         let store = Store::open(source, request, timeout).await?;
         let store = store.filtered(&args.filter.patterns(), cx.reporter());
-        one_level(args, &levels, store, show).await?;
+        one_level(has_sizes, &levels, store, show).await?;
     }
     Ok(Outcome::DONE)
 }
 
 async fn one_level(
-    args: &LsArgs,
+    has_sizes: bool,
     levels: &Levels,
     store: Store,
     mut show: ShowRows<'_, Listed>,
@@ -120,7 +123,7 @@ async fn one_level(
     let mut cursor = Cursor::new(store);
     let show_row = |mut listed| {
         if let Listed::Key(entry) = &mut listed {
-            entry.size = entry.size.filter(|_| args.has_sizes());
+            entry.size = entry.size.filter(|_| has_sizes);
         }
         show.row(listed)
     };
@@ -128,11 +131,11 @@ async fn one_level(
     show.end()
 }
 
-async fn all(args: &LsArgs, mut scan: Scan, mut show: ShowRows<'_, Listed>) -> Result<()> {
+async fn all(has_sizes: bool, mut scan: Scan, mut show: ShowRows<'_, Listed>) -> Result<()> {
     show.begin(*scan.header())?;
     while let Some(chunk) = scan.next().await? {
         for pair in chunk.pairs() {
-            show.row(Listed::Key(Entry::new(&pair?, args.has_sizes())))?;
+            show.row(Listed::Key(Entry::new(&pair?, has_sizes)))?;
         }
     }
     show.end()
@@ -249,12 +252,12 @@ impl Row for Listed {
 
     fn terminal_table<'r>(style: ListStyle, rows: impl IntoIterator<Item = &'r Self>) -> Table {
         let headings = ["KEY", "MODIFIED", "VERSION", "LEASE", "SIZE"];
-        let mut table = table_of_keys(&headings, style.names);
+        let mut table = table_of_keys(&headings, style.names).renamed("MODIFIED", "REV");
         for row in rows {
             let [revision, version, lease, _] = details_of(row);
             let details = [revision, version, lease, row.view().size.map(readable_size)];
-            let details = details.map(|detail| Cell::from(detail.as_deref().unwrap_or("-")));
-            let cells = [printable(name_of(row)).into()].into_iter().chain(details);
+            let details = details.map(|detail| Cell::from(detail.unwrap_or_default()));
+            let cells = [Cell::key(name_of(row))].into_iter().chain(details);
             table.row(cells.chain(name_cell(name_of(row), style.names)));
         }
         table

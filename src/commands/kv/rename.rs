@@ -18,6 +18,7 @@ use super::copy::source::{check_names, select};
 use super::copy::{check_refused, slash};
 use super::shared::kubernetes;
 use super::shared::stoppable::{report_interruption, run_until_signal};
+use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, ImpliedPrefix, bytes_of};
@@ -88,6 +89,7 @@ impl RenameArgs {
 
 pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CopyOutput>()?;
+    git_bash::warn_if_converted(&bytes_of(&args.destination), cx);
     let mut request = args.request(cx)?;
     let is_dry = args.guard.dry_run;
     let asks = !is_dry && cx.must_ask(args.guard);

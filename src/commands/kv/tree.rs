@@ -14,7 +14,7 @@ use super::shared::levels::LevelsOptions;
 use super::shared::rows::Row;
 use super::shared::show::ShowRows;
 use crate::output::key_value::Key;
-use crate::output::{Printer, Table, Text, table};
+use crate::output::{Cell, Printer, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::SourceOptions;
 
@@ -135,6 +135,7 @@ impl Row for Node {
     }
 
     fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
-        table!(rows, |node| { "TREE" => label(node), "KEYS" => node.keys })
+        table!(rows, |node| { "TREE" => Cell::unwrapped(label(node)), "KEYS" => node.keys })
+            .if_empty("no keys")
     }
 }

@@ -40,6 +40,7 @@ pub struct ListArgs {
 
 pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let is_terminal = printer.is_terminal();
+    let is_wide = printer.is_wide();
     let mut show = printer.list::<LeaseListOutput>()?;
     let only_ids = show.is_etcdctls();
     let connection = cx.endless_connection();
@@ -75,7 +76,10 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
         let mut answers = pin!(stream::iter(requests).buffered(CONCURRENT));
         while let Some(answer) = answers.next().await {
             progress.advance(1);
-            if let Some(lease) = answer?.filter(is_wanted) {
+            if let Some(mut lease) = answer?.filter(is_wanted) {
+                if !is_wide {
+                    lease.shorten();
+                }
                 denied += usize::from(lease.keys.is_none());
                 show.item(&leases, &lease)?;
             }

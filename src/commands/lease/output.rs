@@ -213,7 +213,7 @@ impl Output for LeaseTimetoliveOutput {
             return table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl);
         };
         let keys = Vec::from_iter(keys.iter().map(|key| printable(key.bytes())));
-        table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl, "KEYS" => keys.join("\n"))
+        table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl, "KEYS" => Cell::unwrapped(keys.join("\n")))
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
@@ -268,12 +268,12 @@ pub struct Lease {
     granted_ttl: i64,
     /// Number of attached keys; null if the user may not read all of them.
     pub keys: Option<usize>,
-    /// The first keys in byte order.
+    /// The keys that the table names, in byte order.
     #[serde(skip)]
     first_keys: Vec<Vec<u8>>,
 }
 
-/// Maximum number of keys that the table names for a lease.
+/// Maximum number of keys that the table names for a lease, except with `-o wide`.
 const MAX_NAMED: usize = 3;
 
 impl Lease {
@@ -285,8 +285,13 @@ impl Lease {
             ttl: lease.ttl,
             granted_ttl: lease.granted_ttl,
             keys: has_keys.then_some(keys.len()),
-            first_keys: keys.into_iter().take(MAX_NAMED).cloned().collect(),
+            first_keys: keys.into_iter().cloned().collect(),
         }
+    }
+
+    /// Forgets all but the first few keys.
+    pub(super) fn shorten(&mut self) {
+        self.first_keys.truncate(MAX_NAMED);
     }
 
     /// The names of the first keys, or the number of keys.
@@ -300,8 +305,8 @@ impl Lease {
             .first_keys
             .iter()
             .map(|key| printable(key).into_owned());
-        let more = count.saturating_sub(MAX_NAMED);
-        let more = (more > 0).then(|| format!("… and {more} more"));
+        let more = count.saturating_sub(self.first_keys.len());
+        let more = (more > 0).then(|| format!("… and {more} more (-o wide shows all)"));
         Vec::from_iter(names.chain(more)).join("\n")
     }
 }
@@ -335,8 +340,10 @@ impl List for LeaseListOutput {
             "LEASE" => lease.id,
             "TTL" => Cell::seconds(lease.ttl),
             "GRANTED TTL" => Cell::seconds(lease.granted_ttl),
-            "KEYS" => lease.describe_keys(self.has_key_names),
+            "KEYS" => Cell::unwrapped(lease.describe_keys(self.has_key_names)),
         })
+        .expendable(["GRANTED TTL"])
+        .if_empty("no leases")
     }
 
     /// Writes the whole list at the beginning, because etcdctl shows only the IDs and the response already has them all.

@@ -259,6 +259,7 @@ impl Output for LeaseRevokeManyOutput {
             "RESULT" => lease.result.text(),
             "KEYS" => lease.keys.map(|keys| keys.to_string()).unwrap_or_default(),
         })
+        .if_empty("no leases")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

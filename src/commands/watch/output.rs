@@ -3,14 +3,16 @@
 use std::borrow::Cow;
 use std::io::{self, Write};
 
+use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{DELETE, Event, PUT, WatchResponse};
 use etcdtool_keys::watch::Gap;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
+use unicode_width::UnicodeWidthStr;
 
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{KeyValue, write_key_value};
-use crate::output::{Header, Lines, Output, Table, Text, View};
+use crate::output::{Cell, Header, Lines, Output, Table, Text, Tone, View, entry, literal};
 use crate::settings::options::WriteOut;
 
 /// Events, a progress notification (a response without events), or a gap.
@@ -102,6 +104,12 @@ impl WatchOutput {
         })
     }
 
+    /// `put` or `delete`, and whether the event is synthetic.
+    fn change(&self, event: &Event) -> String {
+        let mark = if self.synthetic { " (synthetic)" } else { "" };
+        event_type(event).to_lowercase() + mark
+    }
+
     fn revision(&self) -> i64 {
         self.response.header.map_or(0, |header| header.revision)
     }
@@ -119,16 +127,11 @@ impl View for WatchOutput {
 
 impl Output for WatchOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
+    const HAS_STREAMED_TABLE: bool = true;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if let Some(gap) = self.gap {
-            let (from, to) = (gap.from_revision, gap.to_revision);
-            write!(out, "gap: revisions {from} to {to} are missing")?;
-            return if gap.deletes_known {
-                writeln!(out)
-            } else {
-                writeln!(out, ", but deleted keys are not known")
-            };
+            return writeln!(out, "gap: {}", describe_gap(gap));
         }
         if self.response.events.is_empty() {
             return writeln!(out, "progress notify: {}", self.revision());
@@ -137,9 +140,66 @@ impl Output for WatchOutput {
         write_events(out, &self.response.events, mark)
     }
 
-    /// Never shown: a stream has no table.
+    /// Writes a headline for each event.
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        if self.gap.is_some() {
+            return self.plain(out);
+        }
+        if self.response.events.is_empty() {
+            return writeln!(out, "rev {}  progress", self.revision());
+        }
+        for event in &self.response.events {
+            let kv = event.kv.as_ref().map(Pair::from).unwrap_or_default();
+            let revision = format!("rev {}  ", kv.mod_revision);
+            let change = format!("{:6}", self.change(event));
+            let key = format!("  {}", literal::key(kv.key));
+            out.in_tone(Tone::Dim, |out| write!(out, "{revision}"))?;
+            out.in_tone(tone(event), |out| write!(out, "{change}"))?;
+            out.in_tone(Tone::Heading, |out| write!(out, "{key}"))?;
+            if event.r#type == DELETE {
+                writeln!(out)?;
+            } else {
+                entry::write_value(out, revision.len() + change.len() + key.width(), kv)?;
+            }
+            if let Some(previous) = &event.prev_kv {
+                entry::write_previous(out, previous.into())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// A row for each event, and another one for its previous value.
     fn table(&self) -> Table {
-        Table::new(&["EVENT"])
+        let mut table = Table::new(&["REVISION", "CHANGE", "KEY", "VALUE"]);
+        if let Some(gap) = self.gap {
+            table.row([
+                Cell::from(""),
+                "gap".into(),
+                Cell::unwrapped(""),
+                describe_gap(gap).into(),
+            ]);
+        } else if self.response.events.is_empty() {
+            table.row([
+                Cell::from(self.revision()),
+                "progress".into(),
+                Cell::unwrapped(""),
+                "".into(),
+            ]);
+        }
+        for event in &self.response.events {
+            let kv = event.kv.as_ref().map(Pair::from).unwrap_or_default();
+            let value = match event.r#type {
+                DELETE => "".into(),
+                _ => Cell::value(kv.value),
+            };
+            let change = Cell::new(self.change(event), tone(event));
+            table.row([kv.mod_revision.into(), change, Cell::key(kv.key), value]);
+            if let Some(previous) = &event.prev_kv {
+                let value = Cell::value(&previous.value);
+                table.row([Cell::blank(), "was".into(), Cell::blank(), value]);
+            }
+        }
+        table.renamed("REVISION", "REV")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
@@ -177,6 +237,26 @@ impl Output for WatchOutput {
             }
             _ => etcdctl::response(format, out, response),
         }
+    }
+}
+
+fn describe_gap(gap: Gap) -> String {
+    let missing = format!(
+        "revisions {} to {} are missing",
+        gap.from_revision, gap.to_revision
+    );
+    if gap.deletes_known {
+        missing
+    } else {
+        missing + ", but deleted keys are not known"
+    }
+}
+
+fn tone(event: &Event) -> Tone {
+    if event.r#type == DELETE {
+        Tone::Bad
+    } else {
+        Tone::Good
     }
 }
 

@@ -19,7 +19,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::commands::kv::shared::missing::mention_prefix;
-use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
+use crate::output::key_value::{self, OwnedKeyValue, Values, write_key_value};
 use crate::output::{Header, Output, Printer, Table, Text, go_duration, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};
@@ -269,6 +269,6 @@ impl Output for WaitOutput {
         if self.is_prefix {
             return table!("KEYS" => self.count);
         }
-        key_value::table(self.kv.iter().map(|kv| &kv.0), true)
+        key_value::table(self.kv.iter().map(|kv| &kv.0), Values::Cut, None)
     }
 }

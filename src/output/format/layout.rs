@@ -1,12 +1,22 @@
-//! Selects the columns of a table that fit a terminal, and their widths.
+//! The widths of columns, and which columns of a table with borders fit a terminal.
 
 use etcdtool_client::base::wrap::words;
 use unicode_width::UnicodeWidthStr;
 
 /// The minimum width of a column with long text, which wraps between words.
-const MIN_TEXT: usize = 24;
+pub(super) const MIN_TEXT: usize = 24;
 /// The width of a column's border and of the spaces around its content.
 const PADDING: usize = 3;
+
+/// How tables look on standard output.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct TableStyle {
+    pub(super) color: bool,
+    /// The width of the terminal, if there is one.
+    pub(super) columns: Option<usize>,
+    /// `-o wide`: nothing is hidden or cut.
+    pub(super) is_wide: bool,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Column {
@@ -14,7 +24,7 @@ pub(super) struct Column {
     /// The width of the content, without padding.
     pub(super) width: usize,
     /// The width at which no cell wraps.
-    needed: usize,
+    pub(super) needed: usize,
 }
 
 impl Column {
@@ -42,6 +52,15 @@ impl Column {
         let widths = texts.flat_map(str::lines).map(str::width);
         let width = widths.fold(self.width, usize::max);
         Self { width, ..self }
+    }
+
+    /// Raises the column's width to `width`, and the width at which no cell wraps to `needed`.
+    pub(super) fn at_least(self, width: usize, needed: usize) -> Self {
+        Self {
+            index: self.index,
+            width: self.width.max(width),
+            needed: self.needed.max(needed).max(width),
+        }
     }
 
     /// The column at the width at which no cell wraps, up to `most`.
@@ -79,20 +98,10 @@ pub(super) fn fit(
     }
 }
 
-/// Gives each column its full width, but limits the first one to the space that the others leave.
-pub(super) fn fit_first(columns: impl Iterator<Item = Column>, terminal: usize) -> Vec<Column> {
-    let mut columns = Vec::from_iter(columns.map(|column| column.whole(usize::MAX)));
-    if let [first, others @ ..] = columns.as_mut_slice() {
-        let taken: usize = others.iter().map(|column| column.width + PADDING).sum();
-        *first = first.whole(terminal.saturating_sub(taken).max(MIN_TEXT));
-    }
-    columns
-}
-
 /// Distributes `room` among the columns that would wrap, each up to the width it needs.
-fn widen(columns: &mut [Column], mut room: usize) {
-    let wrapped = columns.iter_mut();
-    let mut wrapped: Vec<_> = wrapped
+pub(super) fn widen<'a>(columns: impl IntoIterator<Item = &'a mut Column>, mut room: usize) {
+    let mut wrapped: Vec<_> = columns
+        .into_iter()
         .filter(|column| column.width < column.needed)
         .collect();
     wrapped.sort_by_key(|column| column.needed - column.width);

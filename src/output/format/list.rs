@@ -6,15 +6,11 @@ use std::marker::PhantomData;
 use etcdtool_client::base::error::Result;
 use serde::Serialize;
 
-use super::drawing::Drawing;
+use super::drawing::LongTable;
 use super::printer::{as_cut_off, decided};
 use super::{Auto, Lines, Printer, Table, Text, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
-
-/// A table's columns are chosen after this many rows or `FIRST_BYTES` bytes, whichever comes first.
-const FIRST_ROWS: usize = 1000;
-const FIRST_BYTES: usize = 1 << 20;
 
 /// A list output whose items are not stored but written as they arrive. JSON and YAML still show it as one document.
 pub trait List: Serialize {
@@ -116,6 +112,7 @@ impl<L: List> ShowList<'_, L> {
 
     /// Writes the text before the items.
     pub fn begin(&mut self, list: &L) -> Result<()> {
+        let style = self.output.table_style();
         let out = &mut self.output.out;
         let written = match self.format {
             Format::Etcdctl(format) => {
@@ -125,7 +122,7 @@ impl<L: List> ShowList<'_, L> {
             Format::Ours(OutputChoice::Json) => json::list_begin(out, list, L::ITEMS),
             Format::Ours(OutputChoice::Yaml) => yaml::list_begin(out, list, L::ITEMS),
             Format::Ours(OutputChoice::Table) => {
-                self.table = Some(LongTable::new(list.table(None)));
+                self.table = Some(LongTable::new(list.table(None), style));
                 Ok(())
             }
             Format::Ours(_) => Ok(()),
@@ -139,7 +136,7 @@ impl<L: List> ShowList<'_, L> {
         self.items += 1;
         if let Some(table) = &mut self.table {
             return table
-                .add(list.table([item]), self.output)
+                .add(list.table([item]), &mut self.output.out)
                 .map_err(as_cut_off);
         }
         let (hex, is_terminal) = (self.output.hex, self.output.is_terminal);
@@ -163,11 +160,25 @@ impl<L: List> ShowList<'_, L> {
         written.map_err(as_cut_off)
     }
 
+    /// Shows the items so far, even if a table would rather wait for more rows to choose its columns.
+    pub fn flush(&mut self) -> Result<()> {
+        let out = &mut self.output.out;
+        let flushed = match &mut self.table {
+            Some(table) => table.flush(out),
+            None => out.flush(),
+        };
+        flushed.map_err(as_cut_off)
+    }
+
     /// Writes the text after the items, and flushes.
     pub fn end(self, list: &L) -> Result<()> {
         let is_empty = self.items == 0;
         if let Some(table) = self.table {
-            return table.end(self.output).map_err(as_cut_off);
+            let out = &mut self.output.out;
+            return table
+                .end(out)
+                .and_then(|()| out.flush())
+                .map_err(as_cut_off);
         }
         let out = &mut self.output.out;
         let written = match self.format {
@@ -180,51 +191,5 @@ impl<L: List> ShowList<'_, L> {
             Format::Ours(_) => Ok(()),
         };
         written.and_then(|()| out.flush()).map_err(as_cut_off)
-    }
-}
-
-/// A table that buffers its first rows to choose the columns, and then writes rows as they arrive.
-struct LongTable {
-    /// The rows that are not written yet.
-    table: Table,
-    bytes: usize,
-    drawing: Option<Drawing>,
-}
-
-impl LongTable {
-    fn new(table: Table) -> Self {
-        Self {
-            table,
-            bytes: 0,
-            drawing: None,
-        }
-    }
-
-    fn add(&mut self, mut rows: Table, output: &mut Printer) -> io::Result<()> {
-        self.bytes += rows.bytes();
-        self.table.append(&mut rows);
-        let is_ready = self.table.len() >= FIRST_ROWS || self.bytes >= FIRST_BYTES;
-        if self.drawing.is_some() || is_ready {
-            self.write(output).map(drop)
-        } else {
-            Ok(())
-        }
-    }
-
-    fn end(mut self, output: &mut Printer) -> io::Result<()> {
-        self.write(output)?.end(&mut output.out)?;
-        output.out.flush()
-    }
-
-    fn write(&mut self, output: &mut Printer) -> io::Result<&Drawing> {
-        let drawing = match self.drawing.take() {
-            Some(drawing) => drawing,
-            None => {
-                let terminal = output.columns();
-                Drawing::begin(&mut self.table, output.color, terminal, &mut output.out)?
-            }
-        };
-        drawing.rows(&mut self.table, &mut output.out)?;
-        Ok(self.drawing.insert(drawing))
     }
 }

@@ -1,5 +1,7 @@
 //! The formats of standard output, and of errors on stderr.
 
+mod bordered;
+mod cell;
 mod drawing;
 mod json;
 mod layout;
@@ -11,9 +13,11 @@ mod reader;
 mod report;
 mod sink;
 mod table;
+mod terminal;
 mod tone;
 mod yaml;
 
+pub use cell::Cell;
 pub use json::Lines;
 pub use list::{List, ListPart, ShowList};
 pub use output::{Auto, Output, View};
@@ -22,6 +26,6 @@ pub use printer::{Printer, Show};
 pub use reader::reader_gone;
 pub use report::{Style, report, requested_color, wants_structure};
 pub(crate) use sink::Sink;
+pub use table::Table;
 pub(crate) use table::table;
-pub use table::{Cell, Table};
 pub use tone::Tone;

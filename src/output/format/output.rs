@@ -38,8 +38,16 @@ pub trait Output: View {
     /// Whether `-o metrics` exists.
     const HAS_METRICS: bool = false;
 
+    /// Whether a stream of these outputs has `-o table`.
+    const HAS_STREAMED_TABLE: bool = false;
+
     /// Writes plain text.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()>;
+
+    /// Writes the text that a terminal shows if no format was requested. Defaults to the plain text.
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.plain(out)
+    }
 
     /// The table for `-o table`.
     fn table(&self) -> Table;

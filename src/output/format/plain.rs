@@ -7,6 +7,8 @@ use etcdtool_client::base::wrap::{fill, words, wrap_message};
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
+use super::layout::TableStyle;
+use super::terminal::TerminalTable;
 use super::{Sink, Table, Tone};
 use crate::output::with_human_durations;
 
@@ -60,7 +62,7 @@ impl<'a> Text<'a> {
         if !self.is_human_readable() {
             return writeln!(self, "{text}");
         }
-        let text = wrap_message(&with_human_durations(text), columns());
+        let text = wrap_message(&with_human_durations(text), self.columns());
         writeln!(self, "{text}")
     }
 
@@ -72,14 +74,31 @@ impl<'a> Text<'a> {
         }
         let margin = " ".repeat(label.width());
         let line = format!("{margin} {}", with_human_durations(text));
-        let lines = fill(words(&line), columns(), margin.len() + 3).join("\n");
+        let lines = fill(words(&line), self.columns(), margin.len() + 3).join("\n");
         writeln!(self, "{}", lines.get(margin.len()..).unwrap_or_default())
     }
 
     /// Writes a table between other text on a terminal.
     pub fn table(&mut self, table: Table) -> io::Result<()> {
-        let terminal = terminal_size().map(|(Width(width), _)| width.into());
-        table.write(self.out, self.color, terminal)
+        table.write(self.out, self.table_style())
+    }
+
+    /// Whether [`Text::table`] would show all of the table, with each row on one line of the terminal.
+    pub fn fits_whole(&self, table: &Table) -> bool {
+        TerminalTable::fits_whole(table, self.table_style())
+    }
+
+    fn table_style(&self) -> TableStyle {
+        TableStyle {
+            color: self.color,
+            columns: terminal_columns(),
+            is_wide: false,
+        }
+    }
+
+    /// The width of the terminal; unlimited if it is unknown.
+    pub fn columns(&self) -> usize {
+        terminal_columns().unwrap_or(usize::MAX)
     }
 
     /// A key for a cell of [`Text::table`], as [`Text::key`] writes it.
@@ -145,9 +164,8 @@ impl<'a> Text<'a> {
     }
 }
 
-/// The width of the terminal; unlimited if it is unknown.
-fn columns() -> usize {
-    terminal_size().map_or(usize::MAX, |(Width(width), _)| width.into())
+fn terminal_columns() -> Option<usize> {
+    terminal_size().map(|(Width(width), _)| width.into())
 }
 
 impl Write for Text<'_> {

@@ -6,9 +6,12 @@ use std::marker::PhantomData;
 
 use clap::ValueEnum as _;
 use etcdtool_client::base::error::{Error, Kind, Result};
-use etcdtool_client::base::{Outcome, exit};
+use etcdtool_client::base::{Outcome, Reporter, exit};
 use terminal_size::Width;
 
+use super::drawing::LongTable;
+use super::layout::TableStyle;
+use super::sink::Notes;
 use super::{Auto, Lines, Output, Sink, Table, Text, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
@@ -20,6 +23,8 @@ pub struct Printer {
     pub(super) hex: bool,
     pub(super) color: bool,
     pub(super) is_terminal: bool,
+    /// `-o wide`. The format is then a table.
+    is_wide: bool,
     /// `--decode`.
     decodes: bool,
     /// The format to use if the output does not support the requested one; `None` makes that an error.
@@ -36,9 +41,15 @@ impl Printer {
         color: bool,
         is_terminal: bool,
     ) -> Self {
+        let is_wide = format == Format::Ours(OutputChoice::Wide);
         Self {
             out: Sink::new(out, is_terminal),
-            format,
+            format: if is_wide {
+                Format::Ours(OutputChoice::Table)
+            } else {
+                format
+            },
+            is_wide,
             hex,
             color,
             is_terminal,
@@ -46,6 +57,13 @@ impl Printer {
             fallback: None,
             checks_late: false,
         }
+    }
+
+    /// Lets tables report what they hide or cut. `color` is whether stderr has colours.
+    #[must_use]
+    pub fn with_notes(mut self, reporter: Reporter, color: bool) -> Self {
+        self.out.notes = Some(Notes { reporter, color });
+        self
     }
 
     /// Sets the format for outputs that do not support the requested one. Use it if the format did not come from a flag, because
@@ -107,6 +125,21 @@ impl Printer {
         self.is_human_readable() && self.format == Format::Ours(OutputChoice::Auto)
     }
 
+    /// Whether a person reads the output, and has asked for a table.
+    pub fn is_table_on_terminal(&self) -> bool {
+        self.is_human_readable() && self.format == Format::Ours(OutputChoice::Table)
+    }
+
+    /// Whether `-o wide` was given.
+    pub fn is_wide(&self) -> bool {
+        self.is_wide
+    }
+
+    /// Whether `--hex` was given.
+    pub fn is_hex(&self) -> bool {
+        self.hex
+    }
+
     /// Whether JSON, YAML or a table was requested, which show fields that plain text leaves out.
     pub fn shows_fields(&self) -> bool {
         use OutputChoice::{Json, Jsonl, Table, Yaml};
@@ -130,6 +163,19 @@ impl Printer {
     pub fn columns(&self) -> Option<usize> {
         let size = self.is_terminal.then(terminal_size::terminal_size)?;
         size.map(|(Width(width), _)| width.into())
+    }
+
+    pub(super) fn table_style(&self) -> TableStyle {
+        TableStyle {
+            color: self.color,
+            columns: self.columns(),
+            is_wide: self.is_wide,
+        }
+    }
+
+    /// Prints a remark on the output as a dim line on stderr.
+    pub fn note(&mut self, text: &str) -> Result<()> {
+        self.out.note(text).map_err(as_unwritten)
     }
 
     /// The height of the terminal, if there is one.
@@ -185,7 +231,7 @@ impl Printer {
     }
 
     fn write<O: Output>(&mut self, output: &O) -> io::Result<()> {
-        let columns = self.columns();
+        let style = self.table_style();
         let choice = match self.format {
             Format::Ours(choice) => Some(decided(choice, O::AUTO, self.is_terminal)),
             Format::Etcdctl(_) => None,
@@ -193,17 +239,16 @@ impl Printer {
         match choice {
             Some(OutputChoice::Json) => json::document(&mut self.out, &output.view())?,
             Some(OutputChoice::Yaml) => yaml::document(&mut self.out, &output.view())?,
-            Some(OutputChoice::Table) => {
-                output.table().write(&mut self.out, self.color, columns)?;
-            }
+            Some(OutputChoice::Table) => output.table().write(&mut self.out, style)?,
             _ => self.write_text(output)?,
         }
         self.out.flush()
     }
 
-    /// Prepares to print a stream of outputs, which can be long. Fails if the command lacks the format, or if it is a table.
+    /// Prepares to print a stream of outputs, which can be long. Fails if the command lacks the format.
     pub fn stream<O: Output>(&mut self) -> Result<Show<'_, O>> {
-        if self.format == Format::Ours(OutputChoice::Table) && !self.fall_back() {
+        let is_table = self.format == Format::Ours(OutputChoice::Table) && !self.fall_back();
+        if is_table && !O::HAS_STREAMED_TABLE {
             return Err(Error::usage(
                 "a stream cannot be shown as a table: use -o plain, json, jsonl or yaml",
             ));
@@ -243,11 +288,31 @@ impl Printer {
 
     /// Writes text as the only output, whatever the format is.
     pub fn text(&mut self, write: impl FnOnce(&mut Text<'_>) -> io::Result<()>) -> Result<()> {
+        self.write_with(write).map_err(as_unwritten)
+    }
+
+    /// Writes a table as the only output, whatever the format is.
+    pub fn table(&mut self, table: Table) -> Result<()> {
+        let style = self.table_style();
+        let written = table.write(&mut self.out, style);
+        written
+            .and_then(|()| self.out.flush())
+            .map_err(as_unwritten)
+    }
+
+    /// Like [`Printer::text`], for a part of the output.
+    pub fn text_part(&mut self, write: impl FnOnce(&mut Text<'_>) -> io::Result<()>) -> Result<()> {
+        self.write_with(write).map_err(as_cut_off)
+    }
+
+    fn write_with(
+        &mut self,
+        write: impl FnOnce(&mut Text<'_>) -> io::Result<()>,
+    ) -> io::Result<()> {
         let decodes = self.decodes();
         let out = Text::new(&mut self.out, self.hex);
         let mut out = out.in_color(self.color).decoding(decodes);
-        let written = write(&mut out).and_then(|()| out.flush());
-        written.map_err(as_unwritten)
+        write(&mut out).and_then(|()| out.flush())
     }
 
     /// Writes a part of the output without any formatting.
@@ -294,7 +359,7 @@ impl Printer {
             error.hint("etcdctl has no such command: use -o")
         } else {
             error.hint(format!(
-                "etcdctl has {} here; -o table shows everything",
+                "etcdctl has {} here; -o wide shows everything",
                 known.join(", ")
             ))
         })
@@ -335,8 +400,7 @@ pub(super) fn decided(choice: OutputChoice, auto: Auto, is_terminal: bool) -> Ou
 pub struct Show<'a, O> {
     output: &'a mut Printer,
     written: usize,
-    /// The rows of a short list, whose table follows at the end.
-    table: Option<Table>,
+    table: Option<LongTable>,
     answers: PhantomData<O>,
 }
 
@@ -351,34 +415,46 @@ impl<O: Output> Show<'_, O> {
     pub fn add(&mut self, output: &O) -> Result<()> {
         let is_first = self.written == 0;
         self.written += 1;
+        if self.output.format == Format::Ours(OutputChoice::Table) {
+            return self.add_rows(output.table()).map_err(as_cut_off);
+        }
         let out = &mut self.output.out;
         let written = match self.output.format {
             Format::Ours(OutputChoice::Json) => json::item(out, &output.view(), is_first),
             Format::Ours(OutputChoice::Yaml) => yaml::item(out, &output.view()),
-            Format::Ours(OutputChoice::Table) => {
-                let mut rows = output.table();
-                match &mut self.table {
-                    Some(table) => table.append(&mut rows),
-                    None => self.table = Some(rows),
-                }
-                Ok(())
-            }
             _ => self.output.write_text(output),
         };
         written.map_err(as_cut_off)
     }
 
+    fn add_rows(&mut self, rows: Table) -> io::Result<()> {
+        match &mut self.table {
+            Some(table) => table.add(rows, &mut self.output.out),
+            None => {
+                self.table = Some(LongTable::new(rows, self.output.table_style()));
+                Ok(())
+            }
+        }
+    }
+
+    /// Shows the outputs so far. The table of a short series still waits for the end.
     pub fn flush(&mut self) -> Result<()> {
-        self.output.out.flush().map_err(as_cut_off)
+        let out = &mut self.output.out;
+        let flushed = match &mut self.table {
+            Some(table) if O::HAS_STREAMED_TABLE => {
+                table.flush(out).and_then(|()| table.announce_losses(out))
+            }
+            _ => out.flush(),
+        };
+        flushed.map_err(as_cut_off)
     }
 
     /// Ends a stream.
     pub fn end(self) -> Result<()> {
-        let (color, columns) = (self.output.color, self.output.columns());
         let out = &mut self.output.out;
         let ended = match (self.output.format, self.table) {
             (Format::Ours(OutputChoice::Json), _) => json::end(out, self.written == 0),
-            (_, Some(table)) => table.write(out, color, columns),
+            (_, Some(table)) => table.end(out),
             _ => Ok(()),
         };
         ended.and_then(|()| out.flush()).map_err(as_cut_off)
@@ -399,12 +475,15 @@ impl Printer {
     /// Writes an output in a format that is the same for a single output and in a stream.
     fn write_text<O: Output>(&mut self, output: &O) -> io::Result<()> {
         let decodes = self.decodes();
+        // `--hex` is for etcdctl's lines of keys and values, so it keeps them on a terminal.
+        let is_for_person = self.is_auto_on_terminal() && !self.hex;
         let text = Text::new(&mut self.out, self.hex);
         let mut text = text.in_color(self.color).decoding(decodes);
         match self.format {
             Format::Etcdctl(format) => output.write_out(format, &mut text),
             Format::Ours(OutputChoice::Jsonl) => output.lines(&mut Lines(&mut self.out)),
             Format::Ours(OutputChoice::Metrics) => output.metrics(&mut text),
+            Format::Ours(_) if is_for_person => output.on_terminal(&mut text),
             Format::Ours(_) => output.plain(&mut text),
         }
     }

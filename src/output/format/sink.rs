@@ -2,7 +2,7 @@
 
 use std::io::{self, BufWriter, Write};
 
-use etcdtool_client::base::without_controls;
+use etcdtool_client::base::{Reporter, without_controls};
 
 use super::Tone;
 
@@ -12,6 +12,14 @@ const BUFFER_SIZE: usize = 1 << 16;
 pub(crate) struct Sink {
     out: BufWriter<Box<dyn Write + Send>>,
     escapes_controls: bool,
+    pub(super) notes: Option<Notes>,
+}
+
+/// Where remarks on the output are printed.
+pub(super) struct Notes {
+    pub(super) reporter: Reporter,
+    /// Whether stderr has colours.
+    pub(super) color: bool,
 }
 
 impl Sink {
@@ -19,6 +27,7 @@ impl Sink {
         Self {
             out: BufWriter::with_capacity(BUFFER_SIZE, out),
             escapes_controls: is_terminal,
+            notes: None,
         }
     }
 
@@ -49,6 +58,20 @@ impl Sink {
     /// Writes lines of a table, which may be coloured. Their cells are escaped already.
     pub(super) fn drawn(&mut self, lines: &str) -> io::Result<()> {
         writeln!(self.out, "{lines}")
+    }
+
+    /// Prints a dim line on stderr, after the output so far.
+    pub(super) fn note(&mut self, text: &str) -> io::Result<()> {
+        self.out.flush()?;
+        if let Some(Notes { reporter, color }) = &self.notes
+            && reporter.shows_status()
+        {
+            let tone = if *color { Tone::Dim } else { Tone::Plain };
+            for line in reporter.wrapped(text).lines() {
+                reporter.text(&(tone.paint(line) + "\n"));
+            }
+        }
+        Ok(())
     }
 }
 

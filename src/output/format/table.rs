@@ -1,100 +1,7 @@
-//! Human-readable tables. On a terminal they have no borders and fit its width; in a pipe they are complete.
+//! The description of a table. A command describes its table once; `bordered.rs` draws it for a pipe, and `terminal/` for a
+//! person.
 
-use std::borrow::Cow;
-
-use etcdtool_client::base::printable_lines;
-use unicode_width::UnicodeWidthStr;
-
-use super::Tone;
-use crate::output::{human_duration, with_human_durations};
-
-/// One cell. Control characters in its text are escaped, except line breaks.
-#[derive(Clone, Debug)]
-pub struct Cell {
-    pub(super) text: String,
-    pub(super) tone: Tone,
-    pub(super) is_command: bool,
-    /// Replaces the text on a terminal.
-    terminal_text: Option<String>,
-}
-
-impl Cell {
-    pub fn new(text: impl ToString, tone: Tone) -> Self {
-        Self {
-            text: printable_lines(text.to_string()),
-            tone,
-            is_command: false,
-            terminal_text: None,
-        }
-    }
-
-    /// A cell that is never hidden, and never wraps: the first half of a command could be another valid command.
-    pub fn command(text: impl ToString) -> Self {
-        Self {
-            is_command: true,
-            ..Self::from(text)
-        }
-    }
-
-    /// Sets a different text for terminals.
-    #[must_use]
-    pub fn on_terminal(self, text: impl Into<String>) -> Self {
-        let terminal_text = Some(printable_lines(text));
-        Self {
-            terminal_text,
-            ..self
-        }
-    }
-
-    /// `yes` or `no` on a terminal, `true` or `false` in a pipe.
-    pub fn flag(is_set: bool) -> Self {
-        Self::from(is_set).on_terminal(if is_set { "yes" } else { "no" })
-    }
-
-    /// `2h 30m` on a terminal, `8998s` in a pipe.
-    pub fn seconds(seconds: i64) -> Self {
-        Self::from(format!("{seconds}s")).on_terminal(human_duration(seconds))
-    }
-
-    /// Makes the durations in the cell's text human-readable on a terminal.
-    #[must_use]
-    pub fn with_durations(self) -> Self {
-        let text = with_human_durations(&self.text);
-        self.on_terminal(text)
-    }
-
-    /// A cell that is green if `is_good`, else red.
-    pub fn verdict(text: impl ToString, is_good: bool) -> Self {
-        Self::new(text, if is_good { Tone::Good } else { Tone::Bad })
-    }
-
-    /// The number of terminal columns that the text takes; `None` if it has several lines.
-    pub(super) fn width_of_line(&self) -> Option<usize> {
-        match &self.text {
-            text if text.contains('\n') => None,
-            text if text.is_ascii() => Some(text.len()),
-            text => Some(text.width()),
-        }
-    }
-
-    /// The text, with each line coloured on its own, since borders separate them.
-    pub(super) fn render(&self, color: bool) -> Cow<'_, str> {
-        if !color || self.tone == Tone::Plain {
-            return self.text.as_str().into();
-        }
-        let lines = self.text.split('\n').map(|line| match line {
-            "" => String::new(),
-            _ => self.tone.paint(line),
-        });
-        lines.collect::<Vec<_>>().join("\n").into()
-    }
-}
-
-impl<T: ToString> From<T> for Cell {
-    fn from(text: T) -> Self {
-        Self::new(text, Tone::Plain)
-    }
-}
+use super::Cell;
 
 /// Makes a table from a row per item and a heading and value per column; without items, a table with one row.
 macro_rules! table {
@@ -113,14 +20,25 @@ macro_rules! table {
 }
 pub(crate) use table;
 
-/// The content of a table.
+/// The content of a table. Its methods name a column by the heading that it has in a pipe.
 #[derive(Clone, Debug)]
 pub struct Table {
     pub(super) header: Vec<&'static str>,
-    pub(super) rows: Vec<Vec<Cell>>,
+    pub(super) rows: Vec<Row>,
+    pub(super) details: Vec<&'static str>,
     pub(super) expendable: Vec<&'static str>,
-    pub(super) only_on_terminal: Option<&'static str>,
-    pub(super) lists_keys: bool,
+    pub(super) only_on_terminal: Vec<&'static str>,
+    pub(super) optional: Vec<&'static str>,
+    /// Each heading in a pipe, and its replacement on a terminal.
+    renamed: Vec<(&'static str, &'static str)>,
+    pub(super) lists_members: bool,
+    pub(super) if_empty: &'static str,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Row {
+    pub(super) cells: Vec<Cell>,
+    pub(super) is_only_on_terminal: bool,
 }
 
 impl Table {
@@ -128,9 +46,13 @@ impl Table {
         Self {
             header: header.to_vec(),
             rows: Vec::new(),
+            details: Vec::new(),
             expendable: Vec::new(),
-            only_on_terminal: None,
-            lists_keys: false,
+            only_on_terminal: Vec::new(),
+            optional: Vec::new(),
+            renamed: Vec::new(),
+            lists_members: false,
+            if_empty: "no results",
         }
     }
 
@@ -141,32 +63,62 @@ impl Table {
         self
     }
 
+    /// Sets the columns that a terminal hides before it cuts any value, the least important first.
+    #[must_use]
+    pub fn details(mut self, columns: impl IntoIterator<Item = &'static str>) -> Self {
+        self.details = columns.into_iter().collect();
+        self
+    }
+
     /// Marks a column that is left out in a pipe.
     #[must_use]
     pub fn only_on_terminal(mut self, column: &'static str) -> Self {
-        self.only_on_terminal = Some(column);
+        self.only_on_terminal.push(column);
         self
     }
 
-    /// Marks a table with keys in its first column. On a terminal nothing wraps or is hidden: a long key moves the rest of its row.
+    /// Marks a column that a terminal leaves out while it is empty in every row, even if there is room for it.
     #[must_use]
-    pub fn of_keys(mut self) -> Self {
-        self.lists_keys = true;
+    pub fn optional(mut self, column: &'static str) -> Self {
+        self.optional.push(column);
         self
     }
 
-    /// Gives each cell its text for a terminal.
-    pub(super) fn adapt_to_terminal(&mut self) {
-        for cell in self.rows.iter_mut().flatten() {
-            if let Some(text) = cell.terminal_text.take() {
-                cell.text = text;
-            }
-        }
+    /// Gives a column another heading on a terminal. The heading in a pipe stays, because scripts may depend on it.
+    #[must_use]
+    pub fn renamed(mut self, column: &'static str, heading: &'static str) -> Self {
+        self.renamed.push((column, heading));
+        self
+    }
+
+    /// Marks a table with a row for each member. On a terminal, NAME is its first column, and the rows are sorted by name.
+    #[must_use]
+    pub fn of_members(mut self) -> Self {
+        self.lists_members = true;
+        self
+    }
+
+    /// Sets the sentence that a terminal shows instead of a table without rows. With an empty sentence, nothing is shown.
+    #[must_use]
+    pub fn if_empty(mut self, sentence: &'static str) -> Self {
+        self.if_empty = sentence;
+        self
     }
 
     /// Adds a row with a cell for each column.
     pub fn row(&mut self, cells: impl IntoIterator<Item = Cell>) {
-        self.rows.push(cells.into_iter().collect());
+        self.rows.push(Row {
+            cells: cells.into_iter().collect(),
+            is_only_on_terminal: false,
+        });
+    }
+
+    /// Adds a row that is left out in a pipe.
+    pub fn row_on_terminal(&mut self, cells: impl IntoIterator<Item = Cell>) {
+        self.rows.push(Row {
+            cells: cells.into_iter().collect(),
+            is_only_on_terminal: true,
+        });
     }
 
     /// Adds the rows of a table with the same columns.
@@ -180,39 +132,30 @@ impl Table {
 
     /// The number of bytes in all cells.
     pub(super) fn bytes(&self) -> usize {
-        self.rows.iter().flatten().map(|cell| cell.text.len()).sum()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::io;
-
-    use super::super::Sink;
-    use super::*;
-
-    fn shown(table: &Table, terminal: usize) -> String {
-        let mut out = Sink::new(Box::new(io::sink()), false);
-        let table = table.clone();
-        table.write(&mut out, false, Some(terminal)).unwrap();
-        String::from_utf8(out.buffer().to_vec()).unwrap()
+        let cells = self.rows.iter().flat_map(|row| &row.cells);
+        cells.map(|cell| cell.text.len()).sum()
     }
 
-    #[test]
-    fn a_narrow_terminal_hides_columns_and_finally_the_table() {
-        let url = "https://etcd-0.example.internal:2379";
-        let table = table!("NAME" => "m1", "URL" => url, "TERM" => 7, "NOTES" => "");
-        let table = table.expendable(["TERM"]);
-        for (terminal, hidden) in [(80, &[][..]), (55, &["NOTES"]), (50, &["NOTES", "TERM"])] {
-            let shown = shown(&table, terminal);
-            for heading in ["NAME", "URL", "TERM", "NOTES"] {
-                let is_shown = shown.contains(heading);
-                assert_eq!(is_shown, !hidden.contains(&heading), "{terminal}: {shown}");
+    /// The cells of the column with this index.
+    pub(super) fn column(&self, index: usize) -> impl Iterator<Item = &Cell> + Clone {
+        self.rows.iter().filter_map(move |row| row.cells.get(index))
+    }
+
+    /// The indexes of the columns with these headings.
+    pub(super) fn indexes_of(&self, headings: &[&str]) -> impl Iterator<Item = usize> {
+        headings
+            .iter()
+            .filter_map(|name| self.header.iter().position(|heading| heading == name))
+    }
+
+    /// The headings on a terminal.
+    pub(super) fn terminal_header(&self) -> Vec<&'static str> {
+        let mut header = self.header.clone();
+        for heading in &mut header {
+            if let Some((_, renamed)) = self.renamed.iter().find(|(old, _)| old == heading) {
+                *heading = renamed;
             }
         }
-        assert_eq!(
-            shown(&table, 45),
-            format!("NAME: m1\n  URL: {url}\n  TERM: 7\n")
-        );
+        header
     }
 }

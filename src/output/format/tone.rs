@@ -19,6 +19,8 @@ pub enum Tone {
     Heading,
     /// The first label of an error.
     Error,
+    /// A remark beside the output.
+    Dim,
 }
 
 /// The escape sequences before and after a text.
@@ -28,7 +30,7 @@ type Escapes = (String, String);
 ///
 /// `colored` has one global switch, but each stream decides on colours for itself. So the switch is on only while this list is
 /// built, and is then restored for any program that embeds this library.
-static ESCAPES: LazyLock<[(Tone, Escapes); 6]> = LazyLock::new(|| {
+static ESCAPES: LazyLock<[(Tone, Escapes); 7]> = LazyLock::new(|| {
     const TEXT: &str = "text";
     let styles = [
         (Tone::Good, TEXT.green()),
@@ -37,6 +39,7 @@ static ESCAPES: LazyLock<[(Tone, Escapes); 6]> = LazyLock::new(|| {
         (Tone::Quoted, TEXT.green()),
         (Tone::Heading, TEXT.bold()),
         (Tone::Error, TEXT.red().bold()),
+        (Tone::Dim, TEXT.dimmed()),
     ];
     let was_on = SHOULD_COLORIZE.should_colorize();
     SHOULD_COLORIZE.set_override(true);
@@ -78,6 +81,7 @@ mod tests {
             (Tone::Quoted, "\x1b[32ma\x1b[0m"),
             (Tone::Heading, "\x1b[1ma\x1b[0m"),
             (Tone::Error, "\x1b[1;31ma\x1b[0m"),
+            (Tone::Dim, "\x1b[2ma\x1b[0m"),
         ] {
             assert_eq!(tone.paint("a"), painted);
         }

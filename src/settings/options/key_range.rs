@@ -69,6 +69,11 @@ impl ReadRangeOptions {
         keys.map(bytes_of).collect()
     }
 
+    /// Whether a second key was given as the end of a range.
+    pub fn has_end(&self) -> bool {
+        self.range_end.is_some()
+    }
+
     /// Whether `--each` names a key twice.
     pub fn has_duplicates(&self) -> bool {
         self.each().len() < self.each.len()

@@ -8,9 +8,9 @@ pub enum OutputChoice {
     /// Lists are tables on a terminal and plain lines in a pipe
     Auto,
     /// A table
-    // The name in kubectl.
-    #[value(alias = "wide")]
     Table,
+    /// A table that hides and cuts nothing on a narrow terminal
+    Wide,
     /// Lines of text
     Plain,
     /// One JSON document

@@ -83,7 +83,7 @@ fn terminal_shows_one_table_with_the_largest_prefixes_first() {
     assert_eq!(output(&server, "du").lines().count(), 2);
     put(&server, "/r/blob", &"x".repeat(993));
     assert!(prefixes("du").ends_with("/r/b/ (other keys) (total)"));
-    assert!(shown("du").contains("(other keys)   1      1.0 kB   1\r\n"));
+    assert!(shown("du").contains("(other keys)      1   1.0 kB           1\r\n"));
     assert_eq!(prefixes("du --depth 2"), "/ /r/ (total)");
 
     let many = (0..250).map(|number| format!("many/{number}/key").into_bytes());

@@ -127,9 +127,9 @@ fn control_characters_are_escaped_on_a_terminal_only() {
         .run()
         .expect(0);
     let operations = file("control.txn", "\nget control/ --prefix\n\n\n");
-    let transaction = format!("txn --file {}", operations.display());
+    let transaction = format!("txn -o plain --file {}", operations.display());
     for line in [
-        "get control/ --prefix",
+        "get control/ --prefix -o plain",
         "get control/ --prefix --print-value-only",
         "get control/ --prefix -w simple",
         &transaction,
@@ -140,6 +140,17 @@ fn control_characters_are_escaped_on_a_terminal_only() {
         let piped = run(server, line).expect(0);
         assert!(piped.stdout_text().contains(value), "{line}: {piped}");
     }
+    for line in [
+        "get control/ --prefix",
+        "get control/ --prefix -o table",
+        &transaction.replace(" -o plain", ""),
+    ] {
+        let (text, _) = Terminal::start(tool(server, words(line)).env("NO_COLOR", "1")).end();
+        assert!(
+            text.contains(r"\x1b[2J") && !text.contains('\x1b'),
+            "{line}: {text:?}"
+        );
+    }
     // The second one reverses the text after it.
     tool(server, ["put", "control/\u{9b}2J\u{202e}\u{7f}", "x"])
         .run()
@@ -149,7 +160,7 @@ fn control_characters_are_escaped_on_a_terminal_only() {
         let shown = "control/\\u009b2J\\u202e\\u007f";
         assert!(json.contains(shown), "{line}: {json:?}");
     }
-    let watch = words("watch control/ --prefix --rev 1");
+    let watch = words("watch -o plain control/ --prefix --rev 1");
     let before = Terminal::start(tool(server, watch)).wait_for(shown);
     assert!(!before.contains('\x1b'), "{before:?}");
     let (raw, _) = Terminal::start(tool(server, words("get control/ --prefix --raw"))).end();

@@ -307,7 +307,7 @@ fn columns_have_headings_on_a_terminal() {
     let server = OTHERS.newest();
     write_keys(server, [b"headed/a".to_vec()].into_iter(), b"value");
     for (line, heading) in [
-        ("ls -l headed/", "MODIFIED"),
+        ("ls -l headed/", "REV"),
         ("ls -l headed/ -o plain", "MODIFIED"),
         ("du headed/", "REVISIONS"),
     ] {

@@ -398,8 +398,8 @@ fn interactive_txn_prints_prompts() {
     terminal.wait_for("failure requests (get, put, del):");
     terminal.type_line("get typed");
     terminal.type_line("");
-    terminal.wait_for("SUCCESS");
-    terminal.wait_for("OK");
+    terminal.wait_for("the conditions held");
+    terminal.wait_for("written");
     assert_eq!(terminal.end().1, 0);
     assert_eq!(run(server, "get typed --raw").stdout_text(), "yes");
 }
@@ -420,7 +420,7 @@ fn interactive_txn_accepts_a_corrected_line() {
     terminal.type_line("put retyped yes");
     terminal.type_line("");
     terminal.type_line("");
-    terminal.wait_for("SUCCESS");
+    terminal.wait_for("the conditions held");
     assert_eq!(terminal.end().1, 0);
     assert_eq!(run(server, "get retyped --raw").stdout_text(), "yes");
 }

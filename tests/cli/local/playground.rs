@@ -10,7 +10,7 @@ use rustix::process::{Signal, test_kill_process};
 use serde_json::Value;
 
 use self::folder::{Running, TempFolder};
-use crate::support::{Version, newest, versions};
+use crate::support::{Version, free_ports, newest, offline, versions};
 
 /// Writes with etcdtool and reads with the real etcdctl, both configured by the environment.
 const PUT_AND_GET: &str = r#""$0" put k v && "$1" get k"#;
@@ -163,4 +163,21 @@ fn playground_continues_a_data_directory() {
             assert_eq!(folder.files(), std::slice::from_ref(&kept));
         }
     }
+}
+
+#[test]
+fn etcd_can_be_named_by_its_directory() {
+    let etcd = newest().program("etcd");
+    let directory = etcd.parent().unwrap().to_str().unwrap();
+    offline([
+        "playground",
+        "--etcd",
+        directory,
+        "--base-port",
+        &free_ports(2).to_string(),
+        "--",
+        "true",
+    ])
+    .run()
+    .expect(0);
 }

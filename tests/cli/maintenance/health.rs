@@ -271,3 +271,39 @@ fn different_versions_are_a_warning() {
     let expected = format!("{older} (m1), {newer} (m2)");
     assert!(found[0].1.ends_with(&expected), "{found:?}");
 }
+
+#[test]
+fn address_at_which_nothing_listens_is_named_on_stderr() {
+    let url = free_url();
+    let health = offline_line(&format!("health --endpoints {url}"))
+        .run()
+        .expect(6);
+    assert!(
+        health
+            .stderr_text()
+            .contains(&format!("{url}: connection refused")),
+        "{health}"
+    );
+}
+
+#[test]
+fn wait_reports_a_wrong_password_at_once_and_keeps_waiting() {
+    let cluster = Cluster::start(&newest(), 1, &["--auth"]);
+    // JSON has no status messages, so only a warning can name the reason.
+    let health = tool(
+        &cluster,
+        [
+            "health",
+            "--wait",
+            "--fail-on=critical",
+            "--sample=0",
+            "-o",
+            "json",
+        ],
+    );
+    let mut terminal = Terminal::start(health.env("ETCDTOOL_PASSWORD", "wrong"));
+    terminal.wait_for("invalid user ID or password");
+    let passwd = tool(&cluster, ["user", "passwd", "root", "--new-password-stdin"]);
+    passwd.stdin("wrong").run().expect(0);
+    terminal.wait_for("\"verdict\"");
+}

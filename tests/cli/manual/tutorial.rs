@@ -22,7 +22,7 @@ fn run_in_playground(steps: &[Step]) {
         let script = format!("etcdtool move-leader m1\n{script}");
         let script = script.replace(STOP, &format!("{STOP}; {STOPPED}"));
         // A person ends the watch after its two events.
-        let script = script.replace("# until Ctrl-C", "| head -n 6");
+        let script = script.replace("# until Ctrl-C", "--timeout 2s");
         shell(folder.path(), &start).env("SCRIPT", script)
     });
 }

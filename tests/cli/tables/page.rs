@@ -11,7 +11,7 @@ const PAGE: &[(&str, &[&str])] = &[
     ("du", &[]),
     ("du app/ --top 1", &[]),
     ("du --since-rev 3", &[]),
-    ("get app/ --prefix -o table", &[]),
+    ("get app/ --prefix -o table", &["TTL"]),
     ("lease list", &["TTL"]),
     ("lease revoke a1 b2 --dry-run", &[]),
     ("user list", &[]),
@@ -23,11 +23,10 @@ const PAGE: &[(&str, &[&str])] = &[
     ("member list", &["ID", "CLIENT URLS", "PEER URLS"]),
     ("ping", &["ENDPOINT", "TOOK", "VERSION"]),
     ("ping -v", &["*"]),
-    ("endpoint status", &["ENDPOINT", "ID", "VERSION", "STORAGE", "DB", "IN USE", "TERM", "APPLIED", "LAG"]),
+    ("endpoint status", &["ENDPOINT", "ID", "VERSION", "STORAGE", "SIZE", "IN USE", "TERM", "APPLIED", "LAG"]),
     ("endpoint health", &["ENDPOINT", "TOOK"]),
-    ("endpoint hashkv", &["ENDPOINT", "MEMBER ID", "HASH"]),
-    ("endpoint hashkv --compare", &["ENDPOINT", "MEMBER ID", "HASH"]),
-    ("alarm list -o table", &[]),
+    ("endpoint hashkv", &["ENDPOINT", "ID", "HASH"]),
+    ("endpoint hashkv --compare", &["ENDPOINT", "ID", "HASH"]),
     (
         "space --keys",
         &["ENDPOINT", "SIZE", "IN USE", "FREE", "QUOTA"],
@@ -45,62 +44,42 @@ const PAGE: &[(&str, &[&str])] = &[
 /// The keys of these commands would change the tables above.
 const LATER: &[(&str, &[&str])] = &[
     ("lock deploy --status", &["KEY", "TTL", "SINCE REVISION"]),
-    ("ls -l /registry/namespaces/", &["MODIFIED"]),
+    ("ls -l /registry/namespaces/", &["REV"]),
     ("kube get namespaces", &["AGE", "REVISION"]),
     ("kube du --by namespace", &[]),
     ("kube encryption", &[]),
 ];
 
-/// The start and the text of each heading; none if the line is not that of a table.
-fn headings(line: &str) -> Option<Vec<(usize, &str)>> {
-    let names = line
-        .split("   ")
-        .map(str::trim)
-        .filter(|name| !name.is_empty());
-    let headings =
-        Vec::from_iter(names.map(|name| (name.as_ptr().addr() - line.as_ptr().addr(), name)));
-    let is_heading = line.chars().all(|c| c.is_ascii_uppercase() || c == ' ');
-    (is_heading && !headings.is_empty()).then_some(headings)
+fn cells(line: &str) -> Vec<&str> {
+    let parts = line.split("   ").map(str::trim);
+    parts.filter(|cell| !cell.is_empty()).collect()
 }
 
-/// The line with `~` in the varying columns, which get the width of their headings. Fails if a cell is not below its heading.
-fn masked(line: &str, headings: &[(usize, &str)], varying: &[&str]) -> String {
-    let line = Vec::from_iter(line.chars());
-    let ends = headings.iter().skip(1).map(|it| it.0).chain([usize::MAX]);
-    let cells = headings.iter().zip(ends).map(|(&(start, name), end)| {
-        let cell = String::from_iter(line.iter().take(end).skip(start));
-        let has_gap = end >= line.len() || cell.ends_with("   ");
-        assert!(
-            has_gap && (cell.trim().is_empty() || !cell.starts_with(' ')),
-            "{name}: {cell:?}"
-        );
-        match cell.trim() {
-            _ if !varying.contains(&name) && varying != ["*"] => cell,
-            text => format!(
-                "{:1$}",
-                if text == name { name } else { "~" },
-                name.len() + 3
-            ),
-        }
-    });
-    String::from_iter(cells).trim_end().to_owned()
-}
-
-/// The tables in an output. Each ends at an empty line.
+/// The tables in an output, with a bar between the cells, and with `~` in the varying columns. Each table ends at an empty line.
 fn tables(shown: &str, varying: &[&str]) -> String {
-    let (mut page, mut columns) = (String::new(), None);
+    let mut page = String::new();
+    let mut headings = Vec::new();
     for line in shown.lines() {
-        let is_first = columns.is_none();
-        columns = columns
-            .or_else(|| headings(line))
-            .filter(|_| !line.is_empty());
-        if let Some(columns) = &columns {
-            assert_eq!(columns[0].0, 0, "{shown}");
-            let row = masked(line, columns, varying);
-            if is_first || varying != ["*"] {
-                page += &(row + "\n");
+        let mut row = cells(line);
+        if row.is_empty() {
+            headings.clear();
+            continue;
+        }
+        if headings.is_empty() {
+            if !line.chars().all(|c| c.is_ascii_uppercase() || c == ' ') {
+                continue;
+            }
+            headings.clone_from(&row);
+        } else if varying == ["*"] {
+            continue;
+        } else {
+            for (cell, heading) in row.iter_mut().zip(&headings) {
+                if varying.contains(heading) {
+                    *cell = "~";
+                }
             }
         }
+        page += &(row.join(" | ") + "\n");
     }
     assert!(!page.is_empty(), "no table in:\n{shown}");
     page

@@ -224,7 +224,7 @@ fn cursor_mistakes_are_usage_errors() {
         ("watch -i", &cursor),
         ("watch k --resync --exit-on-compaction", &cursor),
         ("watch k --resync -w json", &cursor),
-        ("watch k -o table", &cursor),
+        ("watch k -w table", &cursor),
     ];
     for (line, cursor) in cases {
         let words = words(line).chain([

@@ -137,7 +137,7 @@ fn mistake_ends_a_piped_but_not_a_typed_watch() {
     terminal.type_line("look typed");
     terminal.wait_for("only support watch");
     terminal.type_line(&format!("watch typed --rev {first}"));
-    terminal.wait_for("PUT\r\ntyped\r\n1\r\n");
+    terminal.wait_for("  1\r\n");
     terminal.press_control('d');
     assert_eq!(terminal.end().1, 0);
 }

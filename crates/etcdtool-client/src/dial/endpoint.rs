@@ -145,6 +145,15 @@ impl Endpoint {
         &self.text
     }
 
+    /// The endpoint as the user wrote it, and with `http://` or `https://` if it has no scheme.
+    pub fn with_scheme(&self) -> String {
+        match scheme_and_rest(&self.text) {
+            ("", address) if self.tls => format!("https://{address}"),
+            ("", address) => format!("http://{address}"),
+            _ => self.text.clone(),
+        }
+    }
+
     pub(crate) fn without_scheme(&self) -> &str {
         let text = self.as_str();
         text.split_once("://").map_or(text, |(_, address)| address)

@@ -208,6 +208,14 @@ pub struct TxnRequest {
     pub failure: Vec<Operation>,
 }
 
+impl TxnRequest {
+    /// Whether a branch has a put or a deletion.
+    pub fn has_writes(&self) -> bool {
+        let mut operations = self.success.iter().chain(&self.failure);
+        operations.any(|operation| !matches!(operation, Operation::Get(_)))
+    }
+}
+
 impl From<&Compare> for client::Compare {
     fn from(compare: &Compare) -> Self {
         let (key, operator) = (compare.key.as_slice(), compare.operator);

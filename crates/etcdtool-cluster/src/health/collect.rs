@@ -73,7 +73,13 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         Err(error) if error.is(ServerError::Kine) => {
             return Ok(kine::collect(scope.data, connector).await);
         }
-        Err(error) => return Ok(Observation::new(Err(Problem::from(&error)), scope.sample)),
+        Err(error) => {
+            let causes = error.causes().iter().filter(|it| it.endpoint.is_some());
+            return Ok(Observation {
+                connection_failures: causes.map(ToString::to_string).collect(),
+                ..Observation::new(Err(Problem::from(&error)), scope.sample)
+            });
+        }
     };
     let mut backups = None;
     if let (Some(location), Some(header)) = (&scope.backups, &survey.header) {

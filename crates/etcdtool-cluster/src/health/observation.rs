@@ -46,6 +46,9 @@ pub struct Observation {
     /// A warning for each given endpoint that did not return its status and is not covered by a finding.
     #[serde(skip)]
     pub unanswered: Vec<String>,
+    /// If the members could not be listed: the failure at each endpoint, with its address.
+    #[serde(skip)]
+    pub connection_failures: Vec<String>,
     /// Alarms of members that the cluster does not have.
     #[serde(default)]
     pub stray_alarms: Vec<StrayAlarm>,
@@ -119,6 +122,7 @@ impl Observation {
             copies: Vec::new(),
             undecided: Vec::new(),
             unanswered: Vec::new(),
+            connection_failures: Vec::new(),
             stray_alarms: Vec::new(),
             client_certificate_end: None,
             certificates: Vec::new(),
@@ -173,12 +177,15 @@ impl Member {
 
     /// Maximum size of the database file in bytes. Before etcd 3.6 only the metrics have it.
     pub fn quota(&self) -> Option<f64> {
-        let quota = match self.status.as_ref().ok()?.db_size_quota {
-            0 => self.metrics.as_ref().ok()?.activity.quota?,
-            quota => quota as f64,
-        };
-        // A negative quota means unlimited.
-        (quota > 0.0).then_some(quota)
+        self.reported_quota().filter(|quota| *quota > 0.0)
+    }
+
+    /// Like [`Member::quota`], but negative if the quota is turned off.
+    pub(super) fn reported_quota(&self) -> Option<f64> {
+        match self.status.as_ref().ok()?.db_size_quota {
+            0 => self.metrics.as_ref().ok()?.activity.quota,
+            quota => Some(quota as f64),
+        }
     }
 
     /// The member's work during the sample; `None` without two samples of its metrics.

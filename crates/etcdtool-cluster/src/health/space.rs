@@ -15,6 +15,12 @@ const FRAGMENTATION: &str = "fragmentation";
 const MAX_UNUSED: f64 = 0.5;
 const SMALL: u64 = 100 << 20;
 
+/// The largest write with etcd's default limit. One such write raises the alarm in a small database that is far from full.
+const LARGE_WRITE: f64 = 1.5 * 1024.0 * 1024.0;
+
+/// The fraction of the quota above which a disarmed alarm would soon return.
+const NEARLY_FULL: f64 = 0.9;
+
 /// Forecast at most `HORIZON` seconds ahead, and at most `EXTRAPOLATION` times the sample's length, because a
 /// short burst of writes is not a trend.
 const HORIZON: f64 = 4.0 * 3600.0;
@@ -27,7 +33,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     if statuses.clone().next().is_none() {
         return Vec::new();
     }
-    let mut findings: Vec<_> = members.iter().flat_map(alarms).collect();
+    let mut findings: Vec<_> = members.iter().flat_map(|it| alarms(it, members)).collect();
     findings.extend(seen.stray_alarms.iter().map(|it| stray_alarm(it, seen)));
     if findings.is_empty() {
         findings.push(Finding::new(Level::Ok, ALARMS, "no alarm is raised"));
@@ -39,9 +45,18 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     findings
 }
 
-fn alarms(member: &Member) -> impl Iterator<Item = Finding> {
-    member.alarms.iter().map(|alarm| {
+fn alarms<'a>(member: &'a Member, all: &'a [Member]) -> impl Iterator<Item = Finding> {
+    member.alarms.iter().map(move |alarm| {
         let (effect, command) = match alarm.as_str() {
+            // A member that does not respond may be full, but it raises its own alarm then.
+            "NOSPACE" if has_room(member) && all.iter().all(|it| it.status.is_err() || has_room(it)) => (
+                ": its quota has room again, but the cluster accepts no writes until the alarm is disarmed",
+                "alarm disarm --type nospace",
+            ),
+            "NOSPACE" if member.reported_quota().is_none() => (
+                ": the cluster accepts no more writes; 'alarm disarm' is enough if its quota was raised, which is unknown",
+                "space reclaim",
+            ),
             "NOSPACE" => (
                 ": its quota is used up, and the cluster accepts no more writes",
                 "space reclaim",
@@ -56,6 +71,15 @@ fn alarms(member: &Member) -> impl Iterator<Item = Finding> {
         Finding::of(member, Level::Critical, ALARMS, message)
             .command(Suggestion::on_cluster(command))
     })
+}
+
+/// Whether the member's database is known to be well below its quota, for example because the quota was raised or turned off.
+fn has_room(member: &Member) -> bool {
+    match (&member.status, member.reported_quota()) {
+        (Ok(_), Some(..0.0)) => true,
+        (Ok(status), Some(quota)) => status.db_size as f64 + LARGE_WRITE < quota * NEARLY_FULL,
+        _ => false,
+    }
 }
 
 /// Reports an alarm of an unlisted member. Behind the gRPC proxy, that member may just be hidden. Otherwise the alarm still

@@ -98,9 +98,9 @@ fn bound_to_this_process(spec: &Spec) -> Command {
             let parent = std::process::id().to_string();
             command
                 .args(["bound-to-parent", &parent, "--"])
-                .arg(&spec.etcd);
+                .arg(spec.program());
             command
         }
-        _ => Command::new(&spec.etcd),
+        _ => Command::new(spec.program()),
     }
 }

@@ -1,7 +1,8 @@
 //! What cluster to start.
 
+use std::env::consts::EXE_SUFFIX;
 use std::ffi::OsString;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
@@ -17,7 +18,7 @@ pub struct Spec {
     /// Number of members, 1 to 9
     #[arg(long, value_name = "N", default_value_t = 1)]
     pub size: usize,
-    /// Path to the etcd binary [default: etcd in PATH]
+    /// The etcd binary, or a directory that contains it [default: etcd in PATH]
     #[arg(
         long,
         value_name = "PATH",
@@ -60,8 +61,18 @@ impl Spec {
         }
     }
 
+    /// The etcd binary.
+    pub(super) fn program(&self) -> PathBuf {
+        // The default is a name in PATH, even if the current directory has a folder called etcd.
+        if self.etcd != Path::new("etcd") && self.etcd.is_dir() {
+            self.etcd.join(format!("etcd{EXE_SUFFIX}"))
+        } else {
+            self.etcd.clone()
+        }
+    }
+
     pub fn check(&self) -> Result<()> {
-        check_command(&[self.etcd.clone().into()]).map_err(|error| {
+        check_command(&[self.program().into()]).map_err(|error| {
             Error::failed(error.message()).hint(
                 "install etcd (https://etcd.io/docs/latest/install/), or specify the binary with --etcd PATH",
             )

@@ -75,6 +75,7 @@ impl Output for WhoCanOutput {
 
     fn table(&self) -> Table {
         table!(&self.users, |it| { "USER" => &it.user, "GRANTED BY" => it.roles.join(", ") })
+            .if_empty("no user has this access")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -117,6 +117,7 @@ impl Output for AuthApplyOutput {
             "ROLE" => shown(change.role.as_ref()).unwrap_or_default(),
             "PERMISSION" => change.permission.as_ref().map(ToString::to_string).unwrap_or_default(),
         })
+        .if_empty("no changes")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -166,5 +166,6 @@ impl Output for AuthExportOutput {
             "NAME" => shown(name),
             "GRANTED" => granted.join(", "),
         })
+        .if_empty("no users and no roles")
     }
 }

@@ -8,11 +8,12 @@ use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Outcome, printable};
+use futures_util::{StreamExt, TryStreamExt, stream};
 
-use self::output::{RoleGetOutput, RoleListOutput};
+use self::output::{RoleDetails, RoleGetOutput, RoleListOutput};
 use self::permission::{GrantPermissionArgs, RevokePermissionArgs};
-use super::connect;
 use super::user::output::UserListOutput;
+use super::{CONCURRENT, connect, if_quick, with_roles};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions};
@@ -73,6 +74,8 @@ pub struct GetArgs {
 }
 
 /// List the roles
+///
+/// On a terminal, the table also has their users and permissions.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -159,7 +162,37 @@ async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
 
 async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<RoleListOutput>()?;
-    let response = connect(cx).await?.role_list().await?.0;
-    printer.print(&RoleListOutput::from(response))?;
+    let mut auth = connect(cx).await?;
+    let mut roles = RoleListOutput::from(auth.role_list().await?.0);
+    if printer.is_terminal_table::<RoleListOutput>() && printer.is_human_readable() {
+        roles.details = if_quick(read_details(&roles.roles, &mut auth)).await;
+    }
+    printer.print(&roles)?;
     Ok(Outcome::DONE)
+}
+
+/// Reads the permissions of the roles, and which users have them.
+async fn read_details(roles: &[String], auth: &mut AuthClient) -> Result<Vec<RoleDetails>> {
+    let users = with_roles(&auth.user_list().await?.0.users, auth).await?;
+    let mut details = Vec::new();
+    for role in read_roles(roles, auth).await? {
+        let holders = users
+            .iter()
+            .filter(|(_, held)| held.iter().any(|it| it == role.name()));
+        let users = holders.map(|(user, _)| user.clone()).collect();
+        details.push(RoleDetails { role, users });
+    }
+    Ok(details)
+}
+
+/// Reads the permissions of each role.
+pub(super) async fn read_roles(roles: &[String], auth: &AuthClient) -> Result<Vec<RoleGetOutput>> {
+    let requests = roles.iter().map(async |role| {
+        let response = auth.clone().role_get(role.as_str()).await?.0;
+        Ok(RoleGetOutput::new(role, response))
+    });
+    stream::iter(requests)
+        .buffered(CONCURRENT)
+        .try_collect()
+        .await
 }

@@ -13,8 +13,10 @@ use serde::Serialize;
 
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::text_or_base64;
-use crate::output::{Auto, Header, Lines, Output, Table, Text, table};
+use crate::output::{Auto, Cell, Header, Lines, Output, Table, Text, table};
 use crate::settings::options::WriteOut;
+
+const NO_PERMISSIONS: &str = "no permissions";
 
 /// The output of `role get`. With jsonl each permission is a line.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -99,6 +101,10 @@ impl RoleGetOutput {
         }
     }
 
+    pub(super) fn name(&self) -> &str {
+        &self.role
+    }
+
     /// The permissions with the name of the role.
     pub(crate) fn permissions(&self) -> impl Iterator<Item = (&str, &Permission)> {
         let permissions = self.permissions.iter();
@@ -113,12 +119,17 @@ fn is_root(role: &str, response: &PbAuthRoleGetResponse) -> bool {
 
 /// A table of the roles' permissions.
 pub(crate) fn permission_table<'a>(roles: impl IntoIterator<Item = &'a RoleGetOutput>) -> Table {
-    let permissions = roles.into_iter().flat_map(RoleGetOutput::permissions);
-    table!(permissions, |(role, permission)| {
-        "ROLE" => role,
-        "MAY" => permission.r#type,
-        "KEYS" => &permission.keys,
-    })
+    let mut table = Table::new(&["ROLE", "MAY", "KEYS"]).if_empty("no roles");
+    for role in roles {
+        if role.permissions.is_empty() {
+            table.row_on_terminal([&role.role, "", NO_PERMISSIONS].map(Cell::from));
+        }
+        for permission in &role.permissions {
+            let keys = Cell::unwrapped(&permission.keys);
+            table.row([Cell::from(&role.role), permission.r#type.into(), keys]);
+        }
+    }
+    table
 }
 
 impl Output for RoleGetOutput {
@@ -205,7 +216,29 @@ pub struct RoleListOutput {
     /// Response header.
     header: Header,
     /// Role names.
-    roles: Vec<String>,
+    pub(super) roles: Vec<String>,
+    /// The permissions and users of the roles, for the table on a terminal.
+    #[serde(skip)]
+    pub(super) details: Option<Vec<RoleDetails>>,
+}
+
+/// A role with the users who have it.
+#[derive(Debug)]
+pub(super) struct RoleDetails {
+    pub(super) role: RoleGetOutput,
+    pub(super) users: Vec<String>,
+}
+
+impl RoleDetails {
+    fn permissions(&self) -> String {
+        let permissions = self.role.permissions.iter();
+        let lines: Vec<String> = permissions.map(Permission::to_string).collect();
+        if lines.is_empty() {
+            NO_PERMISSIONS.to_owned()
+        } else {
+            lines.join("\n")
+        }
+    }
 }
 
 impl From<PbAuthRoleListResponse> for RoleListOutput {
@@ -213,6 +246,7 @@ impl From<PbAuthRoleListResponse> for RoleListOutput {
         Self {
             header: response.header.into(),
             roles: response.roles,
+            details: None,
         }
     }
 }
@@ -227,7 +261,15 @@ impl Output for RoleListOutput {
     }
 
     fn table(&self) -> Table {
-        table!(&self.roles, |role| { "ROLE" => role })
+        let table = match &self.details {
+            Some(roles) => table!(roles, |details| {
+                "ROLE" => &details.role.role,
+                "USERS" => details.users.join(", "),
+                "PERMISSIONS" => Cell::unwrapped(details.permissions()),
+            }),
+            None => table!(&self.roles, |role| { "ROLE" => role }),
+        };
+        table.if_empty("no roles")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -12,7 +12,7 @@ use etcdtool_client::kv::KeyRange;
 
 use super::output::key_range;
 use crate::commands::auth::{ROOT, connect};
-use crate::commands::shared::likely_mistake;
+use crate::commands::shared::{git_bash, likely_mistake};
 use crate::output::DoneOutput;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};
@@ -80,6 +80,7 @@ pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<Do
     let permission = args.permission_type()?;
     let (key, end) = args.keys.range()?;
     let keys = Scope::of(&key, &end).describe(&key, &end);
+    git_bash::warn_if_converted(&key, cx);
     let access = permission.as_str_name().to_lowercase();
     let permission = Permission::new(permission, key).with_range_end(end);
     let role = args.role.as_str();
@@ -130,6 +131,7 @@ async fn compare(auth: &mut AuthClient, role: &str, new: &Permission) -> Option<
 pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<DoneOutput> {
     let (key, end) = args.keys.range()?;
     let written_key = bytes_of(&args.keys.key);
+    let described = Scope::of(&key, &end).describe(&key, &end);
     let keys = if end.is_empty() {
         [b"key ", &*written_key].concat()
     } else {
@@ -143,7 +145,12 @@ pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<
     let mut auth = connect(cx).await?;
     let revoked = auth.role_revoke_permission(role, key, Some(options)).await;
     match revoked.map_err(Error::from) {
-        Ok(response) => Ok(DoneOutput::new(response.0.header, message)),
+        Ok(response) => {
+            let done = DoneOutput::new(response.0.header, message);
+            Ok(done.on_terminal(format!(
+                "Permission on {described} is revoked from role {role}"
+            )))
+        }
         Err(error) if error.kind() == Kind::NotFound => {
             let hint = revocations(&mut auth, role, &written_key).await;
             Err(hint.into_iter().fold(error, Error::hint))

@@ -14,8 +14,8 @@ use secrecy::{ExposeSecret, SecretString};
 
 use self::new_password::NewPasswordOptions;
 use self::output::{UserDetailOutput, UserGetOutput, UserListOutput};
-use super::role::output::RoleGetOutput;
-use super::{connect, with_roles};
+use super::role::read_roles;
+use super::{connect, if_quick, with_roles};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions};
@@ -50,6 +50,8 @@ pub struct DeleteArgs {
 }
 
 /// Show the roles of a user
+///
+/// On a terminal, the table also has the permissions of each role.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -164,20 +166,24 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
 }
 
 async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    if !args.detail {
+    if args.detail {
+        printer.check::<UserDetailOutput>()?;
+    } else {
         printer.check::<UserGetOutput>()?;
-        printer.print(&read(&args.name, &mut connect(cx).await?).await?)?;
-        return Ok(Outcome::DONE);
     }
-    printer.check::<UserDetailOutput>()?;
     let mut auth = connect(cx).await?;
     let user = read(&args.name, &mut auth).await?;
-    let mut roles = Vec::new();
-    for name in &user.roles {
-        let response = auth.role_get(name.as_str()).await?.0;
-        roles.push(RoleGetOutput::new(name, response));
+    let roles = if args.detail {
+        Some(read_roles(&user.roles, &auth).await?)
+    } else if printer.is_terminal_table::<UserGetOutput>() && printer.is_human_readable() {
+        if_quick(read_roles(&user.roles, &auth)).await
+    } else {
+        None
+    };
+    match roles {
+        Some(roles) => printer.print(&UserDetailOutput::new(user, roles))?,
+        None => printer.print(&user)?,
     }
-    printer.print(&UserDetailOutput::new(user, roles))?;
     Ok(Outcome::DONE)
 }
 

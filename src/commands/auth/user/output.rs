@@ -155,8 +155,9 @@ impl Output for UserListOutput {
         match &self.roles {
             Some(users) => {
                 table!(users, |(user, roles)| { "USER" => user, "ROLES" => roles.join(", ") })
+                    .if_empty("no users")
             }
-            None => table!(&self.users, |user| { "USER" => user }),
+            None => table!(&self.users, |user| { "USER" => user }).if_empty("no users"),
         }
     }
 

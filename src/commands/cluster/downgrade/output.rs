@@ -112,6 +112,7 @@ impl Output for DowngradeOutput {
             "VERSION" => member.version.as_deref().unwrap_or("unknown"),
             "STORAGE VERSION" => member.storage_version.as_deref().unwrap_or_default(),
         })
+        .of_members()
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {

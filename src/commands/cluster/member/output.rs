@@ -116,11 +116,13 @@ fn table<'a>(members: impl IntoIterator<Item = &'a Member>) -> Table {
         "ID" => member.id,
         "STATUS" => Cell::verdict(member.state(), member.started),
         "NAME" => &member.name,
-        "PEER URLS" => member.peer_urls.join("\n"),
+        "PEER URLS" => Cell::from(member.peer_urls.join("\n")).essential(!member.started),
         "CLIENT URLS" => member.client_urls.join("\n"),
         "LEARNER" => Cell::flag(member.is_learner),
     });
-    table.expendable(["PEER URLS", "STATUS"])
+    table
+        .of_members()
+        .expendable(["PEER URLS", "STATUS", "CLIENT URLS"])
 }
 
 fn etcdctl_row(member: &Member) -> Vec<String> {

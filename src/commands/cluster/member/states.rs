@@ -6,17 +6,17 @@ use etcd_client::proto::PbMember;
 use etcdtool_client::base::{Message, Suggestion, message};
 use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
 
-use crate::output::{Cell, Id, Table, Tone, table};
+use crate::output::{Cell, Id, Table, Tone, name_order, table};
 
 /// The table for kine or a gRPC proxy, where the members' states cannot be checked.
 pub(super) fn unchecked(members: &[PbMember]) -> Table {
-    sorted(members.iter().map(|it| (it, "not checked".into())))
+    members_table(members.iter().map(|it| (it, "not checked".into())))
 }
 
 pub(super) fn surveyed(survey: &Survey) -> Table {
     let leader = survey.leader().map(|it| it.member.id);
     let members = survey.members.iter();
-    sorted(members.map(|it| (&it.member, state(it, Some(it.member.id) == leader))))
+    members_table(members.map(|it| (&it.member, state(it, Some(it.member.id) == leader))))
 }
 
 /// A note on the members that could not be reached, which does not mean that they are down.
@@ -24,7 +24,7 @@ pub(super) fn note(survey: &Survey) -> Option<Message> {
     let members = survey.members.iter();
     let silent = members.filter(|it| it.endpoint().is_err() && !it.member.name.is_empty());
     let mut silent: Vec<_> = silent.map(|it| &it.member).collect();
-    silent.sort_by_key(|&it| order(it));
+    silent.sort_by_key(|&it| name_order(&it.name));
     let names: Vec<_> = silent.into_iter().map(naming::short_name).collect();
     (!names.is_empty()).then(|| {
         let names = names.join(", ");
@@ -62,10 +62,8 @@ fn state(seen: &MemberStatus, leads: bool) -> Cell {
     }
 }
 
-fn sorted<'a>(rows: impl Iterator<Item = (&'a PbMember, Cell)>) -> Table {
-    let mut rows: Vec<_> = rows.collect();
-    rows.sort_by_key(|row| order(row.0));
-    // A narrow terminal may hide the IDs only if all names are unique, because commands otherwise need an ID.
+fn members_table<'a>(rows: impl Iterator<Item = (&'a PbMember, Cell)>) -> Table {
+    let rows: Vec<_> = rows.collect();
     let mut names = HashSet::from([""]);
     let has_unique_names = rows.iter().all(|row| names.insert(row.0.name.as_str()));
     let table = table!(rows, |(member, state)| {
@@ -73,19 +71,14 @@ fn sorted<'a>(rows: impl Iterator<Item = (&'a PbMember, Cell)>) -> Table {
         "STATUS" => state,
         "ID" => Id(member.id),
         "CLIENT URLS" => member.client_ur_ls.join("\n"),
-        "PEER URLS" => member.peer_ur_ls.join("\n"),
-    });
-    if has_unique_names {
-        table.expendable(["PEER URLS", "ID"])
-    } else {
         // A member that has not started has only its ID and its peer URLs.
+        "PEER URLS" => Cell::from(member.peer_ur_ls.join("\n")).essential(member.name.is_empty()),
+    });
+    let table = table.of_members();
+    // A narrow terminal may hide the IDs only if all names are unique, because commands otherwise need an ID.
+    if has_unique_names {
+        table.expendable(["PEER URLS", "ID", "CLIENT URLS"])
+    } else {
         table.expendable(["CLIENT URLS", "PEER URLS"])
     }
-}
-
-/// Sorts `etcd-2` before `etcd-10`, and members without a name last.
-fn order(member: &PbMember) -> (bool, &str, usize, &str) {
-    let name = member.name.as_str();
-    let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
-    (name.is_empty(), stem, name.len(), name)
 }

@@ -76,6 +76,7 @@ impl Output for KubeCheckOutput {
                 None => Cell::command(&problem.command),
             },
         })
+        .if_empty("no findings")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -19,6 +19,7 @@ use self::source::{check_names, select};
 use super::mirror::{connect, is_same_cluster};
 use super::shared::kubernetes;
 use super::shared::stoppable::{report_interruption, run_until_signal};
+use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{
@@ -113,6 +114,7 @@ impl CopyArgs {
 
 pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CopyOutput>()?;
+    git_bash::warn_if_converted(&bytes_of(&args.destination), cx);
     check_names(&args.rewrite(), args.exact, args.to.is_none())?;
     let mut request = args.request(cx).await?;
     let is_dry = args.guard.dry_run;

@@ -18,6 +18,7 @@ use super::get::show_list;
 use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
 use super::shared::fence::FenceOptions;
 use super::shared::missing;
+use crate::commands::shared::git_bash;
 use crate::commands::shared::lost_response;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -121,6 +122,7 @@ impl DelArgs {
 pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let request = args.request();
     args.check(&request, cx)?;
+    git_bash::warn_if_converted(request.range.key(), cx);
     if args.guard.dry_run {
         return dry_run(args, &request, cx, printer).await;
     }

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::output::etcdctl::{self, fields};
-use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
+use crate::output::key_value::{self, OwnedKeyValue, Values, write_key_value};
 use crate::output::{Header, Output, Table, Text, table};
 use crate::settings::options::WriteOut;
 
@@ -56,7 +56,8 @@ impl Output for DelOutput {
         if self.prev_kvs.is_empty() {
             table!("DELETED" => self.deleted)
         } else {
-            key_value::table(self.prev_kvs.iter().map(|kv| &kv.0), true)
+            key_value::table(self.prev_kvs.iter().map(|kv| &kv.0), Values::Whole, None)
+                .renamed("VALUE", "WAS")
         }
     }
 

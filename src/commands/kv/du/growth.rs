@@ -2,7 +2,6 @@
 
 use std::io::{self, Write};
 
-use etcdtool_client::base::printable;
 use etcdtool_keys::keyspace::Growth;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -10,7 +9,7 @@ use serde::Serialize;
 use super::ranking::Ranked;
 use crate::commands::kv::shared::rows::Row;
 use crate::output::key_value::Key;
-use crate::output::{Table, Text, prefixes, readable_size, table};
+use crate::output::{Cell, Table, Text, prefixes, readable_size, table};
 
 /// How much a directory has changed. Negative numbers mean that it became smaller.
 #[derive(Serialize, JsonSchema)]
@@ -89,11 +88,12 @@ impl Row for Growth {
 
     fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
         table!(rows, |growth| {
-            "PREFIX" => printable(&growth.name),
-            "" => growth.note(),
+            "PREFIX" => Cell::key(&growth.name),
+            "" => prefixes::note_cell(growth.note()),
             "KEYS" => format!("{:+}", growth.keys),
             "SIZE" => signed_size(growth.bytes),
             "REVISIONS" => format!("{:+}", growth.revisions),
         })
+        .optional("")
     }
 }

@@ -2,7 +2,6 @@
 
 use std::io::{self, Write};
 
-use etcdtool_client::base::printable;
 use etcdtool_keys::keyspace::{Used, UsedBy};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -10,7 +9,7 @@ use serde::Serialize;
 use super::ranking::Ranked;
 use crate::commands::kv::shared::rows::Row;
 use crate::output::key_value::Key;
-use crate::output::{Table, Text, prefixes, readable_size, table};
+use crate::output::{Cell, Table, Text, prefixes, readable_size, table};
 
 /// The size of a directory, of a large or often written key, or of all keys.
 #[derive(Serialize, JsonSchema)]
@@ -94,11 +93,12 @@ impl Row for Used {
 
     fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
         table!(rows, |used| {
-            "PREFIX" => printable(&used.name),
-            "" => used.note(),
+            "PREFIX" => Cell::key(&used.name),
+            "" => prefixes::note_cell(used.note()),
             "KEYS" => used.keys,
             "SIZE" => readable_size(used.bytes),
             "REVISIONS" => used.revisions,
         })
+        .optional("")
     }
 }

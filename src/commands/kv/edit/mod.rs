@@ -13,6 +13,7 @@ use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Result};
 
 use super::put::output::PutOutput;
+use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::output::diff::DiffOutput;
 use crate::settings::Format;
@@ -86,6 +87,7 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
         printer.check::<PutOutput>()?;
     }
     let (key, filter) = args.key_and_filter()?;
+    git_bash::warn_if_converted(&key, cx);
     if !filter.is_empty() {
         return filter::run(args, &key, filter, cx, printer).await;
     }

@@ -1,6 +1,8 @@
 //! `get`: reads keys.
 
+mod leases;
 pub mod output;
+mod terminal;
 
 use clap::Args;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
@@ -9,6 +11,7 @@ use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_keys::{Purpose, ReadMode, Scan, ScanOptions};
 
+use self::leases::LeaseLookup;
 use self::output::{GetOutput, GetStyle};
 use super::shared::missing;
 use super::shared::readable::readable;
@@ -158,6 +161,13 @@ impl GetArgs {
         })
     }
 
+    /// Whether the command shows keys together with their values, and can find several keys.
+    fn lists_values(&self) -> bool {
+        let has_other_form =
+            self.keys_only || self.count_only || self.print_value_only || self.raw || self.null;
+        !has_other_form && !self.keys.range().is_single()
+    }
+
     fn style(&self) -> GetStyle {
         GetStyle {
             keys_only: self.keys_only,
@@ -267,7 +277,20 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     if !(printer.is_terminal() && (args.raw || args.null)) {
         scan = scan.with_progress(cx.reporter());
     }
-    let printed = print(args, &request, &mut scan, printer).await;
+    let mut leases = LeaseLookup::new(&source, revision);
+    let printed = if args.lists_values() && printer.is_auto_on_terminal() && !printer.is_hex() {
+        Box::pin(terminal::show_entries(&mut scan, &mut leases, printer)).await
+    } else if !args.count_only && printer.is_table_on_terminal() {
+        Box::pin(terminal::show_table(
+            args.style(),
+            &mut scan,
+            &mut leases,
+            printer,
+        ))
+        .await
+    } else {
+        print(args, &request, &mut scan, printer).await
+    };
     printed.map_err(|error| {
         if error.is(ServerError::Compacted) {
             error.hint(COMPACTED_HINT)
@@ -297,9 +320,31 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     if none && printer.is_terminal() {
         cx.reporter().status(&missing::nothing_in(&request.range));
-        missing::mention_prefix(source, &request, cx).await;
+        missing::mention_prefix(source.clone(), &request, cx).await;
+    }
+    // A script with a terminal sees stderr among its data, so the forms for scripts get no notes.
+    let has_notes =
+        printer.is_table_on_terminal() || printer.is_auto_on_terminal() && args.lists_values();
+    if has_notes && args.keys.has_end() {
+        Box::pin(missing::mention_each(source, &request, cx)).await;
+    }
+    if has_notes && scan.more() && !args.count_only {
+        printer.note(&limit_note(args, &request, &scan))?;
     }
     Ok(Outcome::DONE)
+}
+
+/// The note for a result from which `--limit` has left out keys.
+fn limit_note(args: &GetArgs, request: &GetRequest, scan: &Scan) -> String {
+    // The server's count ignores filters and revision bounds, so it is the total only without them.
+    if args.filter.is_empty() && !request.has_bounds() {
+        format!("{} of {} keys (--limit)", scan.keys(), scan.count())
+    } else {
+        format!(
+            "stopped after {} (--limit)",
+            counted(scan.keys(), "key", "keys")
+        )
+    }
 }
 
 /// The number of keys that a complete scan for this request has found.

@@ -9,7 +9,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::output::etcdctl::{self, fields, json};
-use crate::output::key_value::{self, KeyValue, OwnedKeyValue, write_key_value};
+use crate::output::key_value::{
+    self, KeyValue, LeaseTimes, OwnedKeyValue, Values, write_key_value,
+};
 use crate::output::{Header, Lines, List, ListPart, Output, Table, Text, table};
 use crate::settings::options::WriteOut;
 
@@ -27,6 +29,9 @@ pub struct GetOutput {
     pub more: bool,
     #[serde(skip)]
     pub style: GetStyle,
+    /// When the keys expire, for a table on a terminal.
+    #[serde(skip)]
+    pub lease_times: Option<LeaseTimes>,
 }
 
 /// What `get` shows of the keys.
@@ -46,6 +51,7 @@ impl From<PbRangeResponse> for GetOutput {
             count: response.count,
             more: response.more,
             style: GetStyle::default(),
+            lease_times: None,
         }
     }
 }
@@ -75,7 +81,7 @@ impl Output for GetOutput {
         if self.style.count_only {
             table!("COUNT" => self.count)
         } else {
-            key_value::table(self.kvs.iter().map(|kv| &kv.0), true)
+            key_value::table(self.kvs.iter().map(|kv| &kv.0), Values::Cut, None)
         }
     }
 
@@ -127,7 +133,12 @@ impl List for GetOutput {
     }
 
     fn table<'i>(&self, items: impl IntoIterator<Item = Pair<'i>>) -> Table {
-        key_value::table(items, !self.style.keys_only)
+        let values = if self.style.keys_only {
+            Values::Absent
+        } else {
+            Values::Cut
+        };
+        key_value::table(items, values, self.lease_times.as_ref())
     }
 
     /// Writes the parts of a `RangeResponse`.

@@ -15,7 +15,7 @@ use serde::Serialize;
 use super::output::ChangeType;
 use crate::output::diff::write_value;
 use crate::output::key_value::{Key, lease_id, text_or_base64};
-use crate::output::{List, Printer, Table, Text, table};
+use crate::output::{Cell, List, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
 /// Shows the logged writes to `range`. `since` is a Unix time.
@@ -188,9 +188,10 @@ impl List for LogHistoryOutput {
             "INDEX" => write.index,
             "REVISION" => write.revision.map(|it| it.to_string()).unwrap_or_default(),
             "CHANGE" => change_type(write).name(),
-            "KEY" => printable(write.key),
+            "KEY" => Cell::key(write.key),
             "NOTES" => notes(write).join(", "),
-            "VALUE" => printable(write.value().unwrap_or_default()),
+            "VALUE" => write.value().map_or_else(|| "".into(), Cell::value),
         })
+        .if_empty("no writes")
     }
 }

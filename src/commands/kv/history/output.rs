@@ -5,7 +5,6 @@ use std::io::{self, Write};
 
 use etcd_client::proto::PbResponseHeader;
 use etcdtool_backups::changes::Receipt;
-use etcdtool_client::base::printable;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{DELETE, Event};
 use etcdtool_keys::diff::KeyDifference;
@@ -14,7 +13,7 @@ use serde::Serialize;
 
 use crate::output::diff::{write_value, write_values};
 use crate::output::key_value::KeyValue;
-use crate::output::{Header, List, Table, Text, Tone, table};
+use crate::output::{Cell, Header, List, Table, Text, Tone, table};
 
 /// The output of `history`. With jsonl each change is a line.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -90,6 +89,13 @@ impl ChangeType {
 
 fn pair(event: &Event) -> Pair<'_> {
     event.kv.as_ref().map_or_else(Pair::default, Pair::from)
+}
+
+fn value_cell(event: &Event) -> Cell {
+    match ChangeType::of(event) {
+        ChangeType::Put => Cell::value(pair(event).value),
+        ChangeType::Delete => "".into(),
+    }
 }
 
 impl HistoryOutput {
@@ -188,15 +194,19 @@ impl List for HistoryOutput {
                 "REVISION" => pair(event).mod_revision,
                 "TIME" => self.time(pair(event).mod_revision),
                 "CHANGE" => ChangeType::of(event).name(),
-                "KEY" => printable(pair(event).key),
-                "VALUE" => printable(pair(event).value),
-            });
+                "KEY" => Cell::key(pair(event).key),
+                "VALUE" => value_cell(event),
+            })
+            .renamed("REVISION", "REV")
+            .if_empty("no changes");
         }
         table!(events, |event| {
             "REVISION" => pair(event).mod_revision,
             "CHANGE" => ChangeType::of(event).name(),
-            "KEY" => printable(pair(event).key),
-            "VALUE" => printable(pair(event).value),
+            "KEY" => Cell::key(pair(event).key),
+            "VALUE" => value_cell(event),
         })
+        .renamed("REVISION", "REV")
+        .if_empty("no changes")
     }
 }

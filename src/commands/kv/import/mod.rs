@@ -26,6 +26,7 @@ use tokio::sync::watch;
 use self::plan::LeaseChoice;
 use self::source::ImportSource;
 use super::shared::file_options::FileOptions;
+use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, Ttl};
@@ -142,6 +143,7 @@ pub struct ImportArgs {
 pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let (stopper, stop) = watch::channel(false);
     let plan = args.plan(&stop)?;
+    git_bash::warn_if_converted(args.add_prefix.as_encoded_bytes(), cx);
     let sources = ImportSource::all(args, cx)?;
     let undoing = sources
         .iter()

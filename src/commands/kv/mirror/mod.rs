@@ -27,6 +27,7 @@ use tokio::time::{Instant, sleep};
 
 use self::output::MirrorOutput;
 use self::progress::{Mirroring, show_until_end};
+use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};
@@ -138,6 +139,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         cx.settings()
             .named_destination(&args.destination, flags, environment, cx.reporter())?;
     let (counts, plan) = (Arc::new(SharedStats::default()), args.plan()?);
+    git_bash::warn_if_converted(plan.rewrite.to(), cx);
     let metrics = match &args.metrics_addr {
         Some(address) => Some(Server::bind(address).await?),
         None => None,

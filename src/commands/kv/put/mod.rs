@@ -21,6 +21,7 @@ use self::output::PutOutput;
 use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
+use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::output::diff::DiffOutput;
 use crate::settings::Format;
@@ -147,6 +148,7 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
         printer.check::<PutOutput>()?;
     }
     process::check_command(&args.command)?;
+    git_bash::warn_if_converted(&bytes_of(&args.key), cx);
     let request = args.request(cx.request_limit(), || {
         if cx.is_interactive() && bytes_of(&args.key).contains(&b'=') {
             cx.reporter()

@@ -7,8 +7,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::output::etcdctl::{self, fields};
-use crate::output::key_value::{self, OwnedKeyValue, write_key_value};
-use crate::output::{Cell, Header, Output, Table, Text, table};
+use crate::output::key_value::{self, OwnedKeyValue, Values, write_key_value};
+use crate::output::{Cell, Header, Output, Table, Text, entry, table};
 use crate::settings::options::WriteOut;
 
 /// The output of `put`.
@@ -76,10 +76,24 @@ impl Output for PutOutput {
         }
     }
 
+    /// Labels the previous value, which would otherwise look like the new one.
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        match &self.prev_kv {
+            Some(previous) if self.written => {
+                writeln!(out, "OK")?;
+                entry::write_previous(out, (&previous.0).into())
+            }
+            _ => self.plain(out),
+        }
+    }
+
     fn table(&self) -> Table {
-        match self.present.as_ref().or(self.prev_kv.as_ref()) {
-            Some(kv) => key_value::table([&kv.0], true),
-            None => table!("WRITTEN" => Cell::flag(self.written)),
+        match (&self.present, &self.prev_kv) {
+            (Some(kv), _) => key_value::table([&kv.0], Values::Whole, None),
+            (None, Some(kv)) => {
+                key_value::table([&kv.0], Values::Whole, None).renamed("VALUE", "WAS")
+            }
+            (None, None) => table!("WRITTEN" => Cell::flag(self.written)),
         }
     }
 

@@ -48,6 +48,30 @@ async fn mention_keys_below(source: KeySource, request: &GetRequest, cx: &Contex
     }
 }
 
+/// Explains on a terminal that `get A B` reads a range, if the user has probably meant two keys: B exists, or is not after A.
+pub(crate) async fn mention_each(source: KeySource, request: &GetRequest, cx: &Context) {
+    let key = request.range.key();
+    let Some(end) = request.range.end() else {
+        return;
+    };
+    if !cx.reporter().shows_status() || request.range == KeyRange::from_key(key) {
+        return;
+    }
+    let last = GetRequest {
+        revision: request.revision,
+        serializable: request.serializable,
+        ..GetRequest::of(KeyRange::single(end))
+    };
+    // Ignore errors, because the command itself has succeeded and this is only a note.
+    let found = count_keys(source, last, cx.command_timeout()).await;
+    if end <= key || found.is_ok_and(|found| found.keys > 0) {
+        cx.reporter().status(&format!(
+            "note: two arguments are a range, which ends before '{}'; to read both keys, put --each before them",
+            printable(end)
+        ));
+    }
+}
+
 /// Notes on a terminal that `*` in a key is not a wildcard.
 pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
     if !key.contains(&b'*') || !cx.reporter().is_human_readable() {

@@ -35,13 +35,13 @@ pub trait Row: Sized + 'static {
 /// A table of keys with these columns, and with one for the names of Kubernetes objects if there are any.
 pub(crate) fn table_of_keys(headings: &[&'static str], names: Option<KeyNames>) -> Table {
     let headings = headings.iter().copied().chain(names.map(|_| "KUBERNETES"));
-    Table::new(&Vec::from_iter(headings)).of_keys()
+    Table::new(&Vec::from_iter(headings)).if_empty("no keys")
 }
 
 /// The last cell of a row of [`table_of_keys`].
 pub(crate) fn name_cell(key: &[u8], names: Option<KeyNames>) -> Option<Cell> {
     let name = names?.arguments(key).unwrap_or_default();
-    Some(printable(name.as_bytes()).into())
+    Some(Cell::unwrapped(printable(name.as_bytes())))
 }
 
 /// The column width for keys that are followed by an object name. Rows are streamed, so a longer key just shifts its name.

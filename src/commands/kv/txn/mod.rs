@@ -1,6 +1,7 @@
 //! `txn`: runs several requests as one transaction, under conditions.
 
 pub mod output;
+mod terminal;
 
 use std::ffi::OsString;
 use std::fs::File;
@@ -121,7 +122,11 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     let mut response = args.fence.run_request(&connection, &sent).await?;
     exact_reads::narrow(&mut response, &request);
     let failed = !response.succeeded;
-    printer.print(&TxnOutput { response })?;
+    if printer.is_table_on_terminal() || printer.is_auto_on_terminal() && !printer.is_hex() {
+        terminal::show(&request, &response, printer)?;
+    } else {
+        printer.print(&TxnOutput { response })?;
+    }
     if failed {
         // The output already shows the failed comparison, so print no error. Under the name etcdctl this counts as success, even
         // with etcdtool's flags.

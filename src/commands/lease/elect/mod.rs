@@ -11,6 +11,7 @@ use etcdtool_client::concurrency::DEFAULT_TTL;
 
 use super::lock::claim::{Claim, ClaimOptions};
 use super::lock::subcommand::confirm_election;
+use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of, ttl_seconds};
@@ -69,6 +70,7 @@ pub struct ElectArgs {
 
 pub async fn run(args: &ElectArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let name = bytes_of(&args.name);
+    git_bash::warn_if_converted(&name, cx);
     match &args.proposal {
         None if args.leader => observe::leader(&name, cx, printer).await,
         None if args.listen => observe::listen(&name, cx, printer).await,

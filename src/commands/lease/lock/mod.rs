@@ -12,6 +12,7 @@ use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Result;
 
 use self::claim::{Claim, ClaimOptions};
+use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of, ttl_seconds};
@@ -73,6 +74,7 @@ pub struct LockArgs {
 
 pub async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let name = bytes_of(&args.name);
+    git_bash::warn_if_converted(&name, cx);
     if args.status {
         return printer.run(status::status(&name, cx)).await;
     }

@@ -114,11 +114,12 @@ impl Output for LockStatusOutput {
     fn table(&self) -> Table {
         let table = table!(&self.queue, |it| {
             "STATE" => it.state(),
-            "KEY" => printable(&it.kv.0.key),
+            "KEY" => Cell::key(&it.kv.0.key),
             "TTL" => it.ttl.map_or_else(|| it.ttl().into(), Cell::seconds),
             "SINCE REVISION" => it.kv.0.create_revision,
-            "VALUE" => printable(&it.kv.0.value),
-        });
+            "VALUE" => Cell::value(&it.kv.0.value),
+        })
+        .if_empty("the lock is free");
         table.expendable(["SINCE REVISION", "VALUE"])
     }
 

@@ -112,12 +112,13 @@ impl Output for ConfigContextsOutput {
 
     fn table(&self) -> Table {
         let table = table!(&self.contexts, |context| {
-            "CURRENT" => if context.current { "*" } else { "" },
+            "CURRENT" => if context.current { "*".into() } else { Cell::blank() },
             "NAME" => &context.name,
             "ENDPOINTS" => context.addresses(),
             "USER" => context.user.as_deref().unwrap_or_default(),
             "PROTECTED" => Cell::flag(context.protected),
-        });
+        })
+        .if_empty("no contexts");
         table.expendable(["PROTECTED", "USER"])
     }
 
@@ -225,7 +226,8 @@ impl Output for ConfigViewOutput {
             "KEY" => setting.key,
             "VALUE" => &setting.value,
             "LINE" => setting.line,
-        });
+        })
+        .if_empty("no contexts");
         table.expendable(["LINE"])
     }
 
@@ -349,7 +351,7 @@ impl Output for ConfigExplainOutput {
     fn table(&self) -> Table {
         table!(&self.settings, |setting| {
             "SETTING" => setting.setting,
-            "VALUE" => if LISTS.contains(&setting.setting) { one_per_line(setting.value.as_ref()) } else { setting.value.clone().unwrap_or_default() },
+            "VALUE" => Cell::unwrapped(if LISTS.contains(&setting.setting) { one_per_line(setting.value.as_ref()) } else { setting.value.clone().unwrap_or_default() }),
             "FROM" => setting.origin(self.context.as_deref(), false),
         })
     }

@@ -99,14 +99,14 @@ impl AlarmCommand {
                 warn_of_full_members(cx).await;
             }
         }
-        let is_empty = response.alarms.is_empty();
         let output = AlarmOutput::new(response, &members);
-        if matches!(self, Self::Disarm(_)) && printer.is_auto_on_terminal() {
-            printer.text(|out| output.write_disarmed(out))?;
-        } else if is_empty && printer.is_auto_on_terminal() {
-            printer.sentence("no alarms")?;
-        } else {
+        let is_table_for_person = printer.is_auto_on_terminal() || printer.is_table_on_terminal();
+        if matches!(self, Self::List(_)) || !is_table_for_person {
             printer.print(&output)?;
+        } else if printer.is_auto_on_terminal() {
+            printer.text(|out| output.write_disarmed(out))?;
+        } else {
+            printer.table(output.table_of_disarmed())?;
         }
         Ok(Outcome::DONE)
     }

@@ -56,6 +56,11 @@ impl AlarmOutput {
             out.sentence(&format!("disarmed {}: {member}", alarm.alarm))
         })
     }
+
+    /// The table of `alarm disarm` on a terminal, whose heading differs from that of the active alarms.
+    pub(super) fn table_of_disarmed(&self) -> Table {
+        self.table().renamed("ALARM", "DISARMED").if_empty("")
+    }
 }
 
 /// The name of an alarm's type; the number of an unknown type.
@@ -85,6 +90,9 @@ impl Output for AlarmOutput {
             "NAME" => alarm.name.as_deref().unwrap_or_default(),
             "ALARM" => Cell::new(&alarm.alarm, Tone::Bad),
         })
+        .of_members()
+        .renamed("MEMBER ID", "ID")
+        .if_empty("no alarms")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -119,7 +119,8 @@ impl Output for BackupListOutput {
             "SIZE" => it.size(),
             "ETCD" => it.etcd_version.as_deref().unwrap_or_default(),
             "NOTES" => Cell::verdict(it.notes(), it.problem.is_none()),
-        });
+        })
+        .if_empty("no backups");
         table
             .expendable(["ETCD", "SIZE", "REVISION"])
             .only_on_terminal("AGE")
@@ -246,6 +247,7 @@ impl Output for BackupPruneOutput {
             "ACTION" => if it.keep { "keep" } else { "remove" },
             "REASONS" => Cell::from(it.reasons.join(", ")).with_durations(),
         })
+        .if_empty("no backups")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

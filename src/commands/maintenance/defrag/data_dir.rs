@@ -76,6 +76,7 @@ impl Output for DefragFileOutput {
             "DATABASE" => self.sizes(),
             "TOOK" => readable_duration(self.took),
         )
+        .renamed("DATABASE", "SIZE")
     }
 
     /// etcdutl prints nothing.

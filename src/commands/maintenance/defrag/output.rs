@@ -11,8 +11,9 @@ use etcdtool_cluster::defragmentation::Target;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::commands::maintenance::shared::names;
 use crate::output::{
-    Cell, Id, Output, Table, Text, Tone, etcdctl, go_duration, readable_duration, seconds, table,
+    Cell, Id, Output, Table, Text, etcdctl, go_duration, readable_duration, seconds, table,
 };
 use crate::settings::options::WriteOut;
 
@@ -55,6 +56,8 @@ pub struct DefragOutput {
     took: Duration,
     /// Why it failed.
     error: Option<String>,
+    #[serde(skip)]
+    endpoint_cell: Cell,
 }
 
 impl DefragOutput {
@@ -100,6 +103,7 @@ impl DefragOutput {
             db_size_after: None,
             took,
             error: None,
+            endpoint_cell: Cell::endpoint(endpoint),
         }
     }
 
@@ -133,10 +137,10 @@ impl Output for DefragOutput {
 
     fn table(&self) -> Table {
         table!(
-            "ENDPOINT" => &self.endpoint,
+            "ENDPOINT" => self.endpoint_cell.clone(),
             "NAME" => self.name.as_deref().unwrap_or_default(),
             "DATABASE" => match self.state {
-                State::Failed => Cell::new(self.outcome(), Tone::Bad),
+                State::Failed => Cell::error(self.outcome()).on_terminal("failed"),
                 _ => Cell::from(self.outcome()),
             },
             "TOOK" => match self.state {
@@ -144,6 +148,9 @@ impl Output for DefragOutput {
                 _ => readable_duration(self.took),
             },
         )
+        .of_members()
+        .renamed("DATABASE", "SIZE")
+        .expendable(names::expendable(&["ENDPOINT"], [self.name.as_deref()]))
     }
 
     fn write_out(&self, _: WriteOut, out: &mut Text<'_>) -> io::Result<()> {

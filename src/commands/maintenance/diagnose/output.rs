@@ -244,6 +244,7 @@ impl Output for DiagnoseOutput {
                 step => step.map_or("", |it| &it.text).into(),
             },
         })
+        .if_empty("no cause was found")
     }
 
     fn failure(&self) -> Option<Kind> {

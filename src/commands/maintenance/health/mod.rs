@@ -3,6 +3,7 @@
 pub mod output;
 pub mod probe;
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -248,9 +249,11 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
             .saturating_sub(waited.unwrap_or_default()),
     );
     let mut reported = None;
+    let mut warned = HashSet::new();
     let seen = loop {
         let seen = health::collect(&scope, cx.connector()).await?;
         let findings = health::judge_excluding(&seen, &args.exclude);
+        warn_of_new_failures(&seen, &mut warned, cx);
         if args.nagios_code(&findings) == nagios::OK || start.elapsed() >= limit {
             break seen;
         }
@@ -271,4 +274,14 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         health::save(&seen, draft)?;
     }
     Ok(seen)
+}
+
+/// Names each endpoint that could not be used, and the reason. While `--wait` waits, the reason can change, for example from a
+/// refused connection to a wrong password. `warned` has the failures that were reported before.
+fn warn_of_new_failures(seen: &Observation, warned: &mut HashSet<String>, cx: &Context) {
+    for failure in &seen.connection_failures {
+        if warned.insert(failure.clone()) {
+            cx.reporter().warn(failure);
+        }
+    }
 }

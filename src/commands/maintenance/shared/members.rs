@@ -47,7 +47,7 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
             let is_meant = |member: &&PbMember| match id {
                 Some(id) => member.id == id,
                 None => etcdtool_cluster::client_urls(member, cx.connector())
-                    .any(|it| it.as_str() == endpoint.as_str()),
+                    .any(|it| is_same_endpoint(&it, endpoint, cx)),
             };
             let member = listed
                 .members
@@ -64,4 +64,10 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
             .collect(),
         names,
     )
+}
+
+/// Whether a member's client URL is this endpoint. For a person, the spelling may differ, as without a scheme. In a pipe it may
+/// not, because an added name would change the output.
+fn is_same_endpoint(url: &Endpoint, endpoint: &Endpoint, cx: &Context) -> bool {
+    url.as_str() == endpoint.as_str() || cx.shows_terminal_tables() && url.is_same_address(endpoint)
 }

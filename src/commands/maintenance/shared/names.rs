@@ -1,6 +1,18 @@
-//! The names of the members in the rows of a table.
+//! The members in the rows of a table.
 
 use std::collections::HashSet;
+
+use etcdtool_client::base::error::{Error, Kind};
+
+/// A word or two for the row of a member whose request has failed. The error itself follows the table.
+pub(crate) fn failure(error: &Error) -> &'static str {
+    match error.kind() {
+        _ if error.is_untried() => "not checked",
+        Kind::Unreachable => "no response",
+        Kind::Refused => "refused",
+        _ => "failed",
+    }
+}
 
 /// The columns that a narrow terminal may hide. ENDPOINT is kept unless every row has a unique member name.
 pub(crate) fn expendable<'a>(

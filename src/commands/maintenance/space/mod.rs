@@ -119,7 +119,7 @@ fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Databas
         Ok((endpoint, status)) => {
             let alarms = alarms.map(|alarm| alarm.name.clone()).collect();
             let sizes = Sizes::of_member(status, quotas.of(status), alarms);
-            (Some(endpoint.as_str().to_owned()), Ok(sizes))
+            (Some(endpoint.clone()), Ok(sizes))
         }
         Err(error) => (None, Err(error.clone())),
     };

@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::Endpoint;
 use etcdtool_client::base::error::Error;
 use etcdtool_client::base::printable;
 use etcdtool_cluster::alarms::Alarm;
@@ -31,7 +32,7 @@ pub struct SpaceOutput {
 pub struct Database {
     /// The name of the member, or the path of the file.
     pub name: String,
-    pub endpoint: Option<String>,
+    pub endpoint: Option<Endpoint>,
     pub sizes: Result<Sizes, Error>,
 }
 
@@ -253,7 +254,7 @@ impl View for SpaceOutput {
     fn view(&self) -> SpaceDocument<'_> {
         let databases = self.databases.iter().map(|database| DatabaseView {
             name: &database.name,
-            endpoint: database.endpoint.as_deref(),
+            endpoint: database.endpoint.as_ref().map(Endpoint::as_str),
             error: database.sizes.as_ref().err().map(Error::reason),
             sizes: database.sizes.as_ref().ok().map(Sizes::view),
         });
@@ -300,7 +301,7 @@ impl Output for SpaceOutput {
         };
         let mut table = table!(&self.databases, |database| {
             "DATABASE" => printable(database.name.as_bytes()),
-            "ENDPOINT" => database.endpoint.as_deref().unwrap_or_default(),
+            "ENDPOINT" => database.endpoint.as_ref().map_or_else(|| "".into(), Cell::endpoint),
             "SIZE" => match &database.sizes {
                 Ok(sizes) => readable_size(sizes.size).into(),
                 Err(_) => Cell::new("", Tone::Bad).on_terminal("unknown"),
@@ -320,7 +321,11 @@ impl Output for SpaceOutput {
             let alarm = Cell::new(name, Tone::Bad);
             table.row(row.map(Cell::from).chain([alarm]));
         }
-        table.expendable(["ENDPOINT"])
+        table
+            .of_members()
+            .renamed("DATABASE", "NAME")
+            .optional("ENDPOINT")
+            .expendable(["ENDPOINT", "FREE"])
     }
 }
 

@@ -111,6 +111,7 @@ fn saved_report_is_diagnosed_without_the_cluster() {
     let full = changed(&|member| {
         if member["name"] == "m1" {
             member["alarms"] = json!(["NOSPACE"]);
+            member["status"]["value"]["db_size"] = json!(3_000_000_000_u64);
         }
     });
     assert_eq!(causes(&full), ["alarm m1"], "{full}");

@@ -1,10 +1,12 @@
-//! Alarms whose member is not in the cluster: it was removed, or the data comes from another cluster's backup.
+//! Alarms whose cause is gone: the quota was raised, the member was removed, or the data comes from another cluster's backup.
 
 use etcd_client::{AlarmAction, AlarmOptions, AlarmType, Client};
 
 use super::expect;
 use crate::schema::check;
-use crate::support::{Cluster, block_on, in_parallel, run, versions};
+use crate::support::{
+    Cluster, Members, block_on, in_parallel, newest, run, versions, wait_for, words,
+};
 
 /// The ID of no member.
 const GONE: u64 = 0x77;
@@ -62,4 +64,31 @@ fn alarm_of_a_member_that_is_gone_counts() {
         );
         run("health --sample 0").expect(6);
     });
+}
+
+#[test]
+fn alarm_is_only_disarmed_once_the_quota_was_raised() {
+    let mut members = Members::start(&newest(), 1, &["--quota-backend-bytes=1000000"]);
+    wait_for("the alarm", || {
+        let put = members.tool(words("put big")).stdin([b'v'; 200_000]);
+        put.run().code != 0
+    });
+    let health = members.tool(words("health --sample 0")).run().expect(6);
+    assert!(health.stdout_text().contains("space reclaim"), "{health}");
+    assert!(!health.stdout_text().contains("alarm disarm"), "{health}");
+
+    for quota in ["100000000", "-1"] {
+        members.stop(0);
+        members.start_one(0, &newest(), &[&format!("--quota-backend-bytes={quota}")]);
+        wait_for("the member", || {
+            members.tool(words("get k")).run().code == 0
+        });
+        let put = members.tool(words("put k v")).run().expect(1);
+        assert!(put.stderr_text().contains("alarm disarm"), "{put}");
+        for line in ["health --sample 0", "diagnose"] {
+            let verdict = members.tool(words(line)).run().expect(6);
+            assert!(verdict.stdout_text().contains("alarm disarm"), "{verdict}");
+            assert!(!verdict.stdout_text().contains("reclaim"), "{verdict}");
+        }
+    }
 }

@@ -22,9 +22,23 @@ pub fn hex_digits(text: &str) -> &str {
 
 /// The suffix for an error about an invalid hex ID. Suggests the hex form of a decimal ID, as printed by `-w json`.
 pub fn hex_form(text: &str) -> String {
-    let id = text.parse::<u64>().ok();
-    let form = id.map(|id| format!("; if this is a decimal ID, as in -w json, use {id:x}"));
-    form.unwrap_or_default()
+    match text.parse::<u64>() {
+        // Offer no ID here, because etcd numbers its leases consecutively, so a rounded number often is another live lease.
+        Ok(id) if may_be_rounded(id) => "; if this is a decimal ID from -w json, a tool such as jq 1.6 may have rounded it: -o json has the exact ID in hex".to_owned(),
+        Ok(id) => format!("; if this is a decimal ID, as in -w json, use {id:x}"),
+        Err(_) => String::new(),
+    }
+}
+
+/// Whether the number can be the result of passing an integer through a 64-bit float. Programs print such a float exactly, or
+/// with at most 17 significant digits.
+fn may_be_rounded(number: u64) -> bool {
+    if number < 1 << f64::MANTISSA_DIGITS {
+        return false;
+    }
+    let significant_bits = u64::BITS - number.leading_zeros() - number.trailing_zeros();
+    let significant_digits = number.to_string().trim_end_matches('0').len();
+    significant_bits <= f64::MANTISSA_DIGITS || significant_digits <= 17
 }
 
 /// Parses a signed number; the error is Go's.

@@ -239,5 +239,6 @@ impl Output for MemberRecoverOutput {
             "UNCOMMITTED" => survivor.uncommitted_writes,
             "BEST" => Cell::flag(survivor.id == self.best),
         })
+        .of_members()
     }
 }

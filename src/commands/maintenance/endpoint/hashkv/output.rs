@@ -170,16 +170,22 @@ fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
             view.endpoint.into(),
             view.name.unwrap_or_default().into(),
             hash.map_or("", |hash| &hash.member_id).into(),
-            text(hash.map(|hash| hash.hash.into())).into(),
+            match hash {
+                Some(hash) => hash.hash.into(),
+                None => Cell::new("", Tone::Bad).on_terminal("no hash"),
+            },
             text(hash.map(|hash| hash.hash_revision)).into(),
             text(hash.and_then(|hash| hash.compact_revision)).into(),
             match view.error {
-                Some(error) => Cell::new(error, Tone::Bad),
+                Some(error) => Cell::error(error),
                 None => verdict.clone(),
             },
         ]);
     }
-    table.expendable(expendable)
+    table
+        .of_members()
+        .renamed("MEMBER ID", "ID")
+        .expendable(expendable)
 }
 
 const ETCDCTL_COLUMNS: &[&str] = &["endpoint", "hash", "hash_revision"];
@@ -217,7 +223,7 @@ impl Output for HashkvOutput<'_> {
     }
 
     fn table(&self) -> Table {
-        table(self.0, "ERROR", &Cell::from(""))
+        table(self.0, "ERROR", &Cell::error(""))
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -147,8 +147,8 @@ impl Output for EndpointHealthOutput {
             "NAME" => health.name.as_deref().unwrap_or_default(),
             "HEALTH" => if health.healthy { Cell::verdict("healthy", true) } else { Cell::verdict("unhealthy", false) },
             "TOOK" => readable_duration(health.took),
-            "PROBLEM" => health.problem.as_ref().map(Problem::reason).unwrap_or_default(),
-        });
+            "PROBLEM" => Cell::error(health.problem.as_ref().map(Problem::reason).unwrap_or_default()),
+        }).of_members();
         table.expendable(names::expendable(&["TOOK", "ENDPOINT"], names))
     }
 

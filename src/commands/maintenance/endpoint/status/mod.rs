@@ -7,7 +7,6 @@ use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Result;
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Deadline, Endpoint};
-use etcdtool_cluster::client_urls;
 use etcdtool_cluster::quota::{Quota, Quotas};
 
 use self::output::EndpointStatusOutput;
@@ -47,33 +46,12 @@ pub(super) async fn run(
         names,
     };
     if printer.is_terminal_table::<EndpointStatusOutput>() {
-        let limit = || Deadline::after(cx.command_timeout() / 5);
-        Box::pin(limit().limit(add_names(&mut statuses, &endpoints, cx))).await;
-        Box::pin(limit().limit(add_quotas(&mut statuses, &endpoints, cx))).await;
+        let deadline = Deadline::after(cx.command_timeout() / 5);
+        Box::pin(deadline.limit(add_quotas(&mut statuses, &endpoints, cx))).await;
     }
     printer.print(&statuses)?;
     endpoint::warn_of_missing_rows(&statuses.endpoints, "status", cx, printer);
     endpoint::outcome(&statuses.endpoints)
-}
-
-/// Fills in the names of endpoints that are down and are spelled differently from their client URL, for example without a scheme.
-async fn add_names(statuses: &mut EndpointStatusOutput, endpoints: &[Endpoint], cx: &Context) {
-    let mut rows = endpoints.iter().zip(&statuses.endpoints);
-    let responding = rows.find(|(_, (_, status))| status.is_ok());
-    let Some((responding, _)) = responding.filter(|_| statuses.names.0.contains(&None)) else {
-        return;
-    };
-    let connector = cx.connector();
-    let connection = connector.connection_to([responding.clone()], connector.fresh_deadline());
-    let members = members::known(&connection).await;
-    for (endpoint, name) in endpoints.iter().zip(&mut statuses.names.0) {
-        let mut owners = members
-            .iter()
-            .filter(|it| client_urls(it, connector).any(|url| url.is_same_address(endpoint)));
-        if let (None, Some(owner), None) = (&name, owners.next(), owners.next()) {
-            *name = Some(owner.name.clone());
-        }
-    }
 }
 
 /// Fills in the quotas from the metrics, because the status does not include them before etcd 3.6.

@@ -290,7 +290,10 @@ impl Output for EndpointStatusOutput {
             "ID" => text(view, |status| &status.member_id),
             "VERSION" => text(view, |status| status.version),
             "STORAGE" => text(view, |status| status.storage_version),
-            "ROLE" => response.as_ref().map_or("", role),
+            "ROLE" => match response {
+                Ok(status) => role(status).into(),
+                Err(error) => Cell::new("", Tone::Bad).on_terminal(names::failure(error)),
+            },
             "DB" => text(view, |status| humanize::bytes(status.db_size)),
             "IN USE" => text(view, |status| humanize::bytes(status.db_size_in_use)),
             "QUOTA" => text(view, MemberStatus::quota),
@@ -304,8 +307,11 @@ impl Output for EndpointStatusOutput {
                 target.map_or_else(String::new, |version| format!("to {version}"))
             }),
             "ALARMS" => Cell::new(text(view, |status| status.alarms.join("\n")), Tone::Bad),
-            "ERRORS" => Cell::new(view.errors(&members), Tone::Bad),
-        });
+            "ERRORS" => Cell::error(view.errors(&members)),
+        })
+        .of_members()
+        .renamed("DB", "SIZE")
+        .optional("DOWNGRADE");
         table.expendable(expendable)
     }
 

@@ -64,7 +64,8 @@ impl PingOutput {
                 Some(tls) if tls.trusted == Some(true) => "verified",
                 Some(_) => "not verified",
             },
-        });
+        })
+        .of_members();
         table.expendable(["VERSION", "ROLE", "TLS", "NAME"])
     }
 

@@ -169,7 +169,8 @@ impl Output for SnapshotRestoreOutput {
             "ID" => Id(restored.member.id).to_string(),
             "PEER URLS" => restored.member.peer_urls.join(", "),
             "DATA" => restored.data_dir.display(),
-        });
+        })
+        .of_members();
         table.expendable(["ID", "PEER URLS"])
     }
 }

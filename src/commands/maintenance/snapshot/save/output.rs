@@ -78,6 +78,15 @@ impl Output for SnapshotSaveOutput {
         }
     }
 
+    /// Names the real version of the server. etcdctl's line has the storage version, such as 3.6.0 for etcd 3.6.16.
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        writeln!(out, "Snapshot saved at {}", self.file)?;
+        match &self.version {
+            Some(version) => writeln!(out, "Server version {version}"),
+            None => Ok(()),
+        }
+    }
+
     fn table(&self) -> Table {
         let table = table!(
             "FILE" => &self.file,
@@ -88,6 +97,8 @@ impl Output for SnapshotSaveOutput {
             "VERSION" => self.version.as_deref().unwrap_or_default(),
             "TOOK" => readable_duration(self.took),
         );
-        table.expendable(["TOOK", "VERSION", "MEMBER ID", "ENDPOINT"])
+        table
+            .renamed("MEMBER ID", "ID")
+            .expendable(["TOOK", "VERSION", "MEMBER ID", "ENDPOINT"])
     }
 }

@@ -14,7 +14,7 @@ use serde::Serialize;
 use crate::commands::maintenance::alarm::output::alarm_type;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::Key;
-use crate::output::{Cell, Id, Output, Table, Text, View, prefixes, readable_size, table};
+use crate::output::{Cell, Id, Output, Table, Text, Tone, View, prefixes, readable_size, table};
 use crate::settings::options::WriteOut;
 
 #[derive(Debug)]
@@ -307,10 +307,14 @@ impl Output for SnapshotStatusOutput {
             "LEASES" => view.leases,
             "USERS" => view.users,
             "CHECKSUM" => view.checksum.cell(),
+            "ALARMS" => Cell::new(self.alarms(), Tone::Bad),
         );
-        table.expendable([
-            "USERS", "LEASES", "IN USE", "FILE", "MEMBERS", "VERSION", "HASH",
-        ])
+        table
+            .only_on_terminal("ALARMS")
+            .optional("ALARMS")
+            .expendable([
+                "USERS", "LEASES", "IN USE", "FILE", "MEMBERS", "VERSION", "HASH",
+            ])
     }
 
     /// Writes the formats of `etcdutl snapshot status`.

@@ -166,7 +166,7 @@ impl Output for SpaceReclaimOutput {
             "BEFORE" => readable_size(size(member.target.status.db_size)),
             "AFTER" => member.after.as_ref().map_or_else(String::new, |after| readable_size(size(after.db_size))),
             "QUOTA" => quota_used(member.quota, size(member.size())),
-        })
+        }).of_members().renamed("MEMBER", "NAME")
     }
 }
 

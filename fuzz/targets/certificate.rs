@@ -18,7 +18,7 @@ pub(super) fn run(bytes: &[u8]) {
                 rpc: rpc::of_path(""),
                 endpoint: None,
                 failure: Failure::Dial(vec![failure]),
-                own_flags: None,
+                second_cluster: None,
             }));
         }
     }

@@ -8,15 +8,17 @@ use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::shell_bytes;
 
 use super::{Command, Parsed, parse};
-use crate::commands::shared::line::is_in_words;
 use crate::settings::table::{Setting, setting_named};
 
 /// The warning for the command line `words`, which was parsed as `command`.
 pub(super) fn warning(command: &Command, words: &[OsString], mode: Mode) -> Option<String> {
     let job = job_of(command)?;
     let line = Line::new(job, words, mode)?;
-    let taken = line.arguments.iter().filter(|it| it.is_own_flag);
-    let taken = Vec::from_iter(taken.map(|it| format!("'{}'", it.flag_name())));
+    let taken: Vec<String> = line
+        .taken_flags
+        .iter()
+        .map(|flag| format!("'{flag}'"))
+        .collect();
     (!taken.is_empty()).then(|| {
         format!(
             "lock takes {} for itself, and runs '{}' without that: if it is meant for lock, write it before the command; otherwise write {}",
@@ -46,14 +48,8 @@ pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String>
 struct Line {
     before: Vec<String>,
     program: String,
-    arguments: Vec<Argument>,
-}
-
-/// A word after the program of COMMAND.
-struct Argument {
-    text: String,
-    /// Whether this is a flag or `--` that `lock` consumes, so that the program does not receive it.
-    is_own_flag: bool,
+    /// The flags after the program, including `--`, that `lock` consumes, so that the program does not receive them.
+    taken_flags: Vec<String>,
 }
 
 impl Line {
@@ -62,62 +58,46 @@ impl Line {
         let (program, passed) = job.split_first()?;
         let start = start_of(program, words, mode)?;
         let mut before = without_secrets(words);
-        let mut shown = before.split_off(start).into_iter();
-        let program = shown.next()?;
-        let (mut left, mut arguments) = (passed.iter().peekable(), Vec::new());
-        for ((index, word), text) in words.iter().enumerate().skip(start + 1).zip(shown) {
+        let program = before.split_off(start).into_iter().next()?;
+        let mut left = passed.iter().peekable();
+        let mut taken_flags = Vec::new();
+        for (index, word) in words.iter().enumerate().skip(start + 1) {
             let is_first = left.len() == passed.len();
             let is_passed = left.next_if_eq(&word).is_some();
             // A `--` before the first argument or before a flag was meant for lock, not for the program.
             let is_separator =
                 word == "--" && (is_first || words.get(index + 1).is_some_and(is_flag));
-            if is_passed || !is_separator {
-                let is_own_flag = !is_passed && is_flag(word);
-                arguments.push(Argument { text, is_own_flag });
+            // The value of a setting such as --password can begin with a dash, too.
+            let is_value = words.get(index - 1).and_then(value_follows).is_some();
+            if !is_passed && !is_separator && !is_value && is_flag(word) {
+                taken_flags.push(flag_name(word));
             }
         }
         Some(Self {
             before,
             program,
-            arguments,
+            taken_flags,
         })
     }
 
-    /// The corrected line, with `--` before COMMAND. The warning can end up in a log, so a placeholder replaces everything from
-    /// the first possible secret. The placeholder is a shell error, so a pasted line cannot run with arguments missing.
+    /// The corrected line, with `--` before COMMAND. The warning can end up in a log, and any argument can be a secret, so a
+    /// placeholder replaces them all. The placeholder is a shell error, so a pasted line cannot run with arguments missing.
     fn with_separator(&self) -> String {
-        let mut line = format!("{} -- {}", self.before.join(" "), self.program);
-        let mut follows_other_flag = false;
-        for argument in &self.arguments {
-            if follows_other_flag || !argument.is_plain() {
-                return format!("`{line} <…>`, with the remaining arguments in place of <…>");
-            }
-            follows_other_flag = argument.text.starts_with('-') && !argument.is_own_flag;
-            line = format!("{line} {}", argument.text);
-        }
-        format!("`{line}`")
+        let before = self.before.join(" ");
+        format!(
+            "`{before} -- {} <…>`, with the arguments in place of <…>",
+            self.program
+        )
     }
 }
 
-impl Argument {
-    /// The flag without its value.
-    fn flag_name(&self) -> String {
-        if self.text.starts_with("--") {
-            self.text.chars().take_while(|it| *it != '=').collect()
-        } else {
-            self.text.chars().take(2).collect()
-        }
-    }
-
-    /// Whether the argument is safe to print: it is very short or consists of lowercase words, unlike almost any password.
-    fn is_plain(&self) -> bool {
-        let is_plain = |part: &str| part.len() <= 3 || is_in_words(&format!("--{part}"));
-        match self.text.strip_prefix("--") {
-            Some(flag) if self.is_own_flag => flag.splitn(2, '=').all(is_plain),
-            Some(flag) => is_plain(flag),
-            None if self.text.starts_with('-') => self.text.len() <= 2,
-            None => is_plain(&self.text),
-        }
+/// The flag without its value.
+fn flag_name(flag: &OsString) -> String {
+    let flag = flag.to_string_lossy();
+    if flag.starts_with("--") {
+        flag.chars().take_while(|it| *it != '=').collect()
+    } else {
+        flag.chars().take(2).collect()
     }
 }
 
@@ -191,12 +171,12 @@ mod tests {
     fn warning_names_the_flags_and_the_line_that_passes_them_on() {
         #[rustfmt::skip]
         let cases = [
-            ("lock a ./job --context staging apply", "'--context'", "lock a -- ./job --context staging apply"),
-            ("--retries 1 lock --ttl 5 a job -y --wait=0", "'-y', '--wait'", "--retries 1 lock --ttl 5 a -- job -y --wait=0"),
-            ("lock a job --ttl 5 -- -x", "'--ttl'", "lock a -- job --ttl 5 -x"),
-            ("lock a job --ttl 5 -- shop", "'--ttl'", "lock a -- job --ttl 5 shop"),
-            ("lock a a --user a", "'--user'", "lock a -- a --user a"),
-            ("lock a kubectl exec pod -- ls", "'--'", "lock a -- kubectl exec pod -- ls"),
+            ("lock a ./job --context staging apply", "'--context'", "lock a -- ./job"),
+            ("--retries 1 lock --ttl 5 a job -y --wait=0", "'-y', '--wait'", "--retries 1 lock --ttl 5 a -- job"),
+            ("lock a job --ttl 5 -- -x", "'--ttl'", "lock a -- job"),
+            ("lock a job --ttl 5 -- shop", "'--ttl'", "lock a -- job"),
+            ("lock a a --user a", "'--user'", "lock a -- a"),
+            ("lock a kubectl exec pod -- ls", "'--'", "lock a -- kubectl"),
         ];
         for (line, flags, meant) in cases {
             let warning = warning_for(line).unwrap();
@@ -205,7 +185,7 @@ mod tests {
                 "{warning}"
             );
             assert!(
-                warning.ends_with(&format!("`etcdtool {meant}`")),
+                warning.contains(&format!("`etcdtool {meant} <…>`")),
                 "{warning}"
             );
         }
@@ -218,6 +198,7 @@ mod tests {
             "--endpoints http://u:hunter@a:1 lock a job --password hunter",
             "lock a env PW=hunter job -q",
             "lock a job Hunter2 -q",
+            "lock a job admin hunter --wait",
             "lock a job --key hunter2",
             "lock a job -whunter",
             "lock a job -v -- -p hunter",
@@ -228,7 +209,7 @@ mod tests {
         ] {
             let warning = warning_for(line).unwrap();
             assert!(!warning.contains("unter"), "{warning}");
-            assert!(warning.contains(" <…>`, with the remaining"), "{warning}");
+            assert!(warning.contains(" <…>`, with the arguments"), "{warning}");
         }
     }
 

@@ -24,7 +24,13 @@ impl Settings {
         let mut options = options(flags, environment);
         options.settings.set("endpoints", endpoints);
         let nothing = Environment::new(self.mode, []);
-        let settings = Self::without_context(&options, &nothing, self.mode)?.connection;
+        let settings = match Self::without_context(&options, &nothing, self.mode) {
+            Ok(settings) => settings.connection,
+            Err(error) if self.mode.is_native() => {
+                return Err(error.about("the destination's settings"));
+            }
+            Err(error) => return Err(error),
+        };
         let confirmed = self.confirmed.as_ref();
         Ok(ConnectionSettings {
             protected: self.contexts.protected(confirmed, None),
@@ -124,6 +130,7 @@ impl Settings {
         {
             *new = Arc::clone(open);
         }
+        settings.connection.own_flags = Some(Arc::new(settings.connection_flags()));
         Ok(settings)
     }
 

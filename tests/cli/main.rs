@@ -48,6 +48,7 @@ mod secrets;
 mod settings;
 mod smoke;
 mod sources;
+mod stopping;
 mod suggestions;
 mod tables;
 mod terminal_cluster;

@@ -140,7 +140,11 @@ fn watch_streams_every_format() {
     );
     let mut json = watch(server, &line("json"));
     assert_eq!(json.line(), "[");
-    run(server, &line("table")).expect(2);
+    let table = lines(&mut watch(server, &line("table")), 4);
+    assert!(
+        table[1].contains("REVISION") && table[3].contains("put"),
+        "{table:?}"
+    );
 }
 
 #[test]

@@ -65,7 +65,8 @@ pub async fn run(args: &PlaygroundArgs, cx: &Context, printer: &mut Printer) -> 
         };
         let endpoints = cluster.endpoints().join(", ");
         note(&format!("the cluster runs at {endpoints}"));
-        let ran = playground::run_command(&cluster, &args.command, &mut signals).await;
+        let ran =
+            playground::run_command(&cluster, &args.command, &mut signals, cx.reporter()).await;
         note("stopping the cluster");
         ran.map(Outcome::exit_code).map_err(explain)
     };

@@ -6,10 +6,12 @@ use std::process::{ExitStatus, Stdio};
 
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::quote::quote;
-use etcdtool_client::base::{Outcome, Reporter, process};
+use etcdtool_client::base::process::{self, Job, Signal};
+use etcdtool_client::base::{Outcome, Reporter};
 use etcdtool_client::watch::Event;
 use tokio::io::AsyncWriteExt;
-use tokio::process::{Child, Command};
+use tokio::process::Command;
+use tokio::sync::watch;
 
 use super::output::{WatchOutput, event_type};
 use crate::settings::context::Context;
@@ -43,11 +45,16 @@ pub(super) enum Delivery {
     Together,
 }
 
-/// Runs the command for the events, one run after the other, until one fails.
+/// The signal that ends the watch, once there is one. The watch waits until all receivers are dropped.
+pub(super) type StopSignal = watch::Receiver<Option<Signal>>;
+
+/// Runs the command for the events, one run after the other, until one fails. After a stop, the running command has a grace
+/// period, and no other one starts; the result is then the signal's error, unless all events were handled.
 pub(super) async fn run(
     command: &[OsString],
     outputs: &[&WatchOutput],
     delivery: Delivery,
+    mut stop: StopSignal,
     reporter: &Reporter,
 ) -> Result<Option<FailedCommand>> {
     let [program, arguments @ ..] = command else {
@@ -64,13 +71,19 @@ pub(super) async fn run(
             }
             let input =
                 Some(std::mem::take(&mut input)).filter(|_| delivery != Delivery::VariablesOnly);
+            check_not_stopped(&stop)?;
             let child = process::command(program, arguments);
-            let ended = run_once(child, watched, event, input, reporter).await;
+            let ended = run_once(child, watched, event, input, &mut stop, reporter).await;
             let status = ended.map_err(|error| {
                 let message = format!("cannot run {}", program.to_string_lossy());
                 Error::failed(message).local_cause(error.to_string())
             })?;
-            if !status.success() {
+            if !status.is_some_and(|status| status.success()) {
+                check_not_stopped(&stop)?;
+            }
+            if let Some(status) = status
+                && !status.success()
+            {
                 let command = command.to_vec();
                 return Ok(Some(FailedCommand { command, status }));
             }
@@ -79,31 +92,46 @@ pub(super) async fn run(
     Ok(None)
 }
 
-/// Runs the command with the variables of an event of `watched`.
+pub(super) fn check_not_stopped(stop: &StopSignal) -> Result<()> {
+    match *stop.borrow() {
+        Some(signal) => Err(signal.into()),
+        None => Ok(()),
+    }
+}
+
+async fn stop_signal(stop: &mut StopSignal) -> Signal {
+    let signal = stop.wait_for(Option::is_some).await.ok().and_then(|it| *it);
+    match signal {
+        Some(signal) => signal,
+        None => std::future::pending().await,
+    }
+}
+
+/// Runs the command with the variables of an event of `watched`. Returns `None` if a stop has cut the command short.
 async fn run_once(
     mut command: Command,
     watched: &WatchOutput,
     event: &Event,
     input: Option<Vec<u8>>,
+    stop: &mut StopSignal,
     reporter: &Reporter,
-) -> io::Result<ExitStatus> {
+) -> io::Result<Option<ExitStatus>> {
     let revision = watched.response.header.map_or(0, |header| header.revision);
     let variables = variables(revision, event);
     command.envs(variables.iter().map(|(name, value)| (name, value)));
     if watched.synthetic {
         command.env("ETCD_WATCH_SYNTHETIC", "true");
     }
-    let mut child = if input.is_some() {
-        spawn_within_limits(command.stdin(Stdio::piped()), variables, reporter)?
-    } else {
-        // Give the command no input, because `watch -i` reads standard input itself.
-        command.stdin(Stdio::null()).spawn()?
+    let Some(input) = input else {
+        // As in etcdctl, the command is not tracked. It gets no input, because `watch -i` reads standard input itself.
+        return command.stdin(Stdio::null()).status().await.map(Some);
     };
-    if let (Some(mut stdin), Some(input)) = (child.stdin.take(), input) {
+    let mut job = spawn_within_limits(command.stdin(Stdio::piped()), variables, reporter)?;
+    if let Some(mut stdin) = job.take_stdin() {
         // Write from a separate task, because the command may never read its input.
         tokio::spawn(async move { stdin.write_all(&input).await });
     }
-    child.wait().await
+    job.wait_unless(stop_signal(stop)).await
 }
 
 /// Starts the command. If the environment is too large, retries without the key's or the value's variable, or both.
@@ -111,11 +139,11 @@ fn spawn_within_limits(
     command: &mut Command,
     [_, _, key, value]: [(&'static str, String); 4],
     reporter: &Reporter,
-) -> io::Result<Child> {
+) -> io::Result<Job> {
     let mut optional = vec![key, value];
     optional.sort_by_key(|(_, text)| text.len());
     loop {
-        match (command.spawn(), optional.pop()) {
+        match (Job::spawn(command, reporter), optional.pop()) {
             (Err(error), Some((name, _))) if error.kind() == io::ErrorKind::ArgumentListTooLong => {
                 command.env_remove(name);
                 reporter.warn(&format!(

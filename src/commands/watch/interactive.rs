@@ -4,9 +4,11 @@ use std::ffi::OsString;
 
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Result;
+use etcdtool_client::base::process::{Signal, Signals};
 
 use super::line::{self, Line};
 use super::watches::{End, Watches};
+use crate::commands::next_signal;
 use crate::settings::context::Context;
 
 const PROMPT: &str = "watch KEY [RANGE_END] [--prefix] [--rev N] [--prev-kv] [-- COMMAND], or progress; Ctrl-D ends:";
@@ -17,26 +19,46 @@ pub(super) async fn run(
     command: &[OsString],
     cx: &Context,
 ) -> Result<Outcome> {
+    let ended = run_lines(&mut watches, command, cx).await;
+    watches.stop_commands(Signal::Terminate).await;
+    let outcome = ended?;
+    watches.end()?;
+    outcome
+}
+
+/// Handles lines and events. After the inner error, the caller still closes the output's document.
+async fn run_lines(
+    watches: &mut Watches<'_>,
+    command: &[OsString],
+    cx: &Context,
+) -> Result<Result<Outcome>> {
     let is_terminal = cx.is_interactive();
     if is_terminal {
         cx.reporter().line(PROMPT);
     }
     let mut lines = cx.lines();
     let (mut is_open, mut last_error) = (true, None);
+    let mut signals = None;
+    let mut _watchdog = None;
     while is_open || !watches.is_idle() {
+        if signals.is_none() && watches.has_command() {
+            signals = Some(Signals::for_command()?);
+            _watchdog = Some(watches.start_watchdog());
+        }
         tokio::select! {
             biased;
+            signal = next_signal(&mut signals) => {
+                watches.stop_commands(signal).await;
+                return Ok(Ok(Outcome::exit_code(signal.exit_code())));
+            }
             line = lines.recv(), if is_open => match line {
-                Some(line) => run_line(&line?, &mut watches, command, cx)?,
+                Some(line) => run_line(&line?, watches, command, cx)?,
                 None if is_terminal => break,
                 None => is_open = false,
             },
             ended = watches.step() => match ended? {
                 None => {}
-                Some(End::Command(failed)) => {
-                    watches.end()?;
-                    return Ok(failed.outcome(cx));
-                }
+                Some(End::Command(failed)) => return Ok(Ok(failed.outcome(cx))),
                 // Only report the error for now, because the other watches continue.
                 Some(End::Watch(canceled)) => {
                     cx.reporter().line(&canceled.error.to_string());
@@ -45,8 +67,7 @@ pub(super) async fn run(
             },
         }
     }
-    watches.end()?;
-    last_error.map_or(Ok(Outcome::DONE), Err)
+    Ok(last_error.map_or(Ok(Outcome::DONE), Err))
 }
 
 fn run_line(

@@ -54,7 +54,8 @@ COMMAND gets the event as a line of JSON on standard input, and ETCD_WATCH_REVIS
 ETCD_WATCH_EVENT_TYPE, ETCD_WATCH_KEY and ETCD_WATCH_VALUE in its environment; the last three are
 quoted. A key or value that is too large for a variable is only on standard input. COMMAND runs for
 one event at a time. With --debounce, it runs once for a burst of events, and at the latest after
-ten times DURATION: standard input has all of them, and the variables describe the last one.
+ten times DURATION or 8 MiB of events: standard input has all of them, and the variables describe
+the last one. After a signal, a running COMMAND has 10 seconds to end.
 
 When its member fails, a running watch continues at another one without losing or repeating events,
 and waits until one is reachable. At the start it fails if no member is reachable.";
@@ -204,12 +205,24 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         });
         // Open all cursor files first, so that a bad one fails before anything is sent.
         let cursors = cursors.collect::<Result<Vec<_>>>()?;
-        for (cursor, request) in cursors.into_iter().zip(&mut requests) {
+        let mut tracked = Vec::new();
+        for (cursor, mut request) in cursors.into_iter().zip(std::mem::take(&mut requests)) {
             let connection = cx.endless_connection();
-            let start = Box::pin(Tracker::start(cursor, args.resync, request, &connection));
+            let start = Box::pin(Tracker::start(
+                cursor,
+                args.resync,
+                &mut request,
+                &connection,
+            ));
             let tracker = deadline.limit(start).await;
             let tracker = tracker.ok_or_else(|| not_established(&deadline))??;
+            tracked.push((tracker, request));
+        }
+        // Begin with the prefix that is furthest behind, so that a short run does not always spend its time on another one.
+        tracked.sort_by_key(|(tracker, _)| tracker.next_revision());
+        for (tracker, request) in tracked {
             watches.track(tracker);
+            requests.push(request);
         }
     }
     watches.add(requests, &watch.command);

@@ -35,6 +35,24 @@ pub struct DestinationOptions {
 }
 
 impl DestinationOptions {
+    /// The first of these flags that the command line has.
+    pub fn first_given(&self) -> Option<&'static str> {
+        let flags = [
+            (self.dest_user.is_some(), "--dest-user"),
+            (self.dest_password.is_some(), "--dest-password"),
+            (self.dest_cert.is_some(), "--dest-cert"),
+            (self.dest_key.is_some(), "--dest-key"),
+            (self.dest_cacert.is_some(), "--dest-cacert"),
+            (
+                self.dest_insecure_transport.is_some(),
+                "--dest-insecure-transport",
+            ),
+        ];
+        flags
+            .into_iter()
+            .find_map(|(is_given, flag)| is_given.then_some(flag))
+    }
+
     pub fn warn_of_visible_password(&self, reporter: &Reporter) {
         if self.dest_password.is_some() {
             reporter.warn_of_visible("password", "--dest-password");

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::schema::check;
 use crate::support::{
-    Action, Cluster, Proxy, Running, Servers, newest, run, signal, tool, wait_for, words,
+    Action, Cluster, Members, Proxy, Running, Servers, newest, run, signal, tool, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -268,4 +268,28 @@ fn size_without_a_unit_causes_a_warning() {
         let has_warning = planned.stderr_text().contains("add a unit");
         assert_eq!(has_warning, is_suspect, "{planned}");
     }
+}
+
+#[test]
+fn single_member_is_defragmented_with_a_warning_if_the_quorum_needs_it() {
+    let mut members = Members::start(&newest(), 3, &[]);
+    let defrag = |members: &Members| {
+        let program = members.tool(["defrag"]);
+        program
+            .env("ETCDTOOL_ENDPOINTS", &members.client_urls[0])
+            .run()
+    };
+    let warning = "no quorum while m1 defragments, because m3 is down";
+    assert!(
+        !defrag(&members)
+            .expect(0)
+            .stderr_text()
+            .contains("no quorum")
+    );
+    members.kill(2);
+    // On a busy machine, the short check can leave the member's state unknown.
+    wait_for("the warning", || {
+        let defragmented = defrag(&members);
+        defragmented.code == 0 && defragmented.stderr_text().contains(warning)
+    });
 }

@@ -103,24 +103,38 @@ impl QueueEntry {
     /// Waits until this entry is at the front of the queue, failing over between members. Does not notice a lost session, but
     /// returns [`Kind::NotFound`] if the key is gone.
     pub async fn wait(&mut self, session: &Session) -> Result<()> {
+        self.wait_behind(session, |_| ()).await
+    }
+
+    /// Like [`QueueEntry::wait`], and calls `on_blocker` with each key whose deletion it waits for.
+    pub async fn wait_behind(
+        &mut self,
+        session: &Session,
+        mut on_blocker: impl FnMut(&PbKeyValue),
+    ) -> Result<()> {
         let mut connection = session.connection().clone();
         while self.holder.is_some() {
-            if let Err(error) = Box::pin(self.wait_through(&connection)).await {
+            if let Err(error) = Box::pin(self.wait_through(&connection, &mut on_blocker)).await {
                 connection = after(error, session, &connection).await?;
             }
         }
         Ok(())
     }
 
-    async fn wait_through(&mut self, connection: &Connection) -> Result<()> {
+    async fn wait_through(
+        &mut self,
+        connection: &Connection,
+        on_blocker: &mut impl FnMut(&PbKeyValue),
+    ) -> Result<()> {
+        // Read the value too, because etcd 3.7 returns a key's lease only together with it.
         let previous = GetRequest {
             limit: 1,
             sort: by_creation(SortOrder::Descend),
             create_revision: (0, self.create_revision.saturating_sub(1)),
-            keys_only: true,
             ..GetRequest::of(KeyRange::prefix(self.prefix.clone()))
         };
         while let (Some(previous), revision) = get(connection, &previous).await? {
+            on_blocker(&previous);
             wait_for_deletion(connection, &previous.key, revision).await?;
         }
         let (own, revision) = get(connection, &self.request()).await?;

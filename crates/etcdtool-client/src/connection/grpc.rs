@@ -178,7 +178,7 @@ impl CallError {
             rpc: header(session::CALL).map_or(rpc, rpc::of_path),
             endpoint: header(session::ENDPOINT).map(str::to_owned),
             failure,
-            own_flags: None,
+            second_cluster: None,
         }
     }
 }

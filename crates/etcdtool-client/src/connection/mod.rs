@@ -25,6 +25,7 @@ pub(crate) mod protected;
 pub(crate) mod protection;
 pub(crate) mod refusals;
 pub mod rpc;
+pub(crate) mod second_cluster;
 pub(crate) mod session;
 pub(crate) mod settings;
 pub(crate) mod startup;

@@ -146,6 +146,9 @@ pub(crate) const COMPACT: Rpc = write("/etcdserverpb.KV/Compact", "compacting").
 pub(crate) const TXN: Rpc = write("/etcdserverpb.KV/Txn", "the transaction");
 /// A transaction that only reads.
 pub(crate) const READING_TXN: Rpc = read("/etcdserverpb.KV/Txn", "reading keys");
+/// A transaction of the user that has conditions or reads, but no write.
+pub(crate) const TXN_WITHOUT_WRITES: Rpc =
+    read("/etcdserverpb.KV/Txn", "reading keys in a transaction");
 /// A transaction whose conditions never hold.
 pub(crate) const TXN_CHECK: Rpc = read("/etcdserverpb.KV/Txn", "the transaction");
 pub const SNAPSHOT: Rpc = read("/etcdserverpb.Maintenance/Snapshot", "taking the snapshot")

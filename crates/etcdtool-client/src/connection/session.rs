@@ -208,7 +208,7 @@ impl Session {
             rpc,
             endpoint: Some(self.endpoint.clone()),
             failure,
-            own_flags: None,
+            second_cluster: None,
         }
     }
 

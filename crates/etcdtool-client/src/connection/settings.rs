@@ -6,6 +6,7 @@ use std::time::Duration;
 use crate::base::error::Result;
 use crate::base::{ConnectionFlags, Reporter};
 use crate::connection::login::token_cache::TokenCache;
+use crate::connection::second_cluster::SecondCluster;
 use crate::{
     Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Secret,
     Tls, Tunnel,
@@ -163,5 +164,15 @@ impl Password {
             Self::Known(password) => Some(password),
             Self::Asked | Self::FirstLine | Self::Command(_) => None,
         }
+    }
+}
+
+impl ConnectionSettings {
+    /// `None` for a command's first cluster.
+    pub(crate) fn second_cluster(&self) -> Option<SecondCluster> {
+        Some(SecondCluster {
+            is_destination: self.is_destination,
+            flags: self.own_flags.clone()?,
+        })
     }
 }

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use etcd_client::proto::{
-    PbCompare, PbKeyValue, PbRangeResponse, PbResponseHeader, PbTxnOpResponse, PbTxnRequest,
-    PbTxnResponse,
+    PbCompare, PbKeyValue, PbRangeResponse, PbResponseHeader, PbTxnOpRequest, PbTxnOpResponse,
+    PbTxnRequest, PbTxnResponse,
 };
 use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
@@ -329,6 +329,16 @@ impl Connection {
         })
     }
 
+    /// Sends a transaction. One without writes counts as a read: it is retried, and its outcome is never unknown.
+    pub async fn txn(&self, txn: Txn) -> Result<PbTxnResponse, Error> {
+        let request = PbTxnRequest::from(txn.clone());
+        let mut operations = request.success.iter().chain(&request.failure);
+        if operations.all(|it| matches!(it.request, Some(PbTxnOpRequest::RequestRange(_)))) {
+            return Ok(self.try_call(rpc::TXN_WITHOUT_WRITES, request).await?);
+        }
+        Ok(self.kv().await?.txn(txn).await?.0)
+    }
+
     /// Sends a transaction again until it is answered. Applying it twice must be harmless.
     pub(crate) async fn repeat_txn(&self, txn: Txn) -> Result<PbTxnResponse, Error> {
         let txn = PbTxnRequest::from(txn);
@@ -338,8 +348,6 @@ impl Connection {
 
 #[cfg(test)]
 mod tests {
-    use etcd_client::proto::PbTxnOpRequest;
-
     use super::*;
 
     fn batch(guard: usize, entries: usize, conditions: usize, writes: usize) -> Batch {

@@ -3,7 +3,8 @@
 use std::ffi::OsString;
 
 use anyhow::{Context, Result};
-use etcdtool_client::base::process::{self, Signals};
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
 
 use super::cluster::Cluster;
 use super::environment::{CONNECTION, PREFIXES, pid_variable};
@@ -14,6 +15,7 @@ pub async fn run_command(
     cluster: &Cluster,
     command: &[OsString],
     signals: &mut Signals,
+    reporter: &Reporter,
 ) -> Result<u8> {
     let (program, arguments) = command.split_first().context("no command to run")?;
     let mut command = process::command(program, arguments);
@@ -25,8 +27,8 @@ pub async fn run_command(
     for member in cluster.members() {
         command.env(pid_variable(&member.name), member.pid.to_string());
     }
-    let child = command.envs(cluster.environment()).spawn();
-    let mut child = child.with_context(|| format!("cannot run {}", program.display()))?;
-    let code = process::wait(&mut child, signals).await;
+    let job = Job::spawn_supervised(command.envs(cluster.environment()), reporter);
+    let mut job = job.with_context(|| format!("cannot run {}", program.display()))?;
+    let code = job.supervise(signals, OnHangup::Stop).await;
     code.context("cannot wait for the command")
 }

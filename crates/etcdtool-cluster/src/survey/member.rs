@@ -18,6 +18,8 @@ pub struct MemberStatus {
     pub(super) refused_at: Option<Endpoint>,
     /// Whether the member appears to be up, if it does not respond here.
     pub presence: Presence,
+    /// Whether another member's metrics show that this member is down. `presence` is also `Down` without such evidence.
+    pub is_confirmed_down: bool,
 }
 
 /// The state of a member that does not respond here.
@@ -40,6 +42,7 @@ impl MemberStatus {
             answer,
             refused_at: None,
             presence: Presence::Down,
+            is_confirmed_down: false,
         }
     }
 

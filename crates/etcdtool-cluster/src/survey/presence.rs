@@ -61,6 +61,7 @@ pub(super) async fn find(
     let found = found
         .ok()
         .filter(|found| !has_quorum || explains_quorum(found));
+    let is_measured = found.is_some();
     let found = found.unwrap_or_else(|| vec![without_metrics; ids.len()]);
     // Suggest a single --endpoint-map for all members, because only the last of repeated flags counts.
     let missing = members.iter().filter(|it| it.is_unreached()).zip(&found);
@@ -72,6 +73,7 @@ pub(super) async fn find(
     let missing = members.iter_mut().filter(|it| it.is_unreached());
     for (member, presence) in missing.zip(found) {
         member.presence = presence;
+        member.is_confirmed_down = is_measured && presence == Presence::Down;
         let url = client_urls(&member.member, connector).next();
         if let (Err(error), Some(url)) = (&mut member.answer, url)
             && presence != Presence::Down

@@ -54,7 +54,7 @@ pub struct ImportPreview {
     /// Keys that have another value or lease.
     pub changed: u64,
     pub equal: u64,
-    /// Keys skipped because they exist (when only absent keys are written) or have a lease (when leased keys are skipped).
+    /// Records that the options leave out: those of existing keys, those with a lease, or those that a later record overrides.
     pub skipped: u64,
     /// Records that could not be compared, and keys that are not written because they have changed.
     pub failed: ImportStats,
@@ -129,7 +129,8 @@ impl Importer {
     ) -> Result<()> {
         preview.formats.push(feed.format());
         while let Some(chunk) = feed.next(stop).await {
-            let records = self.valid_records(chunk);
+            let mut records = self.valid_records(chunk);
+            preview.skipped += self.remove_overridden(&mut records, progress);
             let missing = FIRST_KEYS.saturating_sub(preview.first_keys.len());
             let first_keys = records
                 .iter()
@@ -234,7 +235,8 @@ impl Importer {
             || self.options.write_if != WriteIf::Always;
         let mut checks_leases = !reads_keys && self.writer.may_have_leases().await;
         while let Some(chunk) = feed.next(stop).await {
-            let records = self.valid_records(chunk);
+            let mut records = self.valid_records(chunk);
+            self.writer.stats.skipped += self.remove_overridden(&mut records, progress);
             let records = self.with_leases(records).await?;
             if reads_keys {
                 for part in without_duplicates(&records, |record| record.key()) {
@@ -261,6 +263,18 @@ impl Importer {
     fn valid_records(&mut self, chunk: RecordChunk) -> Vec<Record> {
         let (stats, file_error) = (&mut self.writer.stats, &mut self.file_error);
         valid_records(chunk, &self.options, stats, file_error)
+    }
+
+    /// Removes the records whose key has a later value, and returns their number.
+    fn remove_overridden(&mut self, records: &mut Vec<Record>, progress: &Progress) -> u64 {
+        let count = records.len();
+        // A record that is skipped for its lease overrides nothing, and was not counted.
+        records.retain(|record| {
+            self.options.skips(record, None) || !self.options.overridden.is_overridden(&record.key)
+        });
+        let removed = (count - records.len()) as u64;
+        progress.advance(removed);
+        removed
     }
 
     async fn with_leases(&mut self, records: Vec<Record>) -> Result<Vec<Arc<Record>>> {

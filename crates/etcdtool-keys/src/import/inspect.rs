@@ -7,11 +7,12 @@ use etcdtool_client::base::Progress;
 
 use super::feed::{Feed, RecordChunk};
 use super::options::ImportOptions;
+use super::overridden::KeyHash;
 use super::repeated::RepeatedKeys;
 use super::stats::{ImportStats, LineProblem};
 use crate::bulk::Stop;
 use crate::kubernetes::is_suspicious;
-use crate::records::{Header, Record, RecordError};
+use crate::records::{Header, Record, RecordError, RecordFormat};
 
 /// The maximum number of [`Inspected::suspicious_folders`].
 const MAX_FOLDERS: usize = 16;
@@ -24,6 +25,8 @@ pub struct Inspected {
     pub keys: u64,
     /// The keys under the names they will have in the cluster. Collected only for `--prune`.
     pub names: HashSet<Vec<u8>>,
+    /// The key of each record, if only the last value of a key is written and there can be several.
+    pub key_hashes: Vec<KeyHash>,
     /// The number of keys with a lease.
     pub leased: u64,
     /// The first few top-level folders whose keys could overwrite Kubernetes objects with other data.
@@ -54,6 +57,10 @@ pub async fn inspect(
         header: feed.header().cloned(),
         ..Inspected::default()
     };
+    // A single export or snapshot has each key once, so it needs no memory for its keys.
+    let is_unique =
+        label.is_none() && (feed.header().is_some() || feed.format() == RecordFormat::Snapshot);
+    let collects_hashes = options.writes_last_values() && !is_unique;
     inspected.invalid.begin_file(label);
     while let Some(chunk) = feed.next(stop).await {
         progress.advance(chunk.len() as u64);
@@ -69,6 +76,9 @@ pub async fn inspect(
                 && !inspected.suspicious_folders.contains(folder)
             {
                 inspected.suspicious_folders.insert(folder.to_vec());
+            }
+            if collects_hashes && !options.skips(&record, None) {
+                inspected.key_hashes.push(KeyHash::of(&record.key));
             }
             if options.prune.is_some() {
                 inspected.names.insert(record.key);

@@ -29,8 +29,8 @@ pub struct Differences {
     pub equal: u64,
     /// Number of keys that only the destination has.
     pub extra: u64,
-    /// The extra keys that are deleted.
-    #[serde(skip)]
+    /// Number of the extra keys that the mirror would delete. Without `--once` and `--prune`, it can delete more of them.
+    #[serde(rename = "deletes")]
     pub removed: u64,
     /// Differences that were not written, because the key has changed since it was read.
     #[serde(skip)]
@@ -38,6 +38,13 @@ pub struct Differences {
     /// Number of keys that have a lease at the source but end up without one at the destination.
     #[serde(skip)]
     pub leases_dropped: u64,
+}
+
+impl Differences {
+    /// The number of extra keys that stay at the destination.
+    pub(super) fn kept(&self) -> u64 {
+        self.extra - self.removed
+    }
 }
 
 /// Which of the extra keys are deleted.

@@ -32,6 +32,10 @@ pub struct MirrorStats {
     pub source_revision: i64,
     /// The number of comparisons of both clusters.
     pub comparisons: u64,
+    /// The number of keys that only the destination had after the last comparison.
+    pub extra: Option<u64>,
+    /// Whether a compaction has hidden changes of the source since the last comparison.
+    pub(super) has_gap: bool,
     pub destination_reconnects: u64,
     /// When the oldest unwritten change arrived.
     pub behind_since: Option<Instant>,

@@ -7,6 +7,7 @@ pub mod source;
 use std::ffi::OsString;
 
 use clap::Args;
+use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Outcome, Suggestion, Unit, counted};
 use etcdtool_client::watch;
@@ -97,7 +98,12 @@ impl CopyArgs {
                 let is_one = is_same_cluster(&source, &destination, &rewrite).await?;
                 (destination, is_one)
             }
-            None => (source.clone(), true),
+            None => {
+                if let Some(flag) = self.destination_options.first_given() {
+                    cx.reporter().warn(&format!("{flag} has no effect without --to: the copies are written with the settings of this cluster"));
+                }
+                (source.clone(), true)
+            }
         };
         check_names(&rewrite, self.exact, is_one_cluster)
             .map_err(|error| error.hint("--to points to the source cluster"))?;
@@ -213,7 +219,29 @@ async fn copy_or_count(
         stop,
         progress: &progress,
     };
-    copy(request, options).await
+    copy(request, options)
+        .await
+        .map_err(|error| name_side(error, request))
+}
+
+/// Says whether the source or the destination has failed, if the copy goes to another cluster.
+fn name_side(error: Error, request: &CopyRequest) -> Error {
+    let has_failed = |side: &Connection| {
+        let list = side.endpoint_list();
+        let mut endpoints = error
+            .causes()
+            .iter()
+            .filter_map(|it| it.endpoint.as_deref());
+        endpoints.any(|endpoint| list.split(',').any(|it| it.trim() == endpoint))
+    };
+    match (
+        has_failed(&request.source),
+        has_failed(&request.destination),
+    ) {
+        (true, false) => error.about("at the source"),
+        (false, true) => error.about("at the destination"),
+        _ => error,
+    }
 }
 
 /// Fails if the cluster refused keys.

@@ -9,7 +9,7 @@ use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer};
 use super::cluster::check_cluster;
 use super::output::ImportDryRunOutput;
 use super::report::{check_end, check_tally, report_problems, warn_left_out, warn_removed_leases};
-use super::source::{ImportSource, progress, total_keys};
+use super::source::{ImportSource, overridden, progress, total_keys};
 use super::{ImportArgs, parts, prune};
 use crate::commands::kv::shared::kubernetes;
 use crate::output::Printer;
@@ -34,6 +34,10 @@ pub(super) async fn run(
             inspected.push(file);
         }
     }
+    let plan = &ImportOptions {
+        overridden: overridden(&mut inspected),
+        ..plan.clone()
+    };
     let headers = parts::headers(&inspected);
     parts::check(&headers)?;
     let stale = prune::find(plan, &inspected, cx).await?;

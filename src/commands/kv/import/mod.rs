@@ -75,6 +75,8 @@ pub struct ImportArgs {
     #[arg(long, conflicts_with_all = ["strip_prefix", "add_prefix", "skip_equal"])]
     if_unchanged: bool,
     /// Skip keys that already have the same value and lease
+    ///
+    /// If the files have a key several times, only its last value is written, as with --prune. Standard input is not checked for that.
     #[arg(long)]
     skip_equal: bool,
     /// Delete the keys below --prefix that the files do not have

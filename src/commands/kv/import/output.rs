@@ -38,7 +38,7 @@ pub struct ImportDocument<'a> {
     unchanged: u64,
     /// How many of the unchanged keys this command may have written: a write was repeated after its response was lost.
     perhaps_written: u64,
-    /// Number of keys skipped with `--if-absent` or `--skip-leased`.
+    /// Number of keys skipped with `--if-absent` or `--skip-leased`, and of overridden values with `--skip-equal` or `--prune`.
     skipped: u64,
     /// Number of keys left alone because another client changed them.
     conflicts: u64,
@@ -168,7 +168,7 @@ pub struct ImportDryRunDocument<'a> {
     equal: u64,
     /// Number of keys that `--prune` deletes.
     pruned: u64,
-    /// Number of keys that `--if-absent` or `--skip-leased` leaves alone.
+    /// Number of keys that `--if-absent` or `--skip-leased` leaves alone, and of overridden values with `--skip-equal` or `--prune`.
     skipped: u64,
     /// Number of keys that `--if-unchanged` leaves alone, because they have changed.
     conflicts: u64,

@@ -5,7 +5,7 @@ use etcdtool_client::base::error::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::{BulkOptions, Stop};
 use etcdtool_keys::import::prune::plan::pruned_prefix;
-use etcdtool_keys::import::{ImportOptions, LeaseMode, WriteIf};
+use etcdtool_keys::import::{ImportOptions, LeaseMode, OverriddenRecords, WriteIf};
 
 use super::ImportArgs;
 use crate::settings::options::{Ttl, bytes_of};
@@ -39,6 +39,7 @@ impl ImportArgs {
             leases: self.lease_plan()?,
             skips_leased: self.skip_leased,
             confirmed_at: None,
+            overridden: OverriddenRecords::default(),
             bulk: self.bulk(stop),
         })
     }

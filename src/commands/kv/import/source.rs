@@ -10,7 +10,9 @@ use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Progress, Unit, counted};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::bulk::Stop;
-use etcdtool_keys::import::{Feed, ImportOptions, Input, Inspected, LeaseMode, inspect};
+use etcdtool_keys::import::{
+    Feed, ImportOptions, Input, Inspected, LeaseMode, OverriddenRecords, inspect,
+};
 use etcdtool_keys::records::{ReadOptions, RecordFormat, STDIN};
 use etcdtool_keys::{KeySource, Purpose};
 
@@ -201,6 +203,16 @@ impl ImportSource {
 pub(super) fn total_keys(sources: &[ImportSource], inspected: &[Inspected]) -> Option<u64> {
     let is_known = inspected.len() == sources.len();
     is_known.then(|| inspected.iter().map(|file| file.keys).sum())
+}
+
+/// Finds the records that a later record overrides, and frees the memory that this needed.
+pub(super) fn overridden(inspected: &mut [Inspected]) -> OverriddenRecords {
+    let files = inspected.iter_mut();
+    OverriddenRecords::find(
+        files
+            .flat_map(|file| std::mem::take(&mut file.key_hashes))
+            .collect(),
+    )
 }
 
 /// A progress bar that covers all files.

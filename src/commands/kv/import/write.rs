@@ -16,7 +16,7 @@ use super::output::ImportOutput;
 use super::report::{
     check_end, check_tally, report_formats, report_problems, warn_left_out, warn_removed_leases,
 };
-use super::source::{ImportSource, progress, total_keys};
+use super::source::{ImportSource, overridden, progress, total_keys};
 use super::{ImportArgs, parts, prune};
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::output::Printer;
@@ -39,6 +39,7 @@ pub(super) async fn run(
             inspected.push(file);
         }
     }
+    plan.overridden = overridden(&mut inspected);
     parts::check(&parts::headers(&inspected))?;
     let stale = prune::find(&plan, &inspected, cx).await?;
     check_limit(&stale, args.max_deletes)?;

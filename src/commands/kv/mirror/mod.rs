@@ -162,6 +162,19 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         let differences = mirror.preview().await?;
         mirror.warn_of_leases(differences.leases_dropped);
         printer.print(&differences)?;
+        if differences.extra > 0 {
+            // A running mirror repeats each deletion of the source, even of a key that it has never copied.
+            let bound = if args.once || args.prune {
+                ""
+            } else {
+                "at least "
+            };
+            let deleted = counted(differences.removed, "key", "keys");
+            let extra = counted(differences.extra, "key exists", "keys exist");
+            cx.reporter().status(&format!(
+                "would delete {bound}{deleted}; {extra} only at the destination"
+            ));
+        }
         return Ok(Outcome::DONE);
     }
     let is_plain_number = args.once && !printer.is_terminal();

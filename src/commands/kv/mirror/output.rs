@@ -19,6 +19,8 @@ pub struct MirrorOutput {
     pub deletes: u64,
     /// Last revision of the source that is complete at the destination; 0 during the first copy.
     pub revision: i64,
+    /// Number of keys that only the destination had after the last comparison of all keys; null if there was none.
+    pub extra: Option<u64>,
     /// Whether plain text is only the number of changes, as in etcdctl and for scripts.
     #[serde(skip)]
     pub is_plain_number: bool,
@@ -32,6 +34,7 @@ impl MirrorOutput {
             puts: stats.puts,
             deletes: stats.deletes,
             revision: stats.revision,
+            extra: stats.extra,
             is_plain_number: true,
         }
     }
@@ -46,6 +49,7 @@ impl Output for MirrorOutput {
             deletes,
             revision,
             is_plain_number,
+            ..
         } = self;
         if *is_plain_number {
             return writeln!(out, "{}", puts + deletes);

@@ -59,7 +59,7 @@ impl FenceOptions {
             reads.push(TxnOp::get(key.as_slice(), None));
         }
         let txn = Txn::new().when(conditions).and_then(writes).or_else(reads);
-        let mut response = connection.kv().await?.txn(txn).await?.0;
+        let mut response = Box::pin(connection.txn(txn)).await?;
         if let Some((key, lease)) = lock.filter(|_| !response.succeeded)
             && response
                 .responses

@@ -5,12 +5,12 @@ use std::io;
 use std::time::Duration;
 
 use clap::Args;
+use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Error, Kind, Result, ServerError, Stage};
 use etcdtool_client::base::golang::duration;
-use etcdtool_client::base::process::{self, Signals};
+use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
 use etcdtool_client::base::{Outcome, env, printable};
 use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueueEntry, Session};
-use tokio::process::Child;
 use tokio::time;
 
 use crate::commands::kv::get::output::GetOutput;
@@ -98,6 +98,14 @@ impl Claim<'_> {
         let Some(holder) = &place.holder else {
             return Ok(place);
         };
+        let mut has_warned = false;
+        let mut check_blocker = |blocker: &PbKeyValue| {
+            if blocker.lease == 0 && !has_warned {
+                has_warned = true;
+                self.warn_of_data(&blocker.key);
+            }
+        };
+        check_blocker(holder);
         let holder = format!("{} holds it", printable(&holder.key));
         let message = format!("waiting for the {self}: {holder}");
         self.cx.reporter().status(&message);
@@ -109,7 +117,7 @@ impl Claim<'_> {
         };
         tokio::select! {
             biased;
-            waited = place.wait(session) => waited.map_err(explain)?,
+            waited = place.wait_behind(session, check_blocker) => waited.map_err(explain)?,
             why = session.lost() => return Err(self.lost_while_waiting(&why)),
             () = timeout => {
                 let message = match self.wait {
@@ -123,6 +131,14 @@ impl Claim<'_> {
             }
         }
         Ok(place)
+    }
+
+    /// Warns of a key without a lease in the queue, which never expires.
+    fn warn_of_data(&self, key: &[u8]) {
+        self.cx.reporter().warn(&format!(
+            "'{}' has no lease, so it is probably data; it blocks the {self} for as long as it exists: use a name that has no data below it",
+            printable(key)
+        ));
     }
 
     async fn hold(
@@ -141,20 +157,20 @@ impl Claim<'_> {
             let lost = async { Err(self.lost(&wait_until_lost(place, session).await)) };
             return signals.until_signal(lost).await;
         }
-        let mut child = self.start_command(place)?;
+        let mut job = self.start_command(place)?;
         tokio::select! {
-            code = process::wait(&mut child, signals) => {
+            code = job.supervise(signals, OnHangup::Stop) => {
                 code.map(Outcome::exit_code).map_err(|error| process_failed(&error))
             }
             why = wait_until_lost(place, session) => {
-                let ended = process::end(&mut child, TERMINATION_TIMEOUT).await;
+                let ended = job.terminate(TERMINATION_TIMEOUT).await;
                 ended.map_err(|error| process_failed(&error))?;
                 Err(self.lost(&why))
             }
         }
     }
 
-    fn start_command(&self, place: &QueueEntry) -> Result<Child> {
+    fn start_command(&self, place: &QueueEntry) -> Result<Job> {
         let [program, arguments @ ..] = self.command else {
             return Err(Error::usage("no command"));
         };
@@ -166,7 +182,7 @@ impl Claim<'_> {
             (env::LOCK_REV, revision.into()),
         ];
         command.envs(variables);
-        command.spawn().map_err(|error| {
+        Job::spawn_supervised(&mut command, self.cx.reporter()).map_err(|error| {
             Error::failed(format!("cannot run {}", program.to_string_lossy()))
                 .because(&process_failed(&error))
         })

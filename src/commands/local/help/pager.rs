@@ -3,8 +3,9 @@
 use std::ffi::OsString;
 use std::process::Stdio;
 
+use etcdtool_client::base::Reporter;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::process::{self, Signals};
+use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
 use tokio::io::AsyncWriteExt;
 
 /// The default options for less: exit at once if the text fits, and leave the text on the screen, as git does.
@@ -26,13 +27,13 @@ pub(super) async fn show(text: &str, environment: &Environment) -> Option<()> {
     pager.env("LESS", format!("-R {options}"));
     // Catch Ctrl-C, which is meant for the pager. If it ended this process, the terminal would stay in the pager's mode.
     let mut signals = Signals::listen().ok()?;
-    let mut pager = pager.stdin(Stdio::piped()).spawn().ok()?;
-    let mut input = pager.stdin.take()?;
+    let mut pager = Job::spawn_supervised(pager.stdin(Stdio::piped()), &Reporter::silent()).ok()?;
+    let mut input = pager.take_stdin()?;
     let write = async move {
         // Ignore write errors, because the user may close the pager before the end of the text.
         let _ = input.write_all(text.as_bytes()).await;
     };
-    let ((), code) = tokio::join!(write, process::wait(&mut pager, &mut signals));
+    let ((), code) = tokio::join!(write, pager.supervise(&mut signals, OnHangup::Stop));
     // A code of 128 or more means that a signal ended the pager, which is not a failure.
     matches!(code, Ok(0 | 128..)).then_some(())
 }

@@ -1,14 +1,11 @@
 //! `backup create --pipe`: passes the snapshot to a command, for other kinds of encryption and storage.
 
 use std::ffi::OsStr;
-use std::process::Stdio;
 
 use etcdtool_backups::catalog::{BackupName, BackupRecord, Samples};
 use etcdtool_client::base::error::{Error, Result, system_reason};
 use etcdtool_client::base::files::Encoding;
-use etcdtool_client::base::process;
-use tokio::io::AsyncWriteExt;
-use tokio::process::{Child, ChildStdin};
+use etcdtool_client::base::process::{self, Consumer, ConsumerError};
 
 use crate::commands::maintenance::snapshot::save::Source;
 use crate::settings::context::Context;
@@ -20,6 +17,10 @@ if (set -o pipefail) 2>/dev/null; then set -o pipefail
 elif command -v bash >/dev/null; then exec bash -o pipefail -c "$1"
 fi
 eval "$1""#;
+
+/// Keeps Ctrl-C from ending one program of a pipeline, because the next one would take that for the end of the snapshot. After a
+/// signal, etcdtool kills all of them instead.
+const IGNORE_SIGNALS: &str = "trap '' HUP INT QUIT TERM\n";
 
 /// Passes a snapshot to the command.
 pub(super) async fn pipe(
@@ -40,81 +41,63 @@ pub(super) async fn pipe(
     Ok(record)
 }
 
-/// The running `--pipe` command. Dropping it kills the command and its children before their stdin is closed, because they would
-/// otherwise finish uploading an incomplete snapshot.
+/// The running `--pipe` command.
 struct Receiver {
-    child: Child,
-    stdin: Option<ChildStdin>,
+    command: Consumer,
     /// The last chunk, held back until the snapshot has been checked.
     last: Vec<u8>,
 }
 
 impl Receiver {
     fn start(command: &str, name: BackupName, revision: i64, cx: &Context) -> Result<Self> {
-        let words = ["-c", SCRIPT, "sh", command].map(Into::into);
+        // On a terminal, the command shares our process group, because only that group can prompt for a passphrase.
+        let shares_group = cx.is_interactive();
+        let script = if shares_group {
+            [IGNORE_SIGNALS, SCRIPT].concat()
+        } else {
+            SCRIPT.to_owned()
+        };
+        let words = ["-c", &script, "sh", command].map(Into::into);
         let mut shell = process::command(OsStr::new("sh"), &words);
         shell
             .env("ETCD_BACKUP_NAME", name.to_string())
             .env("ETCD_BACKUP_CLUSTER_ID", format!("{:x}", name.cluster))
-            .env("ETCD_BACKUP_REVISION", revision.to_string())
-            .stdin(Stdio::piped());
-        if !cx.is_interactive() {
-            // Use a separate process group only when not interactive, because only the terminal's foreground group can prompt for
-            // a passphrase.
+            .env("ETCD_BACKUP_REVISION", revision.to_string());
+        if !shares_group {
             process::separate_group(&mut shell);
         }
-        let mut child = shell.spawn().map_err(|error| {
+        let command = Consumer::spawn(&mut shell, cx.reporter()).map_err(|error| {
             let failed = Error::failed("cannot run sh").hint("--pipe needs sh in PATH");
             failed.local_cause(system_reason(&error))
         })?;
         Ok(Self {
-            stdin: child.stdin.take(),
-            child,
+            command,
             last: Vec::new(),
         })
     }
 
     async fn write(&mut self, chunk: &[u8]) -> Result<()> {
         let previous = std::mem::replace(&mut self.last, chunk.to_vec());
-        self.pass_on(&previous).await
-    }
-
-    async fn pass_on(&mut self, bytes: &[u8]) -> Result<()> {
-        let Some(stdin) = &mut self.stdin else {
-            return Ok(());
-        };
-        if stdin.write_all(bytes).await.is_ok() {
-            return Ok(());
-        }
-        self.end().await?;
-        Err(Error::failed(
-            "the --pipe command did not read the whole snapshot",
-        ))
+        self.command.write(&previous).await.map_err(explain)
     }
 
     async fn finish(mut self) -> Result<()> {
-        let last = std::mem::take(&mut self.last);
-        self.pass_on(&last).await?;
-        self.end().await
-    }
-
-    /// Ends the command's input, and waits for the command.
-    async fn end(&mut self) -> Result<()> {
-        self.stdin = None;
-        let status = self.child.wait().await.map_err(anyhow::Error::from)?;
-        if status.success() {
-            Ok(())
-        } else {
-            let code = process::exit_code(status);
-            Err(Error::failed(format!(
-                "the --pipe command failed with exit code {code}"
-            )))
-        }
+        self.command.write(&self.last).await.map_err(explain)?;
+        self.command.finish().await.map_err(explain)
     }
 }
 
-impl Drop for Receiver {
-    fn drop(&mut self) {
-        process::kill_group(&self.child);
+fn explain(error: ConsumerError) -> Error {
+    match error {
+        ConsumerError::Failed(status) => {
+            let code = process::exit_code(status);
+            Error::failed(format!("the --pipe command failed with exit code {code}"))
+        }
+        ConsumerError::Unread => {
+            Error::failed("the --pipe command did not read the whole snapshot")
+                .hint("the snapshot is on its standard input; `docker run` needs -i to read that")
+        }
+        ConsumerError::Io(error) => Error::failed("waiting for the --pipe command failed")
+            .local_cause(system_reason(&error)),
     }
 }

@@ -2,6 +2,7 @@
 
 pub mod data_dir;
 pub mod output;
+mod quorum;
 
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -115,6 +116,10 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         });
     }
     warn_of_faults(&targets.members, cx);
+    // Without --keep-going, the command stops below if one of its own members does not respond.
+    if args.keep_going || !args.cluster && failure.is_none() {
+        Box::pin(quorum::warn_if_blocked(&targets.members, cx)).await;
+    }
     if args.dry_run {
         for target in targets.members {
             show.next(&DefragOutput::planned(target))?;

@@ -72,7 +72,7 @@ pub fn may_be_secret(error: &clap::Error) -> bool {
 }
 
 /// Whether `flag` looks like one of our long flags, a few lowercase words, and so is unlikely to be a password.
-pub fn is_in_words(flag: &str) -> bool {
+fn is_in_words(flag: &str) -> bool {
     let is_word = |word: &str| {
         (1..=12).contains(&word.len()) && word.bytes().all(|it| it.is_ascii_lowercase())
     };

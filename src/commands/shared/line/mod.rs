@@ -20,7 +20,7 @@ use crate::settings::options::superfluous_words;
 
 pub use self::cobra::like_cobra;
 pub use self::etcdctl_errors::text;
-pub use self::explain::{explain, is_in_words, is_short, may_be_secret, reason, switch_with_value};
+pub use self::explain::{explain, is_short, may_be_secret, reason, switch_with_value};
 pub use self::suggestions::suggestion;
 pub use self::values::mark;
 

@@ -29,7 +29,10 @@ impl Watches<'_> {
             retry_policy,
             missing,
         };
+        let stopper = &self.stopper;
         let report = async |response, gap: Option<Gap>| {
+            let stop = stopper.subscribe();
+            exec::check_not_stopped(&stop)?;
             let output = WatchOutput {
                 response,
                 synthetic: gap.is_none(),
@@ -39,7 +42,7 @@ impl Watches<'_> {
             if gap.is_some() {
                 return Ok(None);
             }
-            exec::run(&watch.command, &[&output], delivery, cx.reporter()).await
+            exec::run(&watch.command, &[&output], delivery, stop, cx.reporter()).await
         };
         if let Some(failed) = resync.run(tracker, report).await? {
             return Ok(Some(End::Command(failed)));

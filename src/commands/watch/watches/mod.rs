@@ -1,6 +1,8 @@
 //! Running watches: shows their events and runs their commands.
 
 mod ended;
+mod queue;
+mod stop;
 mod timeout;
 
 use std::collections::VecDeque;
@@ -12,16 +14,18 @@ use std::time::Duration;
 use futures_util::StreamExt;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
+use tokio::sync::watch;
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
+use self::queue::Queue;
 pub(super) use self::timeout::not_established;
 use etcdtool_client::Deadline;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Kind, Result};
-use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::process::Signal;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{
-    Message, ProxyHandling, RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher,
+    Message, RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher,
 };
 use etcdtool_keys::KeyFilter;
 use etcdtool_keys::watch::{Missing, Tracker};
@@ -29,12 +33,9 @@ use etcdtool_keys::watch::{Missing, Tracker};
 use super::burst::{Burst, Shown};
 use super::exec::{self, Delivery, FailedCommand};
 use super::output::WatchOutput;
-use crate::commands::next_signal;
 use crate::output::{Show, reader_gone};
 use crate::settings::context::Context;
 
-/// Maximum number of messages that wait for a command before reading stops.
-const MAX_WAITING: usize = 16;
 /// Minimum time between two saves of the cursor.
 const SAVE_INTERVAL: Duration = Duration::from_millis(100);
 /// The minimum time that `--timeout` leaves after a resync, so that the watch restarts and the next prefix gets its turn.
@@ -66,6 +67,8 @@ pub(crate) struct Watches<'a> {
     /// The watches that need a resync.
     missing: VecDeque<(WatchNumber, Missing)>,
     reader_gone: Pin<Box<dyn Future<Output = ()>>>,
+    /// Passes the signal that ends the watch to the running commands.
+    stopper: watch::Sender<Option<Signal>>,
 }
 
 struct Watch {
@@ -74,7 +77,7 @@ struct Watch {
     queue: WatchNumber,
     command: Vec<OsString>,
     is_command_running: bool,
-    waiting: VecDeque<Message>,
+    waiting: Queue,
 }
 
 /// The command has run for the events of these messages.
@@ -123,6 +126,7 @@ impl<'a> Watches<'a> {
             save_interval,
             missing: VecDeque::new(),
             reader_gone: Box::pin(reader_gone()),
+            stopper: watch::Sender::new(None),
         }
     }
 
@@ -139,7 +143,7 @@ impl<'a> Watches<'a> {
                 queue,
                 command: command.to_vec(),
                 is_command_running: false,
-                waiting: VecDeque::new(),
+                waiting: Queue::default(),
             });
             self.watcher.add(request);
         }
@@ -164,25 +168,6 @@ impl<'a> Watches<'a> {
     /// Whether no watch and no command is left.
     pub(super) fn is_idle(&self) -> bool {
         self.watcher.is_idle() && self.commands.is_empty()
-    }
-
-    /// Runs until a watch or a command ends, or until the deadline. Handles signals only if there is a cursor to save or an
-    /// output document to close.
-    pub(super) async fn run(mut self) -> Result<Outcome> {
-        self.watcher.follow_progress();
-        self.watcher.expect_proxy(ProxyHandling::Warn);
-        let needs_end = self.is_tracked() || self.show.needs_end();
-        let signals = needs_end.then(Signals::for_command);
-        let mut signals = signals.transpose()?;
-        let ended = tokio::select! {
-            signal = next_signal(&mut signals) => Ok(Ok(Outcome::exit_code(signal.exit_code()))),
-            ended = self.run_to_end() => ended,
-        };
-        let saved = self.save();
-        let outcome = ended?;
-        saved?;
-        self.end()?;
-        outcome
     }
 
     /// Runs the watches until they end or time out. The inner error is a watch that has ended, after which the caller still
@@ -263,7 +248,7 @@ impl<'a> Watches<'a> {
         }
         let needs_save = self.trackers.iter().any(Tracker::needs_save);
         let mut watches = self.watches.iter();
-        let can_read = watches.all(|watch| watch.waiting.len() < MAX_WAITING);
+        let can_read = watches.all(|watch| !watch.waiting.is_full());
         tokio::select! {
             biased;
             () = &mut self.reader_gone => Err(Error::already_reported(Kind::ClosedPipe)),
@@ -310,9 +295,9 @@ impl<'a> Watches<'a> {
         };
         // Split the message by revision, so that the cursor can advance and --timeout can stop after each revision's commands.
         if ends_between_revisions && !watch.command.is_empty() {
-            watch.waiting.extend(message.by_revision());
+            watch.waiting.add(message.by_revision());
         } else {
-            watch.waiting.push_back(message);
+            watch.waiting.add([message]);
         }
         self.show_waiting(number)
     }
@@ -320,14 +305,15 @@ impl<'a> Watches<'a> {
     /// Shows a watch's waiting messages. Stops when its command starts or a resync is due, because a resync runs commands too.
     fn show_waiting(&mut self, number: WatchNumber) -> Result<Option<End>> {
         while self.missing.is_empty()
+            && self.stopper.borrow().is_none()
             && let Some(watch) = self.watches.get_mut(number)
             && !watch.is_command_running
-            && let Some(mut message) = watch.waiting.pop_front()
+            && let Some(mut message) = watch.waiting.take_next()
         {
             if message.response.canceled {
                 // Run the command for the collected events before handling the end of the watch.
                 if self.burst.as_ref().is_some_and(|burst| !burst.is_empty()) {
-                    watch.waiting.push_front(message);
+                    watch.waiting.put_back(message);
                     return self.end_burst().map(|()| None);
                 }
                 return self.watch_ended(message);
@@ -398,9 +384,10 @@ impl<'a> Watches<'a> {
         };
         watch.is_command_running = true;
         let command = watch.command.clone();
+        let stop = self.stopper.subscribe();
         self.commands.push(Box::pin(async move {
             let outputs = Vec::from_iter(messages.iter().map(|shown| &shown.output));
-            let failed = exec::run(&command, &outputs, delivery, reporter).await?;
+            let failed = exec::run(&command, &outputs, delivery, stop, reporter).await?;
             Ok(Finished {
                 queue,
                 messages,

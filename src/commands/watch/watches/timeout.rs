@@ -37,7 +37,7 @@ impl Watches<'_> {
             None => false,
         };
         let is_established = current.is_some() && self.watcher.is_confirmed();
-        let waiting = self.watches.iter_mut().flat_map(|it| it.waiting.drain(..));
+        let waiting = self.watches.iter_mut().flat_map(|it| it.waiting.drain());
         let has_backlog = waiting.filter(|it| !it.response.events.is_empty()).count() > 0;
         if self.has_burst() {
             self.end_burst()?;

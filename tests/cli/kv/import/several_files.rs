@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::{SERVERS, count, data, fill, import, lines, state};
-use crate::support::{Cluster, Finished, run, tool};
+use crate::support::{Cluster, Finished, file, run, tool};
 
 /// Imports several files with one command.
 fn import_all(server: &Cluster, files: &[&Path], flags: &str) -> Finished {
@@ -114,4 +114,34 @@ fn import_names_the_file_of_each_problem() {
         other.to_str().unwrap()
     );
     assert_eq!(count(&others, "written"), 5, "{others}");
+}
+
+#[test]
+fn overridden_values_are_never_written_with_skip_equal_or_prune() {
+    let server = SERVERS.newest();
+    let base = file("layers-base.yaml", "layers:\n  db: dev\n  color: blue\n");
+    let prod = file("layers-prod.yaml", "layers:\n  db: prod\n");
+    for flags in ["--skip-equal", "--prefix layers/ --prune"] {
+        run(server, "del layers/ --prefix").expect(0);
+        let imported = import_all(server, &[&base, &prod], &format!("{flags} -o json")).expect(0);
+        assert_eq!(
+            [count(&imported, "written"), count(&imported, "skipped")],
+            [2, 1]
+        );
+        let stored = run(server, "get layers/db -o json").expect(0).json();
+        assert_eq!(stored["kvs"][0]["value"], "prod");
+        assert_eq!(stored["kvs"][0]["version"], 1);
+        let dry_run = format!("{flags} --dry-run -o json");
+        let dry_run = import_all(server, &[&base, &prod], &dry_run).expect(0);
+        assert_eq!(
+            [count(&dry_run, "changed"), count(&dry_run, "equal")],
+            [0, 2]
+        );
+    }
+    let leased = file(
+        "layers-leased.jsonl",
+        r#"{"key":"layers/db","value":"x","lease":"12"}"#,
+    );
+    import_all(server, &[&base, &leased], "--skip-equal --skip-leased").expect(0);
+    assert_eq!(run(server, "get layers/db --raw").stdout_text(), "dev");
 }

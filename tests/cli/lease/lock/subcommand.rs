@@ -62,7 +62,7 @@ fn help_instead_of_the_command_is_reported() {
             stderr.starts_with("warning: './dump' was not run"),
             "{done}"
         );
-        assert!(stderr.contains(" lock backup -- ./dump -h <…>`"), "{done}");
+        assert!(stderr.contains(" lock backup -- ./dump <…>`"), "{done}");
     }
     assert_eq!(run(server, "lock backup -h").expect(0).stderr_text(), "");
 }

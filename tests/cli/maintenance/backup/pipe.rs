@@ -8,7 +8,7 @@ use super::{SERVERS, listed};
 use crate::maintenance::snapshot::Folder;
 use crate::maintenance::snapshot::interrupted::{damaging_endpoint, large, stalling_endpoint};
 use crate::schema::check;
-use crate::support::{Cluster, Program, Running, offline, tool, wait_for, words};
+use crate::support::{Cluster, Program, Running, Terminal, newest, offline, tool, wait_for, words};
 
 fn pipe(server: &Cluster, command: &str, flags: &str) -> Program {
     let line = ["backup", "create", "--pipe", command];
@@ -93,4 +93,90 @@ fn command_is_killed_before_the_end_of_an_incomplete_snapshot() {
     assert_eq!(folder.names(), ["part"]);
     pipe(&server, &command, "").run().expect(0);
     assert_eq!(folder.names(), ["whole"]);
+}
+
+/// The small snapshot fits into the buffer of the pipe, so every write succeeds.
+#[test]
+fn command_that_leaves_a_small_snapshot_unread_is_an_error() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    for command in ["sleep 1", "head -c 100 >/dev/null; sleep 1"] {
+        let failed = pipe(&server, command, "").run().expect(1);
+        assert!(
+            failed
+                .stderr_text()
+                .contains("did not read the whole snapshot"),
+            "{failed}"
+        );
+    }
+}
+
+/// `timeout` moves the upload into a process group of its own.
+#[test]
+fn no_process_of_the_command_sees_the_end_of_a_broken_snapshot() {
+    let server = large();
+    let upload = "cat | timeout 600 sh -c 'echo $$ >pid; cat >part; mv part whole'";
+    for has_terminal in [false, true] {
+        for signal in [Signal::TERM, Signal::KILL] {
+            let folder = Folder::new();
+            let (endpoint, is_held) = stalling_endpoint(&server);
+            let program = pipe(&server, upload, &format!("--endpoints {endpoint}"));
+            let program = program.in_folder(&folder.path(""));
+            let wait = || {
+                wait_for("half of the snapshot", || {
+                    is_held.load(Ordering::SeqCst) && folder.path("part").exists()
+                })
+            };
+            if has_terminal {
+                // The shell outlives the program, because the end of a session would hang up the upload.
+                let script =
+                    "sh -c 'echo $$ >tool; exec \"$@\"' sh \"$@\"; echo finished; read -r line";
+                let mut terminal = Terminal::start(program.started_by(&["sh", "-c", script, "sh"]));
+                wait();
+                crate::support::signal(number_in(&folder, "tool"), signal);
+                terminal.wait_for("finished");
+                wait_for_upload(&folder);
+            } else {
+                let saving = Running::start(program);
+                wait();
+                saving.signal(signal);
+                wait_for_upload(&folder);
+            }
+            assert!(
+                !folder.path("whole").exists(),
+                "{signal:?}, terminal: {has_terminal}"
+            );
+        }
+    }
+}
+
+fn number_in(folder: &Folder, name: &str) -> i32 {
+    std::fs::read_to_string(folder.path(name))
+        .unwrap()
+        .trim()
+        .parse()
+        .unwrap()
+}
+
+fn wait_for_upload(folder: &Folder) {
+    let stat = format!("/proc/{}/stat", number_in(folder, "pid"));
+    wait_for("the end of the upload", || {
+        !std::fs::read_to_string(&stat).is_ok_and(|stat| !stat.contains(") Z "))
+    });
+}
+
+#[test]
+fn ctrl_c_does_not_end_the_input_of_a_later_program() {
+    let server = large();
+    let folder = Folder::new();
+    let upload = "cat | timeout 600 sh -c 'echo $$ >pid; cat >part; mv part whole'";
+    let (endpoint, is_held) = stalling_endpoint(&server);
+    let program = pipe(&server, upload, &format!("--endpoints {endpoint}"));
+    let mut terminal = Terminal::start(program.in_folder(&folder.path("")));
+    wait_for("half of the snapshot", || {
+        is_held.load(Ordering::SeqCst) && folder.path("part").exists()
+    });
+    terminal.press_control('c');
+    assert_eq!(terminal.end().1, 130);
+    wait_for_upload(&folder);
+    assert!(!folder.path("whole").exists());
 }

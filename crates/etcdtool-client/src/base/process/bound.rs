@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 use super::family;
-use super::signals::Signal;
+use super::signals::{Request, Signal};
 
 const MAX_LINES: usize = 64;
 const MAX_LINE_BYTES: u64 = 2048;
@@ -109,7 +109,7 @@ impl Drop for BoundChild {
             let id = self.child.id();
             // Children are found only on Linux. Elsewhere, a `ProxyCommand` or a credential plugin can outlive a timeout.
             for id in [id].into_iter().chain(family::children_of(id)) {
-                family::send(id, Some(Signal::Terminate));
+                family::send(id, Request::End(Signal::Terminate));
             }
             wait_briefly(|| self.has_ended());
         }
@@ -122,6 +122,24 @@ impl Guard {
     /// Starts the guard, which also removes `folder` when it terminates the program. `None` on a system without `sh`.
     pub(crate) fn start(id: u32, folder: Option<&TempDir>) -> Option<Self> {
         start_guard(id, folder).map(Self)
+    }
+
+    /// Starts a guard that keeps `input` open until it has killed all processes of the job, so that they never see the end of
+    /// their input if this process is killed. `None` on a system without `sh`.
+    #[cfg(unix)]
+    pub(super) fn of_input(job: &super::Job, input: std::os::fd::OwnedFd) -> Option<Self> {
+        // The processes are found by their variable, and where there is no `/proc`, by their process group. The second
+        // round freezes those that have started during the first one.
+        const SCRIPT: &str = r#"trap '' HUP INT QUIT TERM; read -r line
+for signal in STOP STOP KILL; do
+    for id in $(grep -lsF "$1=1" /proc/[0-9]*/environ | cut -d / -f 3) "-$0" "$0"; do kill -s $signal -- "$id"; done
+done"#;
+        let (id, variable) = job.identity()?;
+        let mut command = Command::new("sh");
+        command.args(["-c", SCRIPT, &id.to_string(), variable]);
+        detach(&mut command);
+        command.stdout(input).stderr(Stdio::null());
+        command.stdin(Stdio::piped()).spawn().ok().map(Self)
     }
 }
 

@@ -1,72 +1,133 @@
 //! A child process and its descendants, such as the running step of a script.
 //!
-//! They are tracked through Linux's `/proc`, because a separate process group would hide them from Ctrl-C and from programs that
-//! kill our group. On other systems a family is empty.
+//! They are found through Linux's `/proc`, because a separate process group would hide them from Ctrl-C and from programs that
+//! kill our group. A process belongs to the family if its parent does, or if its environment has the family's variable. The
+//! variable identifies a process whose parent has already died. Regular scans find most of the processes that clear their
+//! environment, such as `sudo`, while their parent is still alive. On other systems a family is empty.
 
+use std::collections::HashSet;
 use std::fs;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::{SystemTime, UNIX_EPOCH};
 
-use tokio::process::Child;
-
-use super::signals::Signal;
+use super::signals::{Request, Signal};
 
 pub(super) struct Family {
     child: Option<u32>,
+    /// The name of the variable that the descendants inherit.
+    variable: String,
+    /// When the child started, in the clock ticks of `/proc`; `None` if `/proc` cannot be used.
+    start: Option<u64>,
+    /// Parents come before their children.
     processes: Vec<Process>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Process {
-    id: u32,
+pub(super) struct Process {
+    pub(super) id: u32,
     parent: u32,
+    group: u32,
     /// The start time, which distinguishes a later process with the same ID.
     start: u64,
+    /// A bit for each signal that the process ignores.
+    ignored: u64,
+    is_zombie: bool,
+}
+
+/// A new name for a family's variable. Each family has its own name, so that a nested family still belongs to the outer one.
+pub(super) fn new_variable() -> String {
+    static COUNT: AtomicU64 = AtomicU64::new(0);
+    let time = SystemTime::now()
+        .duration_since(UNIX_EPOCH)
+        .unwrap_or_default();
+    let count = COUNT.fetch_add(1, Ordering::Relaxed);
+    format!(
+        "_ETCDTOOL_JOB_{}_{:x}_{count}",
+        std::process::id(),
+        time.as_nanos()
+    )
 }
 
 impl Family {
-    /// Finds the child's descendants. Call it before the child exits, because they are reparented then.
-    pub(super) fn of(child: &Child) -> Self {
+    /// The family of a child that has just started with `variable` in its environment.
+    pub(super) fn new(child: Option<u32>, variable: String) -> Self {
         // Check the parent too, because `/proc` may belong to another PID namespace.
-        let is_child = |it: &Process| Some(it.id) == child.id() && it.parent == std::process::id();
-        let mut family = Self {
-            child: child.id(),
-            processes: running().into_iter().filter(is_child).collect(),
-        };
-        family.update();
-        family
-    }
-
-    pub(super) fn is_running(&mut self) -> bool {
-        self.update();
-        !self.processes.is_empty()
-    }
-
-    /// Sends the signal, or SIGKILL for `None`, to each process but the child.
-    pub(super) fn signal_descendants(&mut self, signal: Option<Signal>) {
-        self.update();
-        for process in self.processes.iter().filter(|it| Some(it.id) != self.child) {
-            send(process.id, signal);
+        let process = child
+            .and_then(Process::read)
+            .filter(|it| it.parent == std::process::id());
+        Self {
+            child,
+            variable,
+            start: process.map(|it| it.start),
+            processes: process.into_iter().collect(),
         }
     }
 
-    /// Removes the processes that have ended, and adds the new ones.
-    pub(super) fn update(&mut self) {
-        if self.processes.is_empty() {
+    #[cfg(unix)]
+    pub(super) fn variable(&self) -> &str {
+        &self.variable
+    }
+
+    /// Adds the new children of known processes, and removes the processes that have ended.
+    pub(super) fn track(&mut self) {
+        self.scan(false);
+    }
+
+    /// The running processes other than the child, including those whose parent has died. Parents come first.
+    pub(super) fn descendants(&mut self) -> Vec<Process> {
+        self.scan(true);
+        let others = self.processes.iter().filter(|it| Some(it.id) != self.child);
+        others.copied().collect()
+    }
+
+    /// Adds the orphans in our process group that are younger than the child. After a signal to the group, they are the steps of
+    /// a script that has cleared its environment and died. Any other such process has received that signal, too.
+    pub(super) fn adopt_orphans_of_our_group(&mut self) {
+        let (Some(start), Some(ours)) = (self.start, Process::read(std::process::id())) else {
             return;
-        }
-        let is_known = |it: &Process| {
-            self.processes
-                .iter()
-                .any(|old| (old.id, old.start) == (it.id, it.start))
         };
-        let (mut known, mut others): (Vec<_>, Vec<_>) = running().into_iter().partition(is_known);
-        while let Some(found) = others
-            .iter()
-            .position(|it| known.iter().any(|parent| parent.id == it.parent))
-        {
-            known.push(others.swap_remove(found));
-        }
-        self.processes = known;
+        let mut group = running();
+        group.retain(|it| it.group == ours.group);
+        let is_orphan = |process: &&Process| group.iter().all(|it| it.id != process.parent);
+        let orphans = group.iter().filter(is_orphan).filter(|it| it.start > start);
+        self.processes.extend(orphans);
     }
+
+    fn scan(&mut self, finds_orphans: bool) {
+        let Some(start) = self.start else {
+            return;
+        };
+        let known: HashSet<_> = self.processes.iter().map(Process::identity).collect();
+        let mut candidates = running();
+        candidates.retain(|it| it.start >= start);
+        candidates.sort_by_key(|it| (it.start, it.id));
+        let (mut found, mut others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| {
+            known.contains(&it.identity()) || finds_orphans && it.has_variable(&self.variable)
+        });
+        loop {
+            let parents: HashSet<u32> = found.iter().map(|it| it.id).collect();
+            let count = found.len();
+            found.extend(others.extract_if(.., |it| parents.contains(&it.parent)));
+            if found.len() == count {
+                break;
+            }
+        }
+        self.processes = found;
+    }
+}
+
+/// Whether a signal to our process group reaches the process.
+#[cfg(unix)]
+pub(super) fn is_in_our_group(id: u32) -> bool {
+    use rustix::process::{Pid, getpgid, getpgrp};
+    let id = i32::try_from(id).ok().and_then(Pid::from_raw);
+    id.is_some_and(|id| getpgid(Some(id)) == Ok(getpgrp()))
+}
+
+/// The events of a console reach all its processes.
+#[cfg(not(unix))]
+pub(super) fn is_in_our_group(_: u32) -> bool {
+    true
 }
 
 /// The IDs of the processes that a child of this process has started itself.
@@ -82,38 +143,64 @@ pub(super) fn children_of(child: u32) -> Vec<u32> {
 
 fn running() -> Vec<Process> {
     let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
-    let processes = entries.filter_map(|entry| {
-        let id = entry.file_name().to_str()?.parse().ok()?;
-        let stat = fs::read(entry.path().join("stat")).ok()?;
-        Process::parse(id, &String::from_utf8_lossy(&stat))
-    });
-    processes.collect()
+    entries
+        .filter_map(|entry| Process::read(entry.file_name().to_str()?.parse().ok()?))
+        .filter(|process| !process.is_zombie)
+        .collect()
 }
 
 impl Process {
-    /// Reads `/proc/ID/stat`. None for a process that has ended.
+    fn read(id: u32) -> Option<Self> {
+        let stat = fs::read(format!("/proc/{id}/stat")).ok()?;
+        Self::parse(id, &String::from_utf8_lossy(&stat))
+    }
+
+    /// Parses `/proc/ID/stat`.
     fn parse(id: u32, stat: &str) -> Option<Self> {
         // Split at the last parenthesis, because the process name before it can contain any character.
         let (_, fields) = stat.rsplit_once(") ")?;
-        let mut fields = fields.split(' ');
-        fields.next().filter(|state| *state != "Z")?;
+        let fields: Vec<&str> = fields.split(' ').collect();
+        // proc(5) numbers the fields from 1, and the first two are the ID and the name.
+        let field = |number: usize| fields.get(number - 3).copied();
         Some(Self {
             id,
-            parent: fields.next()?.parse().ok()?,
-            start: fields.nth(17)?.parse().ok()?,
+            // A process whose main thread has exited also has the state Z, but it still has other threads.
+            is_zombie: field(3)? == "Z" && field(20)? == "1",
+            parent: field(4)?.parse().ok()?,
+            group: field(5)?.parse().ok()?,
+            start: field(22)?.parse().ok()?,
+            ignored: field(33)?.parse().ok()?,
         })
+    }
+
+    pub(super) fn identity(&self) -> (u32, u64) {
+        (self.id, self.start)
+    }
+
+    fn has_variable(&self, name: &str) -> bool {
+        let environment = fs::read(format!("/proc/{}/environ", self.id)).unwrap_or_default();
+        let mut entries = environment.split(|byte| *byte == 0);
+        entries.any(|entry| entry.strip_prefix(name.as_bytes()) == Some(b"=1"))
+    }
+
+    pub(super) fn ignores(&self, signal: Signal) -> bool {
+        self.ignored & (1 << (signal.number() - 1)) != 0
     }
 }
 
-/// Sends the signal to one process, or SIGKILL for `None`.
+/// Sends a signal to one process.
 #[cfg(unix)]
-pub(super) fn send(id: u32, signal: Option<Signal>) {
+pub(super) fn send(id: u32, request: Request) {
     use rustix::process::{self, Pid};
-    let signal = match signal {
-        Some(Signal::Interrupt) => process::Signal::INT,
-        Some(Signal::Terminate) => process::Signal::TERM,
-        Some(Signal::Hangup) => process::Signal::HUP,
-        None => process::Signal::KILL,
+    let signal = match request {
+        Request::End(Signal::Interrupt) => process::Signal::INT,
+        Request::End(Signal::Terminate) => process::Signal::TERM,
+        Request::End(Signal::Hangup) => process::Signal::HUP,
+        Request::Quit => process::Signal::QUIT,
+        Request::User1 => process::Signal::USR1,
+        Request::User2 => process::Signal::USR2,
+        Request::Freeze => process::Signal::STOP,
+        Request::Kill => process::Signal::KILL,
     };
     let id = i32::try_from(id).ok().and_then(Pid::from_raw);
     // Ignore errors: the process may have just exited, or belong to another user.
@@ -122,17 +209,23 @@ pub(super) fn send(id: u32, signal: Option<Signal>) {
 
 /// Windows has no signals; the events of a console reach all its processes.
 #[cfg(not(unix))]
-pub(super) fn send(_: u32, _: Option<Signal>) {}
+pub(super) fn send(_: u32, _: Request) {}
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn parent_and_start_follow_any_name() {
-        let stat = "7 (a) Z (b) S 5 7 5 0 -1 4194304 90 0 0 0 0 0 0 0 20 0 1 0 4711 2654208 226";
-        let (id, parent, start) = (7, 5, 4711);
-        assert_eq!(Process::parse(7, stat), Some(Process { id, parent, start }));
-        assert_eq!(Process::parse(7, &stat.replace(") S", ") Z")), None);
+    fn fields_follow_any_name() {
+        let stat = "7 (a) Z (b) S 5 6 5 0 -1 4194304 90 0 0 0 0 0 0 0 20 0 1 0 4711 2654208 226 9 0 0 0 0 0 0 0 2 0";
+        let process = Process::parse(7, stat).unwrap();
+        assert_eq!((process.parent, process.group, process.start), (5, 6, 4711));
+        assert!(process.ignores(Signal::Interrupt) && !process.ignores(Signal::Hangup));
+        assert!(!process.is_zombie);
+        assert!(
+            Process::parse(7, &stat.replace(") S", ") Z"))
+                .unwrap()
+                .is_zombie
+        );
     }
 }

@@ -2,20 +2,23 @@
 
 mod bound;
 mod child;
+mod consumer;
 mod family;
 mod folder;
+mod job;
 mod job_control;
 mod pipeline;
 mod program;
+mod sentinel;
 mod signals;
 
 pub(crate) use bound::{BoundChild, Guard};
 pub use bound::{Log, detach};
 pub(crate) use child::signal_of;
-pub use child::{
-    command, end, exit_code, kill_group, send, separate_group, wait, wait_for_service,
-};
+pub use child::{command, exit_code, send, separate_group};
+pub use consumer::{Consumer, ConsumerError};
 pub use folder::TemporaryFolder;
+pub use job::{Job, OnHangup};
 pub use job_control::JobControl;
 pub use pipeline::{Pipeline, is_foreground_job};
 pub(crate) use program::is_bare_name;

@@ -32,6 +32,19 @@ impl Signal {
     }
 }
 
+/// A signal that we send to another process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(not(unix), expect(dead_code, reason = "only Unix has these signals"))]
+pub(super) enum Request {
+    End(Signal),
+    Quit,
+    User1,
+    User2,
+    /// SIGSTOP, which cannot be caught.
+    Freeze,
+    Kill,
+}
+
 impl From<Signal> for Error {
     fn from(signal: Signal) -> Self {
         Self::of_signal(signal.exit_code())
@@ -52,36 +65,82 @@ pub struct Signals {
 impl Signals {
     /// Starts listening. Signals that arrive between two calls of [`Signals::next`] are not lost.
     pub fn listen() -> io::Result<Self> {
-        let hangup = (!hangup_is_ignored()).then(|| signal(SignalKind::hangup()));
         Ok(Self {
             interrupt: signal(SignalKind::interrupt())?,
             terminate: signal(SignalKind::terminate())?,
-            hangup: hangup.transpose()?,
+            hangup: unless_ignored(SignalKind::hangup())?,
         })
     }
 
     pub async fn next(&mut self) -> Signal {
-        let hangup = async {
-            match &mut self.hangup {
-                Some(stream) => stream.recv().await,
-                None => std::future::pending().await,
-            }
-        };
         tokio::select! {
             _ = self.interrupt.recv() => Signal::Interrupt,
             _ = self.terminate.recv() => Signal::Terminate,
-            _ = hangup => Signal::Hangup,
+            () = received(&mut self.hangup) => Signal::Hangup,
         }
     }
 }
 
-/// Whether SIGHUP is ignored, as under `nohup`. No handler is installed then, so that it stays ignored.
+/// Listens for a signal, unless it is ignored, as SIGHUP is under `nohup`. Without a handler, it stays ignored.
 #[cfg(unix)]
-fn hangup_is_ignored() -> bool {
+fn unless_ignored(kind: SignalKind) -> io::Result<Option<Stream>> {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let ignored = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
-    let ignored = ignored.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
-    ignored.is_some_and(|mask| mask & 1 != 0)
+    let mask = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
+    let mask = mask.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
+    if mask.is_some_and(|mask| mask & (1 << (kind.as_raw_value() - 1)) != 0) {
+        return Ok(None);
+    }
+    signal(kind).map(Some)
+}
+
+#[cfg(unix)]
+async fn received(stream: &mut Option<Stream>) {
+    match stream {
+        Some(stream) => stream.recv().await.unwrap_or_default(),
+        None => std::future::pending().await,
+    }
+}
+
+/// Receives the signals that are only passed on to a job. From then on, they no longer end this process.
+#[cfg(unix)]
+pub(super) struct JobSignals {
+    quit: Option<Stream>,
+    user1: Option<Stream>,
+    user2: Option<Stream>,
+}
+
+#[cfg(unix)]
+impl JobSignals {
+    pub(super) fn listen() -> io::Result<Self> {
+        Ok(Self {
+            quit: unless_ignored(SignalKind::quit())?,
+            user1: unless_ignored(SignalKind::user_defined1())?,
+            user2: unless_ignored(SignalKind::user_defined2())?,
+        })
+    }
+
+    pub(super) async fn next(&mut self) -> Request {
+        tokio::select! {
+            () = received(&mut self.quit) => Request::Quit,
+            () = received(&mut self.user1) => Request::User1,
+            () = received(&mut self.user2) => Request::User2,
+        }
+    }
+}
+
+/// Windows has no such signals.
+#[cfg(not(unix))]
+pub(super) struct JobSignals;
+
+#[cfg(not(unix))]
+impl JobSignals {
+    pub(super) fn listen() -> io::Result<Self> {
+        Ok(Self)
+    }
+
+    pub(super) async fn next(&mut self) -> Request {
+        std::future::pending().await
+    }
 }
 
 /// Makes a write beyond `ulimit -f` fail like a full disk, instead of killing the process. Uses a handler, because child

@@ -1,19 +1,19 @@
 //! Why a call failed, for the connection layer; `classify.rs` turns it into the user's error.
 
 use std::fmt;
-use std::sync::Arc;
 use std::time::Duration;
 
 use tonic::{Code, Status};
 
 use crate::auth::denied::Denied;
 use crate::base::error::{Error, ServerError};
-use crate::base::{ConnectionFlags, no_response_within, printable};
+use crate::base::{no_response_within, printable};
 use crate::connection::cluster_id::WrongCluster;
 use crate::connection::http_status::HttpStatus;
 use crate::connection::member_id::WrongMember;
 use crate::connection::member_state::MemberState;
 use crate::connection::refusals;
+use crate::connection::second_cluster::SecondCluster;
 use crate::dial::error::DialError;
 use crate::rpc::{self, Rpc};
 
@@ -53,8 +53,8 @@ pub struct CallError {
     /// The endpoint as the user wrote it; `None` if no endpoint was reached.
     pub endpoint: Option<String>,
     pub failure: Failure,
-    /// The connection flags for suggested commands, if the call went to a second cluster.
-    pub own_flags: Option<Arc<ConnectionFlags>>,
+    /// Set if the call went to a command's second cluster.
+    pub second_cluster: Option<SecondCluster>,
 }
 
 impl CallError {
@@ -64,7 +64,7 @@ impl CallError {
             rpc,
             endpoint: None,
             failure,
-            own_flags: None,
+            second_cluster: None,
         }
     }
 

@@ -48,7 +48,7 @@ impl From<CallError> for Error {
             rpc,
             endpoint,
             failure,
-            own_flags,
+            second_cluster,
         } = error;
         let failed = format!("{} failed", rpc.doing);
         let error =
@@ -121,9 +121,9 @@ impl From<CallError> for Error {
                 }
                 Failure::Status(status) => refused(rpc, failed, endpoint, &status),
             };
-        match (own_flags, error.hint_message()) {
-            (Some(flags), Some(hint)) => {
-                let hint = hint.render(&flags);
+        match (second_cluster, error.hint_message()) {
+            (Some(cluster), Some(hint)) => {
+                let hint = cluster.adapt_hint(hint);
                 error.hint(hint)
             }
             _ => error,

@@ -91,7 +91,7 @@ pub(crate) fn needs_leader(rpc: Rpc, body: &[u8]) -> bool {
         return rpc != rpc::DEFRAGMENT;
     }
     if ![rpc::RANGE.path, rpc::RANGE_STREAM.path].contains(&rpc.path) {
-        return rpc == rpc::AUTHENTICATE;
+        return rpc == rpc::AUTHENTICATE || rpc == rpc::TXN_WITHOUT_WRITES;
     }
     let range = RangeRequest::decode(body.get(rpc::FRAME_HEAD..).unwrap_or_default());
     range.is_ok_and(|range| !range.serializable)

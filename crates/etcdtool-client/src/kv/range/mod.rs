@@ -151,7 +151,7 @@ impl RangeAnswer {
             rpc: self.rpc,
             endpoint: self.endpoint.clone(),
             failure,
-            own_flags: None,
+            second_cluster: None,
         }
     }
 }

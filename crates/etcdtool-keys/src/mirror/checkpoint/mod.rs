@@ -10,8 +10,9 @@ use etcd_client::proto::PbRangeResponse;
 use ring::digest::{SHA256, digest};
 use tokio::time::Instant;
 
+pub(super) use self::data::CheckpointData;
+use self::data::DestinationState;
 pub(crate) use self::data::is_checkpoint;
-use self::data::{CheckpointData, DestinationState};
 pub use self::file::CheckpointFile;
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Kind, Result};
@@ -84,24 +85,31 @@ impl Cluster {
         retry_unreachable(&self.connection, self.retry_policy, ask).await
     }
 
-    /// Whether a mirror with this checkpoint has completed its first comparison.
-    pub(super) async fn is_started(
+    /// The saved checkpoint, if a run has completed its first comparison. The checkpoint is not claimed.
+    pub(super) async fn completed_checkpoint(
         &self,
         place: &CheckpointLocation,
         source_cluster: u64,
         rewrite: &PrefixRewrite,
-    ) -> Result<bool> {
-        let key = match place {
-            CheckpointLocation::DefaultKey => default_key(source_cluster, rewrite),
-            CheckpointLocation::Key(key) => key.clone(),
-            CheckpointLocation::File(file) => {
-                return Ok(file.read()?.is_some_and(|data| data.revision > 0));
+    ) -> Result<Option<CheckpointData>> {
+        let data = match place {
+            CheckpointLocation::DefaultKey => {
+                self.read_data(default_key(source_cluster, rewrite)).await?
             }
+            CheckpointLocation::Key(key) => self.read_data(key.clone()).await?,
+            CheckpointLocation::File(file) => file.read()?,
         };
+        let ours = CheckpointData::new(source_cluster, rewrite);
+        Ok(data.filter(|data| data.revision > 0 && data.has_same_mirror(&ours)))
+    }
+
+    async fn read_data(&self, key: Vec<u8>) -> Result<Option<CheckpointData>> {
         let found = self.read(KeyRange::single(key)).await?;
-        let data = found.kvs.first().map(|kv| CheckpointData::parse(&kv.value));
         // Ignore an unreadable checkpoint here, because `resume` reports it.
-        Ok(data.is_some_and(|data| data.is_ok_and(|data| data.revision > 0)))
+        Ok(found
+            .kvs
+            .first()
+            .and_then(|kv| CheckpointData::parse(&kv.value).ok()))
     }
 
     /// Finds a mirror from a different source cluster that writes to the same prefix in this cluster.

@@ -15,7 +15,7 @@ use etcdtool_client::watch::RetryPolicy;
 use tokio::time::{Instant, sleep};
 
 use self::following::{Following, Gap};
-use super::checkpoint::{Checkpoint, CheckpointLocation, Cluster, OtherMirror};
+use super::checkpoint::{Checkpoint, CheckpointData, CheckpointLocation, Cluster, OtherMirror};
 use super::comparison::{Comparison, Delete, Differences};
 use super::{Phase, SharedStats};
 use crate::PrefixRewrite;
@@ -52,14 +52,52 @@ impl ContinuousMirror {
             if !self.is_started().await? {
                 self.refuse_empty_source().await?;
             }
+            return self.compare(Delete::All).await;
         }
-        self.compare().await
+        let delete = match self.completed_checkpoint().await? {
+            Some(checkpoint) => self.deletions(&checkpoint),
+            None => Delete::None,
+        };
+        match self.compare(delete).await {
+            // A run would no longer know which keys the mirror wrote, and so would delete none.
+            Err(error) if error.is(ServerError::Compacted) && delete != Delete::None => {
+                let differences = self.compare(Delete::None).await?;
+                self.warn_of_missed_deletions(&differences);
+                Ok(differences)
+            }
+            // The source was restored from a snapshot, after which a run deletes nothing either.
+            Err(error) if error.is(ServerError::FutureRevision) => self.compare(Delete::None).await,
+            compared => compared,
+        }
     }
 
-    async fn compare(&self) -> Result<Differences> {
+    async fn compare(&self, delete: Delete) -> Result<Differences> {
         self.report_emptied_key().await?;
-        let comparison = self.comparison(Delete::None, "comparing");
+        let comparison = self.comparison(delete, "comparing");
         comparison.run(None).await
+    }
+
+    /// Which of the keys that only the destination has are deleted.
+    fn deletions(&self, checkpoint: &CheckpointData) -> Delete {
+        match checkpoint.revision {
+            _ if self.options.prune => Delete::All,
+            0 => Delete::None,
+            // The checkpoint shows which keys this mirror has written.
+            first => Delete::Mirrored {
+                first,
+                last: first + i64::from(checkpoint.within > 0),
+            },
+        }
+    }
+
+    /// Warns of the keys that stay at the destination after a compaction has hidden changes of the source.
+    fn warn_of_missed_deletions(&self, differences: &Differences) {
+        if differences.kept() > 0 {
+            let keys = counted(differences.kept(), "key exists", "keys exist");
+            self.reporter.warn(&format!(
+                "deletions may have been missed, because the source has compacted its history: {keys} only at the destination; --prune deletes such keys"
+            ));
+        }
     }
 
     /// Mirrors until an error occurs, or until the first comparison is complete.
@@ -104,9 +142,12 @@ impl ContinuousMirror {
             match following.run().await? {
                 // A restore that raises the revision looks like a compaction, so check for a restore first.
                 Gap::Compacted if self.check_source(&mut checkpoint, &mut source).await? => {}
-                Gap::Compacted => self
-                    .reporter
-                    .status("changes were compacted before they were mirrored: comparing all keys"),
+                Gap::Compacted => {
+                    self.stats.update(|stats| stats.has_gap = true);
+                    self.reporter.status(
+                        "changes were compacted before they were mirrored: comparing all keys",
+                    );
+                }
                 Gap::SourceRestored => {
                     self.accept_restored_source(&mut checkpoint).await?;
                     source = self.source_position().await?;
@@ -158,10 +199,16 @@ impl ContinuousMirror {
 
     /// Whether an earlier run has completed the first comparison.
     pub async fn is_started(&self) -> Result<bool> {
+        Ok(self.completed_checkpoint().await?.is_some())
+    }
+
+    async fn completed_checkpoint(&self) -> Result<Option<CheckpointData>> {
         let source_cluster = self.source_cluster().await?;
         let destination = self.cluster(&self.destination);
         let (place, rewrite) = (&self.options.checkpoint, &self.options.rewrite);
-        destination.is_started(place, source_cluster, rewrite).await
+        destination
+            .completed_checkpoint(place, source_cluster, rewrite)
+            .await
     }
 
     async fn claim(&self, source_cluster: u64) -> Result<Checkpoint> {
@@ -247,7 +294,7 @@ impl ContinuousMirror {
             return Ok(());
         }
         let compared = retry_unreachable(&self.source, self.options.retry_policy, async || {
-            self.compare().await
+            self.compare(Delete::None).await
         });
         if compared.await?.extra == 0 {
             return Ok(());
@@ -348,16 +395,8 @@ impl ContinuousMirror {
             stats.comparisons += 1;
             stats.behind_since = Some(start);
         });
-        let (revision, within) = (checkpoint.data().revision, checkpoint.data().within);
-        let delete = match revision {
-            _ if self.options.prune => Delete::All,
-            0 => Delete::None,
-            // The checkpoint shows which keys this mirror has written.
-            first => Delete::Mirrored {
-                first,
-                last: first + i64::from(within > 0),
-            },
-        };
+        let revision = checkpoint.data().revision;
+        let delete = self.deletions(checkpoint.data());
         let mut options = BulkOptions {
             max_entries: self.options.max_changes,
             guard: checkpoint.guard(),
@@ -393,6 +432,7 @@ impl ContinuousMirror {
             Ok(Some(differences)) => differences,
             // The checkpoint's revision was compacted, so we no longer know which keys this mirror wrote. Start from scratch.
             Err(error) if error.is(ServerError::Compacted) && revision > 0 => {
+                self.stats.update(|stats| stats.has_gap = true);
                 checkpoint.save(0).await?;
                 return Ok(None);
             }
@@ -421,9 +461,16 @@ impl ContinuousMirror {
         );
         self.reporter.status(&message);
         self.warn_of_leases(differences.leases_dropped);
-        if differences.extra > differences.removed {
+        let has_gap = self.stats.get().has_gap;
+        self.stats.update(|stats| {
+            stats.has_gap = false;
+            stats.extra = Some(differences.kept());
+        });
+        if has_gap {
+            self.warn_of_missed_deletions(&differences);
+        } else if differences.kept() > 0 {
             self.reporter.status(&counted(
-                differences.extra - differences.removed,
+                differences.kept(),
                 "key exists only at the destination; --prune deletes it",
                 "keys exist only at the destination; --prune deletes them",
             ));

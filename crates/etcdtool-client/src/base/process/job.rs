@@ -1,0 +1,415 @@
+//! A program that a command runs for the user, with all its descendants. Every such program is ended here.
+//!
+//! A job that exits by itself may leave a daemon behind. A job that is stopped, or that a signal kills, has ended only when all its
+//! processes have ended.
+
+use std::collections::HashSet;
+use std::io::{self, IsTerminal};
+use std::pin::pin;
+use std::process::ExitStatus;
+use std::time::Duration;
+
+use futures_util::FutureExt;
+use tokio::process::{Child, ChildStdin, Command};
+use tokio::time::{self, Instant};
+
+use super::child::{exit_code, kill_group, signal_of};
+use super::family::{self, Family, Process};
+use super::sentinel::{GROUP_SIGNAL_DELAY, Sentinel};
+use super::signals::{JobSignals, Request, Signal, Signals};
+use crate::base::{Reporter, counted, go_duration};
+
+/// How long a job may take to end after SIGTERM or SIGHUP, before it is killed.
+const GRACE_PERIOD: Duration = Duration::from_secs(10);
+/// How long killed processes may take to disappear. The processes of another user stay, because we cannot kill them.
+const KILL_TIMEOUT: Duration = Duration::from_secs(2);
+/// The longest interval between scans for descendants. Scans are spaced out because each one reads all of `/proc`.
+const MAX_TRACKING_INTERVAL: Duration = Duration::from_secs(2);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// Limits the search for new processes before a kill, because another user's processes cannot be frozen.
+const MAX_FREEZE_ROUNDS: usize = 100;
+
+pub struct Job {
+    child: Child,
+    family: Family,
+    reporter: Reporter,
+    /// The last time at which the job has probably started processes: its own start, or a reload.
+    busy_since: Instant,
+    sentinel: Option<Sentinel>,
+    passed_on: Option<JobSignals>,
+    /// Whether we have signalled or killed a descendant, so that the child's exit code does not show that its work is done.
+    is_cut_short: bool,
+}
+
+/// Which processes have received the signal that ends a job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Reached {
+    NoProcess,
+    OurGroup,
+}
+
+/// What SIGHUP means for a job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OnHangup {
+    /// The job is stopped, as after SIGTERM.
+    Stop,
+    /// The signal is only passed on, because many services reload their settings then. If the child ends after that, so do its
+    /// descendants.
+    Forward,
+}
+
+/// Why [`Job::wait_or`] has returned.
+enum Event {
+    Exited(ExitStatus),
+    Signal(Signal),
+}
+
+impl Job {
+    /// Starts the command. `reporter` gets the warnings about processes that had to be killed.
+    pub fn spawn(command: &mut Command, reporter: &Reporter) -> io::Result<Self> {
+        let variable = family::new_variable();
+        let child = command.env(&variable, "1").spawn()?;
+        Ok(Self {
+            family: Family::new(child.id(), variable),
+            child,
+            reporter: reporter.clone(),
+            busy_since: Instant::now(),
+            sentinel: None,
+            passed_on: None,
+            is_cut_short: false,
+        })
+    }
+
+    /// Like [`Job::spawn`], for a job that [`Job::supervise`] waits for.
+    pub fn spawn_supervised(command: &mut Command, reporter: &Reporter) -> io::Result<Self> {
+        // Listen first, because these signals would otherwise end this process and leave the job running.
+        let passed_on = Some(JobSignals::listen()?);
+        let sentinel = Sentinel::start();
+        Ok(Self {
+            sentinel,
+            passed_on,
+            ..Self::spawn(command, reporter)?
+        })
+    }
+
+    pub fn take_stdin(&mut self) -> Option<ChildStdin> {
+        self.child.stdin.take()
+    }
+
+    /// The process ID of the child, and the variable in the environment of all its descendants.
+    #[cfg(unix)]
+    pub(super) fn identity(&self) -> Option<(u32, &str)> {
+        Some((self.child.id()?, self.family.variable()))
+    }
+
+    /// Waits for the job, and returns its exit code as a shell would.
+    ///
+    /// - After SIGTERM, the job has 10 seconds to end. `on_hangup` decides whether SIGHUP is treated alike.
+    /// - After Ctrl-C, the job decides what to do, without a deadline.
+    /// - SIGQUIT, SIGUSR1 and SIGUSR2 are only passed on.
+    pub async fn supervise(
+        &mut self,
+        signals: &mut Signals,
+        on_hangup: OnHangup,
+    ) -> io::Result<u8> {
+        let mut passed_on = self.passed_on.take().map_or_else(JobSignals::listen, Ok)?;
+        let mut has_hung_up = false;
+        // Which processes Ctrl-C has reached, once it was pressed.
+        let mut interrupted = None;
+        let status = loop {
+            let event = tokio::select! {
+                event = self.wait_or(signals.next()) => event?,
+                request = passed_on.next() => {
+                    self.pass_on(request).await;
+                    continue;
+                }
+            };
+            match (event, interrupted) {
+                (Event::Signal(Signal::Interrupt), _) => {
+                    interrupted = Some(self.pass_on(Request::End(Signal::Interrupt)).await);
+                }
+                (Event::Signal(Signal::Hangup), _) if on_hangup == OnHangup::Forward => {
+                    has_hung_up = true;
+                    self.busy_since = Instant::now();
+                    self.pass_on(Request::End(Signal::Hangup)).await;
+                }
+                (Event::Signal(signal), _) => break self.stop(signal).await?,
+                (Event::Exited(_), _) if has_hung_up => {
+                    break self
+                        .end(Signal::Hangup, Reached::NoProcess, GRACE_PERIOD)
+                        .await?;
+                }
+                (Event::Exited(status), Some(reached)) => {
+                    let stopped = tokio::select! {
+                        () = self.foreground_ended(reached) => None,
+                        signal = next_stop_signal(signals) => Some(signal),
+                    };
+                    match stopped {
+                        Some(signal) => break self.stop(signal).await?,
+                        None => break self.finish(status).await?,
+                    }
+                }
+                (Event::Exited(status), None) => break self.finish(status).await?,
+            }
+        };
+        Ok(exit_code(status))
+    }
+
+    /// Waits for the job, and stops it if `stop` gives a signal first. Returns `None` if the child has succeeded although we have
+    /// ended some of its steps, because a script can ignore a failed step.
+    pub async fn wait_unless(
+        &mut self,
+        stop: impl Future<Output = Signal>,
+    ) -> io::Result<Option<ExitStatus>> {
+        let status = match self.wait_or(stop).await? {
+            Event::Exited(status) => self.finish(status).await?,
+            Event::Signal(signal) => self.stop(signal).await?,
+        };
+        if status.success() && self.is_cut_short {
+            return Ok(None);
+        }
+        Ok(Some(status))
+    }
+
+    /// Waits for the child alone.
+    pub async fn wait(&mut self) -> io::Result<ExitStatus> {
+        self.child.wait().await
+    }
+
+    /// Sends SIGTERM to the job, and kills it after `timeout`.
+    pub async fn terminate(&mut self, timeout: Duration) -> io::Result<ExitStatus> {
+        // Kill at once on Windows, which cannot ask a single process to exit.
+        let timeout = if cfg!(unix) { timeout } else { Duration::ZERO };
+        self.end(Signal::Terminate, Reached::NoProcess, timeout)
+            .await
+    }
+
+    /// Kills all processes. They are frozen first, so that none of them can react to the end of another one.
+    pub fn kill(&mut self) {
+        let mut frozen = HashSet::new();
+        self.send_to_child(Request::Freeze);
+        let mut descendants = Vec::new();
+        for _ in 0..MAX_FREEZE_ROUNDS {
+            descendants = self.family.descendants();
+            let count = frozen.len();
+            for process in &descendants {
+                if frozen.insert(process.id) {
+                    family::send(process.id, Request::Freeze);
+                }
+            }
+            if frozen.len() == count {
+                break;
+            }
+        }
+        // Kill children before their parents, because the system resumes a frozen process group whose parent has died.
+        for process in descendants.iter().rev() {
+            family::send(process.id, Request::Kill);
+        }
+        kill_group(&self.child);
+        // An error means that the child has already ended.
+        let _ = self.child.start_kill();
+    }
+
+    /// Waits for the child or for `signal`, and keeps track of the descendants meanwhile.
+    async fn wait_or(&mut self, signal: impl Future<Output = Signal>) -> io::Result<Event> {
+        let mut signal = pin!(signal);
+        let mut needs_sentinel = self.sentinel.is_none();
+        let status = loop {
+            // Scan most often after the start and after a reload, when most processes are spawned.
+            let interval =
+                (self.busy_since.elapsed() / 4).clamp(POLL_INTERVAL, MAX_TRACKING_INTERVAL);
+            tokio::select! {
+                biased;
+                signal = &mut signal => return Ok(Event::Signal(signal)),
+                status = self.child.wait() => break status?,
+                () = time::sleep(interval) => {
+                    self.family.track();
+                    // Start the sentinel only now, because it would double the cost of the short commands of a watch.
+                    if std::mem::take(&mut needs_sentinel) {
+                        self.sentinel = Sentinel::start();
+                    }
+                }
+            }
+        };
+        // A signal to the process group can end the child before the runtime has reported that signal to us.
+        let late_signal = if signal_of(status).is_some() {
+            time::timeout(GROUP_SIGNAL_DELAY, signal).await.ok()
+        } else {
+            tokio::task::yield_now().await;
+            signal.now_or_never()
+        };
+        Ok(late_signal.map_or(Event::Exited(status), Event::Signal))
+    }
+
+    /// Ends the descendants if a signal has killed the child, because they are then the unfinished steps of a script.
+    async fn finish(&mut self, status: ExitStatus) -> io::Result<ExitStatus> {
+        match signal_of(status) {
+            Some(_) => {
+                self.end(Signal::Terminate, Reached::NoProcess, GRACE_PERIOD)
+                    .await
+            }
+            None => Ok(status),
+        }
+    }
+
+    /// Finds out which processes have received the signal that this process has just received.
+    async fn reached_by(&mut self, request: Request) -> Reached {
+        self.family.track();
+        let has_reached_group = match &mut self.sentinel {
+            Some(sentinel) => sentinel.has_been_signalled().await,
+            None if request == Request::End(Signal::Interrupt) && io::stdin().is_terminal() => true,
+            None => time::timeout(GROUP_SIGNAL_DELAY, self.child.wait())
+                .await
+                .is_ok(),
+        };
+        if !has_reached_group {
+            return Reached::NoProcess;
+        }
+        self.sentinel = Sentinel::start();
+        self.family.adopt_orphans_of_our_group();
+        Reached::OurGroup
+    }
+
+    /// Sends a signal that this process has received to the child, unless the child has received it, too.
+    async fn pass_on(&mut self, request: Request) -> Reached {
+        let reached = self.reached_by(request).await;
+        if self.child.id().is_some_and(|id| !reached.includes(id)) {
+            self.send_to_child(request);
+        }
+        reached
+    }
+
+    /// Ends the job after this process has received a signal.
+    async fn stop(&mut self, signal: Signal) -> io::Result<ExitStatus> {
+        let reached = self.reached_by(Request::End(signal)).await;
+        self.end(signal, reached, GRACE_PERIOD).await
+    }
+
+    /// Sends the signal once to each process that it has not reached, and kills those that are left after `timeout`.
+    ///
+    /// The child is first, because it may stop its own children in a certain order. The descendants follow when the child exits,
+    /// or after half of `timeout`, because a shell runs its trap only after the current command.
+    async fn end(
+        &mut self,
+        signal: Signal,
+        reached: Reached,
+        timeout: Duration,
+    ) -> io::Result<ExitStatus> {
+        let start = Instant::now();
+        // A process that starts after the signal belongs to the clean-up, so it gets no signal while the child is running.
+        let mut steps = self.family.descendants();
+        if self.child.id().is_some_and(|id| !reached.includes(id)) {
+            self.send_to_child(Request::End(signal));
+        }
+        if time::timeout(timeout / 2, self.child.wait()).await.is_ok()
+            && reached == Reached::NoProcess
+        {
+            steps = self.family.descendants();
+        }
+        self.send_to_running(&steps, signal, reached);
+        // Many services only reload their settings on SIGHUP.
+        if signal == Signal::Hangup
+            && time::timeout_at(start + timeout / 2, self.all_ended())
+                .await
+                .is_err()
+        {
+            self.send_to_running(&steps, Signal::Terminate, Reached::NoProcess);
+        }
+        if time::timeout_at(start + timeout, self.all_ended())
+            .await
+            .is_err()
+        {
+            self.kill_remaining(timeout).await;
+        }
+        self.child.wait().await
+    }
+
+    async fn kill_remaining(&mut self, timeout: Duration) {
+        let count = self.family.descendants().len() + usize::from(self.child.id().is_some());
+        self.is_cut_short = true;
+        self.kill();
+        if time::timeout(KILL_TIMEOUT, self.all_ended()).await.is_err() {
+            let mut ids: Vec<u32> = self.child.id().into_iter().collect();
+            ids.extend(self.family.descendants().iter().map(|it| it.id));
+            let ids: Vec<String> = ids.iter().map(u32::to_string).collect();
+            self.reporter.warn_always(&format!(
+                "cannot kill these processes of the command, which are still running: {}",
+                ids.join(", ")
+            ));
+        } else if count > 0 && !timeout.is_zero() {
+            let processes = counted(count, "process", "processes");
+            let timeout = go_duration(timeout);
+            self.reporter.warn(&format!(
+                "killed {processes} of the command that had not ended within {timeout}"
+            ));
+        }
+    }
+
+    async fn all_ended(&mut self) {
+        // Ignore an error here, because the caller's final wait returns it.
+        let _ = self.child.wait().await;
+        while !self.family.descendants().is_empty() {
+            time::sleep(POLL_INTERVAL).await;
+        }
+    }
+
+    /// After Ctrl-C and the child's exit, waits for the processes in the foreground, which may still be handling it. The processes
+    /// in the background ignore Ctrl-C or never receive it.
+    async fn foreground_ended(&mut self, reached: Reached) {
+        let is_foreground =
+            |it: &Process| family::is_in_our_group(it.id) && !it.ignores(Signal::Interrupt);
+        let mut steps = self.family.descendants();
+        steps.retain(is_foreground);
+        self.send_to_running(&steps, Signal::Interrupt, reached);
+        let start = Instant::now();
+        let mut is_announced = false;
+        // A step may ignore further signals during its clean-up, so a step stays one until it has ended.
+        while self
+            .family
+            .descendants()
+            .iter()
+            .any(|it| is_foreground(it) || steps.iter().any(|step| step.id == it.id))
+        {
+            if !is_announced && start.elapsed() > Duration::from_secs(1) {
+                is_announced = true;
+                self.reporter.status(
+                    "waiting for the remaining processes of the command; SIGTERM ends them",
+                );
+            }
+            time::sleep(POLL_INTERVAL).await;
+        }
+    }
+
+    /// Does nothing once the child has been waited for, because its ID may have been reused.
+    fn send_to_child(&self, request: Request) {
+        if let Some(id) = self.child.id() {
+            family::send(id, request);
+        }
+    }
+
+    /// Sends the signal to those of `steps` that are still running, and that it has not reached.
+    fn send_to_running(&mut self, steps: &[Process], signal: Signal, reached: Reached) {
+        for process in self.family.descendants() {
+            let is_step = steps.iter().any(|it| it.identity() == process.identity());
+            if is_step && !reached.includes(process.id) {
+                self.is_cut_short |= !process.ignores(signal);
+                family::send(process.id, Request::End(signal));
+            }
+        }
+    }
+}
+
+impl Reached {
+    fn includes(self, id: u32) -> bool {
+        self == Self::OurGroup && family::is_in_our_group(id)
+    }
+}
+
+async fn next_stop_signal(signals: &mut Signals) -> Signal {
+    loop {
+        match signals.next().await {
+            Signal::Interrupt => {}
+            signal => return signal,
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! Detects whether a signal was sent to our whole process group, as by Ctrl-C, systemd or `timeout`. The job then has it already,
+//! and a second one could abort its clean-up.
+
+use std::process::Stdio;
+use std::time::Duration;
+
+use tokio::process::{Child, ChildStdin, Command};
+use tokio::time;
+
+/// The time within which a signal to the process group reaches all its processes.
+pub(super) const GROUP_SIGNAL_DELAY: Duration = Duration::from_millis(100);
+
+/// An idle shell in our process group, which exits on any signal. It also exits with this process, because its input ends.
+pub(super) struct Sentinel {
+    shell: Child,
+    _input: Option<ChildStdin>,
+}
+
+impl Sentinel {
+    /// `None` on a system without process groups or without `sh`.
+    pub(super) fn start() -> Option<Self> {
+        if !cfg!(unix) {
+            return None;
+        }
+        let mut command = Command::new("sh");
+        // The trap keeps SIGQUIT from writing a core file.
+        command.args(["-c", "trap exit QUIT; read -r line"]);
+        command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null());
+        let mut shell = command.kill_on_drop(true).spawn().ok()?;
+        let _input = shell.stdin.take();
+        Some(Self { shell, _input })
+    }
+
+    /// Whether the signal that we have just received has also reached the sentinel.
+    pub(super) async fn has_been_signalled(&mut self) -> bool {
+        time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait())
+            .await
+            .is_ok()
+    }
+}

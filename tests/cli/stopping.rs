@@ -1,0 +1,310 @@
+//! Every command that runs a program ends only after all processes of that program, however it is stopped.
+
+use std::fs;
+use std::path::Path;
+
+use rustix::process::{Pid, Signal, kill_process, kill_process_group};
+use tempfile::TempDir;
+
+use crate::support::{
+    Cluster, Program, Running, Servers, Terminal, count_keys, in_parallel, put, run, tool,
+    wait_for, words,
+};
+
+static SERVERS: Servers = Servers::new();
+
+/// A step that needs a moment to clean up after a signal.
+const STEP: &str = r#"
+trap 'trap "" HUP INT TERM; sleep 0.3; echo ended >>log; exit 1' HUP INT TERM
+echo started >>log
+while :; do sleep 0.02; done
+"#;
+/// A script that dies at once after a signal, and leaves its step running. It has no output, so that the test does not wait for
+/// the step by reading a pipe.
+const WRAPPER: &str = "exec >/dev/null 2>&1; sh step; echo done >>log";
+
+fn folder_with(step: &str) -> TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("step"), step).unwrap();
+    folder
+}
+
+fn log(folder: &Path) -> String {
+    fs::read_to_string(folder.join("log")).unwrap_or_default()
+}
+
+fn wait_for_log(folder: &Path, line: &str) {
+    wait_for(line, || log(folder).contains(line));
+}
+
+fn with_job(server: &Cluster, line: &str, script: &str, folder: &Path) -> Program {
+    tool(server, words(line).chain(["sh", "-c", script])).in_folder(folder)
+}
+
+/// Starts the program as the leader of a process group, as systemd does.
+fn start_group(program: Program) -> (Running, Pid) {
+    let running = Running::start(program.started_by(&["setsid"]));
+    let pid = Pid::from_raw(running.pid()).unwrap();
+    (running, pid)
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Target {
+    Process,
+    Group,
+}
+
+impl Target {
+    fn send(self, pid: Pid, signal: Signal) {
+        match self {
+            Self::Process => kill_process(pid, signal).unwrap(),
+            Self::Group => kill_process_group(pid, signal).unwrap(),
+        }
+    }
+}
+
+/// Stops a command whose job is a wrapper script, and checks that the step has ended before the command.
+fn stop(server: &Cluster, line: &str, signal: Signal, target: Target, has_terminal: bool) {
+    let folder = folder_with(STEP);
+    let folder = folder.path();
+    let program = with_job(server, line, WRAPPER, folder);
+    if has_terminal {
+        let terminal = Terminal::start(program);
+        wait_for_log(folder, "started");
+        target.send(terminal.foreground(), signal);
+        terminal.end();
+    } else {
+        let (running, pid) = start_group(program);
+        wait_for_log(folder, "started");
+        target.send(pid, signal);
+        running.end();
+    }
+    let case = format!("{line}: {signal:?} to the {target:?}, terminal: {has_terminal}");
+    assert_eq!(log(folder), "started\nended\n", "{case}");
+}
+
+#[test]
+fn command_outlasts_the_step_of_its_wrapper_script() {
+    let server = SERVERS.newest();
+    let revision = put(server, "stop/event", "1");
+    let watch = format!("watch stop/event --rev {revision}");
+    let lines = [
+        "lock stop/lock --".to_owned(),
+        "elect stop/leader me --exec".to_owned(),
+        "put stop/service up --ttl 60s --keep-alive --".to_owned(),
+        format!("{watch} --"),
+        format!("{watch} --cursor at.json --"),
+    ];
+    in_parallel(&lines, |line| {
+        for has_terminal in [false, true] {
+            for target in [Target::Process, Target::Group] {
+                for signal in [Signal::TERM, Signal::HUP] {
+                    stop(server, line, signal, target, has_terminal);
+                }
+            }
+            stop(server, line, Signal::INT, Target::Group, has_terminal);
+        }
+    });
+}
+
+#[test]
+#[ignore = "slow: 50 stops"]
+fn jobs_under_a_lock_never_overlap() {
+    let server = SERVERS.newest();
+    for _ in 0..50 {
+        let folder = folder_with(STEP);
+        let folder = folder.path();
+        let (first, pid) = start_group(with_job(server, "lock overlap --", WRAPPER, folder));
+        wait_for_log(folder, "started");
+        let mut second = Running::start(with_job(
+            server,
+            "lock overlap --",
+            "echo second >>log",
+            folder,
+        ));
+        second.wait_for_stderr("waiting for the lock");
+        Target::Group.send(pid, Signal::TERM);
+        assert_eq!((first.end().0, second.end().0), (143, 0));
+        assert_eq!(log(folder), "started\nended\nsecond\n");
+    }
+}
+
+/// Runs a script under a lock, until it has written the process ID of a step to the file `pid`.
+fn start_with_step(name: &str, script: &str, folder: &Path) -> (Running, Pid, Pid) {
+    let line = format!("lock {name} --");
+    let (running, pid) = start_group(with_job(SERVERS.newest(), &line, script, folder));
+    let step = || {
+        fs::read_to_string(folder.join("pid"))
+            .ok()?
+            .trim()
+            .parse()
+            .ok()
+    };
+    wait_for("the step", || step().is_some());
+    (running, pid, Pid::from_raw(step().unwrap()).unwrap())
+}
+
+fn is_running(pid: Pid) -> bool {
+    let stat = fs::read_to_string(format!("/proc/{}/stat", pid.as_raw_nonzero()));
+    stat.is_ok_and(|stat| !stat.contains(") Z "))
+}
+
+#[test]
+fn step_in_another_session_is_found_after_its_parent_has_ended() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; (setsid sh step &); sleep 600";
+    let (running, pid, step) = start_with_step("orphan", script, folder.path());
+    Target::Group.send(pid, Signal::TERM);
+    assert_eq!(running.end().0, 143);
+    assert!(!is_running(step));
+}
+
+#[test]
+#[ignore = "slow: waits for the grace period"]
+fn step_that_ignores_signals_is_killed_before_the_release() {
+    let folder = folder_with("trap '' TERM; echo $$ >pid; exec sleep 600");
+    let (running, pid, step) = start_with_step("stubborn", WRAPPER, folder.path());
+    Target::Group.send(pid, Signal::TERM);
+    let (code, _, stderr) = running.end();
+    assert_eq!(code, 143);
+    assert!(stderr.contains("killed 1 process"), "{stderr}");
+    assert!(!is_running(step));
+}
+
+#[test]
+fn job_that_exits_may_leave_a_daemon_behind() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; sh step &";
+    let (running, _, daemon) = start_with_step("daemon", script, folder.path());
+    assert_eq!(running.end().0, 0);
+    assert_eq!(count_keys(SERVERS.newest(), "daemon/"), 0);
+    assert!(is_running(daemon));
+    kill_process(daemon, Signal::KILL).unwrap();
+}
+
+#[test]
+fn other_signals_reach_the_job_and_keep_the_lock() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let script = "for name in QUIT USR1 USR2; do trap \"echo $name\" $name; done; echo ready; while :; do sleep 0.02; done";
+    let mut running = Running::start(with_job(server, "lock others --", script, folder.path()));
+    assert_eq!(running.line(), "ready");
+    for (signal, name) in [
+        (Signal::QUIT, "QUIT"),
+        (Signal::USR1, "USR1"),
+        (Signal::USR2, "USR2"),
+    ] {
+        running.send(signal);
+        assert_eq!(running.line(), name);
+    }
+    assert_eq!(count_keys(server, "others/"), 1);
+    assert_eq!(running.signal(Signal::TERM).0, 143);
+}
+
+#[test]
+fn cursor_moves_only_if_the_stopped_command_succeeds() {
+    let server = SERVERS.newest();
+    let first = put(server, "handled/a", "1");
+    put(server, "handled/b", "2");
+    for (code, next) in [(0, "handled/b"), (1, "handled/a")] {
+        let folder = tempfile::tempdir().unwrap();
+        let folder = folder.path();
+        let line = format!("watch handled/ --prefix --rev {first} --cursor at.json");
+        let script =
+            format!("trap 'exit {code}' TERM; echo started >>log; while :; do sleep 0.02; done");
+        let running = Running::start(with_job(server, &format!("{line} --"), &script, folder));
+        wait_for_log(folder, "started");
+        assert_eq!(running.signal(Signal::TERM).0, 143);
+        assert_eq!(log(folder), "started\n");
+        let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
+        assert_eq!([again.line(), again.line()], ["PUT", next]);
+    }
+}
+
+#[test]
+fn data_in_the_way_of_a_lock_gets_a_warning() {
+    let server = SERVERS.newest();
+    let holder = run(server, "lock app --detach --ttl 10m").expect(0);
+    let behind_holder = run(server, "lock app --wait 0 -- true").expect(5);
+    assert!(
+        !behind_holder.stderr_text().contains("warning"),
+        "{behind_holder}"
+    );
+    put(server, "app/color", "blue");
+    let mut waiter = Running::start(tool(server, words("lock app -- echo mine")));
+    waiter.wait_for_stderr("'app/color' has no lease");
+    run(
+        server,
+        &format!("lock --release {}", holder.stdout_text().trim()),
+    )
+    .expect(0);
+    run(server, "del app/color").expect(0);
+    assert_eq!(waiter.line(), "mine");
+}
+
+#[test]
+fn signal_to_the_group_is_not_repeated_during_the_clean_up() {
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    let script = "trap 'echo stopping >>log; sleep 1; echo ended >>log; exit' TERM; echo started >>log; while :; do sleep 0.02; done";
+    let (running, pid) = start_group(with_job(SERVERS.newest(), "lock once --", script, folder));
+    wait_for_log(folder, "started");
+    Target::Group.send(pid, Signal::TERM);
+    running.end();
+    assert_eq!(log(folder), "started\nstopping\nended\n");
+}
+
+#[test]
+fn step_without_an_environment_is_found_after_its_parent_has_ended() {
+    let folder = folder_with(STEP);
+    let folder = folder.path();
+    // The step starts between two scans for descendants.
+    let script = "exec env -i PATH=$PATH sh -c 'exec >/dev/null 2>&1; sleep 2; sh step; :'";
+    let (running, pid) = start_group(with_job(SERVERS.newest(), "lock bare --", script, folder));
+    wait_for_log(folder, "started");
+    Target::Group.send(pid, Signal::TERM);
+    running.end();
+    assert_eq!(log(folder), "started\nended\n");
+}
+
+#[test]
+fn ctrl_c_that_kills_a_script_also_ends_its_background_steps() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; sh step & wait";
+    let (running, pid, step) = start_with_step("background", script, folder.path());
+    Target::Group.send(pid, Signal::INT);
+    assert_eq!(running.end().0, 130);
+    assert!(!is_running(step));
+}
+
+#[test]
+fn cursor_stays_if_a_step_was_ended_and_its_script_succeeds() {
+    let server = SERVERS.newest();
+    let first = put(server, "cut/a", "1");
+    let folder = folder_with(STEP);
+    let folder = folder.path();
+    let line = format!("watch cut/ --prefix --rev {first} --cursor at.json");
+    let script = "trap 'exit 0' TERM; sh step & wait";
+    let running = Running::start(with_job(server, &format!("{line} --"), script, folder));
+    wait_for_log(folder, "started");
+    assert_eq!(running.signal(Signal::TERM).0, 143);
+    put(server, "cut/b", "1");
+    let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
+    assert_eq!([again.line(), again.line()], ["PUT", "cut/a"]);
+}
+
+#[test]
+#[ignore = "slow: waits for the watchdog"]
+fn watch_whose_output_is_blocked_still_ends_after_a_signal() {
+    let server = SERVERS.newest();
+    tool(server, ["put", "blocked"])
+        .stdin(vec![b'v'; 1 << 20])
+        .run()
+        .expect(0);
+    let mut running = Running::start(tool(server, words("watch blocked --rev 1 -- true")));
+    assert_eq!(running.line(), "PUT");
+    running.send(Signal::TERM);
+    let pid = Pid::from_raw(running.pid()).unwrap();
+    wait_for("the end of the watch", || !is_running(pid));
+    assert_eq!(running.end().0, 143);
+}

@@ -55,14 +55,19 @@ pub(super) fn time_of(prefix: &str) -> Option<(i64, Precision)> {
         return Some((time, Precision::NoZone));
     }
     let day = DAY.as_ref()?.find(prefix)?.as_str();
-    // Allow one extra day, because the log's zone may be ahead of UTC.
-    let latest = time::now() + 86_400;
-    let year = Offset::UTC.to_datetime(Timestamp::from_second(latest).ok()?);
-    let mut times = (0..=4).filter_map(|back| {
-        let text = format!("{} {day}", year.year() - back);
-        in_utc(DateTime::strptime("%Y %b %d %T", text).ok()?)
-    });
-    Some((times.find(|time| *time <= latest)?, Precision::NoYear))
+    // Allow one extra day, because the log's zone may be ahead of UTC. Only dates are compared, so
+    // that the lines of one day never get different years.
+    let tomorrow = Timestamp::from_second(time::now() + 86_400).ok()?;
+    let tomorrow = Offset::UTC.to_datetime(tomorrow).date();
+    // February 29 exists only in one of four years.
+    for year in (tomorrow.year() - 4..=tomorrow.year()).rev() {
+        if let Ok(time) = DateTime::strptime("%Y %b %d %T", format!("{year} {day}"))
+            && time.date() <= tomorrow
+        {
+            return Some((in_utc(time)?, Precision::NoYear));
+        }
+    }
+    None
 }
 
 fn in_utc(time: DateTime) -> Option<i64> {

@@ -331,8 +331,9 @@ fn interrupted_restore_leaves_nothing() {
     // Zeros at the end are reserved space. So much takes longer to copy than the signal.
     let large = std::fs::File::options().write(true).open(&file).unwrap();
     large.set_len(20 << 30).unwrap();
+    // Without a bump, a note would depend on whether another test has stored a Kubernetes object.
     let flags = format!(
-        "--skip-hash-check --data-dir {}",
+        "--skip-hash-check --bump-revision 1 --data-dir {}",
         folder.path("data").display()
     );
     let restoring = Running::start(restore(&file, &flags));
@@ -361,6 +362,14 @@ fn fake_etcd(path: &Path, version: &str, command: &str) {
 fn check_names_an_etcd_that_fails() {
     let folder = Folder::new();
     let file = folder.path("backup.db");
+    // Backups have the version since etcd 3.6, which sets it shortly after its start.
+    let has_version = newest().at_least(&[3, 6]);
+    if has_version {
+        wait_for("the storage version", || {
+            let status = run(SERVERS.newest(), "endpoint status -o json").expect(0);
+            status.json()["endpoints"][0]["status"]["storage_version"] != ""
+        });
+    }
     save(SERVERS.newest(), &file, "").run().expect(0);
     let check = |etcd: &Path| {
         let line = [
@@ -380,8 +389,7 @@ fn check_names_an_etcd_that_fails() {
     );
     let etcd = folder.path("etcd");
     let unusable = (6, "etcd can't use a copy of");
-    // Backups have the version since etcd 3.6.
-    let old = if newest().at_least(&[3, 6]) {
+    let old = if has_version {
         (2, "the snapshot is from etcd")
     } else {
         unusable

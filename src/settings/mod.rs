@@ -129,9 +129,13 @@ impl Settings {
             options.confirm_context.clone(),
             environment,
         )?;
+        let mut identity_files = options.settings.identity_files().to_vec();
+        if identity_files.is_empty() {
+            identity_files.extend(values.text("identity").map(PathBuf::from));
+        }
         let storage = Arc::new(StorageSettings::new(
             StoreSettings::new(environment, connection.proxy.clone()),
-            values.text("identity").map(PathBuf::from),
+            identity_files,
         ));
         let confirmed = options.confirm_context.clone();
         connection.protected = match chosen.filter(|chosen| chosen.protects()) {

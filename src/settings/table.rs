@@ -144,7 +144,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("protected", Switch, "false", FILE, "Prompt for the name of the context before each write"),
     ]),
     (BACKUPS, &[
-        setting("identity", Path, "", OURS_NO_FILE, "File with the age key that decrypts snapshots"),
+        setting("identity", Path, "", OURS_NO_FILE, "File with the age key that decrypts snapshots\nThe file can contain several keys, and the flag can be repeated."),
     ]),
     ("Timeouts and limits", &[
         setting("dial-timeout", Duration, "2s", ALL, "Timeout for connecting"),
@@ -233,6 +233,9 @@ impl Setting {
         match self.kind {
             // Repeating the flag adds to the list, as in etcdctl.
             Endpoints => argument.action(ArgAction::Append),
+            Path if self.name == "identity" => argument
+                .action(ArgAction::Append)
+                .value_hint(ValueHint::FilePath),
             Path => argument.value_hint(ValueHint::FilePath),
             Switch => argument
                 .num_args(0..=1)

@@ -1,6 +1,6 @@
 //! Access to backups that need more than a path: those in object stores, and encrypted ones.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
 use etcdtool_client::base::Reporter;
@@ -15,19 +15,19 @@ use crate::store::{Bucket, StoreSettings, settings_warning};
 pub struct StorageSettings {
     /// The object store settings; `None` if only local files are read.
     stores: Option<StoreSettings>,
-    identity_file: Option<PathBuf>,
-    /// The private keys, cached because the identity file may be a pipe.
-    identities: OnceLock<Result<Identities>>,
+    identity_files: Vec<PathBuf>,
+    /// The private keys, cached because an identity file may be a pipe.
+    identities: OnceLock<Result<Option<Identities>>>,
     /// Set after the first warning of each kind, so that it is not repeated for every address that a command opens.
     checked_settings: OnceLock<()>,
     mistyped_address: OnceLock<()>,
 }
 
 impl StorageSettings {
-    pub fn new(stores: StoreSettings, identity_file: Option<PathBuf>) -> Self {
+    pub fn new(stores: StoreSettings, identity_files: Vec<PathBuf>) -> Self {
         Self {
             stores: Some(stores),
-            identity_file,
+            identity_files,
             ..Self::default()
         }
     }
@@ -102,21 +102,41 @@ impl Storage {
         }
     }
 
-    pub fn identity_file(&self) -> Option<&Path> {
-        self.settings.identity_file.as_deref()
+    pub fn identity_files(&self) -> &[PathBuf] {
+        &self.settings.identity_files
     }
 
-    /// The private keys of `--identity`.
+    /// The private keys of each `--identity`.
     pub fn identities(&self) -> Result<Option<&Identities>> {
-        let Some(file) = self.identity_file() else {
-            return Ok(None);
-        };
-        let read = self.settings.identities.get_or_init(|| {
+        let identities = &self.settings.identities;
+        let read = identities.get_or_init(|| self.read_identities());
+        read.as_ref().map(Option::as_ref).map_err(Clone::clone)
+    }
+
+    /// Reads the identity files. An unusable one is an error only if no other one is usable.
+    fn read_identities(&self) -> Result<Option<Identities>> {
+        let mut usable = Vec::new();
+        let mut errors = Vec::new();
+        for file in self.identity_files() {
             if let Some(warning) = exposure(file) {
                 self.reporter.warn(&warning);
             }
-            Identities::read(file)
-        });
-        read.as_ref().map(Some).map_err(Clone::clone)
+            match Identities::read(file) {
+                Ok(identities) => usable.push(identities),
+                Err(error) => errors.push(error),
+            }
+        }
+        let fatal = if usable.is_empty() {
+            errors.pop()
+        } else {
+            None
+        };
+        for error in errors {
+            self.reporter.warn(&error.summary());
+        }
+        match fatal {
+            Some(error) => Err(error),
+            None => Ok(usable.into_iter().reduce(Identities::merge)),
+        }
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fmt;
+use std::path::PathBuf;
 
 use clap::{ArgAction, ArgMatches, Args, Command, FromArgMatches};
 use etcdtool_client::base::{ConnectionFlags, FlagRole};
@@ -49,24 +50,33 @@ pub struct GlobalOptions {
 
 /// The settings given on the command line, by name.
 #[derive(Clone, Default)]
-pub struct GivenSettings(BTreeMap<&'static str, String>);
+pub struct GivenSettings {
+    /// The values of a repeated flag are joined with commas.
+    values: BTreeMap<&'static str, String>,
+    /// Each `--identity`. The joined value cannot be split again, because a path can contain a comma.
+    identity_files: Vec<PathBuf>,
+}
 
 impl GivenSettings {
     pub fn get(&self, name: &str) -> Option<&str> {
-        self.0.get(name).map(String::as_str)
+        self.values.get(name).map(String::as_str)
     }
 
     pub fn set(&mut self, name: &'static str, value: impl Into<String>) {
-        self.0.insert(name, value.into());
+        self.values.insert(name, value.into());
     }
 
     pub fn remove(&mut self, name: &str) {
-        self.0.remove(name);
+        self.values.remove(name);
+    }
+
+    pub fn identity_files(&self) -> &[PathBuf] {
+        &self.identity_files
     }
 
     /// The name of the first given setting that only applies to a cluster connection.
     pub fn of_connection(&self) -> Option<&'static str> {
-        let mut names = self.0.keys();
+        let mut names = self.values.keys();
         names.find(|name| !table::is_local(name)).copied()
     }
 
@@ -124,6 +134,9 @@ impl FromArgMatches for GivenSettings {
             let Some(values) = values.ok().flatten() else {
                 continue;
             };
+            if setting.name == "identity" {
+                given.identity_files = values.clone().map(PathBuf::from).collect();
+            }
             let values: Vec<_> = values.map(|value| value.to_string_lossy()).collect();
             given.set(setting.name, values.join(","));
         }

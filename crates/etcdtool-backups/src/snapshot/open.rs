@@ -64,7 +64,7 @@ impl Content {
 
     /// Whether this is a snapshot. Encrypted content counts as one if an identity file was given.
     pub fn is_snapshot(self, storage: &Storage) -> bool {
-        self == Self::Snapshot || self == Self::Encrypted && storage.identity_file().is_some()
+        self == Self::Snapshot || self == Self::Encrypted && !storage.identity_files().is_empty()
     }
 }
 
@@ -242,7 +242,7 @@ fn cannot_decrypt(path: &Path) -> Error {
 }
 
 fn wrong_key(path: &Path, identities: &Identities) -> Error {
-    let reason = format!("no key in {} fits", identities.file().display());
+    let reason = format!("no key in {} fits", identities.file_names());
     Error::usage(format!("{CANNOT_DECRYPT} {}", name_of(path)))
         .cause(Stage::Settings, None, reason)
         .hint("--identity needs a private key for one of the public keys of --encrypt-to; the file can contain several keys")

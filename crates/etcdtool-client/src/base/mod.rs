@@ -36,6 +36,6 @@ pub use printable::{
 pub use progress::{BAR_DELAY, Progress, Unit, grouped};
 pub use prometheus::MetricsText;
 pub use reporter::{MAX_LISTED_KEYS, Reporter};
-pub use suggestion::{ConnectionFlags, FlagRole, Suggestion};
+pub use suggestion::{ConnectionFlags, FlagRole, Suggestion, is_shell_pipe};
 
 pub use crate::message;

@@ -64,7 +64,7 @@ pub struct ConnectionFlags(Vec<(FlagRole, String)>);
 
 impl ConnectionFlags {
     pub fn push(&mut self, role: FlagRole, name: &str, value: &str) {
-        let value = shell_bytes(value.as_bytes());
+        let value = reusable_word(value.as_bytes());
         self.0.push((role, format!("--{name} {value}")));
     }
 
@@ -160,14 +160,30 @@ impl Suggestion {
         let (mut words, mut last) = (Vec::new(), Vec::new());
         for Argument { value, is_operand } in &self.arguments {
             if needs_separator && *is_operand {
-                last.push(shell_bytes(value));
+                last.push(reusable_word(value));
             } else {
-                words.push(shell_bytes(value));
+                words.push(reusable_word(value));
             }
         }
         words.extend(needs_separator.then(|| "--".to_owned()));
         [words, last].concat().join(" ")
     }
+}
+
+/// Whether this is a path that a shell has made up for `<(COMMAND)`, such as `/dev/fd/63`. No later command can open it.
+/// Descriptors below 10 do not count, because users choose those numbers themselves, and can open them again.
+pub fn is_shell_pipe(path: &[u8]) -> bool {
+    let number = path.strip_prefix(b"/dev/fd/");
+    let number = number.or(path.strip_prefix(b"/proc/self/fd/"));
+    number.is_some_and(|it| it.len() > 1 && it.iter().all(u8::is_ascii_digit))
+}
+
+/// Quotes an argument for the shell. The path of a shell's pipe becomes the placeholder `FILE`.
+fn reusable_word(value: &[u8]) -> String {
+    if is_shell_pipe(value) {
+        return "FILE".to_owned();
+    }
+    shell_bytes(value)
 }
 
 #[cfg(test)]
@@ -207,6 +223,17 @@ mod tests {
         assert_eq!(
             del.render(&flags()),
             r"etcdtool del 'a b; c' '' 7 $'\xff\n' --prefix --all"
+        );
+    }
+
+    #[test]
+    fn pipe_of_the_shell_becomes_a_placeholder() {
+        let mut flags = ConnectionFlags::default();
+        flags.push(FlagRole::Credentials, "key", "/dev/fd/63");
+        let diff = Suggestion::on_cluster("diff").operand("/proc/self/fd/11");
+        assert_eq!(
+            diff.arg("/dev/fd/3").render(&flags),
+            "etcdtool --key FILE diff FILE /dev/fd/3"
         );
     }
 

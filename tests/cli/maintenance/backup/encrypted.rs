@@ -7,7 +7,7 @@ use age::secrecy::ExposeSecret;
 use super::{SERVERS, create, listed, run};
 use crate::maintenance::snapshot::Folder;
 use crate::schema::check;
-use crate::support::{Program, offline_line, put, stderr_of, tool, words};
+use crate::support::{Program, binary, offline_line, put, stderr_of, tool, words};
 
 /// A key pair of age.
 pub(super) struct Key {
@@ -125,6 +125,64 @@ fn encrypted_snapshot_without_its_json_file_is_mentioned() {
     std::fs::remove_file(folder.path(&json.unwrap())).unwrap();
     let list = run("list", &folder, "").expect(0);
     assert!(list.stderr_text().contains("ignoring 1 snapshot"), "{list}");
+}
+
+#[test]
+fn backups_of_a_rotated_key_stay_readable() {
+    let server = SERVERS.newest();
+    let folder = Folder::new();
+    let [old, new, other] = [(); 3].map(|()| Key::new());
+    let encrypt_to = |keys: &str| {
+        let directory = folder.path("");
+        let line = ["backup", "create", directory.to_str().unwrap()];
+        tool(server, line.into_iter().chain(["--encrypt-to", keys]))
+    };
+    stderr_of(encrypt_to("# no key\n"), 2);
+    assert!(folder.names().is_empty());
+
+    stderr_of(encrypt_to(&old.public), 0);
+    let both = format!("# rotated\n{}\n{}\n", old.public, new.public);
+    stderr_of(encrypt_to(&both), 0);
+    for key in [&old, &new] {
+        run("check", &folder, &key.identity()).expect(0);
+    }
+    stderr_of(encrypt_to(&new.public), 0);
+    let all = format!("--all {} {}", old.identity(), new.identity());
+    run("check", &folder, &all).expect(0);
+
+    let one_missing = format!("--identity missing.txt {}", new.identity());
+    let warned = stderr_of(super::program("check", &folder, &one_missing), 0);
+    assert!(warned.contains("missing.txt"), "{warned}");
+    let wrong = format!("{} {}", old.identity(), other.identity());
+    let refused = stderr_of(super::program("check", &folder, &wrong), 2);
+    assert!(refused.contains("key.txt or "), "{refused}");
+}
+
+#[test]
+fn printed_commands_name_each_key_file_but_no_pipe() {
+    let folder = Folder::new();
+    let [key, other] = [(); 2].map(|()| Key::new());
+    stderr_of(create(SERVERS.newest(), &folder, &key.encrypt()), 0);
+    let script = format!(
+        r#"flags='--members m1=http://127.0.0.1:1,m2=http://127.0.0.1:2'
+        "$0" backup restore . --identity <(cat {0}) {1} $flags
+        "$0" snapshot restore <(cat *.age) --identity {0} $flags"#,
+        key.file.display(),
+        other.identity()
+    );
+    let bash = Program::new("bash", ["-ec", &script, binary().to_str().unwrap()]);
+    let printed = bash.in_folder(&folder.path("")).run().expect(0);
+    let lines = printed.stdout_text().lines();
+    let commands: Vec<_> = lines.filter(|it| it.starts_with("etcdtool ")).collect();
+    let keys = format!("--identity KEY-FILE {} ", other.identity());
+    assert!(
+        commands.len() == 4
+            && commands[0].contains(&keys)
+            && commands[2].contains("restore FILE ")
+            && !commands.concat().contains("/dev/fd"),
+        "{printed}"
+    );
+    assert_eq!(printed.stderr_text().matches("placeholder").count(), 2);
 }
 
 #[test]

@@ -26,9 +26,17 @@ pub struct Recipients {
 }
 
 impl Recipients {
-    /// Parses public keys. Errors never quote the input, because it may be a private key.
-    pub fn parse(texts: &[String]) -> Result<Self> {
-        let texts = Vec::from_iter(texts.iter().map(|text| text.trim().to_owned()));
+    /// Parses public keys. Each value can hold several. Errors never quote the input, because it may be a private key.
+    pub fn parse(values: &[String]) -> Result<Self> {
+        let mut texts = Vec::new();
+        for value in values {
+            let words = words_without_comments(value);
+            // Refuse a value without a key, because the backup would otherwise be stored unencrypted.
+            if words.is_empty() {
+                return Err(no_public_key("it is empty"));
+            }
+            texts.extend(words);
+        }
         let keys = texts
             .iter()
             .map(|text| recipient(text))
@@ -69,16 +77,24 @@ fn recipient(text: &str) -> Result<Box<dyn age::Recipient>> {
     let reason = match text.parse::<x25519::Recipient>() {
         Ok(key) if !is_low_order(text) => return Ok(Box::new(key)),
         Ok(_) => "it cannot have a matching private key",
-        Err(_) if text.is_empty() => "it is empty",
         Err(_) if text.contains("AGE-SECRET-KEY") => "it is a private key",
         Err(_) if text.starts_with("age1") => "it is mistyped, incomplete, or needs a plugin",
         Err(_) => "it does not begin with age1",
     };
-    Err(
-        Error::usage("--encrypt-to needs a public key in age format")
-            .cause(Stage::Settings, None, reason)
-            .hint("run `age-keygen -y key.txt` to print a key file's public key"),
-    )
+    Err(no_public_key(reason))
+}
+
+fn no_public_key(reason: &str) -> Error {
+    Error::usage("--encrypt-to needs a public key in age format")
+        .cause(Stage::Settings, None, reason)
+        .hint("run `age-keygen -y key.txt` to print a key file's public key")
+}
+
+/// Splits text at whitespace, and skips the lines that begin with `#`, as age does in a file of recipients.
+fn words_without_comments(text: &str) -> Vec<String> {
+    let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
+    let words = lines.flat_map(str::split_whitespace);
+    words.map(str::to_owned).collect()
 }
 
 /// Whether every shared secret with the key is zero, as with a placeholder of zeros. age panics on such a key.
@@ -88,9 +104,9 @@ fn is_low_order(key: &str) -> bool {
     point.is_none_or(|point| x25519_dalek::x25519([1; 32], point) == [0; 32])
 }
 
-/// The private keys in a file.
+/// The private keys in one or more files.
 pub struct Identities {
-    file: PathBuf,
+    files: Vec<PathBuf>,
     keys: Vec<Box<dyn age::Identity + Send + Sync>>,
 }
 
@@ -116,12 +132,22 @@ impl Identities {
         if keys.is_empty() {
             return Err(unusable("it has no private key"));
         }
-        let file = file.to_owned();
-        Ok(Self { file, keys })
+        let files = vec![file.to_owned()];
+        Ok(Self { files, keys })
     }
 
-    pub fn file(&self) -> &Path {
-        &self.file
+    /// Adds the keys of `other`.
+    #[must_use]
+    pub fn merge(mut self, other: Self) -> Self {
+        self.files.extend(other.files);
+        self.keys.extend(other.keys);
+        self
+    }
+
+    /// The names of the files, for a message.
+    pub fn file_names(&self) -> String {
+        let names: Vec<_> = self.files.iter().map(|it| it.to_string_lossy()).collect();
+        names.join(" or ")
     }
 
     /// Decrypts the input from its beginning. None if it is encrypted for other keys.
@@ -138,10 +164,10 @@ impl Identities {
     }
 }
 
-/// Shows only the file name, so that the private keys are never printed.
+/// Shows only the file names, so that the private keys are never printed.
 impl fmt::Debug for Identities {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("Identities").field(&self.file).finish()
+        f.debug_tuple("Identities").field(&self.files).finish()
     }
 }
 

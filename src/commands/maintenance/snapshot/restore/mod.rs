@@ -12,11 +12,11 @@ use clap::Args;
 use etcdtool_backups::catalog::Location;
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_client::base::error::{Kind, Result};
-use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::base::{Outcome, Suggestion, is_shell_pipe, message};
 use etcdtool_keys::data_dir::LogCheck;
 
 use self::backup::{Backup, notes};
-use self::options::DEFAULT_NAME;
+use self::options::{DEFAULT_NAME, reusable_name};
 use self::output::SnapshotRestoreOutput;
 use self::target::Target;
 use self::write::Job;
@@ -117,15 +117,23 @@ pub(in crate::commands) async fn restore(
     let (mut backup, snapshot) = Backup::read(source, directory.as_deref(), skip_hash_check)?;
     LogCheck::warn_of_loss(&file, reporter);
     let target = Target::new(args, members, &backup, &file, reporter)?;
-    let own = ["snapshot", "restore", &file.display().to_string()].map(str::to_owned);
+    let own = ["snapshot", "restore", &reusable_name(&file, "FILE")].map(str::to_owned);
     let storage = cx.storage();
-    let source_arguments = (built_by.unwrap_or(&own), storage.identity_file());
+    let source_arguments = (built_by.unwrap_or(&own), storage.identity_files());
     let members = target.members(args, &backup.members, source_arguments)?;
     // Report that nothing is restored yet, because only the plain output on a terminal includes that.
     if args.is_plan() && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
     } else if args.is_plan() && !printer.is_human_readable() {
         reporter.status("note: not restored yet; the output has the commands for each machine");
+    }
+    for path in storage.identity_files().iter().chain([&file]) {
+        if args.is_plan() && is_shell_pipe(path.as_os_str().as_encoded_bytes()) {
+            reporter.status(&format!(
+                "note: {} is a pipe, so the commands have a placeholder for it: replace that with a file or a new pipe",
+                path.display()
+            ));
+        }
     }
     let is_file = built_by.is_none() && !source.address().is_object();
     let mut restored = SnapshotRestoreOutput {

@@ -1,6 +1,6 @@
 //! The cluster that a restore creates: its identity, its first revision, and the directories of its members.
 
-use std::path::{Path, absolute};
+use std::path::{Path, PathBuf, absolute};
 
 use etcd_files::{Member, NewCluster, RestoreError};
 use etcdtool_client::base::Reporter;
@@ -60,12 +60,12 @@ impl Target {
     }
 
     /// The members that this run restores or plans, sorted by name. `old` are the members in the backup. `source` has the
-    /// arguments and the identity file with which another machine reads the backup.
+    /// arguments and the identity files with which another machine reads the backup.
     pub(super) fn members(
         &self,
         args: &RestoreOptions,
         old: &[Member],
-        source: (&[String], Option<&Path>),
+        source: (&[String], &[PathBuf]),
     ) -> Result<Vec<RestoredMember>> {
         let (all, mut restored) = (self.cluster.members(), Vec::new());
         for member in all {

@@ -15,6 +15,8 @@ pub struct EncodingOptions {
     #[arg(long)]
     compress: bool,
     /// Encrypt the snapshot for this age public key; can be repeated
+    ///
+    /// RECIPIENT can also be several keys, separated by spaces or line breaks.
     #[arg(long, value_name = "RECIPIENT")]
     encrypt_to: Vec<String>,
 }

@@ -155,6 +155,19 @@ fn unattended_job_with_a_terminal_fails_for_a_missing_directory() {
 }
 
 #[test]
+fn backups_in_a_subdirectory_are_mentioned() {
+    let folder = Folder::new();
+    let below = folder.path("production");
+    std::fs::create_dir(&below).unwrap();
+    std::fs::create_dir(folder.path("empty")).unwrap();
+    let line = ["backup", "create", below.to_str().unwrap()];
+    tool(SERVERS.newest(), line).run().expect(0);
+    let listed = run("list", &folder, "").expect(0);
+    let note = format!("specify {}\n", below.display());
+    assert!(listed.stderr_text().contains(&note), "{listed}");
+}
+
+#[test]
 fn concurrent_backups_do_not_overwrite_each_other() {
     let server = SERVERS.newest();
     let folder = Folder::new();

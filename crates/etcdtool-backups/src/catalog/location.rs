@@ -20,6 +20,8 @@ use crate::{Address, Storage};
 /// The prefix of the label that identifies snapshots uploaded by `backup create`; the history and the revision follow it. The
 /// file name is no proof, because `snapshot save` and the command of `--pipe` can use the same name.
 const LABEL: &str = "backup-";
+/// The number of subdirectories that are searched for backups if a location has none itself.
+const MAX_SEARCHED: usize = 20;
 
 /// The names of files, with their sizes if the listing has them.
 pub type Files = BTreeMap<String, Option<u64>>;
@@ -93,8 +95,37 @@ impl Location {
 
     /// Whether `backup create` has written here. False if the listing fails.
     pub fn has_backups(&self) -> bool {
-        let files = self.files().unwrap_or_default();
-        files.keys().any(|file| BackupName::of_file(file).is_some())
+        has_backup(&self.files().unwrap_or_default())
+    }
+
+    /// The directories or folders among `files` in which `backup create` has written. Searches only the first
+    /// [`MAX_SEARCHED`] of them.
+    pub(super) fn children_with_backups(&self, files: &Files) -> Vec<Self> {
+        let children = files.keys().filter_map(|name| self.child(name));
+        let mut found = Vec::new();
+        for child in children.take(MAX_SEARCHED) {
+            match child.files() {
+                Ok(files) if has_backup(&files) => found.push(child),
+                // Stop if the store fails, because each further listing would run through all retries.
+                Err(error) if self.is_bucket() && error.kind() != Kind::Refused => break,
+                _ => {}
+            }
+        }
+        found
+    }
+
+    /// The location with this name in the listing; `None` for a file or an object.
+    fn child(&self, name: &str) -> Option<Self> {
+        match self {
+            Self::Directory(directory) => {
+                let path = directory.join(name);
+                path.is_dir().then_some(Self::Directory(path))
+            }
+            Self::Bucket(bucket) => {
+                let folder = bucket.join(name.strip_suffix('/')?);
+                Some(Self::Bucket(Box::new(folder)))
+            }
+        }
     }
 
     /// The history and the revision of a snapshot that [`Location::create`] has uploaded; none for any other file.
@@ -234,6 +265,10 @@ pub(super) enum Found<T> {
     Missing,
     /// The file cannot be read, for this reason.
     Unreadable(String),
+}
+
+fn has_backup(files: &Files) -> bool {
+    files.keys().any(|file| BackupName::of_file(file).is_some())
 }
 
 fn sha256(mut input: impl Read) -> io::Result<String> {

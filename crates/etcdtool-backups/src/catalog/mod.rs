@@ -261,6 +261,11 @@ impl Catalog {
             .collect()
     }
 
+    /// The locations one level further down that have backups.
+    pub fn locations_below(&self) -> Vec<Location> {
+        self.location.children_with_backups(&self.files)
+    }
+
     /// The number of unlisted files that [`Catalog::foreign_snapshots`] does not open.
     pub fn unopened(&self) -> usize {
         self.unlisted().len().saturating_sub(MAX_OPENED)

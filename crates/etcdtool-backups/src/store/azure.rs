@@ -29,7 +29,7 @@ pub(super) const URL_HINT: &str = "use az://CONTAINER/PATH; set the account in A
 
 const DIALECT: Dialect = Dialect {
     prefix: "AZURE_",
-    address_hint: "check AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_ENDPOINT",
+    address_hint: "check AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_SERVICE_ENDPOINT",
     page_problem,
     folder_element: "BlobPrefix",
     prefix_element: "Name",
@@ -199,7 +199,7 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
         .with_retry(no_retries())
         .with_http_connector(http.clone());
     if !has_key {
-        require_tls(&endpoint, "the token", "AZURE_STORAGE_ENDPOINT")?;
+        require_tls(&endpoint, "the token", "AZURE_STORAGE_SERVICE_ENDPOINT")?;
     }
     let store = builder.build().map_err(|error| {
         let invalid = Error::usage("the AZURE_* variables are invalid");

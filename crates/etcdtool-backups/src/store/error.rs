@@ -64,10 +64,11 @@ pub(super) struct Refusal {
     pub(super) message: String,
     /// Whether the request was to store something.
     pub(super) is_of_write: bool,
+    pub(super) is_of_listing: bool,
 }
 
 impl Refusal {
-    pub(super) fn new(head: &Parts, body: &str, is_of_write: bool) -> Self {
+    pub(super) fn new(head: &Parts, body: &str, is_of_write: bool, is_of_listing: bool) -> Self {
         // Services for OAuth tokens answer in JSON.
         let json: Value = serde_json::from_str(body).unwrap_or_default();
         let field = |element, name| xml::text(body, element).or_else(|| json.get(name)?.as_str());
@@ -78,6 +79,7 @@ impl Refusal {
             code: first_words(field("Code", "error").or_else(header).unwrap_or("")),
             message: first_words(field("Message", "error_description").unwrap_or("")),
             is_of_write,
+            is_of_listing,
         }
     }
 

@@ -162,7 +162,8 @@ impl Http {
         let text = String::from_utf8_lossy(&body);
         // Check the body too, because S3 sends a success status for a completion before it has the result.
         if !head.status.is_success() || xml::root(&text) == "Error" {
-            let refusal = Refusal::new(&head, &text, purpose.is_write());
+            let is_listing = purpose == Purpose::Listing;
+            let refusal = Refusal::new(&head, &text, purpose.is_write(), is_listing);
             return Err(self.refused(&refusal, purpose, origin));
         }
         let dialect = self.connections.dialect;

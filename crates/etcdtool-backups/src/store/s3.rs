@@ -260,6 +260,9 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
     const KEYS: &str =
         "check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or the profile";
     const REGION: &str = "set AWS_REGION to the region of the bucket";
+    const SERVER_ONLY: &str =
+        "check AWS_ENDPOINT_URL: it must name the object store, without the bucket or a path";
+    const REDIRECTED: &str = "the server redirects the request: check the scheme and the host in AWS_ENDPOINT_URL, such as https://, and check AWS_REGION";
     let method = || {
         message!(
             "set AWS_SERVER_SIDE_ENCRYPTION and its key as the bucket requires; see `{}`",
@@ -277,9 +280,13 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
         "AuthorizationHeaderMalformed" => (Kind::Usage, REGION.into()),
         "ExpiredToken" | "InvalidAccessKeyId" | "InvalidToken" | "SignatureDoesNotMatch" => (Kind::Refused, KEYS.into()),
         "NoSuchBucket" => (Kind::Usage, "create the bucket, or check its name and AWS_ENDPOINT_URL".into()),
+        // A listing names no object, so the store has read a part of the address as a key, or the server is no store.
+        "NoSuchKey" | "" if refusal.is_of_listing && refusal.status == 404 => (Kind::Failed, SERVER_ONLY.into()),
         "NoSuchKey" => (Kind::NotFound, message!("`{}` shows the backups below a path", list)),
         "NoSuchUpload" => (Kind::Failed, "the store has discarded the upload: try again".into()),
         "RequestTimeTooSkewed" => (Kind::Refused, "correct this machine's clock".into()),
+        // A store explains its redirection with a code, except in a response to HEAD. A proxy in front of it sends none.
+        "" if refusal.status.is_redirection() => (Kind::Failed, REDIRECTED.into()),
         _ if refusal.status.is_redirection() => (Kind::Failed, REGION.into()),
         _ if is_about_encryption && refusal.status == 403 => (Kind::Refused, method()),
         _ if is_about_encryption => (Kind::Failed, method()),

@@ -57,7 +57,7 @@ pub struct SelectionArgs {
 }
 
 impl SelectionArgs {
-    /// Reads the selected backups. If the location has none, a note lists any snapshots made by other programs.
+    /// Reads the selected backups. If the location has none, notes list snapshots of other programs, and backups further down.
     fn catalog(&self, cx: &Context) -> Result<Catalog> {
         Ok(self.all_until(None, cx)?.of_cluster(self.cluster))
     }
@@ -90,13 +90,32 @@ impl SelectionArgs {
             Catalog::read_first(&Location::new(&self.location, &cx.storage())?, is_needed)?;
         if catalog.backups().is_empty() {
             mention_foreign(&catalog, cx);
+            mention_locations_below(&catalog, cx);
         }
         Ok(catalog)
     }
 }
 
-/// The maximum number of foreign snapshots to list in a note.
+/// The maximum number of foreign snapshots or other locations to list in a note.
 const MAX_NAMED: usize = 5;
+
+fn mention_locations_below(catalog: &Catalog, cx: &Context) {
+    let mut names = Vec::new();
+    for location in catalog.locations_below() {
+        names.push(printable(location.to_string().as_bytes()).into_owned());
+    }
+    if names.is_empty() {
+        return;
+    }
+    if names.len() > MAX_NAMED {
+        names.truncate(MAX_NAMED);
+        names.push("…".to_owned());
+    }
+    cx.reporter().status(&format!(
+        "note: there are backups one level further down; to use them, specify {}",
+        names.join(" or ")
+    ));
+}
 
 fn mention_foreign(catalog: &Catalog, cx: &Context) {
     if catalog.unopened() > 0 {

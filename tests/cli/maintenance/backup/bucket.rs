@@ -221,3 +221,19 @@ fn object_with_the_name_of_a_location_does_not_hide_backups_silently() {
         }
     }
 }
+
+#[test]
+#[ignore = "slow: MinIO"]
+fn mistakes_in_the_location_and_the_endpoint_are_named() {
+    let minio = Store::minio();
+    let run = |line: &str| program(minio, SERVERS.newest(), line);
+    stderr_of(run("backup create STORE/nested/production"), 0);
+    let refused = stderr_of(run("backup restore STORE/nested --data-dir unused"), 4);
+    let location = minio.url("nested/production");
+    assert!(refused.contains(&location), "{refused}");
+
+    let with_bucket = format!("{}/backups", minio.variable("AWS_ENDPOINT_URL"));
+    let list = run("backup list STORE/nested").env("AWS_ENDPOINT_URL", with_bucket);
+    let refused = stderr_of(list, 1);
+    assert!(refused.contains("without the bucket"), "{refused}");
+}

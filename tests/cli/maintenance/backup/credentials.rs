@@ -223,3 +223,17 @@ fn bucket_that_demands_encryption_gets_the_headers_or_a_hint() {
     assert!(mock.has_seen(&["encryption: aws:kms:dsse", "kms-key-id: ours"]));
     stderr_of(with_key().env("AWS_SERVER_SIDE_ENCRYPTION", "AES256"), 2);
 }
+
+#[test]
+fn response_of_a_wrong_server_points_to_the_endpoint() {
+    for (status, code, hint) in [
+        (301, "", "the scheme and the host in AWS_ENDPOINT_URL"),
+        (301, "PermanentRedirect", "set AWS_REGION"),
+        (404, "", "check AWS_ENDPOINT_URL"),
+        (404, "NoSuchKey", "check AWS_ENDPOINT_URL"),
+    ] {
+        let mock = HttpMock::start(move |_| Reply::error(status, code));
+        let refused = stderr_of(with_keys(list(&mock)), 1);
+        assert!(refused.contains(hint), "{refused}");
+    }
+}

@@ -165,6 +165,10 @@ impl Diagnosis {
                 NO_QUORUM => [QUORUM, MEMBERS, "leader"].contains(&finding.check),
                 MEMBER_DOWN if finding.check == QUORUM => true,
                 MEMBER_DOWN => finding.check == MEMBERS && finding.member == cause.member,
+                separate::ID if cause.member.is_some() => {
+                    finding.check == QUORUM
+                        || (finding.check == MEMBERS && finding.member == cause.member)
+                }
                 _ => cause.summary == finding.message,
             };
             let mut gaps = self.gaps.iter();

@@ -3,8 +3,9 @@
 use etcdtool_client::base::{Suggestion, message};
 
 use super::{Cause, Step};
-use crate::health::Observation;
+use crate::health::{Member, Observation};
 use crate::logs::{LogEvent, LogOutput};
+use crate::survey::OTHER_CLUSTER;
 
 pub(super) const ID: &str = "separate-clusters";
 
@@ -28,6 +29,24 @@ pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
         ))
         .now(Step::advice(
             "if the servers are meant to be separate, give only the --endpoints of one of them",
+        ));
+    Some(with_remedy(cause))
+}
+
+/// Returns a cause if a server of another cluster responds at the address of this member, which is missing from its own cluster.
+pub(super) fn of_member(member: &Member) -> Option<Cause> {
+    let reason = &member.status.as_ref().err()?.reason;
+    if member.is_unreached() || !reason.contains(OTHER_CLUSTER) {
+        return None;
+    }
+    let name = member.shown_name();
+    let summary = format!(
+        "a separate cluster runs at the address of {name}, as after a restore or an empty start with only {name} in --initial-cluster"
+    );
+    let cause = Cause::new(ID, Some(name), summary)
+        .evidence(reason)
+        .now(Step::advice(
+            "keep the clients of this cluster away from that address, because the other members do not receive its writes",
         ));
     Some(with_remedy(cause))
 }

@@ -116,6 +116,8 @@ pub enum LogEvent {
     QueueFull,
     /// A request has timed out. The message has no reason.
     Timeout,
+    /// The member has refused the auth token of a client.
+    RefusedToken,
 }
 
 const PHRASES: &[(&str, LogEvent)] = &[

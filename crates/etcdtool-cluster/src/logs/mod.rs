@@ -14,6 +14,7 @@ mod requests;
 mod resets;
 mod restarts;
 mod scan;
+mod script;
 mod tally;
 mod unexplained;
 mod units;
@@ -56,6 +57,8 @@ pub struct LogOutput {
     pub source: String,
     /// Whether any line comes from etcd.
     pub has_entries: bool,
+    /// The last error of another program, such as a start script, if etcd itself has logged nothing.
+    pub script_error: Option<Tally>,
     /// Why the end of the log is missing.
     pub read_error: Option<io::Error>,
     /// Unix time of the last line.
@@ -189,7 +192,8 @@ impl LogOutput {
             LogEvent::Delay | LogEvent::Timeout | LogEvent::LowSpace | LogEvent::NoDescriptors => {
                 is_recent(it)
             }
-            LogEvent::Blocked => is_recent(it),
+            LogEvent::Blocked | LogEvent::SlowRequest => is_recent(it),
+            LogEvent::RefusedToken => is_retried(it),
             LogEvent::ForeignRequest | LogEvent::Handshake | LogEvent::Campaign => is_current(it),
             // From 3.6 on, etcd does not log the end of an alarm, so expire alarms by age.
             LogEvent::Quota | LogEvent::HashMismatch => is_recent(it),

@@ -8,6 +8,7 @@ use super::entry::{Entry, Level, Origin, has_any};
 use super::order::Parts;
 use super::{
     CURRENT, LogEvent, LogEvents, LogOutput, MAX_EXCERPT, RETRY, Resets, Side, Tally, events,
+    script,
 };
 
 /// The number of lines at the end of each block that are searched for the time.
@@ -21,6 +22,18 @@ const TIMEOUTS: [&str; 3] = [
     "timed out waiting for read index",
     "ReadIndex response took too long",
 ];
+/// The words of a refused auth token, in etcd 3.4 and in later versions.
+const REFUSED_TOKENS: [&str; 5] = [
+    "invalid auth token",
+    "failed to parse jwt token",
+    "failed to parse a JWT token",
+    "invalid jwt token",
+    "invalid JWT token",
+];
+/// The words of a slow request, whatever its size and its result.
+const SLOW_REQUESTS: [&str; 2] = ["took too long", "request stats"];
+/// A pause of more than this many seconds ends a series of refused tokens or slow requests.
+const MAX_FLOOD_PAUSE: i64 = 60;
 /// The programs in which etcd runs.
 const HOSTS: [&str; 3] = ["etcd", "k3s", "rke2"];
 
@@ -60,6 +73,16 @@ impl LogOutput {
             }
         }
         self.advance_past(untimed, parts);
+        if self.has_sign_of_etcd() {
+            self.script_error = None;
+        } else if let Some(error) = script::last_error(lines) {
+            self.script_error = Some(error);
+        }
+    }
+
+    /// Whether etcd itself has logged anything. The prefix of a collector is no proof, because a start script gets the same one.
+    fn has_sign_of_etcd(&self) -> bool {
+        self.has_own_time || !self.events.is_empty()
     }
 
     /// Advances the time to the last of these lines that certainly comes from etcd.
@@ -224,6 +247,11 @@ impl LogOutput {
                     matches!(event, Some(LogEvent::SlowRequest | LogEvent::RequestStats));
                 let is_refusal = !is_request && self.refusals.add(entry, self.end).is_some();
                 let is_warning = matches!(entry.level, Level::Warning | Level::Unknown);
+                if is_warning && is_request && has_any(&entry.message, &SLOW_REQUESTS) {
+                    self.count_in_flood(LogEvent::SlowRequest);
+                } else if is_warning && !is_request && has_any(&entry.message, &REFUSED_TOKENS) {
+                    self.count_in_flood(LogEvent::RefusedToken);
+                }
                 if event.is_none() && is_warning && has_any(&entry.message, &TIMEOUTS) {
                     self.note(LogEvent::Timeout, entry);
                 } else if matches!(event, None | Some(LogEvent::Handshake)) && !is_refusal {
@@ -307,6 +335,15 @@ impl LogOutput {
         } else if !has_failed && size.unwrap_or(0.0) < LARGE_RESPONSE {
             self.add_delay(seconds(entry, "took", ("took too long (", ")")));
         }
+    }
+
+    /// Counts a line that matters only if it is frequent. Its text is not kept, because it can contain a token or a value.
+    fn count_in_flood(&mut self, event: LogEvent) {
+        let tally = self.events.entry(event).or_default();
+        if tally.is_older(MAX_FLOOD_PAUSE, self.end) {
+            *tally = Tally::default();
+        }
+        tally.add(self.end, 0.0, "");
     }
 
     fn add_delay(&mut self, seconds: f64) {

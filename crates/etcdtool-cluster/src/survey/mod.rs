@@ -11,6 +11,7 @@ use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbSta
 use futures_util::future::join_all;
 
 pub use self::member::{MemberStatus, Presence};
+pub(crate) use self::places::OTHER_CLUSTER;
 pub use self::places::{client_urls, endpoints, endpoints_of_members};
 pub(crate) use self::twins::Twins;
 pub use self::twins::describe_copy;

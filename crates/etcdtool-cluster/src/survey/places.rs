@@ -10,6 +10,9 @@ use super::{MemberStatus, Presence, Survey};
 
 pub(super) const HIDDEN: &str = "the endpoint is etcd's gRPC proxy, which hides the members";
 pub(super) const HIDDEN_HINT: &str = "set --endpoints to the addresses of the members";
+/// The beginning of the error for a member at whose address another cluster responds. Saved reports have only this text, so
+/// `diagnose` searches for it.
+pub(crate) const OTHER_CLUSTER: &str = "a member of another cluster";
 
 type Answer = (Endpoint, Result<PbStatusResponse>);
 
@@ -64,7 +67,7 @@ impl<'a> Places<'a> {
                 (error.clone(), is_own_refusal.then(|| at.for_member(id)))
             }
             Some((at, Ok(status))) if is_of_other_cluster(status, self.list.header.as_ref()) => {
-                let message = format!("a member of another cluster responds at {at}");
+                let message = format!("{OTHER_CLUSTER} responds at {at}");
                 (Error::failed(message).unconnected(), None)
             }
             Some((at, Ok(_))) => (

@@ -66,6 +66,10 @@ pub(super) fn diagnose(seen: &Observation) -> Diagnosis {
     causes.extend(outages::alarms(&findings));
     if has_rules {
         causes.extend(apply_rules(seen));
+    } else {
+        // A member that runs apart can be the reason for a lost quorum, and starting it would not help.
+        let members = seen.members.as_deref().unwrap_or_default();
+        causes.splice(..0, members.iter().filter_map(separate::of_member));
     }
     let gaps = gaps::find(seen, &findings, &causes);
     Diagnosis {

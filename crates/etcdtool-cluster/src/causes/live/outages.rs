@@ -3,7 +3,7 @@
 use etcdtool_client::base::{Suggestion, message};
 
 use super::subject::{Subject, receives};
-use crate::causes::{Cause, NO_QUORUM, Step};
+use crate::causes::{Cause, NO_QUORUM, Step, separate};
 use crate::health::{Finding, Level, Member, Observation, ProblemKind, has_quorum};
 use crate::quorum::majority;
 
@@ -21,6 +21,9 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
     // If the leader still gets its messages, the member is not down: it is too busy to respond, or only clients cannot reach it.
     if it.leader.and_then(|leader| receives(leader, it.member)) == Some(true) {
         return None;
+    }
+    if let Some(cause) = separate::of_member(it.member) {
+        return Some(cause);
     }
     let (state, step) = if it.member.name.is_empty() {
         (
@@ -86,8 +89,12 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
         () => return None,
     };
     cause.evidence.extend(down.filter_map(|it| {
+        let state = match separate::of_member(it) {
+            Some(_) => "is missing",
+            None => "is down",
+        };
         Some(format!(
-            "{} is down: {}",
+            "{} {state}: {}",
             it.shown_name(),
             it.status.as_ref().err()?.reason
         ))

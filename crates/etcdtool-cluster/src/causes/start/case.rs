@@ -229,7 +229,18 @@ impl<'a> Case<'a> {
             LogEvent::DatabaseBehind,
             LogEvent::Bootstrapped,
         ];
-        self.state() == Some(&State::Sound) && events.into_iter().any(|event| self.has(event))
+        self.state() == Some(&State::Sound)
+            && events.into_iter().any(|event| self.has(event))
+            && !self.stops_at_cut_record()
+    }
+
+    /// Whether etcd has stopped at a record that reaches beyond the end of its write-ahead log. Only etcd 3.5.5 and 3.5.6 log
+    /// these words. Later versions drop such a record, so the files count as intact.
+    pub(super) fn stops_at_cut_record(&self) -> bool {
+        self.event(LogEvent::WalCorrupt).is_some_and(|it| {
+            it.text
+                .contains("wal: max entry size limit exceeded, recBytes")
+        })
     }
 
     /// Returns a reason why the log may not belong to the member that has this name now. Returns `None` if the

@@ -11,6 +11,7 @@ use crate::member_files::{History, State};
 pub(super) const COPIED: &str = "data-of-other-member";
 const CHECK_PATHS: &str =
     "check --data-dir, --wal-dir and their mounts first: the data can be elsewhere";
+const NEWER_ETCD: &str = "etcd 3.5.5 and 3.5.6 stop at a partly written last record, which 3.5.7 and later repair: before you restore a backup, which loses writes, copy the data directory and any --wal-dir, and start the newest etcd 3.5 on the copy; if that works, keep using the copy";
 
 pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
     let who = case.who();
@@ -83,11 +84,15 @@ pub(super) fn wal_corrupt(case: &Case<'_>) -> Option<Cause> {
         _ => None,
     };
     let summary = format!("the write-ahead log of {} is damaged", case.who());
-    let cause = case.cause(
+    let mut cause = case.cause(
         "wal-corrupt",
         summary,
         [damage, case.line(LogEvent::WalCorrupt)],
     )?;
+    // With a quorum, a replacement loses no write, so the repair is not worth its risk.
+    if case.stops_at_cut_record() && case.quorum().is_none() {
+        cause = cause.now(Step::advice(NEWER_ETCD));
+    }
     Some(case.replace(cause).then(check_disk()))
 }
 

@@ -2,7 +2,7 @@
 
 use etcdtool_client::base::error::system_reason;
 
-use super::case::{Case, Sources};
+use super::case::{Case, Sources, quote};
 use crate::causes::Gap;
 use crate::logs::LogEvent;
 use crate::member_files::State;
@@ -23,6 +23,14 @@ pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
             Some(gap(
                 subject,
                 "give the whole log: its last start counts",
+                true,
+            ))
+        }
+        None if log.script_error.is_some() => {
+            let error = quote(log, log.script_error.as_ref()?);
+            Some(gap(
+                format!("an error in a log that shows no start of etcd, in {error}"),
+                "if a start script has failed with it, fix that error; otherwise give etcd's standard error",
                 true,
             ))
         }

@@ -116,6 +116,7 @@ impl Diagnosis {
             self.gaps
                 .extend(case.log.into_iter().flat_map(open::of_log));
         }
+        transfers::put_full_disks_first(&mut self.causes);
         if sources.seen.is_none() {
             self.causes.extend(separate::of_logs(sources.logs));
         }

@@ -10,6 +10,10 @@ use crate::health::ProblemKind;
 use crate::logs::{LogEvent, LogOutput, Order, Precision, Side};
 
 const MIN_WARNINGS: u64 = 3;
+/// This many refused tokens or slow requests in a row are a symptom. Fewer also occur in a healthy cluster, as after a restart.
+const FLOOD: u64 = 100;
+/// This many are enough if they are at least half of the log.
+const SMALL_FLOOD: u64 = 20;
 const MAX_MESSAGES: usize = 5;
 const HOUR: i64 = 3600;
 
@@ -41,8 +45,8 @@ pub(super) fn order(case: &Case<'_>) -> Option<Gap> {
     })
 }
 
-/// Returns gaps for timeouts, delays and failed handshakes that are too rare for a cause or have no known reason. Used only if
-/// the diagnosis has no cause.
+/// Returns gaps for timeouts, delays, refused tokens and failed handshakes that are too rare for a cause or have no known
+/// reason. Used only if the diagnosis has no cause.
 pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
     let Some(log) = case.log else {
         return Vec::new();
@@ -82,7 +86,36 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
         needs: "unless that is a scanner, correct the TLS settings there".into(),
         is_essential: false,
     });
-    timeouts.into_iter().chain(delays).chain(refusals).collect()
+    let gaps = timeouts.into_iter().chain(floods(log));
+    gaps.chain(delays).chain(refusals).collect()
+}
+
+/// Returns gaps for refused tokens and slow requests, if the log is full of them.
+fn floods(log: &LogOutput) -> Vec<Gap> {
+    let kinds = [
+        (
+            LogEvent::RefusedToken,
+            "refused auth tokens",
+            "find the clients that do not log in again: a token expires, and a simple token also ends when its member restarts",
+        ),
+        (
+            LogEvent::SlowRequest,
+            "warnings about slow requests",
+            "read those lines, and run this command with --endpoints while that happens",
+        ),
+    ];
+    let mut gaps = Vec::new();
+    for (event, name, needs) in kinds {
+        let count = log.get(event).map_or(0, |it| it.count);
+        if count >= FLOOD || (count >= SMALL_FLOOD && count * 2 >= log.lines) {
+            gaps.push(Gap {
+                subject: format!("the reason for {count} {name} in {}", log.source),
+                needs: needs.into(),
+                is_essential: true,
+            });
+        }
+    }
+    gaps
 }
 
 /// Returns gaps for messages that no rule explains: errors first, then the most frequent warnings.

@@ -32,7 +32,7 @@ const ALARMS: [Row; 2] = [
 
 #[rustfmt::skip]
 const WARNINGS: [Row; 2] = [
-    (LogEvent::LowSpace, "disk-full", "the disk of {} is full", "delete other files on that disk, none in member/"),
+    (LogEvent::LowSpace, "disk-full", "the disk of {} is full", "move other files off that disk, none of member/ or --wal-dir"),
     NO_DESCRIPTORS,
 ];
 

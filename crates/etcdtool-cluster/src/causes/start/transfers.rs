@@ -27,6 +27,22 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
     }
 }
 
+/// Lists the full disk of a receiver before its failed transfers, because the disk is their reason.
+pub(super) fn put_full_disks_first(causes: &mut [Cause]) {
+    for start in 0..causes.len() {
+        let rest = causes.get_mut(start..).unwrap_or_default();
+        let Some(transfer) = rest.first().filter(|it| it.id == ID) else {
+            continue;
+        };
+        let is_reason = |it: &Cause| it.id == "disk-full" && it.member == transfer.member;
+        if let Some(disk) = rest.iter().position(is_reason)
+            && let Some(moved) = rest.get_mut(..=disk)
+        {
+            moved.rotate_right(1);
+        }
+    }
+}
+
 /// The failed transfers in a log, by the name of the receiver, unless any source shows that the receiver has caught up since.
 pub(super) fn unresolved<'a>(
     case: &'a Case<'a>,

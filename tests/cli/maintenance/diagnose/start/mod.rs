@@ -8,6 +8,7 @@ mod peers;
 mod remedies;
 mod resets;
 mod set_aside;
+mod symptoms;
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};

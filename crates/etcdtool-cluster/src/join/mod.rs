@@ -42,7 +42,7 @@ pub enum OldData {
     Stays,
     /// Files without any write, such as those left by a failed start or by the first start of Debian's package.
     Blank,
-    /// Files from a cluster that a recovery has replaced. Their writes cannot be compared, so the user must confirm.
+    /// Files of another cluster, which a recovery may have replaced with this one. Their writes cannot be compared, so the user must confirm.
     OfEarlierCluster,
     /// Files of the member with this ID. The checks of `member set-aside` decide whether they may be moved.
     OfMember(u64),

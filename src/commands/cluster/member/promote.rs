@@ -133,7 +133,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         ""
     };
     let advice = message!(
-        "{reload}start etcd on the learner's machine. If etcd is already running, check that it listens at its peer URLs, and pass its log output to `{}`",
+        "{reload}start etcd on the learner's machine. If etcd exits, look for an old member's files in its --data-dir and --wal-dir. If etcd is already running, check that it listens at its peer URLs, and pass its log output to `{}`",
         Suggestion::on_cluster("diagnose --log").arg("FILE")
     );
     loop {

@@ -158,6 +158,67 @@ fn same_command_continues_after_a_failed_start() {
 
 #[test]
 #[ignore = "slow: etcd adds a member only 5 s after a change"]
+fn forgotten_wal_dir_is_named_and_the_advice_works() {
+    let mut site = Site::start();
+    let wal = site.0.folder().join("wal");
+    fs::rename(site.0.folder().join("m3/member/wal"), &wal).unwrap();
+    fs::remove_dir_all(site.0.folder().join("m3")).unwrap();
+    site.write("own", "ETCD_NAME=m3\n");
+    let line = "member replace m3 --data-dir m3 --settings own";
+    let texts = [
+        "added learner",
+        "repeat this command with the same --wal-dir",
+    ];
+    assert_ends(site.run(&format!("{line} -- false")), 1, &texts);
+    let wal_flag = format!("--wal-dir={}", wal.display());
+    let flags = ["--initial-cluster-state=existing", &wal_flag];
+    site.0.start_one(2, &newest(), &flags);
+    site.0.wait_for_end(2);
+
+    let mut second = Running::start(site.tool(&format!("{line} {wal_flag}")));
+    second.wait_for_stderr("start etcd now");
+    site.0.start_one(2, &newest(), &flags);
+    assert!(second.line().contains("promoted"));
+}
+
+#[test]
+#[ignore = "slow: starts a member as a cluster of its own"]
+fn member_that_runs_apart_is_neither_down_nor_from_before_a_restore() {
+    let mut site = Site::start();
+    fs::remove_dir_all(site.0.folder().join("m3")).unwrap();
+    let alone = format!("--initial-cluster=m3={}", site.0.peer_urls[2]);
+    site.0.start_one(2, &newest(), &[&alone]);
+    let put = format!("put orders/1 paid --endpoints {}", site.0.client_urls[2]);
+    wait_for("a write", || site.run(&put).code == 0);
+    let diagnose = format!("diagnose -o json --endpoints {}", site.0.client_urls[0]);
+    let assert_is_named = |site: &Site| {
+        let found = site.run(&diagnose).expect(6);
+        let first = &found.json()["causes"][0];
+        assert!(
+            first["cause"] == "separate-clusters"
+                && first["member"] == "m3"
+                && !found.stdout_text().contains("m3 is down"),
+            "{found}"
+        );
+    };
+    assert_is_named(&site);
+
+    site.0.stop(2);
+    let peers = &site.0.peer_urls;
+    let members = format!("m1={},m2={},m3={}", peers[0], peers[1], peers[2]);
+    site.write("own", &format!("ETCD_INITIAL_CLUSTER={members}\n"));
+    let replace = site.run("member replace m3 --data-dir m3 --settings own");
+    assert_ends(replace, 5, &["the files are from another cluster"]);
+
+    // Without a quorum.
+    site.0.start_one(2, &newest(), &[]);
+    wait_for("a write", || site.run(&put).code == 0);
+    site.0.kill(1);
+    assert_is_named(&site);
+}
+
+#[test]
+#[ignore = "slow: etcd adds a member only 5 s after a change"]
 fn flags_are_left_to_a_person() {
     let mut site = Site::start();
     let manifest = format!(
@@ -361,7 +422,9 @@ fn entrypoint_of_the_manual_joins_with_an_emptied_volume() {
     // Without the other members, it must not bootstrap a cluster.
     assert_ne!(container(&free_url()).run().code, 0);
     assert!(!volume.join("member").exists());
-    let mut running = Running::start(container(&others));
+    // etcd refuses discovery together with a list of members.
+    let with_discovery = container(&others).env("ETCD_DISCOVERY_SRV", "etcd.invalid");
+    let mut running = Running::start(with_discovery);
     assert!(running.line().contains("promoted"));
     wait_for("the new member", serves);
 }

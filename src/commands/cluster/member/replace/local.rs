@@ -25,7 +25,7 @@ use super::{CONTINUE, ReplaceArgs, replace, start};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-const EARLIER_CLUSTER: &str = "the files date from before a recovery or a restore, and were not compared: they may have writes that this cluster lacks";
+const EARLIER_CLUSTER: &str = "the files are from another cluster, or from before a recovery or a restore, and were not compared: they may have writes that this cluster lacks";
 
 pub(super) async fn run(
     args: &ReplaceArgs,
@@ -154,9 +154,10 @@ pub(super) async fn run(
             .line(&format!("{}start etcd now", file.reload_step()));
     }
     let start = if left.is_empty() { start } else { &[] };
+    let has_wal_dir = wal_dir.is_some();
     let wal = wal_dir.unwrap_or_else(|| data_dir.join("member/wal"));
     tokio::select! {
-        error = start::failure_of(start, &new, cx) => Err(error),
+        error = start::failure_of(start, &new, has_wal_dir, cx) => Err(error),
         error = start::other_member(&new, &wal, cx) => Err(error),
         promoted = args.promote(&new, Some(&file.settings), cx, printer) => promoted,
     }

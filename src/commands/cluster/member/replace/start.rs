@@ -27,9 +27,16 @@ const PAUSE: Duration = Duration::from_secs(1);
 const MAX_FAILED_CHECKS: usize = 3;
 /// How long etcd usually needs to start. It can take longer, as when an image is downloaded, so exceeding this is only a warning.
 const USUAL_START: Duration = Duration::from_secs(10);
+/// Advice after a failed start, if the command has not been given a separate directory for the write-ahead log.
+const OLD_LOG: &str = "if etcd runs with --wal-dir, it may still find the old member's write-ahead log there: stop etcd, and repeat this command with the same --wal-dir";
 
 /// Runs the start command, if any, and returns only if it fails. The command can be etcd itself, so it is never killed.
-pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context) -> Error {
+pub(super) async fn failure_of(
+    start: &[OsString],
+    new: &PbMember,
+    has_wal_dir: bool,
+    cx: &Context,
+) -> Error {
     let Some((program, arguments)) = start.split_first() else {
         return pending().await;
     };
@@ -44,16 +51,23 @@ pub(super) async fn failure_of(start: &[OsString], new: &PbMember, cx: &Context)
             sleep(USUAL_START).await;
             if peer_port(new, cx).await == PeerPort::Closed {
                 cx.reporter().warn_always("the start command succeeded, but etcd is not running, or does not listen at its peer URL: read its log output, and start it again");
+                if !has_wal_dir {
+                    cx.reporter().warn_always(OLD_LOG);
+                }
             }
             return pending().await;
         }
         Ok(status) => format!("exit code {}", process::exit_code(status)),
         Err(error) => system_reason(&error),
     };
-    Error::failed(format!("the start command failed: {reason}")).hint(message!(
+    let error = Error::failed(format!("the start command failed: {reason}")).hint(message!(
         "run `{}` to analyze etcd's log; after fixing the problem, {CONTINUE}",
         Suggestion::on_cluster("diagnose --log").arg("FILE")
-    ))
+    ));
+    if has_wal_dir {
+        return error;
+    }
+    error.add_hint(OLD_LOG)
 }
 
 /// Detects an etcd that responds at the new member's peer URL but does not write that member's log in `wal`. Otherwise never

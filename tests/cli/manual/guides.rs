@@ -320,7 +320,7 @@ fn three_members_are_restored_from_a_bucket_as_documented() {
     let restores =
         restores.filter(|line| line.starts_with("etcdtool ") && line.contains(" restore "));
     for (place, restore) in restores.enumerate() {
-        let restore = restore.replace("/var/lib/etcd", &format!("m{}", place + 1));
+        let restore = restore.replace("/var/lib/etcd/default", &format!("m{}", place + 1));
         shell(&restore, &folder).run().expect(0);
     }
     (0..3).for_each(|place| members.start_one(place, &newest(), &[]));

@@ -243,6 +243,44 @@ fn three_members_are_restored() {
     assert_eq!(site.value("shop/currency"), "later");
 }
 
+/// Saves a backup, changes a key, and stops all members. The machines reach no bucket, so a directory stands in for it.
+const BACKUP_AND_STOP: &str =
+    "mkdir backups; etcdtool backup create backups; etcdtool put shop/currency later; settle
+    for m in m?; do on $m 'systemctl stop etcd'; done";
+
+/// The commands for one member and for three.
+fn restores_from_backups() -> [String; 2] {
+    let section = section("restore", "From a bucket or a directory of backups");
+    let scripts = scripts(&section.replace("s3://backups/etcd", "backups"));
+    scripts.try_into().unwrap()
+}
+
+#[test]
+#[ignore = "timed: the verdicts depend on the speed of the members"]
+fn one_member_is_restored_from_backups() {
+    let [restore, _] = restores_from_backups();
+    let [_, _, start] = steps("restore", "One member");
+    let site = Site::start(&format!("SIZE=1 start_cluster; {BACKUP_AND_STOP}"));
+    site.run(&on("m1", &restore));
+    site.follow(&start);
+    assert_eq!(site.value("shop/currency"), "EUR");
+}
+
+#[test]
+#[ignore = "timed: the verdicts depend on the speed of the members"]
+fn three_members_are_restored_from_backups() {
+    let [_, print] = restores_from_backups();
+    let [_, _, _, _, start, _] = steps("restore", "Three members");
+    let site = Site::start(&format!("start_cluster; {BACKUP_AND_STOP}"));
+    site.run(&on("m1", &format!("{} >plan", print.trim_end())));
+    for machine in ["m1", "m2", "m3"] {
+        let restore = format!("grep '^etcdtool .* --name {machine} ' plan | sh -e");
+        site.run(&on(machine, &restore));
+    }
+    site.follow(&start);
+    assert_eq!(site.value("shop/currency"), "EUR");
+}
+
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn cluster_continues_without_its_majority() {

@@ -132,7 +132,10 @@ fn lost_machines_are_restored_with_one_command_and_one_key_file() {
     let save = [encrypt.lines().next(), upload.lines().last()].map(Option::unwrap);
     let mut steps = [save.join("\n"), restore].into_iter().map(|script| {
         let script = script.replace("s3://backups/etcd", "s3://backups/story");
-        let program = Program::new("sh", ["-euc", &script.replace("/var/lib/etcd", "data")]);
+        let program = Program::new(
+            "sh",
+            ["-euc", &script.replace("/var/lib/etcd/default", "data")],
+        );
         minio
             .serve(program)
             .env("PATH", &path)

@@ -75,6 +75,8 @@ pub(super) async fn run(
         cx.reporter().status(&line);
     }
     if cx.must_ask(args.guard) {
+        cx.reporter()
+            .line("each member serves no requests while it is defragmented");
         cx.agree("Compact and defragment all members?")?;
     }
     let connection = cx.connection_after_prompt();

@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
-use etcdtool_client::base::{Suggestion, message, shell_bytes, shell_word};
+use etcdtool_client::base::{Message, Suggestion, message, shell_bytes, shell_word};
 
 use super::case::Case;
 use super::deployment::{Deployment, real_data_dir};
 use crate::causes::safety::{self, Blocker};
 use crate::causes::{Cause, Step};
 use crate::logs::LogEvent;
-use crate::member_files::History;
+use crate::member_files::{History, State};
 
 const AGAIN: &str = "run this command again";
 
@@ -49,20 +49,53 @@ impl Case<'_> {
             return Err(Blocker::new(doubt, next));
         }
         self.quorum().ok_or_else(|| {
-            let has_peers = self.log.is_some_and(|log| log.has(LogEvent::ForeignRequest));
+            let has_peers = self
+                .log
+                .is_some_and(|log| log.has(LogEvent::ForeignRequest));
             let next = if self.members.len() <= 1 && has_peers {
                 message!("{AGAIN} with --endpoints of the other members")
             } else if self.members.len() <= 1 {
-                message!(
-                    "{AGAIN} with --endpoints of the other members; if it is the only one, `{}` restores a backup: see `{}`",
-                    Suggestion::local("snapshot restore --in-place"),
-                    Suggestion::local("help restore")
-                )
+                let mut next = message!(
+                    "{AGAIN} with --endpoints of the other members; if it is the only one, "
+                );
+                next.push(self.restart_alone());
+                next
             } else {
                 message!("start the other members, and {AGAIN}")
             };
             Blocker::new("the others were not seen to have a quorum", next)
         })
+    }
+
+    /// How to bring back a cluster's only member. Its own files come before a backup, because a backup lacks the later writes.
+    fn restart_alone(&self) -> Message {
+        let backup = message!(
+            "`{}` restores a backup: see `{}`",
+            Suggestion::local("snapshot restore --in-place"),
+            Suggestion::local("help restore")
+        );
+        let mut recover = Suggestion::local("member recover");
+        if let Some(files) = self.files {
+            let is_damaged = matches!(files.state, State::Mismatch(_) | State::WalDamaged(_));
+            // A recovery starts from the database, so it needs an intact one.
+            if !is_damaged || files.applied_index == 0 {
+                return backup;
+            }
+            recover = recover.bytes(files.data_dir.as_os_str().as_encoded_bytes());
+            if let Some(wal_dir) = &files.wal_dir {
+                recover = recover
+                    .words("--wal-dir")
+                    .bytes(wal_dir.as_os_str().as_encoded_bytes());
+            }
+        } else {
+            recover = recover.arg("DATA_DIR");
+        }
+        let mut advice = message!(
+            "`{}` rebuilds it with the writes in its own files. If that fails, ",
+            recover.words("--in-place")
+        );
+        advice.push(backup);
+        advice
     }
 
     /// Returns the command that moves the data aside, and the evidence that the other members have that data.

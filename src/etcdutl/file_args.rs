@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use etcdtool_backups::snapshot::Transfer;
+use etcdtool_backups::snapshot::error::damaged;
 use etcdtool_client::base::error::{Error, Result};
 
 #[derive(Args, Clone, Debug)]
@@ -22,5 +24,13 @@ impl FileArgs {
                 Err(Error::usage(message))
             }
         }
+    }
+}
+
+/// Fails if text precedes the snapshot, because the real etcdutl cannot read such a file.
+pub(super) fn refuse_leading_text(file: &Path, transfer: &Transfer) -> Result<()> {
+    match &transfer.before {
+        Some(before) => Err(damaged(file, &format!("it has {before}"))),
+        None => Ok(()),
     }
 }

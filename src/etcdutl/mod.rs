@@ -89,7 +89,11 @@ impl Line {
             false,
         );
         let storage = Storage::files_only(&Reporter::silent());
-        let open = |file: &Path| Snapshot::new(&Address::local(file), &storage);
+        let open = |file: &Path| -> Result<Snapshot> {
+            let snapshot = Snapshot::new(&Address::local(file), &storage).without_log();
+            file_args::refuse_leading_text(file, &snapshot.transfer()?)?;
+            Ok(snapshot)
+        };
         let unsupported =
             |_| Error::usage("unsupported output format").etcdctl_code(etcdctl::BAD_FEATURE);
         match &self.command {
@@ -99,7 +103,7 @@ impl Line {
                     let file = args.only("status")?;
                     check_exists(file)?;
                     format.map_err(unsupported)?;
-                    let shown = status(&open(file), &mut printer);
+                    let shown = open(file).and_then(|it| status(&it, &mut printer));
                     shown.map_err(with_reason).map_err(without_bad_args)
                 }
                 Some(SnapshotCommand::Restore(args)) => args.run(log),
@@ -108,7 +112,8 @@ impl Line {
             Some(Command::Hashkv { file, rev }) => {
                 format.map_err(unsupported)?;
                 check_exists(file)?;
-                hashkv::hash(&open(file), *rev, &mut printer).map_err(without_bad_args)
+                let shown = open(file).and_then(|it| hashkv::hash(&it, *rev, &mut printer));
+                shown.map_err(without_bad_args)
             }
             Some(Command::Defrag { data_dir, .. }) => {
                 wait_until_unused(&database_path(data_dir), self.timeout);

@@ -6,8 +6,8 @@ use std::net::{SocketAddr, ToSocketAddrs};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use etcd_files::{Backend, MappedFile, NewCluster, Restore, RestoreError};
-use etcdtool_backups::snapshot::open;
+use etcd_files::{Backend, Checksum, Database, MappedFile, NewCluster, Restore, RestoreError};
+use etcdtool_backups::snapshot::open::{self, Opened};
 use etcdtool_backups::{Address, Storage};
 use etcdtool_client::base::error::{Error, Result, system_reason};
 use etcdtool_client::base::golang::integer;
@@ -17,7 +17,7 @@ use etcdtool_cluster::new_members;
 use ring::digest::{SHA256, digest};
 use serde_json::json;
 
-use super::file_args::FileArgs;
+use super::file_args::{FileArgs, refuse_leading_text};
 use super::log::Log;
 use crate::commands::maintenance::snapshot::restore::{cancellable, explain};
 
@@ -107,11 +107,12 @@ impl RestoreArgs {
         let (args, members, source) = (self.clone(), cluster.clone(), file.clone());
         block_on(cancellable(move |is_cancelled| {
             File::open(&source).map_err(|error| unreadable(&source, &error))?;
-            let snapshot = open::open(
+            let opened = open::open(
                 &Address::local(&source),
                 None,
                 &Storage::files_only(&Reporter::silent()),
             )?;
+            refuse_leading_text(&source, &opened.transfer)?;
             let restore = Restore {
                 cluster: &members,
                 name: &args.name,
@@ -121,12 +122,36 @@ impl RestoreArgs {
                 bump_revision: args.bump_revision,
                 disable_auth: false,
             };
-            let restored = restore.run(&snapshot, is_cancelled);
-            restored.map_err(|error| refusal(error, &data_dir, &snapshot))
+            let checked = args.check(&opened);
+            let restored = checked.and_then(|()| restore.run(&opened.file, is_cancelled));
+            restored.map_err(|error| refusal(error, &data_dir, &opened.file))
         }))?;
         self.log_steps(&file, &cluster, log);
         log.info("restored snapshot", &directories);
         Ok(Outcome::DONE)
+    }
+
+    /// Refuses the damage that the real etcdutl refuses, and that `Restore` would not find.
+    fn check(&self, opened: &Opened) -> std::result::Result<(), RestoreError> {
+        let file = &opened.file;
+        if let Some(damage) = &opened.transfer.damage {
+            return Err(damage.clone().into());
+        }
+        if opened.transfer.after.is_some() && !self.skip_hash_check {
+            return Err(RestoreError::NoChecksum);
+        }
+        if file.is_in_use() {
+            return Err(RestoreError::InUse);
+        }
+        let Err(damage) = Database::parse(file)?.check() else {
+            return Ok(());
+        };
+        // The original verifies the checksum first, so its error takes precedence.
+        Err(match Checksum::verify(file) {
+            Checksum::Wrong if !self.skip_hash_check => RestoreError::WrongChecksum,
+            Checksum::Missing if !self.skip_hash_check => RestoreError::NoChecksum,
+            _ => damage.into(),
+        })
     }
 
     fn cluster(&self) -> Result<NewCluster> {

@@ -1,6 +1,6 @@
 //! Checks that a member's files are consistent with each other, using the rules that etcd applies at startup.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::{fmt, fs, io};
 
 use crate::protobuf;
@@ -42,6 +42,22 @@ pub enum Mismatch {
 const ATTEMPTS: usize = 3;
 /// The first version that starts without `.snap` files.
 const WITHOUT_SNAP_FILES: StorageVersion = StorageVersion { major: 3, minor: 7 };
+/// The first version that saves its applied index after every entry.
+const SAVES_EACH_INDEX: StorageVersion = StorageVersion { major: 3, minor: 5 };
+
+/// Whether the path is not a data directory, but the directory `member` inside one, or a copy of it with any name.
+pub fn is_member_dir(path: &Path) -> bool {
+    !path.join("member").exists() && path.join("snap/db").is_file()
+}
+
+/// The directory with `snap` and `wal`. `path` is a data directory, or already that directory.
+pub fn member_dir(path: &Path) -> PathBuf {
+    if is_member_dir(path) {
+        path.to_owned()
+    } else {
+        path.join("member")
+    }
+}
 
 impl DataDir {
     /// Checks the files of a member, which may be running. `wal_dir` is the directory of the log, if it is not in the data
@@ -49,7 +65,9 @@ impl DataDir {
     ///
     /// Reads only the applied index and the version from the database; [`Summary`](crate::Summary) checks all pages.
     pub fn check(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self, FileError> {
-        let (snap_dir, default) = (data_dir.join("member/snap"), data_dir.join("member/wal"));
+        let member = member_dir(data_dir);
+        let snap_dir = member.join("snap");
+        let default = member.join("wal");
         let check = || Self::compare(&snap_dir, wal_dir.unwrap_or(&default));
         let mut earlier = (1..ATTEMPTS).filter_map(|_| check().ok());
         let sound = earlier.find(|it| it.mismatch.is_none() && it.log.early_end.is_none());
@@ -75,14 +93,15 @@ impl DataDir {
     }
 }
 
-struct DatabaseState {
-    applied_index: u64,
+pub(crate) struct DatabaseState {
+    pub(crate) applied_index: u64,
+    pub(crate) saves_each_index: bool,
     needs_snap_file: bool,
-    is_in_use: bool,
+    pub(crate) is_in_use: bool,
 }
 
 impl DatabaseState {
-    fn read(path: &Path) -> Result<Self, Error> {
+    pub(crate) fn read(path: &Path) -> Result<Self, Error> {
         let file = MappedFile::open(path)?;
         let backend = Backend::parse(&file)?;
         let applied_index = backend.applied_index();
@@ -98,6 +117,7 @@ impl DatabaseState {
         let version = version?.as_deref().and_then(StorageVersion::parse);
         Ok(Self {
             applied_index: applied_index?,
+            saves_each_index: version >= Some(SAVES_EACH_INDEX),
             needs_snap_file: version < Some(WITHOUT_SNAP_FILES),
             is_in_use: file.is_in_use(),
         })
@@ -149,7 +169,7 @@ fn newest_snap_file(log: &LogContent, snap_dir: &Path) -> Result<u64, FileError>
 }
 
 /// Whether the request writes keys, leases, users or roles. After other requests, etcd does not always save its applied index.
-fn is_write(entry: LogEntry<'_>) -> bool {
+pub(crate) fn is_write(entry: LogEntry<'_>) -> bool {
     let mut is_write = false;
     protobuf::fields(entry.request, |field, _| {
         let is_data = matches!(field, 4..=6 | 8 | 9);

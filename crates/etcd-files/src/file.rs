@@ -19,6 +19,8 @@ use crate::meta::Meta;
 #[derive(Debug)]
 pub struct MappedFile {
     map: Mmap,
+    /// How many bytes of the map are visible.
+    len: usize,
     file: File,
     is_in_use: bool,
 }
@@ -80,10 +82,16 @@ impl MappedFile {
         #[cfg(unix)]
         crate::fault::tolerate(map.as_ptr_range());
         Ok(Self {
+            len: map.len(),
             map,
             file,
             is_in_use,
         })
+    }
+
+    /// Hides the bytes from `len` on. The file does not change.
+    pub fn truncate(&mut self, len: usize) {
+        self.len = self.len.min(len);
     }
 
     pub(crate) fn file(&self) -> &File {
@@ -144,6 +152,6 @@ impl Deref for MappedFile {
     type Target = [u8];
 
     fn deref(&self) -> &[u8] {
-        &self.map
+        self.map.get(..self.len).unwrap_or_default()
     }
 }

@@ -41,6 +41,7 @@ mod stream_check;
 mod summary;
 mod temporary;
 mod tree_writer;
+mod unapplied;
 mod v2_data;
 mod wal;
 
@@ -48,7 +49,7 @@ pub use backend::{Alarm, Backend, Lease, Member, PasswordHash, Permission, Role,
 pub use checksum::Checksum;
 pub use cluster::NewCluster;
 pub use damage::Damage;
-pub use data_dir::{DataDir, Mismatch};
+pub use data_dir::{DataDir, Mismatch, is_member_dir, member_dir};
 pub use database::{Bucket, Database};
 pub use defragment::defragment;
 pub use edit::Edit;
@@ -70,5 +71,6 @@ pub use salvage::{Loss, Salvage};
 pub use stream_check::StreamCheck;
 pub use summary::Summary;
 pub use temporary::TemporaryDatabase;
+pub use unapplied::Unapplied;
 pub use v2_data::V2Data;
 pub use wal::{Log, LogRecord};

@@ -112,10 +112,10 @@ impl fmt::Display for Address {
     }
 }
 
-/// The database in a member's data directory, the snapshot of the backup with this name, or the file itself.
+/// The database in a data directory or in a copy of its `member`, the snapshot of the backup with this name, or the file itself.
 pub fn database_path(path: &Path) -> PathBuf {
     if path.is_dir() {
-        return path.join("member/snap/db");
+        return etcd_files::member_dir(path).join("snap/db");
     }
     let snapshot = || {
         let name = Address::local(path)

@@ -11,7 +11,6 @@ use etcd_client::proto::{PbKeyValue, PbResponseHeader};
 use etcd_client::{SortOrder, SortTarget};
 use etcd_files::{Backend, Index, Loss, MappedFile, Record, Salvage};
 use etcdtool_backups::snapshot::error::{cannot_read, damaged, in_use};
-use etcdtool_backups::snapshot::open::open_damaged;
 use etcdtool_backups::snapshot::{Snapshot, Verify, check_complete};
 use etcdtool_backups::{Address, Storage};
 use etcdtool_client::base::error::{Error, Result, system_reason};
@@ -89,11 +88,19 @@ impl KeyFile {
         &self.snapshot
     }
 
+    /// Verifies the file as a request for `range` would, and returns its bytes.
+    pub(crate) fn verified(&self, range: &KeyRange) -> Result<Arc<MappedFile>> {
+        let verify = self.purpose.verify(range);
+        let inspected = self.snapshot.inspect(verify, |_: &Backend<'_>| Ok(()))?;
+        Ok(inspected.sound()?.0)
+    }
+
     /// Finds all keys that a damaged file still has.
     pub fn salvage(address: &Address, storage: &Storage) -> Result<(Self, Loss)> {
-        let snapshot = Snapshot::new(address, storage);
+        let snapshot = Snapshot::open_damaged(address, storage)?;
         let path = snapshot.path().to_owned();
-        let file = open_damaged(snapshot.address(), storage)?;
+        let file = snapshot.file()?;
+        let transfer = snapshot.transfer()?;
         if file.is_in_use() {
             return Err(in_use(&path));
         }
@@ -104,16 +111,28 @@ impl KeyFile {
         } = Salvage::read(&file).map_err(|error| cannot_read(&path, &error))?;
         check_complete(&path, &file)?;
         if index.is_empty() && loss.damaged > 0 {
-            return Err(damaged(&path, "no key can be read").hint("use another snapshot"));
+            let reason = match &transfer.damage {
+                Some(damage) => format!("no key can be read, because {damage}"),
+                None => "no key can be read".to_owned(),
+            };
+            return Err(damaged(&path, &reason).hint("use another snapshot"));
         }
+        if let Some(damage) = &transfer.damage {
+            let warning = format!(
+                "values from {} can be damaged, because {damage}",
+                snapshot.address()
+            );
+            snapshot.reporter().warn_always(&warning);
+        }
+        snapshot.warn(&transfer);
         Ok((Self::indexed(snapshot, file, index, revision), loss))
     }
 
     /// Wraps a file whose keys are all indexed already. `snapshot` only supplies the name.
-    fn indexed(snapshot: Snapshot, file: MappedFile, index: Index, revision: i64) -> Self {
+    fn indexed(snapshot: Snapshot, file: Arc<MappedFile>, index: Index, revision: i64) -> Self {
         let opened = Opened {
             path: snapshot.path().to_owned(),
-            file: file.into(),
+            file,
             transaction: 0,
             range: KeyRange::prefix(""),
             revision,

@@ -14,7 +14,6 @@
 pub mod bulk;
 pub mod contents;
 pub mod copy_rename;
-pub mod data_dir;
 pub mod diff;
 mod existing_file;
 mod export;

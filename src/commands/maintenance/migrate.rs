@@ -8,6 +8,7 @@ use etcd_files::{Backend, FileError, MappedFile, MigrateError, StorageVersion};
 use etcdtool_backups::database_path;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_cluster::in_place::inside_data_dir;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -53,6 +54,9 @@ fn version(text: &str) -> std::result::Result<StorageVersion, String> {
 
 impl MigrateArgs {
     pub fn run(&self, printer: &mut Printer) -> Result<Outcome> {
+        if let Some(error) = inside_data_dir(&self.data_dir) {
+            return Err(error);
+        }
         let target = self.target_version;
         let cluster = cluster_version(&database_path(&self.data_dir))?;
         if let Some(cluster) = cluster.filter(|cluster| target < *cluster) {

@@ -168,7 +168,10 @@ impl LogOptions {
         };
         let (path, wal_dir) = (data_dir.as_written(), self.wal_dir.as_deref());
         let log = WriteAheadLog::open(LogPaths { path, wal_dir }, None, storage.reporter())?;
-        let base = self.base.as_ref().map(|base| Snapshot::new(base, storage));
+        let base = self
+            .base
+            .as_ref()
+            .map(|base| Snapshot::new(base, storage).without_log());
         LoggedHistory::open(log, base.as_ref()).map(Some)
     }
 }

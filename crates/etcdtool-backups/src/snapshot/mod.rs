@@ -3,11 +3,14 @@
 pub mod error;
 mod hash;
 pub mod kind;
+pub mod log_check;
+mod missing_writes;
 pub mod open;
+mod transfer;
 
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Once, OnceLock};
 use std::thread;
 use std::time::SystemTime;
 
@@ -15,6 +18,9 @@ use etcd_files::{Backend, Checksum, Damage, MappedFile, Record, Summary};
 
 use self::error::{cannot_read, damaged};
 pub use self::hash::FileHash;
+pub use self::missing_writes::MissingWrites;
+use self::open::Opened;
+pub use self::transfer::Transfer;
 use etcdtool_client::base::error::{Error, Result, system_reason};
 use etcdtool_client::base::{Reporter, Suggestion, Unit, message};
 
@@ -25,14 +31,18 @@ const ATTEMPTS: usize = 5;
 
 /// A snapshot, or a member's database. It is opened lazily and only once, because a pipe can be read only once and unpacking is
 /// slow.
+///
+/// The first read warns of foreign bytes in the file, and of writes that are only in the member's write-ahead log.
 pub struct Snapshot {
     address: Address,
     /// The size that an object is known to have.
     size: Option<u64>,
     storage: Storage,
-    opened: OnceLock<Result<Arc<MappedFile>>>,
+    opened: OnceLock<Result<Opened>>,
     /// The cached checksum result, with the file's change time when it was computed.
     checksum: OnceLock<(SystemTime, Checksum)>,
+    missing_writes: OnceLock<Option<MissingWrites>>,
+    warned: Once,
 }
 
 /// Which damage a read finds.
@@ -55,6 +65,7 @@ pub struct Inspected<T> {
     /// The name of the file, for messages.
     pub path: PathBuf,
     pub file: Arc<MappedFile>,
+    pub transfer: Transfer,
     /// `Checksum::Missing` if the checksum was not verified.
     pub checksum: Checksum,
     /// The first damage, if there is any. Damage inside of values is detected only by the checksum.
@@ -85,6 +96,8 @@ impl Snapshot {
             storage: storage.clone(),
             opened: OnceLock::new(),
             checksum: OnceLock::new(),
+            missing_writes: OnceLock::new(),
+            warned: Once::new(),
         }
     }
 
@@ -93,16 +106,32 @@ impl Snapshot {
         Self { size, ..self }
     }
 
-    /// The database of a member, which is neither encrypted nor in a bucket.
+    /// Opens a file that may be damaged. Of an incomplete compressed file, it has the first part.
+    pub fn open_damaged(address: &Address, storage: &Storage) -> Result<Self> {
+        let mut snapshot = Self::new(address, storage);
+        snapshot.opened = OnceLock::from(Ok(open::open_damaged(&snapshot.address, storage)?));
+        Ok(snapshot)
+    }
+
+    /// Skips the comparison with the write-ahead log, for a caller that reads the log itself.
+    #[must_use]
+    pub fn without_log(self) -> Self {
+        Self {
+            missing_writes: OnceLock::from(None),
+            ..self
+        }
+    }
+
+    /// The database of a member whose write-ahead log the caller reads itself. It is neither encrypted nor in a bucket.
     pub fn of_member(database: &Path, reporter: &Reporter) -> Self {
         let address = Address::File(database.to_owned());
-        Self::new(&address, &Storage::files_only(reporter))
+        Self::new(&address, &Storage::files_only(reporter)).without_log()
     }
 
     /// A database that is open already. `name` is for messages.
     pub fn of_file(name: &Path, file: MappedFile, reporter: &Reporter) -> Self {
         Self {
-            opened: OnceLock::from(Ok(Arc::new(file))),
+            opened: OnceLock::from(Ok(Opened::unchanged(file))),
             ..Self::of_member(name, reporter)
         }
     }
@@ -122,9 +151,37 @@ impl Snapshot {
 
     /// The bytes, unchecked. The database of a running member is opened again each time, because it grows.
     pub fn file(&self) -> Result<Arc<MappedFile>> {
-        let open = || open::open(&self.address, self.size, &self.storage).map(Arc::new);
+        Ok(self.opened()?.file)
+    }
+
+    /// The changes that a transfer has made to the file.
+    pub fn transfer(&self) -> Result<Transfer> {
+        Ok(self.opened()?.transfer)
+    }
+
+    /// The writes that the database lacks; `None` unless it belongs to a stopped member.
+    pub fn missing_writes(&self) -> Option<&MissingWrites> {
+        let find = || MissingWrites::find(self.address.file()?);
+        self.missing_writes.get_or_init(find).as_ref()
+    }
+
+    /// Warns of foreign bytes and of missing writes, unless it has done so already.
+    pub fn warn(&self, transfer: &Transfer) {
+        self.warned.call_once(|| {
+            if let Some(foreign) = transfer.foreign_bytes() {
+                let warning = format!("{}: ignoring {foreign}", self.address);
+                self.reporter().warn_always(&warning);
+            }
+            for warning in self.missing_writes().iter().flat_map(|it| &it.warnings) {
+                self.reporter().warn_always(warning);
+            }
+        });
+    }
+
+    fn opened(&self) -> Result<Opened> {
+        let open = || open::open(&self.address, self.size, &self.storage);
         match self.opened.get_or_init(open) {
-            Ok(file) if file.is_in_use() => open(),
+            Ok(opened) if opened.file.is_in_use() => open(),
             opened => opened.clone(),
         }
     }
@@ -152,10 +209,32 @@ impl Snapshot {
         verify: Verify,
         read: impl ReadBackend<T>,
     ) -> Result<Inspected<T>> {
+        let inspected = thread::scope(|scope| {
+            // Read the write-ahead log meanwhile, because that can take as long as reading the database.
+            if self.missing_writes.get().is_none() {
+                scope.spawn(|| self.missing_writes());
+            }
+            self.inspect_silently(verify, read)
+        })?;
+        if inspected.content.is_ok() {
+            self.warn(&inspected.transfer);
+        }
+        Ok(inspected)
+    }
+
+    /// Like [`Snapshot::inspect`], but without warnings, for a command whose output has the findings.
+    pub fn inspect_silently<T: Send>(
+        &self,
+        verify: Verify,
+        read: impl ReadBackend<T>,
+    ) -> Result<Inspected<T>> {
         let path = self.path();
         for _ in 0..ATTEMPTS {
-            let file = self.file()?;
-            let backend = Backend::parse(&file);
+            let Opened { file, transfer } = self.opened()?;
+            let backend = match &transfer.damage {
+                Some(damage) => Err(damage.clone()),
+                None => Backend::parse(&file),
+            };
             let mut checksum = Checksum::Missing;
             let content = thread::scope(|scope| {
                 if verify == Verify::Checksum {
@@ -182,6 +261,7 @@ impl Snapshot {
                 return Ok(Inspected {
                     path: path.to_owned(),
                     file,
+                    transfer,
                     checksum,
                     content,
                 });

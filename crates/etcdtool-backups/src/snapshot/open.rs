@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, IsTerminal, Read, Seek, Write};
 use std::path::Path;
+use std::sync::Arc;
 
 use etcd_files::MappedFile;
 use etcdtool_client::base::Unit;
@@ -14,15 +15,49 @@ use etcdtool_client::base::files::{
 
 use super::error::{cannot_read, damaged};
 use super::kind::{can_be_database, container_of, is_database, kind_of};
+use super::transfer::{Transfer, leading_text};
 use crate::store::{Bucket, Download};
 use crate::{Address, Storage};
 
 /// How many leading bytes are read to detect the file type.
 const SAMPLE: usize = 512;
+/// How many leading bytes are searched for a database that follows text.
+const LONG_SAMPLE: usize = 4096;
 const BUFFER: usize = 1 << 20;
 const CANNOT_DECRYPT: &str = "cannot decrypt";
 
 type Input<'r> = Box<dyn BufRead + Send + 'r>;
+
+/// An opened file, with the changes that a transfer has made to it.
+#[derive(Clone, Debug)]
+pub struct Opened {
+    /// The content, without foreign bytes.
+    pub file: Arc<MappedFile>,
+    pub transfer: Transfer,
+}
+
+impl Opened {
+    /// `before` is the text that preceded the content of `file`.
+    fn new(before: &[u8], mut file: MappedFile) -> Self {
+        if file.is_in_use() {
+            return Self::unchanged(file);
+        }
+        let (transfer, end) = Transfer::of(before, &file);
+        file.truncate(end);
+        Self {
+            file: Arc::new(file),
+            transfer,
+        }
+    }
+
+    /// A file that was not transferred.
+    pub(super) fn unchanged(file: MappedFile) -> Self {
+        Self {
+            file: Arc::new(file),
+            transfer: Transfer::default(),
+        }
+    }
+}
 
 /// A file's type, detected from its first bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,15 +71,18 @@ pub enum Content {
 impl Content {
     pub fn of(input: impl Read + Send) -> Self {
         let detect = || -> io::Result<Self> {
-            let (mut start, input) = peek(BufReader::new(input), SAMPLE)?;
+            let (mut start, mut input) = start_of(BufReader::new(input))?;
             if is_encrypted(&start) {
                 return Ok(Self::Encrypted);
             }
-            if let Some(compression) = Compression::of(&start) {
-                let decoder = compression.decoder(input, can_be_database)?;
-                start = peek(BufReader::new(decoder), SAMPLE)?.0;
+            // Also detect a snapshot that was compressed twice, so that its error can name that.
+            for _ in 0..2 {
+                if let Some(compression) = Compression::of(&start) {
+                    let decoder = compression.decoder(input, can_be_database)?;
+                    (start, input) = start_of(BufReader::new(decoder))?;
+                }
             }
-            Ok(if is_database(&start) {
+            Ok(if is_database(&start) || !leading_text(&start).is_empty() {
                 Self::Snapshot
             } else {
                 Self::Other
@@ -79,7 +117,7 @@ pub fn is_snapshot(address: &Address, storage: &Storage) -> bool {
 }
 
 /// Opens a file that may be damaged, or in use by etcd. `size` is the one that an object is known to have.
-pub fn open(address: &Address, size: Option<u64>, storage: &Storage) -> Result<MappedFile> {
+pub fn open(address: &Address, size: Option<u64>, storage: &Storage) -> Result<Opened> {
     match open_start(address, size, storage)? {
         (file, None) => Ok(file),
         (_, Some(error)) => Err(undecodable(address.as_written(), &error)),
@@ -87,7 +125,7 @@ pub fn open(address: &Address, size: Option<u64>, storage: &Storage) -> Result<M
 }
 
 /// Like [`open`], but accepts the first part of a compressed file that is incomplete.
-pub fn open_damaged(address: &Address, storage: &Storage) -> Result<MappedFile> {
+pub(super) fn open_damaged(address: &Address, storage: &Storage) -> Result<Opened> {
     let (file, error) = open_start(address, None, storage).map_err(|error| match error.kind() {
         // Replace the usual hint, because it suggests the salvage command that is already running.
         Kind::Unhealthy => error.hint("use another snapshot"),
@@ -106,7 +144,7 @@ fn open_start(
     address: &Address,
     size: Option<u64>,
     storage: &Storage,
-) -> Result<(MappedFile, Option<io::Error>)> {
+) -> Result<(Opened, Option<io::Error>)> {
     let path = address.as_written();
     let unreadable = |error: io::Error| cannot_read(path, &error);
     if *address == Address::Stdin {
@@ -136,14 +174,16 @@ fn open_start(
         return unpack(path, file, None, storage);
     }
     let mut start = Vec::new();
-    let read = (&file).take(SAMPLE as u64).read_to_end(&mut start);
+    let read = (&file).take(LONG_SAMPLE as u64).read_to_end(&mut start);
     read.map_err(unreadable)?;
-    if Compression::of(&start).is_some() || is_encrypted(&start) {
+    if Compression::of(&start).is_some() || is_encrypted(&start) || !leading_text(&start).is_empty()
+    {
         file.rewind().map_err(unreadable)?;
         return unpack(path, file, Some(metadata.len()), storage);
     }
     check_kind(path, &start)?;
-    Ok((MappedFile::of(file).map_err(unreadable)?, None))
+    let file = MappedFile::of(file).map_err(unreadable)?;
+    Ok((Opened::new(&[], file), None))
 }
 
 /// Downloads the object. If it is missing and the address is a backup name, downloads that backup's snapshot.
@@ -175,13 +215,13 @@ pub fn check_size(address: &Address, sent: u64, listed: u64) -> Result<()> {
 }
 
 /// Copies a stream to a temporary file, which has no name and so vanishes with the process. Decrypts and decompresses it if
-/// necessary.
+/// necessary, and drops text before the database.
 fn unpack(
     path: &Path,
     input: impl Read + Send,
     size: Option<u64>,
     storage: &Storage,
-) -> Result<(MappedFile, Option<io::Error>)> {
+) -> Result<(Opened, Option<io::Error>)> {
     let broken = |error: io::Error| undecodable(path, &error);
     let progress = storage.reporter().progress("reading", size, Unit::Bytes);
     let input = BufReader::with_capacity(BUFFER, progress.reading(input));
@@ -197,7 +237,11 @@ fn unpack(
         let decoder = compression.decoder(content, can_be_database);
         (start, content) = start_of(BufReader::new(decoder.map_err(broken)?)).map_err(broken)?;
     }
-    check_kind(path, &start)?;
+    let before = leading_text(&start);
+    check_kind(path, start.get(before.len()..).unwrap_or_default())?;
+    content
+        .read_exact(&mut vec![0; before.len()])
+        .map_err(broken)?;
     let unwritable = |error: io::Error| {
         let folder = std::env::temp_dir();
         let message = format!("cannot write a temporary file to {}", folder.display());
@@ -219,12 +263,12 @@ fn unpack(
         }
     };
     let file = MappedFile::of(file).map_err(|error| cannot_read(path, &error))?;
-    Ok((file, end))
+    Ok((Opened::new(before, file), end))
 }
 
 /// The first bytes, and the whole input.
 fn start_of<'r>(input: impl BufRead + Send + 'r) -> io::Result<(Vec<u8>, Input<'r>)> {
-    let (start, mut input) = peek(input, SAMPLE)?;
+    let (start, mut input) = peek(input, LONG_SAMPLE)?;
     if start.is_empty() {
         // Read again to surface a read error, because an empty sample does not prove that the content is empty.
         input.fill_buf()?;
@@ -294,6 +338,7 @@ fn undecompressed(error: &io::Error) -> String {
 
 /// Fails if the first bytes show that the content is not a database.
 fn check_kind(path: &Path, start: &[u8]) -> Result<()> {
+    let start = start.get(..SAMPLE).unwrap_or(start);
     let (error, (kind, remedy)) = match (container_of(start), kind_of(start)) {
         (Some(container), _) if is_encrypted(start) => (cannot_decrypt(path), container),
         (Some(container), _) => (unsupported(path), container),

@@ -4,6 +4,7 @@ use std::fs::{self, File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 
+use etcd_files::is_member_dir;
 use etcdtool_client::base::error::{Error, Result};
 
 use super::plan::{Layout, STAGING};
@@ -24,8 +25,33 @@ fn members_below(directory: &Path) -> Option<String> {
     (!found.is_empty()).then(|| found.join(" and "))
 }
 
+/// Returns an error if `directory` is not a data directory, but is inside one or contains one.
+pub fn wrong_level(directory: &Path) -> Option<Error> {
+    inside_data_dir(directory).or_else(|| member_below(directory))
+}
+
+/// Returns an error if `directory` is the `member` of a data directory, or a copy of it such as `member.old`.
+pub fn inside_data_dir(directory: &Path) -> Option<Error> {
+    if !is_member_dir(directory) {
+        return None;
+    }
+    let real = directory.canonicalize().ok()?;
+    let parent = real.parent()?;
+    let shown = parent.display();
+    let copy = "copy it to NEW/member, and pass NEW";
+    let hint = if real.ends_with("member") {
+        format!("pass {shown}, the directory that etcd uses as --data-dir")
+    } else if exists(&parent.join("member")) {
+        format!("pass {shown} for the member's current data; to use this copy instead, {copy}")
+    } else {
+        format!("it has the files of a directory `member`: {copy}")
+    };
+    let message = format!("{} is not an etcd data directory", directory.display());
+    Some(Error::usage(message).hint(hint))
+}
+
 /// Returns an error if `directory` has no `member`, but one of its subdirectories is a data directory.
-pub fn member_below(directory: &Path) -> Option<Error> {
+fn member_below(directory: &Path) -> Option<Error> {
     let found = members_below(directory).filter(|_| !exists(&directory.join("member")))?;
     Some(Error::usage(format!("{} is not an etcd data directory", directory.display())).hint(format!(
         "a member's data is in {found}: specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR"
@@ -37,7 +63,7 @@ pub fn member_below(directory: &Path) -> Option<Error> {
 pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<String>> {
     let Layout { data_dir, wal_dir } = layout;
     let (data, wal) = (data_dir.display(), wal_dir.display());
-    if let Some(error) = member_below(data_dir) {
+    if let Some(error) = wrong_level(data_dir) {
         return Err(error);
     }
     let member = data_dir.join("member");

@@ -13,8 +13,8 @@ use std::time::Duration;
 
 use etcd_files::{Backend, LogContent, MappedFile, Member, NewCluster};
 
-pub use self::checks::member_below;
 use self::checks::{check_layout, check_unopened, check_unused};
+pub use self::checks::{inside_data_dir, wrong_level};
 use self::plan::Layout;
 pub use self::plan::OldData;
 use etcdtool_client::base::Reporter;

@@ -14,7 +14,7 @@ use etcdtool_client::cluster::Minor;
 use sha2::{Digest, Sha256};
 
 use super::survivor::{CHECKSUM_DIGITS, KnownAlarm, LoggedRequest, Survivor, TermStart};
-use crate::in_place::{InPlace, member_below, running};
+use crate::in_place::{InPlace, running, wrong_level};
 use crate::member_files::{read_ids, read_members};
 
 const MAX_LISTED: usize = 1000;
@@ -168,7 +168,7 @@ fn read_database(
         let error = error.hint(
             "specify the directory that etcd uses as --data-dir, on a machine whose disk has survived",
         );
-        return Err(member_below(data_dir).unwrap_or(error));
+        return Err(wrong_level(data_dir).unwrap_or(error));
     }
     let snapshot = Snapshot::of_member(&path, reporter);
     if snapshot.file()?.is_in_use() {

@@ -12,6 +12,7 @@ use etcdtool_client::base::{Suggestion, message, printable, time};
 use etcdtool_cluster::causes::safety::{self, Blocker};
 use etcdtool_cluster::health::{self, Scope};
 use etcdtool_cluster::history;
+use etcdtool_cluster::in_place::inside_data_dir;
 use etcdtool_cluster::member_files::MemberFiles;
 use etcdtool_cluster::set_aside::{self, Move, Plan};
 use schemars::JsonSchema;
@@ -88,6 +89,9 @@ fn parse_id(text: &str) -> Result<String> {
 pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOutput> {
     let id = &parse_id(&args.member)?;
     let mut files = MemberFiles::read(&args.data_dir, args.wal_dir.as_deref())?;
+    if let Some(error) = inside_data_dir(&files.data_dir) {
+        return Err(error);
+    }
     compare(&mut files, id, cx).await?;
     let plan = set_aside::plan(&files, args.force, exists).map_err(refusal)?;
     if let Some(doubt) = &plan.doubt {

@@ -24,6 +24,7 @@ mod tree;
 use clap::Args;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
+use etcdtool_keys::KeySource;
 
 use self::draw::{Heading, Status};
 use self::reader::Reader;
@@ -79,6 +80,12 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
         );
     }
     let (source, request) = args.levels.open(true, cx).await?;
+    // Warn now, because the reporter is silent while the screen is open. The screen shows a file that cannot be opened.
+    if let KeySource::File(file) = &source
+        && let Ok(transfer) = file.snapshot().transfer()
+    {
+        file.snapshot().warn(&transfer);
+    }
     let mut levels = args.levels.levels()?;
     let first_directory = [&*levels.prefix, &levels.separator].concat();
     // Cut the prefix back to its last separator, so that rows show whole names even if the prefix ends inside one.

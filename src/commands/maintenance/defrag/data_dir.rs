@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 use etcdtool_backups::database_path;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Result;
+use etcdtool_cluster::in_place::inside_data_dir;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -21,6 +22,9 @@ use crate::settings::options::WriteOut;
 
 pub async fn run(data_dir: &Path, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<DefragFileOutput>()?;
+    if let Some(error) = inside_data_dir(data_dir) {
+        return Err(error);
+    }
     let file = database_path(data_dir);
     let start = Instant::now();
     let size = || file.metadata().map_or(0, |file| file.len());

@@ -5,18 +5,18 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
-use etcd_files::Loss;
+use etcd_files::{Checksum, Loss};
 use etcdtool_backups::Address;
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::is_stdout;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::kv::{GetRequest, KeyRange};
-use etcdtool_keys::data_dir::LogCheck;
 use etcdtool_keys::{KeyFile, KeyFilter};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::status::output::ChecksumView;
 use crate::commands::kv::export::output::ExportOutput;
 use crate::commands::kv::export::{self, Work};
 use crate::commands::shared::overwrite::OverwriteOptions;
@@ -27,8 +27,8 @@ use crate::settings::context::Context;
 ///
 /// FILE is a snapshot, the `db` file of a member, or a member's data directory. KEYS gets the format of `export`.
 ///
-/// If a key's newest change is lost, the key has an older value, or reappears although it was deleted. Damage inside values is
-/// not detected.
+/// If a key's newest change is lost, the key has an older value, or reappears although it was deleted. A wrong checksum
+/// shows that values can be damaged, but not which ones. A member's database has no checksum.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -62,12 +62,21 @@ pub(super) async fn run(
         .confirm([&args.keys], args.damaged.file(), cx)?;
     printer.check::<SnapshotSalvageOutput>()?;
     let (file, mut loss) = KeyFile::salvage(&args.damaged, &cx.storage())?;
-    let log = LogCheck::warn_of_loss(file.snapshot().path(), cx.reporter());
+    let log = file.snapshot().missing_writes();
     // If the database may lack log entries, the loss is unknown, because an entry can contain any number of changes.
-    if log.as_ref().is_some_and(|log| !log.is_complete()) {
+    if log.is_some_and(|log| !log.is_complete()) {
         loss.changes = None;
     }
-    let missing_entries = log.and_then(|log| log.missing_entries);
+    let missing_entries = log.and_then(|log| log.entries);
+    let checksum = Checksum::verify(&file.snapshot().file()?);
+    if checksum == Checksum::Wrong {
+        cx.reporter().warn_always(&format!(
+            "the checksum of {} is wrong, so the saved keys and values can be damaged",
+            args.damaged
+        ));
+        // The damage can be in any change, so a count of 0 proves nothing.
+        loss.changes = loss.changes.filter(|changes| *changes > 0);
+    }
     let work = Work {
         source: file.into(),
         request: GetRequest::of(KeyRange::prefix("")),
@@ -78,7 +87,12 @@ pub(super) async fn run(
     // From here on there is an incomplete file, which a signal must not leave behind.
     let written = work.write(&args.keys, args.overwrite, cx);
     let written = Signals::for_command()?.until_signal(written).await?;
-    printer.print(&SnapshotSalvageOutput::new(written, &loss, missing_entries))?;
+    printer.print(&SnapshotSalvageOutput::new(
+        written,
+        &loss,
+        missing_entries,
+        checksum,
+    ))?;
     Ok(Outcome::DONE)
 }
 
@@ -97,12 +111,19 @@ pub struct SnapshotSalvageOutput {
     lost_changes: Option<u64>,
     /// Number of entries of the log that the database lacks; null without a readable log.
     missing_entries: Option<u64>,
+    /// Whether the checksum of the damaged file is correct. Unless it is, the saved keys and values can be damaged.
+    checksum: ChecksumView,
     #[serde(skip)]
     written: ExportOutput,
 }
 
 impl SnapshotSalvageOutput {
-    pub fn new(written: ExportOutput, loss: &Loss, missing_entries: Option<u64>) -> Self {
+    pub fn new(
+        written: ExportOutput,
+        loss: &Loss,
+        missing_entries: Option<u64>,
+        checksum: Checksum,
+    ) -> Self {
         Self {
             file: written.file.clone(),
             keys: written.keys,
@@ -110,6 +131,7 @@ impl SnapshotSalvageOutput {
             damaged: loss.damaged,
             lost_changes: loss.changes,
             missing_entries,
+            checksum: checksum.into(),
             written,
         }
     }

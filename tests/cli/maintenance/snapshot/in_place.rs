@@ -123,7 +123,7 @@ fn wrong_directories_and_backups_change_nothing() {
         ),
         ("backup.db --data-dir .", 2, "/m1: specify the directory"),
         ("backup.db --data-dir other", 2, "no data of etcd"),
-        ("backup.db --data-dir m1/member", 2, "no data of etcd"),
+        ("backup.db --data-dir m1/member", 2, "/m1, the directory"),
         ("cut.db --data-dir m1 --wal-dir log", 6, "damaged"),
     ] {
         let refused = stopped.sh(&restore(flags)).expect(code);

@@ -17,7 +17,8 @@ pub fn each_change_in(
     range: &KeyRange,
     mut handle: impl FnMut(Event) -> Result<()>,
 ) -> Result<()> {
-    let (path, content) = (file.snapshot().path(), file.snapshot().file()?);
+    let path = file.snapshot().path();
+    let content = file.verified(range)?;
     let mut read = || {
         let backend = Backend::parse(&content)?;
         let compacted = backend.compact_revision()?;

@@ -9,7 +9,7 @@ mod writes;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use etcd_files::{Backend, FileError, LogContent, LogEntry, Mismatch};
+use etcd_files::{Backend, FileError, LogContent, LogEntry, Mismatch, member_dir};
 
 use self::continuation::Position;
 pub use self::history::LoggedHistory;
@@ -35,7 +35,8 @@ impl LogPaths<'_> {
     /// The directory of the log, and the database if there is one.
     fn resolve(self) -> Result<(PathBuf, Option<PathBuf>)> {
         let Self { path, wal_dir } = self;
-        let is_data_dir = path.join("member").is_dir();
+        let member = member_dir(path);
+        let is_data_dir = member.is_dir();
         match wal_dir {
             Some(wal_dir) if is_data_dir || path.is_file() => {
                 Ok((wal_dir.to_owned(), Some(database_path(path))))
@@ -45,7 +46,7 @@ impl LogPaths<'_> {
                 path.display()
             ))
             .hint("if you have no data directory, pass the write-ahead log's directory instead")),
-            None if is_data_dir => Ok((path.join("member/wal"), Some(database_path(path)))),
+            None if is_data_dir => Ok((member.join("wal"), Some(database_path(path)))),
             None => Ok((path.to_owned(), None)),
         }
     }

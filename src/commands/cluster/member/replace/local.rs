@@ -11,7 +11,7 @@ use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
 use etcdtool_client::cluster::list_members;
 use etcdtool_cluster::causes::safety;
-use etcdtool_cluster::in_place::{member_below, running};
+use etcdtool_cluster::in_place::{running, wrong_level};
 use etcdtool_cluster::join::{Facts, Join, OldData};
 use etcdtool_cluster::joining_member::initial_cluster;
 use etcdtool_cluster::member_files::{History, MemberFiles, State};
@@ -254,7 +254,7 @@ fn check_directories(
 
 /// Reads the member's files. Returns `None` if the directories are known to contain no data.
 fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFiles>> {
-    if let Some(error) = member_below(data_dir) {
+    if let Some(error) = wrong_level(data_dir) {
         return Err(error);
     }
     let is_missing = |path: &Path| matches!(path.try_exists(), Ok(false));

@@ -6,12 +6,12 @@ pub mod output;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use etcd_files::{Backend, Checksum};
+use etcd_files::{Backend, Checksum, member_dir};
 use etcdtool_backups::snapshot::error::in_use;
+use etcdtool_backups::snapshot::log_check::LogCheck;
 use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Error, Result};
-use etcdtool_keys::data_dir::LogCheck;
 
 use self::boot::boot;
 use self::output::SnapshotCheckOutput;
@@ -94,7 +94,7 @@ pub(super) async fn check(
     if checked.failure().is_none() {
         shared::checked::report(&checked.parts(), cx, printer);
     }
-    if checked.unknown().is_some() && wal_dir.is_none() && !file.join("member/wal").exists() {
+    if checked.unknown().is_some() && wal_dir.is_none() && !member_dir(file).join("wal").exists() {
         let hint = "hint: specify the write-ahead log with --wal-dir, or check only the `db` file";
         cx.reporter().status(hint);
     }
@@ -110,7 +110,7 @@ pub(in crate::commands) async fn check_file(
     cx: &Context,
 ) -> Result<SnapshotCheckOutput> {
     let read = |backend: &Backend<'_>| summarize(backend, cx.reporter());
-    let mut inspected = snapshot.inspect(Verify::Checksum, read)?;
+    let mut inspected = snapshot.inspect_silently(Verify::Checksum, read)?;
     let file = inspected.path.clone();
     if options.boot && inspected.file.is_in_use() {
         return Err(in_use(&file));

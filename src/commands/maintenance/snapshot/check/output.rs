@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 use etcd_files::{Checksum, Summary};
 use etcdtool_backups::snapshot::Inspected;
+use etcdtool_backups::snapshot::log_check::{LogCheck, LogVerdict};
 use etcdtool_client::base::error::Kind;
-use etcdtool_keys::data_dir::{LogCheck, LogVerdict};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -79,8 +79,23 @@ impl SnapshotCheckOutput {
                 bucket: None,
                 message: reason.clone(),
             }),
-            _ => None,
+            _ => self.foreign_bytes(),
         }
+    }
+
+    /// Foreign bytes count as damage, because etcd's own tools cannot restore such a file.
+    fn foreign_bytes(&self) -> Option<DamageView<'_>> {
+        let foreign = self.inspected.transfer.foreign_bytes()?;
+        let rest = match self.inspected.checksum {
+            Checksum::Correct => "the rest is intact, and etcdtool can restore it",
+            Checksum::Wrong => "the checksum of the rest is wrong",
+            Checksum::Missing => "the rest has no checksum",
+        };
+        Some(DamageView {
+            page: None,
+            bucket: None,
+            message: format!("it has {foreign}; {rest}"),
+        })
     }
 
     fn log_verdict(&self) -> Option<&LogVerdict> {

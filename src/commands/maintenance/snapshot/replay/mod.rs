@@ -91,7 +91,8 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
     args.overwrite
         .confirm([&args.new], args.backup.file(), cx)?;
     let reporter = cx.reporter();
-    let (backup, position) = open_backup(&Snapshot::new(&args.backup, &cx.storage()))?;
+    let (backup, position) =
+        open_backup(&Snapshot::new(&args.backup, &cx.storage()).without_log())?;
     check_end(args, &position)?;
     let spec = Spec::single(args.etcd.clone(), START_TIMEOUT);
     spec.check()

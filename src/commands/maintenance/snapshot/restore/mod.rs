@@ -13,7 +13,6 @@ use etcdtool_backups::catalog::Location;
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_client::base::error::{Kind, Result};
 use etcdtool_client::base::{Outcome, Suggestion, is_shell_pipe, message};
-use etcdtool_keys::data_dir::LogCheck;
 
 use self::backup::{Backup, notes};
 use self::options::{DEFAULT_NAME, reusable_name};
@@ -115,7 +114,6 @@ pub(in crate::commands) async fn restore(
     let file = source.path().to_owned();
     let skip_hash_check = args.skip_hash_check || built_by.is_some();
     let (mut backup, snapshot) = Backup::read(source, directory.as_deref(), skip_hash_check)?;
-    LogCheck::warn_of_loss(&file, reporter);
     let target = Target::new(args, members, &backup, &file, reporter)?;
     let own = ["snapshot", "restore", &reusable_name(&file, "FILE")].map(str::to_owned);
     let storage = cx.storage();

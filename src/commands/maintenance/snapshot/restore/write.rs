@@ -10,7 +10,7 @@ use etcdtool_client::base::error::{Error, Result, system_reason};
 use etcdtool_client::base::files::sync_folder_of;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Reporter, Unit};
-use etcdtool_cluster::in_place::{InPlace, OldData, member_below};
+use etcdtool_cluster::in_place::{InPlace, OldData, wrong_level};
 
 use super::output::RestoredMember;
 
@@ -111,7 +111,7 @@ impl Job {
 pub fn explain(error: RestoreError, data_dir: &Path) -> Error {
     match error {
         RestoreError::NotEmpty(directory) => {
-            let below = member_below(&directory);
+            let below = wrong_level(&directory);
             let hint = below.as_ref().and_then(Error::hint_message).cloned();
             let other =
                 "choose another directory, or stop etcd and replace its data with --in-place";

@@ -69,7 +69,7 @@ pub struct SnapshotStatusDocument<'a> {
 }
 
 /// The state of the checksum.
-#[derive(Clone, Copy, Serialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum ChecksumView {
     /// The file is as etcd sent it.

@@ -4,8 +4,8 @@ use std::io::ErrorKind;
 use std::path::Path;
 
 use etcd_files::{DataDir, FileError, Mismatch};
+use etcdtool_client::base::counted;
 use etcdtool_client::base::error::system_reason;
-use etcdtool_client::base::{Reporter, counted};
 
 #[derive(Debug)]
 pub struct LogCheck {
@@ -42,46 +42,34 @@ impl LogCheck {
         }
     }
 
-    /// Warns if the database lacks log entries, or may lack some. For commands that read only the database. Returns `None` if the
-    /// file is not in a data directory.
-    pub fn warn_of_loss(database: &Path, reporter: &Reporter) -> Option<Self> {
-        let data_dir = database.ancestors().nth(3);
-        let data_dir = data_dir.filter(|_| database.ends_with("member/snap/db"))?;
-        let check = Self::run(data_dir, None);
-        match (check.lack(), &check.verdict) {
-            (Some(lack), _) => reporter.warn_always(&format!(
-                "{lack}, so those writes are missing from the result"
-            )),
-            (None, LogVerdict::Damaged(reason) | LogVerdict::Unknown(reason)) => {
-                reporter.warn_always(&format!("the latest writes can be missing: {reason}"));
-            }
-            (None, LogVerdict::Sound) => {}
-        }
-        Some(check)
-    }
-
-    /// Whether the database has all writes of the member.
-    pub fn is_complete(&self) -> bool {
-        self.verdict == LogVerdict::Sound && self.missing_entries == Some(0)
-    }
-
     /// Describes how many entries the database lacks, if any.
     pub fn lack(&self) -> Option<String> {
-        let entries = self.missing_entries.filter(|entries| *entries > 0)?;
-        let entries = counted(entries, "entry", "entries");
-        Some(format!("the database lacks {entries} of the log"))
+        self.missing_entries
+            .filter(|entries| *entries > 0)
+            .map(lack)
     }
 }
 
+pub(super) fn lack(entries: u64) -> String {
+    let entries = counted(entries, "entry", "entries");
+    format!("the database lacks {entries} of the log")
+}
+
 fn verdict_of(error: &FileError) -> LogVerdict {
+    match &error.error {
+        etcd_files::Error::Damage(_) => LogVerdict::Damaged(reason_of(error)),
+        etcd_files::Error::Io(_) => LogVerdict::Unknown(reason_of(error)),
+    }
+}
+
+/// Describes why a member's files could not be compared.
+pub(super) fn reason_of(error: &FileError) -> String {
     let path = error.path.display();
     match &error.error {
-        etcd_files::Error::Damage(_) => LogVerdict::Damaged(error.to_string()),
+        etcd_files::Error::Damage(_) => error.to_string(),
         etcd_files::Error::Io(cause) if cause.kind() == ErrorKind::NotFound => {
-            LogVerdict::Unknown(format!("there is no log in {path}"))
+            format!("there is no log in {path}")
         }
-        etcd_files::Error::Io(cause) => {
-            LogVerdict::Unknown(format!("cannot read {path}: {}", system_reason(cause)))
-        }
+        etcd_files::Error::Io(cause) => format!("cannot read {path}: {}", system_reason(cause)),
     }
 }

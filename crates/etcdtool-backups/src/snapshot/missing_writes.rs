@@ -1,0 +1,94 @@
+//! The writes that a command misses when it reads only the database of a stopped member.
+
+use std::path::Path;
+
+use etcd_files::{MappedFile, Mismatch, Unapplied};
+use etcdtool_client::base::{Message, Suggestion, counted, message};
+
+use super::log_check::{lack, reason_of};
+
+/// The result of comparing a member's database with the end of its write-ahead log.
+#[derive(Debug)]
+pub struct MissingWrites {
+    /// Number of log entries that the database lacks; `None` if the log can't be read.
+    pub entries: Option<u64>,
+    /// Empty if the database has all writes of the member.
+    pub(super) warnings: Vec<Message>,
+}
+
+impl MissingWrites {
+    /// Returns `None` unless the file is the database of a stopped member. A running one saves each write within moments.
+    pub(super) fn find(database: &Path) -> Option<Self> {
+        if !database.ends_with("snap/db") || MappedFile::open(database).ok()?.is_in_use() {
+            return None;
+        }
+        let member = database.parent()?.parent()?;
+        match Unapplied::read(database, &member.join("wal")) {
+            Ok(unapplied) => Some(Self::of(&unapplied?, member)),
+            Err(error) => Some(Self {
+                entries: None,
+                warnings: vec![doubt(&reason_of(&error))],
+            }),
+        }
+    }
+
+    fn of(unapplied: &Unapplied, member: &Path) -> Self {
+        let log = &unapplied.log;
+        let mut warnings = Vec::new();
+        if unapplied.entries > 0 {
+            warnings.push(unapplied_warning(unapplied, member));
+        }
+        if let Some(damage) = log.damage.as_ref().or(log.early_end.as_ref()) {
+            warnings.push(doubt(&damage.to_string()));
+        } else if log.last_index < log.commit_index {
+            warnings.push(doubt(&Mismatch::EntriesMissing(log.last_index).to_string()));
+        } else if log.last_index < unapplied.applied_index {
+            warnings.push(doubt(&Mismatch::LogBehind(log.last_index).to_string()));
+        }
+        Self {
+            entries: log.damage.is_none().then_some(unapplied.entries),
+            warnings,
+        }
+    }
+
+    /// Whether the database has all writes of the member.
+    pub fn is_complete(&self) -> bool {
+        self.warnings.is_empty()
+    }
+}
+
+fn doubt(reason: &str) -> Message {
+    format!("the latest writes can be missing: {reason}").into()
+}
+
+fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
+    let lack = lack(unapplied.entries);
+    if unapplied.log.start_index > unapplied.applied_index {
+        return format!(
+            "{lack}, so those writes are missing from the result; the log no longer has all of them, so prefer another member or a backup"
+        )
+        .into();
+    }
+    let problem = if unapplied.may_be_applied {
+        let entries = counted(unapplied.entries, "entry", "entries");
+        format!(
+            "if the member crashed, the latest writes can be missing: etcd 3.4 does not record whether it has applied the last {entries} of the log"
+        )
+    } else {
+        format!("{lack}, so those writes are missing from the result")
+    };
+    // `./` keeps the path from being empty, or from looking like a flag.
+    let member = match member.as_os_str().as_encoded_bytes() {
+        [] | [b'-', ..] => Path::new(".").join(member),
+        _ => member.to_owned(),
+    };
+    let member = member.as_os_str().as_encoded_bytes();
+    // Name the last entry, because etcd records a commit only with the next entry, and the default would drop the last write.
+    let replay = Suggestion::local("snapshot replay")
+        .bytes(member)
+        .words("complete.db --wal")
+        .bytes(member)
+        .words("--until-index")
+        .arg(unapplied.log.last_index);
+    message!("{problem}; `{}` writes a snapshot that has them", replay)
+}

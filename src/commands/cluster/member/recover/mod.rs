@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf, absolute};
 
 use clap::Args;
 use etcd_files::{NewCluster, V2Data};
+use etcdtool_backups::snapshot::log_check::{LogCheck, LogVerdict};
 use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{Reporter, Suggestion, message, printable};
@@ -141,14 +142,7 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     let is_alone =
         files.own().is_some() && files.others().next().is_none() && !files.has_logged_members;
     if args.in_place && !args.force && is_alone && files.survivor.damage.is_none() {
-        let message = format!(
-            "{} is the only member, and needs no recovery; nothing was changed",
-            files.survivor.label()
-        );
-        return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-            "start it as it is. After a recovery, `{}` has the steps that add the other members; --force gives it a new cluster ID anyway",
-            Suggestion::local("help lost-majority")
-        )));
+        check_needs_recovery(&files.survivor, old, reporter)?;
     }
     if files.survivor.is_corrupt(&output.survivors) {
         reporter.warn_always("etcd has raised the alarm CORRUPT for this member, so its values may be wrong: prefer another survivor, or a backup");
@@ -174,6 +168,28 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     }
     output.set_recovered(recovered);
     Ok(output)
+}
+
+/// Fails if the cluster's only member can start on its files.
+fn check_needs_recovery(
+    survivor: &Survivor,
+    old: Directories<'_>,
+    reporter: &Reporter,
+) -> Result<()> {
+    let name = survivor.label();
+    if let LogVerdict::Damaged(reason) | LogVerdict::Unknown(reason) =
+        LogCheck::run(old.data_dir, old.wal_dir).verdict
+    {
+        reporter.status(&format!(
+            "{name} is the only member, but needs a recovery: {reason}"
+        ));
+        return Ok(());
+    }
+    let message = format!("{name} is the only member, and needs no recovery; nothing was changed");
+    Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+        "start it as it is. After a recovery, `{}` has the steps that add the other members; --force gives it a new cluster ID anyway",
+        Suggestion::local("help lost-majority")
+    )))
 }
 
 fn compare(survivors: Vec<Survivor>, reporter: &Reporter) -> Result<MemberRecoverOutput> {

@@ -2,6 +2,7 @@
 
 mod compressed;
 mod contents;
+mod damage;
 mod data_directory;
 mod in_place;
 pub(crate) mod interrupted;

@@ -1,0 +1,321 @@
+//! Crashed members and damaged snapshots: every command that reads keys reports the same findings.
+
+use std::fs;
+use std::path::PathBuf;
+
+use ring::digest::{SHA256, digest};
+use rustix::process::Signal;
+use serde_json::Value;
+
+use super::Folder;
+use crate::schema::check;
+use crate::support::{
+    EtcdLine, Finished, Program, Running, Version, compressed, every_version, free_url, newest,
+    offline_line, tool_as, wait_for, words,
+};
+
+const BEFORE: &[u8] = b"Defaulted container \"etcd\" out of: etcd, setup (init)\n";
+const AFTER: &[u8] = b"pod \"backup\" deleted\n";
+/// With this flag, writes reach the database only with a snapshot or a clean stop.
+const RARE_COMMITS: &str = "--backend-batch-interval 1h";
+
+/// A folder with the data directory `data` of a cluster's only member.
+struct Scene {
+    version: Version,
+    folder: Folder,
+    url: String,
+}
+
+impl Scene {
+    fn new(version: &Version) -> Self {
+        Self {
+            version: version.clone(),
+            folder: Folder::new(),
+            url: free_url(),
+        }
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.folder.path(name)
+    }
+
+    fn start(&self, flags: &str) -> Running {
+        let line = EtcdLine::new(&self.version, &self.path("data"), &self.url);
+        let line = line.flags(words("--heartbeat-interval 20 --election-timeout 100"));
+        let line = line.flags(words("--logger zap --log-level error"));
+        let etcd = Running::start(line.flags(words(flags)).program());
+        wait_for("the member", || self.run("get k").code == 0);
+        etcd
+    }
+
+    fn run(&self, line: &str) -> Finished {
+        let program = offline_line(line).env("ETCDTOOL_ENDPOINTS", &self.url);
+        program.in_folder(&self.path("")).run()
+    }
+
+    fn run_with_etcd(&self, line: &str) -> Finished {
+        let etcd = self.version.program("etcd");
+        self.run(&format!("{line} --etcd {}", etcd.display()))
+    }
+
+    fn copy(&self, from: &str, to: &str) {
+        let copy = Program::new("cp", ["-a", from, to]);
+        copy.in_folder(&self.path("")).run().expect(0);
+    }
+
+    /// Leaves the data directory `crashed`, in which `app/late` is only in the write-ahead log, and the snapshot `good.db`.
+    fn crash(&self) {
+        let etcd = self.start(RARE_COMMITS);
+        self.run("put app/a old").expect(0);
+        let large = "x".repeat(20_000);
+        self.run(&format!("put app/large START{large}")).expect(0);
+        self.run("snapshot save good.db").expect(0);
+        self.run("put app/a new").expect(0);
+        self.run("put app/late new").expect(0);
+        etcd.signal(Signal::KILL);
+        self.copy("data", "crashed");
+    }
+
+    /// Writes the damaged forms of `good.db`.
+    fn damage_snapshot(&self) {
+        let good = fs::read(self.path("good.db")).unwrap();
+        let value = memchr::memmem::find(&good, b"START").unwrap();
+        let mut wrong_value = good.clone();
+        wrong_value[value + 10_000] = b'y';
+        // A member with a damaged disk sends a correct checksum.
+        let mut wrong_page = good[..good.len() - 32].to_vec();
+        let page_size = u32::from_ne_bytes(good[24..28].try_into().unwrap()) as usize;
+        for (place, _) in good.windows(5).enumerate().filter(|(_, it)| it == b"START") {
+            wrong_page[place / page_size * page_size..][..16].fill(0);
+        }
+        let checksum = digest(&SHA256, &wrong_page);
+        wrong_page.extend(checksum.as_ref());
+        let lines: Vec<_> = good.split(|byte| *byte == b'\n').collect();
+        let gzip = |content: &[u8]| compressed("db", content)[0].1.clone();
+        for (name, content) in [
+            ("before.db", [BEFORE, &good].concat()),
+            ("after.db", [&good, AFTER].concat()),
+            ("both.db.gz", gzip(&[BEFORE, &good, AFTER].concat())),
+            ("value-before.db", [BEFORE, &wrong_value].concat()),
+            ("value-after.db", [&wrong_value, AFTER].concat()),
+            ("value.db", wrong_value),
+            ("page.db", wrong_page),
+            ("crlf.db", lines.join(&b"\r\n"[..])),
+            ("twice.db.gz", gzip(&gzip(&good))),
+        ] {
+            fs::write(self.path(name), content).unwrap();
+        }
+    }
+}
+
+fn assert_reports(finished: &Finished, text: &str) {
+    let count = finished.stderr_text().matches(text).count();
+    assert_eq!(count, 1, "{text}: {finished}");
+}
+
+#[test]
+#[ignore = "slow: many cases"]
+fn each_command_reports_each_kind_of_damage() {
+    let scene = Scene::new(&newest());
+    scene.crash();
+    scene.damage_snapshot();
+    scene.copy("crashed/member", "member.old");
+    scene.start("").signal(Signal::TERM);
+    scene.copy("data", "stopped");
+    let _etcd = scene.start("");
+    scene.run("del app/a").expect(0);
+    for command in [
+        "get app/ --prefix --from FILE",
+        "count app/ --prefix --from FILE",
+        "ls --from FILE",
+        "tree --from FILE",
+        "du --from FILE",
+        "export keys.jsonl --yes --from FILE",
+        "diff FILE",
+        "import FILE --dry-run",
+        "undelete app/ --prefix --dry-run --from FILE",
+        "auth export --from FILE",
+        "space --from FILE",
+        "kube get pods --from FILE",
+        "kube log pods --from FILE",
+        "kube check --from FILE",
+        "snapshot status FILE",
+        "snapshot restore FILE --data-dir restored",
+    ] {
+        let run = |file: &str| {
+            let _ = fs::remove_dir_all(scene.path("restored"));
+            let mut line = command.replace("FILE", file);
+            if command.contains("restore") && scene.path(file).is_dir() {
+                line.push_str(" --skip-hash-check");
+            }
+            scene.run(&line)
+        };
+        let intact = run("good.db");
+        assert_ne!(intact.code, 2, "{intact}");
+        for finished in [&intact, &run("stopped")] {
+            assert!(!finished.stderr_text().contains("warning"), "{finished}");
+        }
+        for (file, warning) in [
+            ("crashed", "lacks 2 entries of the log"),
+            ("crashed/member", "lacks 2 entries of the log"),
+            ("member.old", "lacks 2 entries of the log"),
+            (
+                "before.db",
+                "54 foreign bytes before the snapshot ('Defaulted",
+            ),
+            ("after.db", "21 foreign bytes after the snapshot ('pod"),
+            ("both.db.gz", "), and 21 foreign bytes after"),
+        ] {
+            assert_reports(&run(file).expect(intact.code), warning);
+        }
+        for (file, reason) in [
+            ("value.db", "checksum"),
+            ("value-before.db", "checksum"),
+            ("value-after.db", "checksum"),
+            ("page.db", "page"),
+            ("crlf.db", "line ends were converted"),
+            ("twice.db.gz", "compressed twice"),
+        ] {
+            // Users and roles are on other pages than the keys.
+            if file == "page.db" && command.starts_with("auth") {
+                continue;
+            }
+            let failed = run(file).expect(6);
+            assert!(
+                failed.to_string().to_lowercase().contains(reason),
+                "{failed}"
+            );
+        }
+    }
+    scene.run("get app/a --from value.db").expect(0);
+}
+
+#[test]
+fn warning_for_a_crashed_member_names_a_command_that_gets_its_writes() {
+    for version in every_version() {
+        let scene = Scene::new(&version);
+        scene.crash();
+        let exported = scene.run("export keys.jsonl --from crashed -q").expect(0);
+        assert_reports(&exported, "lacks 2 entries of the log");
+        let command = exported.stderr_text().split('`').nth(1).unwrap();
+        let command = command.strip_prefix("etcdtool ").unwrap();
+        scene.run_with_etcd(command).expect(0);
+        let late = scene.run("get app/late --raw --from complete.db").expect(0);
+        assert_eq!(late.stdout_text(), "new");
+
+        // etcd 3.4 does not save its applied index after a request that changes no key.
+        let etcd = scene.start("");
+        scene.run("put app/last new").expect(0);
+        assert_eq!(scene.run("count --from data").expect(0).stderr_text(), "");
+        scene.run("lease grant 600").expect(0);
+        etcd.signal(Signal::TERM);
+        let stopped = scene.run("count --from data").expect(0);
+        let stderr = stopped.stderr_text();
+        let is_doubt = !version.at_least(&[3, 5]) && stderr.contains("if the member crashed");
+        assert!(stderr.is_empty() || is_doubt, "{stopped}");
+    }
+}
+
+#[test]
+fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
+    let scene = Scene::new(&newest());
+    scene.crash();
+    scene.damage_snapshot();
+    for (file, checksum, damage) in [
+        ("before.db", "correct", "Defaulted container"),
+        ("after.db", "correct", "21 foreign bytes after"),
+        ("value-after.db", "wrong", "21 foreign bytes after"),
+        ("crlf.db", "missing", "line ends were converted"),
+        ("twice.db.gz", "missing", "compressed twice"),
+    ] {
+        let checked = scene.run(&format!("snapshot check {file} -o json"));
+        let checked = checked.expect(6).json();
+        assert_eq!(checked["checksum"], checksum, "{checked}");
+        assert!(checked["damage"].to_string().contains(damage), "{checked}");
+    }
+
+    let salvage = |file: &str| {
+        let line = format!("snapshot salvage {file} keys.jsonl --yes -o json");
+        let salvaged = scene.run(&line).expect(0);
+        check("snapshot-salvage", &salvaged.json());
+        assert_eq!(salvaged.json()["keys"], 2);
+        salvaged
+    };
+    let intact = salvage("both.db.gz");
+    assert_reports(&intact, "foreign bytes before");
+    assert_eq!(intact.json()["checksum"], "correct");
+    assert_eq!(intact.json()["lost_changes"], 0);
+    let changed = salvage("value.db");
+    assert_reports(&changed, "values can be damaged");
+    assert_eq!(changed.json()["checksum"], "wrong");
+    assert_eq!(changed.json()["lost_changes"], Value::Null);
+
+    for (arguments, reason) in [
+        ("page.db", "is damaged"),
+        ("page.db --skip-hash-check", "is damaged"),
+        ("before.db", "is damaged"),
+        ("after.db", "snapshot missing hash"),
+    ] {
+        let line = format!("snapshot restore {arguments} --data-dir new");
+        let restore = tool_as("etcdutl", words(&line)).in_folder(&scene.path(""));
+        assert_reports(&restore.run().expect(1), reason);
+        assert!(!scene.path("new").exists());
+    }
+}
+
+#[test]
+fn copy_of_member_is_read_but_not_changed() {
+    let scene = Scene::new(&newest());
+    scene.crash();
+    scene.copy("data/member", "data/member.old");
+    let data = scene.path("data").canonicalize().unwrap();
+    for directory in ["data/member", "data/member.old"] {
+        let run = |line: &str| scene.run(&line.replace("DIR", directory));
+        let value = run("get app/a --raw --from DIR").expect(0);
+        assert_eq!(value.stdout_text(), "old");
+        let history = run("history app/a --wal DIR").expect(0);
+        assert!(history.stdout_text().contains("new"), "{history}");
+        let checked = run("snapshot check DIR -o json").expect(0).json();
+        assert_eq!(checked["missing_entries"], 2);
+        for line in [
+            "defrag --data-dir DIR",
+            "migrate --data-dir DIR --target-version 3.6",
+            "member recover DIR --in-place --yes",
+            "snapshot restore good.db --data-dir DIR --in-place",
+        ] {
+            assert_reports(&run(line).expect(2), &format!("pass {}", data.display()));
+        }
+    }
+}
+
+#[test]
+fn only_member_with_an_old_database_is_recovered_with_all_keys() {
+    let scene = Scene::new(&newest());
+    let etcd = scene.start("");
+    scene.run("put early 1").expect(0);
+    etcd.signal(Signal::TERM);
+    scene.copy("data/member/snap/db", "early.db");
+    let etcd = scene.start("--snapshot-count 5");
+    for number in 0..12 {
+        scene.run(&format!("put k{number} 1")).expect(0);
+    }
+    etcd.signal(Signal::TERM);
+    let recover = "member recover data --in-place --yes";
+    assert_reports(&scene.run_with_etcd(recover).expect(5), "needs no recovery");
+
+    // The disk loses the later writes to the database.
+    scene.copy("early.db", "data/member/snap/db");
+    let diagnosis = offline_line("diagnose --data-dir data").in_folder(&scene.path(""));
+    let diagnosis = diagnosis.env("ETCDTOOL_ENDPOINTS", &scene.url).run();
+    let (advice, _) = diagnosis
+        .stdout_text()
+        .split_once("restores a backup")
+        .unwrap();
+    assert!(advice.contains("member recover /"), "{diagnosis}");
+    assert_reports(
+        &scene.run_with_etcd(recover).expect(0),
+        "the database is older",
+    );
+    let _etcd = scene.start("");
+    assert_eq!(scene.run("count").expect(0).stdout_text().trim(), "13");
+}

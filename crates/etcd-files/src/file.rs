@@ -57,7 +57,7 @@ impl MappedFile {
         }
     }
 
-    /// Maps a temporary file.
+    /// Maps a file that needs no lock, such as a temporary one.
     pub(crate) fn of_temporary(file: File) -> io::Result<Self> {
         Self::map(file, false)
     }

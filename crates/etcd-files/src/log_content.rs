@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use crate::protobuf::{self, Value, number};
-use crate::{Damage, Error, FileError, Log, LogRecord, RaftSnapshot};
+use crate::{Damage, Error, FileError, Log, LogRecord, MappedFile, RaftSnapshot};
 
 /// The state of a write-ahead log whose checksums are correct.
 ///
@@ -29,6 +29,7 @@ pub struct LogContent {
     pub commit_index: u64,
     /// The log files, oldest first.
     files: Vec<PathBuf>,
+    access: Access,
     /// Number of entries in the files, including replaced ones.
     written: u64,
     /// Where a new leader has replaced entries: the position among all written entries, and the first replaced index. Both
@@ -38,6 +39,15 @@ pub struct LogContent {
     terms: Vec<(u64, u64)>,
     /// An uncommitted snapshot from the leader. If etcd crashes before the commit, it continues with the old entries.
     received: Option<RaftSnapshot>,
+}
+
+/// How the files of a log are read.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Access {
+    /// Copies each file to memory, because a running etcd may change or truncate it.
+    Copy,
+    /// Maps each file, which is several times faster. Only for a stopped member.
+    Map,
 }
 
 /// An entry of the write-ahead log.
@@ -65,6 +75,15 @@ impl LogContent {
     /// Reads the log up to the first damage. With `needed`, files that contain only earlier entries are skipped, and a later gap
     /// counts as damage. Without it, the log starts after its last gap.
     pub fn read_intact(directory: &Path, needed: Option<u64>) -> Result<Self, FileError> {
+        Self::read_with(directory, needed, Access::Copy)
+    }
+
+    /// Like [`read_intact`](Self::read_intact), with a choice of how the files are read.
+    pub(crate) fn read_with(
+        directory: &Path,
+        needed: Option<u64>,
+        access: Access,
+    ) -> Result<Self, FileError> {
         let mut files = log_files(directory).map_err(|error| FileError::new(directory, error))?;
         let first = files.iter().rposition(|it| index_in_name(it) <= needed);
         files.drain(..first.unwrap_or(0));
@@ -77,12 +96,13 @@ impl LogContent {
             last_index: 0,
             commit_index: 0,
             files: files.clone(),
+            access,
             written: 0,
             replacements: Vec::new(),
             terms: Vec::new(),
             received: None,
         };
-        match read_records(&files, |record| log.add(record, needed)) {
+        match read_records(&files, access, |record| log.add(record, needed)) {
             Err(error) if matches!(error.error, Error::Io(_)) => return Err(error),
             Err(damage) => log.damage = Some(damage),
             Ok(early_end) => log.early_end = early_end,
@@ -202,7 +222,7 @@ impl LogContent {
             return Ok(());
         }
         let mut position = 0;
-        let read = read_records(&self.files, |record| {
+        let read = read_records(&self.files, self.access, |record| {
             let LogRecord::Entry(message) = record else {
                 return Ok(());
             };
@@ -230,19 +250,29 @@ impl LogContent {
 /// Passes each record of the files to `visit`. Returns the value for [`LogContent::early_end`].
 fn read_records(
     files: &[PathBuf],
+    access: Access,
     mut visit: impl FnMut(LogRecord<'_>) -> Result<(), Damage>,
 ) -> Result<Option<FileError>, FileError> {
     let (mut checksum, mut early_end) = (0, None);
     for (file_number, path) in (1..).zip(files) {
         let mut read = || -> Result<u32, Error> {
-            // Read the file instead of mapping it, because a running etcd may truncate it.
-            let file = fs::read(path)?;
-            let mut records = Log::continuing(&file, checksum, file_number == files.len());
+            let mut copy = Vec::new();
+            let mut map = None;
+            match access {
+                Access::Copy => copy = fs::read(path)?,
+                Access::Map => map = Some(MappedFile::of_temporary(fs::File::open(path)?)?),
+            }
+            let file = map.as_deref().unwrap_or(&copy);
+            let mut records = Log::continuing(file, checksum, file_number == files.len());
             records.try_for_each(|record| visit(record?))?;
             if file_number == files.len() && records.has_later_records() {
                 let problem =
                     "zeros or a broken record interrupt the log, and intact records follow";
                 early_end = Some(FileError::new(path, Damage::of_file(problem).into()));
+            }
+            // An unreadable part of a map reads as zeros, which would look like the end of the log.
+            if let Some(map) = &map {
+                map.check_complete()?;
             }
             match records.checksum() {
                 // A valid file starts with the member and cluster IDs, so an unchanged checksum means damage.

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use crate::data_dir::{DatabaseState, is_write};
+use crate::log_content::Access;
 use crate::{Action, FileError, LogContent, LogEntry, Operation, Request};
 
 /// The writes that only a stopped member's write-ahead log has.
@@ -29,7 +30,7 @@ impl Unapplied {
             return Ok(None);
         }
         let applied_index = state.applied_index;
-        let log = LogContent::read_intact(wal_dir, Some(applied_index))?;
+        let log = LogContent::read_with(wal_dir, Some(applied_index), Access::Map)?;
         let mut entries = log.start_index.saturating_sub(applied_index);
         let mut is_certain = state.saves_each_index || entries > 0;
         log.entries_after(applied_index, |entry| {

@@ -308,3 +308,55 @@ fn watch_whose_output_is_blocked_still_ends_after_a_signal() {
     wait_for("the end of the watch", || !is_running(pid));
     assert_eq!(running.end().0, 143);
 }
+
+#[test]
+fn cursor_stays_if_a_signal_to_the_group_has_ended_a_step() {
+    let server = SERVERS.newest();
+    let first = put(server, "group/a", "1");
+    let folder = folder_with("echo started >>log; exec sleep 600");
+    let folder = folder.path();
+    let line = format!("watch group/ --prefix --rev {first} --cursor at.json");
+    let script = "trap : TERM; sh step; exit 0";
+    let (running, pid) = start_group(with_job(server, &format!("{line} --"), script, folder));
+    wait_for_log(folder, "started");
+    Target::Group.send(pid, Signal::TERM);
+    assert_eq!(running.end().0, 143);
+    put(server, "group/b", "1");
+    let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
+    assert_eq!([again.line(), again.line()], ["PUT", "group/a"]);
+}
+
+#[test]
+#[ignore = "slow: waits for the grace period"]
+fn process_that_our_caller_has_started_is_not_killed() {
+    let server = SERVERS.newest();
+    let folder = folder_with("trap '' TERM; echo $$ >pid; echo sibling >>log; exec sleep 600");
+    let folder = folder.path();
+    // The caller starts its own step some clock ticks after the job, and dies from the signal.
+    let caller = r#""$@" & until [ -e log ]; do sleep 0.02; done; sleep 0.1; sh step >/dev/null 2>&1 & wait"#;
+    let job = "echo started >>log; exec sleep 600";
+    let program = with_job(server, "lock sibling --", job, folder);
+    let running = Running::start(program.started_by(&["setsid", "sh", "-c", caller, "sh"]));
+    wait_for_log(folder, "sibling");
+    Target::Group.send(Pid::from_raw(running.pid()).unwrap(), Signal::TERM);
+    wait_for("the release", || count_keys(server, "sibling/") == 0);
+    let sibling = fs::read_to_string(folder.join("pid")).unwrap();
+    let sibling = Pid::from_raw(sibling.trim().parse().unwrap()).unwrap();
+    assert!(is_running(sibling));
+    kill_process(sibling, Signal::KILL).unwrap();
+}
+
+#[test]
+fn service_that_exits_after_a_reload_may_leave_a_daemon_behind() {
+    let folder = folder_with("echo $$ >pid; echo daemon >>log; exec sleep 600");
+    let folder = folder.path();
+    let script = "exec >/dev/null 2>&1; trap exit HUP; sh step & while :; do sleep 0.02; done";
+    let line = "put reloaded up --ttl 60s --keep-alive --";
+    let running = Running::start(with_job(SERVERS.newest(), line, script, folder));
+    wait_for_log(folder, "daemon");
+    assert_eq!(running.signal(Signal::HUP).0, 0);
+    let daemon = fs::read_to_string(folder.join("pid")).unwrap();
+    let daemon = Pid::from_raw(daemon.trim().parse().unwrap()).unwrap();
+    assert!(is_running(daemon));
+    kill_process(daemon, Signal::KILL).unwrap();
+}

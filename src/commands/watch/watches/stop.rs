@@ -54,10 +54,7 @@ impl Watches<'_> {
             // Wait for a running command, which has a deadline of its own.
             let _ = timeout(MAX_COMMAND_TIME, stopper.closed()).await;
             sleep(REACTION_TIME).await;
-            #[expect(
-                clippy::exit,
-                reason = "the main thread is blocked, so it cannot return an exit code"
-            )]
+            // The main thread is blocked, so it cannot return an exit code.
             std::process::exit(signal.exit_code().into())
         };
         let _ = thread::Builder::new().spawn(move || {

@@ -110,11 +110,11 @@ fn command_that_leaves_a_small_snapshot_unread_is_an_error() {
     }
 }
 
-/// `timeout` moves the upload into a process group of its own.
+/// `timeout` moves the upload into a process group of its own, and `env -i` removes the variable that marks it.
 #[test]
 fn no_process_of_the_command_sees_the_end_of_a_broken_snapshot() {
     let server = large();
-    let upload = "cat | timeout 600 sh -c 'echo $$ >pid; cat >part; mv part whole'";
+    let upload = "cat | timeout 600 env -i sh -c 'echo $$ >pid; cat >part; mv part whole'";
     for has_terminal in [false, true] {
         for signal in [Signal::TERM, Signal::KILL] {
             let folder = Folder::new();

@@ -128,11 +128,11 @@ impl Guard {
     /// their input if this process is killed. `None` on a system without `sh`.
     #[cfg(unix)]
     pub(super) fn of_input(job: &super::Job, input: std::os::fd::OwnedFd) -> Option<Self> {
-        // The processes are found by their variable, and where there is no `/proc`, by their process group. The second
-        // round freezes those that have started during the first one.
+        // The processes are found by their variable, and by the process groups that they lead, which also works without `/proc`.
+        // The second round freezes those that have started during the first one.
         const SCRIPT: &str = r#"trap '' HUP INT QUIT TERM; read -r line
 for signal in STOP STOP KILL; do
-    for id in $(grep -lsF "$1=1" /proc/[0-9]*/environ | cut -d / -f 3) "-$0" "$0"; do kill -s $signal -- "$id"; done
+    for id in $(grep -lsF "$1=1" /proc/[0-9]*/environ | cut -d / -f 3) "$0"; do kill -s $signal -- "-$id"; kill -s $signal "$id"; done
 done"#;
         let (id, variable) = job.identity()?;
         let mut command = Command::new("sh");

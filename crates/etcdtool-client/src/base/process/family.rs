@@ -80,17 +80,24 @@ impl Family {
         others.copied().collect()
     }
 
-    /// Adds the orphans in our process group that are younger than the child. After a signal to the group, they are the steps of
-    /// a script that has cleared its environment and died. Any other such process has received that signal, too.
-    pub(super) fn adopt_orphans_of_our_group(&mut self) {
+    /// The orphans in our process group that are younger than the child, but not known to be its descendants. They may be the steps
+    /// of a script that has cleared its environment and died, or belong to the script that has started us.
+    pub(super) fn unknown_orphans(&mut self) -> Vec<Process> {
         let (Some(start), Some(ours)) = (self.start, Process::read(std::process::id())) else {
-            return;
+            return Vec::new();
         };
+        let known = self.descendants();
         let mut group = running();
         group.retain(|it| it.group == ours.group);
-        let is_orphan = |process: &&Process| group.iter().all(|it| it.id != process.parent);
-        let orphans = group.iter().filter(is_orphan).filter(|it| it.start > start);
-        self.processes.extend(orphans);
+        let mut orphans = Vec::new();
+        for process in &group {
+            let is_orphan = group.iter().all(|it| it.id != process.parent);
+            let is_known = known.iter().any(|it| it.id == process.id);
+            if is_orphan && !is_known && process.start > start {
+                orphans.push(*process);
+            }
+        }
+        orphans
     }
 
     fn scan(&mut self, finds_orphans: bool) {
@@ -175,6 +182,10 @@ impl Process {
 
     pub(super) fn identity(&self) -> (u32, u64) {
         (self.id, self.start)
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        Self::read(self.id).is_some_and(|now| now.start == self.start && !now.is_zombie)
     }
 
     fn has_variable(&self, name: &str) -> bool {

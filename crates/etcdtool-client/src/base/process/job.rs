@@ -37,7 +37,7 @@ pub struct Job {
     busy_since: Instant,
     sentinel: Option<Sentinel>,
     passed_on: Option<JobSignals>,
-    /// Whether we have signalled or killed a descendant, so that the child's exit code does not show that its work is done.
+    /// Whether a signal may have ended a descendant, so that the child's exit code does not show that its work is done.
     is_cut_short: bool,
 }
 
@@ -53,8 +53,8 @@ enum Reached {
 pub enum OnHangup {
     /// The job is stopped, as after SIGTERM.
     Stop,
-    /// The signal is only passed on, because many services reload their settings then. If the child ends after that, so do its
-    /// descendants.
+    /// The signal is only passed on, because many services reload their settings then. If the child fails after that, its
+    /// descendants are ended.
     Forward,
 }
 
@@ -134,7 +134,7 @@ impl Job {
                     self.pass_on(Request::End(Signal::Hangup)).await;
                 }
                 (Event::Signal(signal), _) => break self.stop(signal).await?,
-                (Event::Exited(_), _) if has_hung_up => {
+                (Event::Exited(status), _) if has_hung_up && !status.success() => {
                     break self
                         .end(Signal::Hangup, Reached::NoProcess, GRACE_PERIOD)
                         .await?;
@@ -155,8 +155,8 @@ impl Job {
         Ok(exit_code(status))
     }
 
-    /// Waits for the job, and stops it if `stop` gives a signal first. Returns `None` if the child has succeeded although we have
-    /// ended some of its steps, because a script can ignore a failed step.
+    /// Waits for the job, and stops it if `stop` gives a signal first. Returns `None` if the child has succeeded although a
+    /// signal may have ended some of its steps, because a script can ignore a failed step.
     pub async fn wait_unless(
         &mut self,
         stop: impl Future<Output = Signal>,
@@ -266,7 +266,6 @@ impl Job {
             return Reached::NoProcess;
         }
         self.sentinel = Sentinel::start();
-        self.family.adopt_orphans_of_our_group();
         Reached::OurGroup
     }
 
@@ -282,7 +281,26 @@ impl Job {
     /// Ends the job after this process has received a signal.
     async fn stop(&mut self, signal: Signal) -> io::Result<ExitStatus> {
         let reached = self.reached_by(Request::End(signal)).await;
-        self.end(signal, reached, GRACE_PERIOD).await
+        let deadline = Instant::now() + GRACE_PERIOD;
+        let status = self.end(signal, reached, GRACE_PERIOD).await?;
+        if reached == Reached::OurGroup {
+            self.is_cut_short = true;
+            let _ = time::timeout_at(deadline, self.unknown_orphans_ended()).await;
+        } else if status.success()
+            && let Some(sentinel) = &mut self.sentinel
+        {
+            // Whoever has stopped us, such as an outer `lock`, may have signalled all our processes since.
+            self.is_cut_short |= sentinel.has_been_signalled().await;
+        }
+        Ok(status)
+    }
+
+    /// Waits for the processes that may belong to the job. They are never signalled, because they may also belong to someone else.
+    async fn unknown_orphans_ended(&mut self) {
+        let orphans = self.family.unknown_orphans();
+        while orphans.iter().any(Process::is_running) {
+            time::sleep(POLL_INTERVAL).await;
+        }
     }
 
     /// Sends the signal once to each process that it has not reached, and kills those that are left after `timeout`.

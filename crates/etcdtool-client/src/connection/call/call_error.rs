@@ -54,7 +54,7 @@ pub struct CallError {
     pub endpoint: Option<String>,
     pub failure: Failure,
     /// Set if the call went to a command's second cluster.
-    pub second_cluster: Option<SecondCluster>,
+    pub second_cluster: Option<Box<SecondCluster>>,
 }
 
 impl CallError {

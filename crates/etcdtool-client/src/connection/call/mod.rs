@@ -101,7 +101,7 @@ impl Connection {
         match self.adapt_to_kine(rpc, &body, Box::pin(send)).await {
             Err(error) if self.is_native() => {
                 let mut error = self.explain_denial(error, &body).await;
-                error.second_cluster = self.shared.settings.second_cluster();
+                error.second_cluster = self.shared.settings.second_cluster().map(Box::new);
                 Err(error)
             }
             answer => answer,

@@ -47,7 +47,9 @@ const SAVES_EACH_INDEX: StorageVersion = StorageVersion { major: 3, minor: 5 };
 
 /// Whether the path is not a data directory, but the directory `member` inside one, or a copy of it with any name.
 pub fn is_member_dir(path: &Path) -> bool {
-    !path.join("member").exists() && path.join("snap/db").is_file()
+    // The database may be lost. `wal` alone proves nothing, because etcd's --wal-dir can be inside its data directory.
+    let has_log = path.join("snap").is_dir() && path.join("wal").is_dir();
+    !path.join("member").exists() && (has_log || path.join("snap/db").is_file())
 }
 
 /// The directory with `snap` and `wal`. `path` is a data directory, or already that directory.

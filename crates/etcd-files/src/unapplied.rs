@@ -46,14 +46,18 @@ impl Unapplied {
     }
 }
 
-/// Whether the entry is a put that depends on no lease and no earlier value.
+/// Whether the entry is a put that cannot have failed, because it depends on no permission, no lease and no earlier value.
 fn is_plain_put(entry: LogEntry<'_>) -> bool {
-    matches!(
-        Request::decode(entry.request).map(|it| it.action),
-        Some(Action::Write(Operation::Put {
+    let Some(request) = Request::decode(entry.request) else {
+        return false;
+    };
+    let is_unconditional = matches!(
+        request.action,
+        Action::Write(Operation::Put {
             value: Some(_),
             lease: Some(0),
             ..
-        }))
-    )
+        })
+    );
+    is_unconditional && request.user.is_empty()
 }

@@ -19,11 +19,17 @@ pub struct MissingWrites {
 impl MissingWrites {
     /// Returns `None` unless the file is the database of a stopped member. A running one saves each write within moments.
     pub(super) fn find(database: &Path) -> Option<Self> {
-        if !database.ends_with("snap/db") || MappedFile::open(database).ok()?.is_in_use() {
+        // Resolve the path only if necessary, so that the printed command has the path that the user gave.
+        let database = if database.ends_with("snap/db") {
+            database.to_owned()
+        } else {
+            database.canonicalize().ok()?
+        };
+        if !database.ends_with("snap/db") || MappedFile::open(&database).ok()?.is_in_use() {
             return None;
         }
         let member = database.parent()?.parent()?;
-        match Unapplied::read(database, &member.join("wal")) {
+        match Unapplied::read(&database, &member.join("wal")) {
             Ok(unapplied) => Some(Self::of(&unapplied?, member)),
             Err(error) => Some(Self {
                 entries: None,
@@ -65,7 +71,7 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
     let lack = lack(unapplied.entries);
     if unapplied.log.start_index > unapplied.applied_index {
         return format!(
-            "{lack}, so those writes are missing from the result; the log no longer has all of them, so prefer another member or a backup"
+            "{lack}, so the latest writes are missing from the result; the log no longer has all of them, so prefer another member or a backup"
         )
         .into();
     }
@@ -75,7 +81,7 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
             "if the member crashed, the latest writes can be missing: etcd 3.4 does not record whether it has applied the last {entries} of the log"
         )
     } else {
-        format!("{lack}, so those writes are missing from the result")
+        format!("{lack}, so the latest writes are missing from the result")
     };
     // `./` keeps the path from being empty, or from looking like a flag.
     let member = match member.as_os_str().as_encoded_bytes() {
@@ -84,11 +90,22 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
     };
     let member = member.as_os_str().as_encoded_bytes();
     // Name the last entry, because etcd records a commit only with the next entry, and the default would drop the last write.
+    let last_index = unapplied.log.last_index;
     let replay = Suggestion::local("snapshot replay")
         .bytes(member)
-        .words("complete.db --wal")
+        // The index keeps the command for another member from replacing this file.
+        .arg(format!("until-{last_index}.db"))
+        .words("--wal")
         .bytes(member)
         .words("--until-index")
-        .arg(unapplied.log.last_index);
-    message!("{problem}; `{}` writes a snapshot that has them", replay)
+        .arg(last_index);
+    let caveat = if last_index > unapplied.log.commit_index {
+        ", including any last write that the cluster never confirmed"
+    } else {
+        ""
+    };
+    message!(
+        "{problem}; `{}` writes a snapshot that has them{caveat}",
+        replay
+    )
 }

@@ -79,6 +79,11 @@ impl<T> Inspected<T> {
 
     /// Returns the file and the content, or an error if there is any damage.
     pub fn sound(self) -> Result<(Arc<MappedFile>, T)> {
+        if let Some(damage) = &self.transfer.damage {
+            let error = damaged(&self.path, &damage.to_string());
+            // Replace the usual hint, because `snapshot salvage` finds no keys in such a file either.
+            return Err(error.hint("if that is not possible, use another snapshot"));
+        }
         match (self.content, self.checksum) {
             (Err(damage), _) => Err(damaged(&self.path, &damage.to_string())),
             (Ok(_), Checksum::Wrong) => Err(damaged(&self.path, "the checksum is wrong")),
@@ -165,12 +170,18 @@ impl Snapshot {
         self.missing_writes.get_or_init(find).as_ref()
     }
 
-    /// Warns of foreign bytes and of missing writes, unless it has done so already.
+    /// Warns of foreign bytes, a cut checksum and missing writes, unless it has done so already.
     pub fn warn(&self, transfer: &Transfer) {
         self.warned.call_once(|| {
             if let Some(foreign) = transfer.foreign_bytes() {
                 let warning = format!("{}: ignoring {foreign}", self.address);
                 self.reporter().warn_always(&warning);
+            }
+            if transfer.has_cut_checksum {
+                self.reporter().warn_always(&format!(
+                    "{} ends within its checksum, so damaged values cannot be detected",
+                    self.address
+                ));
             }
             for warning in self.missing_writes().iter().flat_map(|it| &it.warnings) {
                 self.reporter().warn_always(warning);

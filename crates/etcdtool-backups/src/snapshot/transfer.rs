@@ -19,6 +19,8 @@ pub struct Transfer {
     pub after: Option<String>,
     /// A change that makes the file unreadable.
     pub damage: Option<Damage>,
+    /// Whether the file ends within its checksum, so that damaged values cannot be detected.
+    pub has_cut_checksum: bool,
 }
 
 impl Transfer {
@@ -34,7 +36,10 @@ impl Transfer {
             Some(_) => content.len(),
             None => end_of_snapshot(content),
         };
+        let size = Database::parse(content).map_or(u64::MAX, |database| database.size());
+        let after_database = (end as u64).saturating_sub(size);
         let transfer = Self {
+            has_cut_checksum: (1..CHECKSUM as u64).contains(&after_database),
             before: describe(before, "before"),
             after: describe(content.get(end..).unwrap_or_default(), "after"),
             damage,
@@ -132,5 +137,8 @@ fn describe(bytes: &[u8], place: &str) -> Option<String> {
     }
     let count = counted(bytes.len() as u64, "foreign byte", "foreign bytes");
     let quoted = printable(bytes.get(..QUOTED).unwrap_or(bytes).trim_ascii());
+    if quoted.is_empty() {
+        return Some(format!("{count} of white space {place} the snapshot"));
+    }
     Some(format!("{count} {place} the snapshot ('{quoted}')"))
 }

@@ -98,6 +98,7 @@ impl Scene {
             ("both.db.gz", gzip(&[BEFORE, &good, AFTER].concat())),
             ("value-before.db", [BEFORE, &wrong_value].concat()),
             ("value-after.db", [&wrong_value, AFTER].concat()),
+            ("cut.db", wrong_value[..good.len() - 10].to_vec()),
             ("value.db", wrong_value),
             ("page.db", wrong_page),
             ("crlf.db", lines.join(&b"\r\n"[..])),
@@ -200,8 +201,14 @@ fn warning_for_a_crashed_member_names_a_command_that_gets_its_writes() {
         let command = exported.stderr_text().split('`').nth(1).unwrap();
         let command = command.strip_prefix("etcdtool ").unwrap();
         scene.run_with_etcd(command).expect(0);
-        let late = scene.run("get app/late --raw --from complete.db").expect(0);
+        let complete = words(command).nth(3).unwrap();
+        let late = format!("get app/late --raw --from {complete}");
+        let late = scene.run(&late).expect(0);
         assert_eq!(late.stdout_text(), "new");
+
+        std::os::unix::fs::symlink("crashed/member/snap/db", scene.path("link.db")).unwrap();
+        let linked = scene.run("count --from link.db").expect(0);
+        assert_reports(&linked, "lacks 2 entries of the log");
 
         // etcd 3.4 does not save its applied index after a request that changes no key.
         let etcd = scene.start("");
@@ -249,6 +256,9 @@ fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
     assert_reports(&changed, "values can be damaged");
     assert_eq!(changed.json()["checksum"], "wrong");
     assert_eq!(changed.json()["lost_changes"], Value::Null);
+    assert_reports(&salvage("cut.db"), "ends within its checksum");
+    let cut = scene.run("count --from cut.db").expect(0);
+    assert_reports(&cut, "ends within its checksum");
 
     for (arguments, reason) in [
         ("page.db", "is damaged"),
@@ -286,6 +296,9 @@ fn copy_of_member_is_read_but_not_changed() {
             assert_reports(&run(line).expect(2), &format!("pass {}", data.display()));
         }
     }
+    fs::remove_file(scene.path("data/member/snap/db")).unwrap();
+    let history = scene.run("history app/a --wal data/member").expect(0);
+    assert!(history.stdout_text().contains("new"), "{history}");
 }
 
 #[test]

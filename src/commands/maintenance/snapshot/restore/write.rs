@@ -9,7 +9,7 @@ use etcd_files::{EarlyCopy, MappedFile, NewCluster, Restore, RestoreError};
 use etcdtool_client::base::error::{Error, Result, system_reason};
 use etcdtool_client::base::files::sync_folder_of;
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Reporter, Unit};
+use etcdtool_client::base::{Reporter, Unit, message};
 use etcdtool_cluster::in_place::{InPlace, OldData, wrong_level};
 
 use super::output::RestoredMember;
@@ -112,11 +112,19 @@ pub fn explain(error: RestoreError, data_dir: &Path) -> Error {
     match error {
         RestoreError::NotEmpty(directory) => {
             let below = wrong_level(&directory);
-            let hint = below.as_ref().and_then(Error::hint_message).cloned();
-            let other =
-                "choose another directory, or stop etcd and replace its data with --in-place";
-            Error::usage(format!("{} exists and is not empty", directory.display()))
-                .hint(hint.unwrap_or_else(|| other.into()))
+            let hint = match below.as_ref().and_then(Error::hint_message) {
+                Some(level) => {
+                    let mut hint = level.clone();
+                    hint.push(message!(
+                        "; to replace its data, stop etcd and add --in-place"
+                    ));
+                    hint
+                }
+                None => message!(
+                    "choose another directory, or stop etcd and replace its data with --in-place"
+                ),
+            };
+            Error::usage(format!("{} exists and is not empty", directory.display())).hint(hint)
         }
         RestoreError::RevisionTooHigh => Error::usage("--bump-revision is too high"),
         RestoreError::Io(error) => unwritten(data_dir, &error),

@@ -41,12 +41,12 @@ pub(super) fn of_member(member: &Member) -> Option<Cause> {
     }
     let name = member.shown_name();
     let summary = format!(
-        "a separate cluster runs at the address of {name}, as after a restore or an empty start with only {name} in --initial-cluster"
+        "a separate cluster runs at the address of {name}, as after an empty start or a restore of only some members"
     );
     let cause = Cause::new(ID, Some(name), summary)
         .evidence(reason)
         .now(Step::advice(
-            "keep the clients of this cluster away from that address, because the other members do not receive its writes",
+            "let the clients use only one of the two clusters, because neither receives the writes of the other",
         ));
     Some(with_remedy(cause))
 }

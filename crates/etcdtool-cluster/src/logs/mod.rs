@@ -76,6 +76,8 @@ pub struct LogOutput {
     pub peers: BTreeMap<String, Peer>,
     pub requests: Requests,
     events: LogEvents,
+    /// The current window of each message that matters only if it is frequent.
+    flood_windows: LogEvents,
     pub refusals: Refusals,
     pub unexplained: Unexplained,
     /// The last request to a peer that has failed before the member was ready.

@@ -32,8 +32,8 @@ const REFUSED_TOKENS: [&str; 5] = [
 ];
 /// The words of a slow request, whatever its size and its result.
 const SLOW_REQUESTS: [&str; 2] = ["took too long", "request stats"];
-/// A pause of more than this many seconds ends a series of refused tokens or slow requests.
-const MAX_FLOOD_PAUSE: i64 = 60;
+/// Refused tokens and slow requests are counted in windows of this many seconds, so that rare ones never add up.
+const FLOOD_WINDOW: i64 = 600;
 /// The programs in which etcd runs.
 const HOSTS: [&str; 3] = ["etcd", "k3s", "rke2"];
 
@@ -337,13 +337,20 @@ impl LogOutput {
         }
     }
 
-    /// Counts a line that matters only if it is frequent. Its text is not kept, because it can contain a token or a value.
+    /// Counts a line that matters only if it is frequent, and keeps the fullest recent window as the event. The line's text is
+    /// not kept, because it can contain a token or a value.
     fn count_in_flood(&mut self, event: LogEvent) {
-        let tally = self.events.entry(event).or_default();
-        if tally.is_older(MAX_FLOOD_PAUSE, self.end) {
-            *tally = Tally::default();
+        let window = self.flood_windows.entry(event).or_default();
+        if let (Some(first), Some(now)) = (window.first, self.end)
+            && now - first > FLOOD_WINDOW
+        {
+            *window = Tally::default();
         }
-        tally.add(self.end, 0.0, "");
+        window.add(self.end, 0.0, "");
+        let fullest = self.events.entry(event).or_default();
+        if window.count >= fullest.count || fullest.is_older(FLOOD_WINDOW, self.end) {
+            fullest.clone_from(window);
+        }
     }
 
     fn add_delay(&mut self, seconds: f64) {

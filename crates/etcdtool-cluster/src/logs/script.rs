@@ -10,10 +10,10 @@ use super::Tally;
 
 /// An error of a script, of etcdctl or of the shell, up to the end of its line.
 static ERROR: LazyLock<Option<Regex>> = LazyLock::new(|| {
-    Regex::new(r"(?-u)(?:\b(?:ERROR|FATAL)\b|\b[Ee]rror: |\bline [0-9]+: ).*").ok()
+    Regex::new(r"(?-u)(?:\b(?:ERROR|FATAL)\b|\b[Ee]rror: |(?:\bline|\.sh:|\bsh:) [0-9]+: ).*").ok()
 });
 /// A secret can follow these words, in any case.
-const BEFORE_SECRETS: [&str; 5] = ["passw", "passphrase", "token", "secret", "--user"];
+const BEFORE_SECRETS: [&str; 6] = ["passw", "passphrase", "token", "secret", "--user", " -u"];
 
 /// Returns the last error in these lines, truncated where a secret could follow.
 pub(super) fn last_error(lines: &[u8]) -> Option<Tally> {
@@ -25,7 +25,9 @@ pub(super) fn last_error(lines: &[u8]) -> Option<Tally> {
     let line = String::from_utf8_lossy(found.as_bytes());
     let mut text = without_url_secrets(line.trim_end()).into_owned();
     for word in BEFORE_SECRETS {
-        if let Some(start) = text.to_ascii_lowercase().find(word) {
+        if let Some(start) = text.to_ascii_lowercase().find(word)
+            && start + word.len() < text.len()
+        {
             text.truncate(start + word.len());
             text.push_str("...");
         }

@@ -215,6 +215,12 @@ fn member_that_runs_apart_is_neither_down_nor_from_before_a_restore() {
     wait_for("a write", || site.run(&put).code == 0);
     site.0.kill(1);
     assert_is_named(&site);
+    // The separate cluster could be a restored one, so a recovery is not the next step.
+    let without_quorum = site.run(&diagnose).expect(6);
+    assert!(
+        without_quorum.stdout_text().contains("do not recover them"),
+        "{without_quorum}"
+    );
 }
 
 #[test]

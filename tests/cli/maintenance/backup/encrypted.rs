@@ -138,6 +138,8 @@ fn backups_of_a_rotated_key_stay_readable() {
         tool(server, line.into_iter().chain(["--encrypt-to", keys]))
     };
     stderr_of(encrypt_to("# no key\n"), 2);
+    let with_comma = stderr_of(encrypt_to(&format!("{},{}", old.public, new.public)), 2);
+    assert!(with_comma.contains("with spaces"), "{with_comma}");
     assert!(folder.names().is_empty());
 
     stderr_of(encrypt_to(&old.public), 0);

@@ -78,6 +78,7 @@ fn recipient(text: &str) -> Result<Box<dyn age::Recipient>> {
         Ok(key) if !is_low_order(text) => return Ok(Box::new(key)),
         Ok(_) => "it cannot have a matching private key",
         Err(_) if text.contains("AGE-SECRET-KEY") => "it is a private key",
+        Err(_) if text.contains(",age1") => "separate several keys with spaces instead of commas",
         Err(_) if text.starts_with("age1") => "it is mistyped, incomplete, or needs a plugin",
         Err(_) => "it does not begin with age1",
     };

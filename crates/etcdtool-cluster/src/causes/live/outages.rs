@@ -73,6 +73,21 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     let (running, needed) = (all - down.clone().count(), majority(all));
     let statuses = || members.iter().filter_map(|it| it.status.as_ref().ok());
     let has_no_leader = statuses().next().is_some() && statuses().all(|it| it.leader.is_none());
+    // The other cluster can be the restored one, and a recovery of this cluster would then create a second one that accepts writes.
+    let has_other_cluster = down.clone().any(|it| separate::of_member(it).is_some());
+    let (start, last_resort) = if has_other_cluster {
+        (
+            Step::advice(
+                "find out whether the separate cluster has replaced this one, as after a restore; if so, stop the members of this cluster, and do not recover them",
+            ),
+            Step::advice(message!(
+                "only if this is the cluster to keep: stop the separate one, start the members that are down, and see `{}` if too few remain",
+                Suggestion::local("help lost-majority")
+            )),
+        )
+    } else {
+        (start, Step::lost_majority())
+    };
     let mut cause = match () {
         () if running < needed => cause
             .evidence(format!(
@@ -99,7 +114,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
             it.status.as_ref().err()?.reason
         ))
     }));
-    Some(cause.then(Step::lost_majority()))
+    Some(cause.then(last_resort))
 }
 
 /// Turns alarm findings into causes. The findings already name each alarm's type and the command that fixes it.

@@ -29,7 +29,7 @@ pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
         None if log.script_error.is_some() => {
             let error = quote(log, log.script_error.as_ref()?);
             Some(gap(
-                format!("an error in a log that shows no start of etcd, in {error}"),
+                format!("etcd has logged nothing, but there is an error in {error}"),
                 "if a start script has failed with it, fix that error; otherwise give etcd's standard error",
                 true,
             ))

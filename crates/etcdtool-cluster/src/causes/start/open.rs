@@ -10,8 +10,10 @@ use crate::health::ProblemKind;
 use crate::logs::{LogEvent, LogOutput, Order, Precision, Side};
 
 const MIN_WARNINGS: u64 = 3;
-/// This many refused tokens or slow requests in a row are a symptom. Fewer also occur in a healthy cluster, as after a restart.
+/// This many refused tokens or slow requests in ten minutes are a symptom. Fewer also occur in a healthy cluster.
 const FLOOD: u64 = 100;
+/// A burst of fewer seconds is no symptom, because all clients have a refused token after a restart.
+const MIN_FLOOD_SECONDS: i64 = 30;
 /// This many are enough if they are at least half of the log.
 const SMALL_FLOOD: u64 = 20;
 const MAX_MESSAGES: usize = 5;
@@ -106,8 +108,13 @@ fn floods(log: &LogOutput) -> Vec<Gap> {
     ];
     let mut gaps = Vec::new();
     for (event, name, needs) in kinds {
-        let count = log.get(event).map_or(0, |it| it.count);
-        if count >= FLOOD || (count >= SMALL_FLOOD && count * 2 >= log.lines) {
+        let Some(window) = log.get(event) else {
+            continue;
+        };
+        let count = window.count;
+        let is_lasting = count >= FLOOD && window.span() >= MIN_FLOOD_SECONDS;
+        let fills_log = count >= SMALL_FLOOD && count * 2 >= log.lines;
+        if is_lasting || fills_log {
             gaps.push(Gap {
                 subject: format!("the reason for {count} {name} in {}", log.source),
                 needs: needs.into(),

@@ -76,7 +76,11 @@ fn log_that_is_full_of_refused_tokens_or_slow_requests_is_unknown() {
         }
         // A few lines, and occasional ones, also occur in a healthy cluster.
         of_log(lines(10, 2, "warn", message)).expect(0);
-        of_log(lines(300, 300, "warn", message)).expect(0);
+        of_log(lines(300, 60, "warn", message)).expect(0);
+        // A pause does not hide the flood before it.
+        let late = lines(2, 500, "warn", message);
+        let late = late.lines().last().unwrap();
+        of_log(format!("{}{late}\n", lines(200, 2, "warn", message))).expect(6);
     }
 }
 
@@ -89,6 +93,8 @@ fn error_of_a_start_script_is_quoted_without_secrets() {
             "bad member ID arg",
         ),
         ("/run.sh: line 7: etcd: command not found", "not found"),
+        ("/run.sh: 4: exec: etcd: not found", "not found"),
+        ("/run.sh: line 9: Killed etcdctl -u root:hidden", "Killed"),
         ("ERROR ==> ETCD_ROOT_PASSWORD=hidden is short", "ETCD_ROOT"),
         ("Error: dial http://root:hidden@m1 failed", "m1 failed"),
     ] {

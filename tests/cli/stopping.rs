@@ -350,13 +350,32 @@ fn process_that_our_caller_has_started_is_not_killed() {
 fn service_that_exits_after_a_reload_may_leave_a_daemon_behind() {
     let folder = folder_with("echo $$ >pid; echo daemon >>log; exec sleep 600");
     let folder = folder.path();
-    let script = "exec >/dev/null 2>&1; trap exit HUP; sh step & while :; do sleep 0.02; done";
+    let script = "exec >/dev/null 2>&1; trap 'sh step & exit 0' HUP; echo started >>log; while :; do :; done";
     let line = "put reloaded up --ttl 60s --keep-alive --";
     let running = Running::start(with_job(SERVERS.newest(), line, script, folder));
-    wait_for_log(folder, "daemon");
+    wait_for_log(folder, "started");
     assert_eq!(running.signal(Signal::HUP).0, 0);
+    wait_for_log(folder, "daemon");
     let daemon = fs::read_to_string(folder.join("pid")).unwrap();
     let daemon = Pid::from_raw(daemon.trim().parse().unwrap()).unwrap();
     assert!(is_running(daemon));
     kill_process(daemon, Signal::KILL).unwrap();
+}
+
+#[test]
+fn job_of_a_nested_lock_gets_one_signal() {
+    let folder = folder_with(
+        "trap 'echo signal >>log; left=25' TERM; echo started >>log; left=-1
+        while [ $left != 0 ]; do sleep 0.02; left=$((left - 1)); done",
+    );
+    let folder = folder.path();
+    let server = SERVERS.newest();
+    let inner = with_job(server, "lock inner --", "exec sh step", folder);
+    let tool = crate::support::binary();
+    let outer = [tool.to_str().unwrap(), "lock", "outer", "--"];
+    let wrapper = ["sh", "-c", "\"$@\"; :", "sh"];
+    let running = Running::start(inner.started_by(&[&outer[..], &wrapper].concat()));
+    wait_for_log(folder, "started");
+    assert_eq!(running.signal(Signal::TERM).0, 143);
+    assert_eq!(log(folder), "started\nsignal\n");
 }

@@ -41,11 +41,13 @@ pub(super) fn new_variable() -> String {
         .duration_since(UNIX_EPOCH)
         .unwrap_or_default();
     let count = COUNT.fetch_add(1, Ordering::Relaxed);
-    format!(
-        "_ETCDTOOL_JOB_{}_{:x}_{count}",
-        std::process::id(),
-        time.as_nanos()
-    )
+    let prefix = variable_prefix(std::process::id());
+    format!("{prefix}{:x}_{count}", time.as_nanos())
+}
+
+/// The beginning of the variables of all families that the process `owner` has started.
+fn variable_prefix(owner: u32) -> String {
+    format!("_ETCDTOOL_JOB_{owner}_")
 }
 
 impl Family {
@@ -80,6 +82,28 @@ impl Family {
         others.copied().collect()
     }
 
+    /// The descendants, except for those of a nested etcdtool that runs a job. That etcdtool must end them itself, because a second
+    /// signal could abort their clean-up, or let the last stage of a pipeline see the end of an incomplete input.
+    pub(super) fn own_descendants(&mut self) -> Vec<Process> {
+        let all = self.descendants();
+        let mut nested = HashSet::new();
+        for process in &all {
+            let is_job = process.has_variable(&variable_prefix(process.parent));
+            if is_job && process.parent != std::process::id() {
+                nested.insert(process.parent);
+            }
+        }
+        let mut own = Vec::new();
+        for process in all {
+            if nested.contains(&process.parent) {
+                nested.insert(process.id);
+            } else {
+                own.push(process);
+            }
+        }
+        own
+    }
+
     /// The orphans in our process group that are younger than the child, but not known to be its descendants. They may be the steps
     /// of a script that has cleared its environment and died, or belong to the script that has started us.
     pub(super) fn unknown_orphans(&mut self) -> Vec<Process> {
@@ -105,11 +129,12 @@ impl Family {
             return;
         };
         let known: HashSet<_> = self.processes.iter().map(Process::identity).collect();
+        let variable = format!("{}=", self.variable);
         let mut candidates = running();
         candidates.retain(|it| it.start >= start);
         candidates.sort_by_key(|it| (it.start, it.id));
         let (mut found, mut others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| {
-            known.contains(&it.identity()) || finds_orphans && it.has_variable(&self.variable)
+            known.contains(&it.identity()) || finds_orphans && it.has_variable(&variable)
         });
         loop {
             let parents: HashSet<u32> = found.iter().map(|it| it.id).collect();
@@ -188,10 +213,11 @@ impl Process {
         Self::read(self.id).is_some_and(|now| now.start == self.start && !now.is_zombie)
     }
 
-    fn has_variable(&self, name: &str) -> bool {
+    /// Whether the process has a variable whose `NAME=VALUE` begins with `prefix`.
+    fn has_variable(&self, prefix: &str) -> bool {
         let environment = fs::read(format!("/proc/{}/environ", self.id)).unwrap_or_default();
         let mut entries = environment.split(|byte| *byte == 0);
-        entries.any(|entry| entry.strip_prefix(name.as_bytes()) == Some(b"=1"))
+        entries.any(|entry| entry.starts_with(prefix.as_bytes()))
     }
 
     pub(super) fn ignores(&self, signal: Signal) -> bool {

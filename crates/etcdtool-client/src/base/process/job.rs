@@ -53,8 +53,8 @@ enum Reached {
 pub enum OnHangup {
     /// The job is stopped, as after SIGTERM.
     Stop,
-    /// The signal is only passed on, because many services reload their settings then. If the child fails after that, its
-    /// descendants are ended.
+    /// The signal is only passed on, because many services reload their settings then. If the child then fails, or exits
+    /// before one of its earlier steps, its descendants are ended.
     Forward,
 }
 
@@ -113,7 +113,8 @@ impl Job {
         on_hangup: OnHangup,
     ) -> io::Result<u8> {
         let mut passed_on = self.passed_on.take().map_or_else(JobSignals::listen, Ok)?;
-        let mut has_hung_up = false;
+        // The descendants at the time of the last SIGHUP that was only passed on.
+        let mut steps_at_hangup: Option<Vec<Process>> = None;
         // Which processes Ctrl-C has reached, once it was pressed.
         let mut interrupted = None;
         let status = loop {
@@ -129,12 +130,14 @@ impl Job {
                     interrupted = Some(self.pass_on(Request::End(Signal::Interrupt)).await);
                 }
                 (Event::Signal(Signal::Hangup), _) if on_hangup == OnHangup::Forward => {
-                    has_hung_up = true;
+                    steps_at_hangup = Some(self.family.descendants());
                     self.busy_since = Instant::now();
                     self.pass_on(Request::End(Signal::Hangup)).await;
                 }
                 (Event::Signal(signal), _) => break self.stop(signal).await?,
-                (Event::Exited(status), _) if has_hung_up && !status.success() => {
+                (Event::Exited(status), _)
+                    if is_ended_by_hangup(status, steps_at_hangup.as_deref()) =>
+                {
                     break self
                         .end(Signal::Hangup, Reached::NoProcess, GRACE_PERIOD)
                         .await?;
@@ -285,7 +288,7 @@ impl Job {
         let status = self.end(signal, reached, GRACE_PERIOD).await?;
         if reached == Reached::OurGroup {
             self.is_cut_short = true;
-            let _ = time::timeout_at(deadline, self.unknown_orphans_ended()).await;
+            self.wait_for_unknown_orphans(deadline).await;
         } else if status.success()
             && let Some(sentinel) = &mut self.sentinel
         {
@@ -296,10 +299,18 @@ impl Job {
     }
 
     /// Waits for the processes that may belong to the job. They are never signalled, because they may also belong to someone else.
-    async fn unknown_orphans_ended(&mut self) {
-        let orphans = self.family.unknown_orphans();
-        while orphans.iter().any(Process::is_running) {
+    async fn wait_for_unknown_orphans(&mut self, deadline: Instant) {
+        let mut orphans = self.family.unknown_orphans();
+        while !orphans.is_empty() && Instant::now() < deadline {
             time::sleep(POLL_INTERVAL).await;
+            orphans.retain(Process::is_running);
+        }
+        if !orphans.is_empty() {
+            let ids: Vec<String> = orphans.iter().map(|it| it.id.to_string()).collect();
+            self.reporter.warn_always(&format!(
+                "these processes are still running, and may belong to the command: {}",
+                ids.join(", ")
+            ));
         }
     }
 
@@ -407,7 +418,7 @@ impl Job {
 
     /// Sends the signal to those of `steps` that are still running, and that it has not reached.
     fn send_to_running(&mut self, steps: &[Process], signal: Signal, reached: Reached) {
-        for process in self.family.descendants() {
+        for process in self.family.own_descendants() {
             let is_step = steps.iter().any(|it| it.identity() == process.identity());
             if is_step && !reached.includes(process.id) {
                 self.is_cut_short |= !process.ignores(signal);
@@ -421,6 +432,11 @@ impl Reached {
     fn includes(self, id: u32) -> bool {
         self == Self::OurGroup && family::is_in_our_group(id)
     }
+}
+
+/// Whether the child has exited because of a SIGHUP, instead of finishing its work later.
+fn is_ended_by_hangup(status: ExitStatus, steps_at_hangup: Option<&[Process]>) -> bool {
+    steps_at_hangup.is_some_and(|steps| !status.success() || steps.iter().any(Process::is_running))
 }
 
 async fn next_stop_signal(signals: &mut Signals) -> Signal {

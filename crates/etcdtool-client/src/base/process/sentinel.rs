@@ -25,7 +25,9 @@ impl Sentinel {
         let mut command = Command::new("sh");
         // The trap keeps SIGQUIT from writing a core file.
         command.args(["-c", "trap exit QUIT; read -r line"]);
+        // The shell needs no variable, and ours can contain passwords.
         command
+            .env_clear()
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(Stdio::null());

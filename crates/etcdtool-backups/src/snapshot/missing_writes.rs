@@ -29,13 +29,23 @@ impl MissingWrites {
             return None;
         }
         let member = database.parent()?.parent()?;
-        match Unapplied::read(&database, &member.join("wal")) {
-            Ok(unapplied) => Some(Self::of(&unapplied?, member)),
-            Err(error) => Some(Self {
-                entries: None,
-                warnings: vec![doubt(&reason_of(&error))],
-            }),
+        let wal_dir = member.join("wal");
+        let error = match Unapplied::read(&database, &wal_dir) {
+            Ok(unapplied) => return Some(Self::of(&unapplied?, member)),
+            Err(error) => error,
+        };
+        let mut warning = doubt(&reason_of(&error));
+        if !wal_dir.exists() {
+            warning.push(message!(
+                "; if etcd ran with --wal-dir, `{}` counts them, and `{}` saves them",
+                Suggestion::local("snapshot check --wal-dir"),
+                Suggestion::local("snapshot replay")
+            ));
         }
+        Some(Self {
+            entries: None,
+            warnings: vec![warning],
+        })
     }
 
     fn of(unapplied: &Unapplied, member: &Path) -> Self {

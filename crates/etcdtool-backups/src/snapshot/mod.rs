@@ -170,18 +170,16 @@ impl Snapshot {
         self.missing_writes.get_or_init(find).as_ref()
     }
 
-    /// Warns of foreign bytes, a cut checksum and missing writes, unless it has done so already.
+    /// Warns of foreign bytes, a hidden checksum and missing writes, unless it has done so already.
     pub fn warn(&self, transfer: &Transfer) {
         self.warned.call_once(|| {
             if let Some(foreign) = transfer.foreign_bytes() {
                 let warning = format!("{}: ignoring {foreign}", self.address);
                 self.reporter().warn_always(&warning);
             }
-            if transfer.has_cut_checksum {
-                self.reporter().warn_always(&format!(
-                    "{} ends within its checksum, so damaged values cannot be detected",
-                    self.address
-                ));
+            if let Some(problem) = transfer.hidden_checksum {
+                let warning = format!("{} {problem}", self.address);
+                self.reporter().warn_always(&warning);
             }
             for warning in self.missing_writes().iter().flat_map(|it| &it.warnings) {
                 self.reporter().warn_always(warning);

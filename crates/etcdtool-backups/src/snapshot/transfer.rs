@@ -7,6 +7,8 @@ use etcdtool_client::base::{counted, printable};
 use super::kind::is_database;
 
 const CHECKSUM: usize = 32;
+/// The largest block to which a program such as `dd` may have padded a snapshot. Longer runs of zeros are slow to read.
+const MAX_PADDING: usize = 16 << 20;
 /// How many foreign bytes a message quotes.
 const QUOTED: usize = 60;
 
@@ -19,8 +21,8 @@ pub struct Transfer {
     pub after: Option<String>,
     /// A change that makes the file unreadable.
     pub damage: Option<Damage>,
-    /// Whether the file ends within its checksum, so that damaged values cannot be detected.
-    pub has_cut_checksum: bool,
+    /// A change to the file's end that hides its checksum, and so any damaged value.
+    pub hidden_checksum: Option<&'static str>,
 }
 
 impl Transfer {
@@ -36,10 +38,8 @@ impl Transfer {
             Some(_) => content.len(),
             None => end_of_snapshot(content),
         };
-        let size = Database::parse(content).map_or(u64::MAX, |database| database.size());
-        let after_database = (end as u64).saturating_sub(size);
         let transfer = Self {
-            has_cut_checksum: (1..CHECKSUM as u64).contains(&after_database),
+            hidden_checksum: hidden_checksum(content.get(..end).unwrap_or_default()),
             before: describe(before, "before"),
             after: describe(content.get(end..).unwrap_or_default(), "after"),
             damage,
@@ -77,6 +77,29 @@ fn problem_of(content: &[u8]) -> Option<&'static str> {
     }
 }
 
+fn hidden_checksum(content: &[u8]) -> Option<&'static str> {
+    let database = Database::parse(content).ok()?;
+    let size = usize::try_from(database.size()).ok()?;
+    let rest = content.get(size..).filter(|rest| !rest.is_empty())?;
+    let Some((checksum, padding)) = rest.split_at_checked(CHECKSUM) else {
+        return Some("ends within its checksum, so damaged values cannot be detected");
+    };
+    // This is only a doubt, because etcd also changes a copy of a snapshot without removing its checksum.
+    let is_padded = !is_reserved_page(checksum, &database)
+        && (1..=MAX_PADDING).contains(&padding.len())
+        && padding.iter().all(|byte| *byte == 0);
+    if is_padded && Checksum::verify(content.get(..size + CHECKSUM)?) == Checksum::Wrong {
+        return Some("has zeros after a checksum that does not match, so values can be damaged");
+    }
+    None
+}
+
+/// Whether these bytes after the database begin the reserved pages of a member's file. The first one is empty, or has its own number.
+fn is_reserved_page(bytes: &[u8], database: &Database<'_>) -> bool {
+    let number = bytes.first_chunk().copied().map(u64::from_ne_bytes);
+    number == Some(0) || number == Some(database.page_count())
+}
+
 /// Whether all line ends are CRLF. In an intact database, the record of each key begins with a bare LF.
 fn is_crlf(content: &[u8]) -> bool {
     let mut has_crlf = false;
@@ -100,9 +123,7 @@ fn end_of_snapshot(content: &[u8]) -> usize {
     if is_text(from(size)) {
         return size;
     }
-    // A member's file continues with reserved pages instead of a checksum. The first one is empty, or has its own number.
-    let number = from(size).first_chunk().copied().map(u64::from_ne_bytes);
-    if number == Some(0) || number == Some(database.page_count()) {
+    if is_reserved_page(from(size), &database) {
         let page_size = usize::try_from(database.page_size()).unwrap_or(usize::MAX);
         let end = content.len() - content.len() % page_size;
         return if is_text(from(end)) {

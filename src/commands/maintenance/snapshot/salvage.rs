@@ -69,7 +69,12 @@ pub(super) async fn run(
     }
     let missing_entries = log.and_then(|log| log.entries);
     let checksum = Checksum::verify(&file.snapshot().file()?);
-    if checksum == Checksum::Wrong {
+    if checksum == Checksum::Missing {
+        cx.reporter().status(&format!(
+            "note: {} has no checksum, so damage inside values cannot be detected",
+            args.damaged
+        ));
+    } else if checksum == Checksum::Wrong {
         cx.reporter().warn_always(&format!(
             "the checksum of {} is wrong, so the saved keys and values can be damaged",
             args.damaged

@@ -99,6 +99,7 @@ impl Scene {
             ("value-before.db", [BEFORE, &wrong_value].concat()),
             ("value-after.db", [&wrong_value, AFTER].concat()),
             ("cut.db", wrong_value[..good.len() - 10].to_vec()),
+            ("padded.db", [&wrong_value[..], &[0; 480]].concat()),
             ("value.db", wrong_value),
             ("page.db", wrong_page),
             ("crlf.db", lines.join(&b"\r\n"[..])),
@@ -259,6 +260,10 @@ fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
     assert_reports(&salvage("cut.db"), "ends within its checksum");
     let cut = scene.run("count --from cut.db").expect(0);
     assert_reports(&cut, "ends within its checksum");
+    let padded = scene.run("count --from padded.db").expect(0);
+    assert_reports(&padded, "values can be damaged");
+    let unverified = scene.run("snapshot salvage crashed keys.jsonl --yes");
+    assert_reports(&unverified.expect(0), "has no checksum");
 
     for (arguments, reason) in [
         ("page.db", "is damaged"),

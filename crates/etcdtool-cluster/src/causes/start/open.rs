@@ -11,7 +11,7 @@ use crate::logs::{LogEvent, LogOutput, Order, Precision, Side};
 
 const MIN_WARNINGS: u64 = 3;
 /// This many refused tokens or slow requests in ten minutes are a symptom. Fewer also occur in a healthy cluster.
-const FLOOD: u64 = 100;
+const FLOOD: u64 = 50;
 /// A burst of fewer seconds is no symptom, because all clients have a refused token after a restart.
 const MIN_FLOOD_SECONDS: i64 = 30;
 /// This many are enough if they are at least half of the log.

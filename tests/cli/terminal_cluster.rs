@@ -430,7 +430,8 @@ fn demo_runs_with_and_without_a_terminal() {
         let expected = [
             "CLIENT URLS",
             "app/color",
-            "PUT",
+            "etcdtool watch",
+            "app/size",
             "granted",
             "User shop created",
             "Snapshot saved",
@@ -439,16 +440,17 @@ fn demo_runs_with_and_without_a_terminal() {
             "kill -KILL",
             "degraded",
             "m3 is down",
+            "make playground",
         ];
-        assert_in_order(&screen(demo(), 0), &expected);
+        let shown = screen(demo(), 0);
+        assert_in_order(&shown, &expected);
+        // The lease's ID has only decimal digits, but is not aligned like a number.
+        assert!(shown.iter().any(|it| it.starts_with("LEASE ")), "{shown:?}");
         let piped = demo().run().expect(0);
         assert_in_order(&[piped.stdout_text().to_owned()], &expected);
         assert!(
             piped.stdout_text().contains("versions\nhealthy\n"),
             "{piped}"
         );
-        let last_line = piped.stdout_text().lines().last().unwrap();
-        let pasted = Program::new("bash", ["-c", last_line]).stdin("etcdtool put k v\n");
-        assert_eq!(pasted.run().expect(0).stdout_text(), "OK\n");
     }
 }

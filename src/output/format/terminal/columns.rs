@@ -213,6 +213,10 @@ fn is_numeric(table: &Table, index: usize) -> bool {
 
 /// Whether the text consists of numbers with units, such as `7`, `+1.5 kB` or `2h 30m`.
 fn is_quantity(text: &str) -> bool {
+    // A lease ID has 16 hexadecimal digits, which can all be decimal.
+    if text.len() == 16 && text.bytes().all(|it| it.is_ascii_digit()) {
+        return false;
+    }
     let text = text.trim_start_matches(['+', '-']);
     text.starts_with(|first: char| first.is_ascii_digit())
         && text.split(' ').all(|word| {

@@ -188,7 +188,14 @@ impl Snapshot {
     }
 
     fn opened(&self) -> Result<Opened> {
-        let open = || open::open(&self.address, self.size, &self.storage);
+        let open = || -> Result<Opened> {
+            let mut opened = open::open(&self.address, self.size, &self.storage)?;
+            // A member that runs on a copy of a snapshot keeps the outdated checksum in its reserved space.
+            if self.path().ends_with("snap/db") {
+                opened.transfer.hidden_checksum = None;
+            }
+            Ok(opened)
+        };
         match self.opened.get_or_init(open) {
             Ok(opened) if opened.file.is_in_use() => open(),
             opened => opened.clone(),

@@ -7,8 +7,6 @@ use etcdtool_client::base::{counted, printable};
 use super::kind::is_database;
 
 const CHECKSUM: usize = 32;
-/// The largest block to which a program such as `dd` may have padded a snapshot. Longer runs of zeros are slow to read.
-const MAX_PADDING: usize = 16 << 20;
 /// How many foreign bytes a message quotes.
 const QUOTED: usize = 60;
 
@@ -84,12 +82,9 @@ fn hidden_checksum(content: &[u8]) -> Option<&'static str> {
     let Some((checksum, padding)) = rest.split_at_checked(CHECKSUM) else {
         return Some("ends within its checksum, so damaged values cannot be detected");
     };
-    // This is only a doubt, because etcd also changes a copy of a snapshot without removing its checksum.
-    let is_padded = !is_reserved_page(checksum, &database)
-        && (1..=MAX_PADDING).contains(&padding.len())
-        && padding.iter().all(|byte| *byte == 0);
+    let is_padded = !padding.is_empty() && !is_reserved_page(checksum, &database);
     if is_padded && Checksum::verify(content.get(..size + CHECKSUM)?) == Checksum::Wrong {
-        return Some("has zeros after a checksum that does not match, so values can be damaged");
+        return Some("has padding after a checksum that does not match, so values can be damaged");
     }
     None
 }
@@ -158,6 +153,9 @@ fn describe(bytes: &[u8], place: &str) -> Option<String> {
     }
     let count = counted(bytes.len() as u64, "foreign byte", "foreign bytes");
     let quoted = printable(bytes.get(..QUOTED).unwrap_or(bytes).trim_ascii());
+    if bytes.iter().all(|byte| *byte == 0) {
+        return Some(format!("{count} of padding {place} the snapshot"));
+    }
     if quoted.is_empty() {
         return Some(format!("{count} of white space {place} the snapshot"));
     }

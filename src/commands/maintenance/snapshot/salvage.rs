@@ -69,7 +69,8 @@ pub(super) async fn run(
     }
     let missing_entries = log.and_then(|log| log.entries);
     let checksum = Checksum::verify(&file.snapshot().file()?);
-    if checksum == Checksum::Missing {
+    let is_hidden = file.snapshot().transfer()?.hidden_checksum.is_some();
+    if checksum == Checksum::Missing && !is_hidden {
         cx.reporter().status(&format!(
             "note: {} has no checksum, so damage inside values cannot be detected",
             args.damaged
@@ -79,6 +80,8 @@ pub(super) async fn run(
             "the checksum of {} is wrong, so the saved keys and values can be damaged",
             args.damaged
         ));
+    }
+    if checksum == Checksum::Wrong || is_hidden {
         // The damage can be in any change, so a count of 0 proves nothing.
         loss.changes = loss.changes.filter(|changes| *changes > 0);
     }

@@ -100,6 +100,7 @@ impl Scene {
             ("value-after.db", [&wrong_value, AFTER].concat()),
             ("cut.db", wrong_value[..good.len() - 10].to_vec()),
             ("padded.db", [&wrong_value[..], &[0; 480]].concat()),
+            ("filled.db", [&wrong_value[..], &[0xff; 480]].concat()),
             ("value.db", wrong_value),
             ("page.db", wrong_page),
             ("crlf.db", lines.join(&b"\r\n"[..])),
@@ -233,6 +234,8 @@ fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
         ("before.db", "correct", "Defaulted container"),
         ("after.db", "correct", "21 foreign bytes after"),
         ("value-after.db", "wrong", "21 foreign bytes after"),
+        ("padded.db", "missing", "checksum that does not match"),
+        ("filled.db", "missing", "checksum that does not match"),
         ("crlf.db", "missing", "line ends were converted"),
         ("twice.db.gz", "missing", "compressed twice"),
     ] {
@@ -258,6 +261,7 @@ fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
     assert_eq!(changed.json()["checksum"], "wrong");
     assert_eq!(changed.json()["lost_changes"], Value::Null);
     assert_reports(&salvage("cut.db"), "ends within its checksum");
+    assert_eq!(salvage("padded.db").json()["lost_changes"], Value::Null);
     let cut = scene.run("count --from cut.db").expect(0);
     assert_reports(&cut, "ends within its checksum");
     let padded = scene.run("count --from padded.db").expect(0);

@@ -79,8 +79,17 @@ impl SnapshotCheckOutput {
                 bucket: None,
                 message: reason.clone(),
             }),
-            _ => self.foreign_bytes(),
+            _ => self.foreign_bytes().or_else(|| self.hidden_checksum()),
         }
+    }
+
+    fn hidden_checksum(&self) -> Option<DamageView<'_>> {
+        let problem = self.inspected.transfer.hidden_checksum?;
+        Some(DamageView {
+            page: None,
+            bucket: None,
+            message: format!("it {problem}"),
+        })
     }
 
     /// Foreign bytes count as damage, because etcd's own tools cannot restore such a file.

@@ -220,7 +220,12 @@ fn endpoint_status_keeps_a_quota_that_is_nearly_used() {
     for version in versions() {
         let cluster = Cluster::start(&version, 1, &["--etcd-arg=--quota-backend-bytes=2000000"]);
         let line = format!("endpoint status {PATIENT}");
-        assert!(!text(&on_screen(&cluster, &line, 0)).contains("QUOTA"));
+        // Check only the heading, because the note below the table can name the hidden column.
+        let heading = &on_screen(&cluster, &line, 0)[0];
+        assert!(
+            heading.contains("ROLE") && !heading.contains("QUOTA"),
+            "{heading}"
+        );
         let size = || {
             let status = run(&cluster, "endpoint status -o json").expect(0).json();
             status["endpoints"][0]["status"]["db_size"]

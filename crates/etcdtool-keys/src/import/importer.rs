@@ -54,7 +54,7 @@ pub struct ImportPreview {
     /// Keys that have another value or lease.
     pub changed: u64,
     pub equal: u64,
-    /// Records that the options leave out: those of existing keys, those with a lease, or those that a later record overrides.
+    /// Records that the options leave out, because the key exists, has a lease, or is overridden by a later record.
     pub skipped: u64,
     /// Records that could not be compared, and keys that are not written because they have changed.
     pub failed: ImportStats,

@@ -22,7 +22,7 @@ pub struct ImportStats {
     pub unchanged: u64,
     /// The unchanged keys that this import may have written, in a transaction whose response was lost.
     pub perhaps_written: u64,
-    /// Records that the options leave out: those of existing keys, those with a lease, or those that a later record overrides.
+    /// Records that the options leave out, because the key exists, has a lease, or is overridden by a later record.
     pub skipped: u64,
     /// Keys that another client has changed.
     pub conflicts: u64,

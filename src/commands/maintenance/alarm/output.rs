@@ -57,7 +57,7 @@ impl AlarmOutput {
         })
     }
 
-    /// The table of `alarm disarm` on a terminal, whose heading differs from that of the active alarms.
+    /// The table of `alarm disarm` on a terminal, with another heading than the table of active alarms.
     pub(super) fn table_of_disarmed(&self) -> Table {
         self.table().renamed("ALARM", "DISARMED").if_empty("")
     }

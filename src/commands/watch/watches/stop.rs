@@ -43,7 +43,7 @@ impl Watches<'_> {
         self.watches.iter().any(|watch| !watch.command.is_empty())
     }
 
-    /// Ends the process if it does not react to a signal, because it is blocked in a write that nobody reads. The watchdog stops
+    /// Ends the process after a signal if the main thread is blocked in a write that nobody reads. The watchdog stops
     /// when the returned sender is dropped.
     pub(in crate::commands::watch) fn start_watchdog(&self) -> oneshot::Sender<()> {
         let (alive, stopped) = oneshot::channel::<()>();

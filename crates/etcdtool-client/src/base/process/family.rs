@@ -82,7 +82,7 @@ impl Family {
         others.copied().collect()
     }
 
-    /// The descendants, except for those of a nested etcdtool that runs a job. That etcdtool must end them itself, because a second
+    /// The descendants without the jobs of a nested etcdtool. The nested etcdtool must end its processes itself, because a second
     /// signal could abort their clean-up, or let the last stage of a pipeline see the end of an incomplete input.
     pub(super) fn own_descendants(&mut self) -> Vec<Process> {
         let all = self.descendants();

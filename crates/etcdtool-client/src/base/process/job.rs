@@ -292,7 +292,7 @@ impl Job {
         } else if status.success()
             && let Some(sentinel) = &mut self.sentinel
         {
-            // Whoever has stopped us, such as an outer `lock`, may have signalled all our processes since.
+            // The sender of our signal may also have signalled the job's steps during the grace period.
             self.is_cut_short |= sentinel.has_been_signalled().await;
         }
         Ok(status)
@@ -416,7 +416,7 @@ impl Job {
         }
     }
 
-    /// Sends the signal to those of `steps` that are still running, and that it has not reached.
+    /// Sends the signal to each step that is still running and has not received it. Skips the steps of a nested etcdtool.
     fn send_to_running(&mut self, steps: &[Process], signal: Signal, reached: Reached) {
         for process in self.family.own_descendants() {
             let is_step = steps.iter().any(|it| it.identity() == process.identity());

@@ -379,3 +379,37 @@ fn job_of_a_nested_lock_gets_one_signal() {
     assert_eq!(running.signal(Signal::TERM).0, 143);
     assert_eq!(log(folder), "started\nsignal\n");
 }
+
+#[test]
+#[ignore = "slow: waits for half of the grace period"]
+fn job_that_only_reloads_after_a_hangup_gets_sigterm() {
+    let folder = folder_with(
+        "trap 'echo reloaded >>log' HUP; trap 'echo ended >>log; exit' TERM; echo started >>log
+        while :; do sleep 0.02; done",
+    );
+    let folder = folder.path();
+    let job = with_job(SERVERS.newest(), "lock reload --", "exec sh step", folder);
+    let running = Running::start(job);
+    wait_for_log(folder, "started");
+    running.signal(Signal::HUP);
+    assert_eq!(log(folder), "started\nreloaded\nended\n");
+}
+
+#[test]
+fn cursor_stays_if_a_second_signal_to_the_group_has_ended_a_step() {
+    let server = SERVERS.newest();
+    let first = put(server, "twice/a", "1");
+    let folder = folder_with("echo second step >>log; exec sleep 600");
+    let folder = folder.path();
+    let line = format!("watch twice/ --prefix --rev {first} --cursor at.json");
+    let script = "trap 'trap : TERM; sh step; exit 0' TERM; sleep 0.1; echo started >>log; while :; do :; done";
+    let (running, pid) = start_group(with_job(server, &format!("{line} --"), script, folder));
+    wait_for_log(folder, "started");
+    Target::Process.send(pid, Signal::TERM);
+    wait_for_log(folder, "second step");
+    Target::Group.send(pid, Signal::TERM);
+    assert_eq!(running.end().0, 143);
+    put(server, "twice/b", "1");
+    let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
+    assert_eq!([again.line(), again.line()], ["PUT", "twice/a"]);
+}

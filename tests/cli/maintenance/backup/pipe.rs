@@ -149,6 +149,48 @@ fn no_process_of_the_command_sees_the_end_of_a_broken_snapshot() {
     }
 }
 
+/// systemd sends SIGTERM to each process of a unit.
+#[test]
+fn backup_that_a_stopped_pipeline_may_have_published_is_named() {
+    let server = large();
+    let folder = Folder::new();
+    let upload = "sh -c 'echo $$ >first; exec cat' | (trap '' TERM; cat >part; echo $ETCD_BACKUP_NAME >name; mv name published)";
+    let (endpoint, is_held) = stalling_endpoint(&server);
+    let program = pipe(&server, upload, &format!("--endpoints {endpoint} --quiet"));
+    let saving = Running::start(program.in_folder(&folder.path("")));
+    wait_for("half of the snapshot", || {
+        let has_started = std::fs::metadata(folder.path("first")).is_ok_and(|it| it.len() > 0);
+        is_held.load(Ordering::SeqCst) && has_started
+    });
+    crate::support::signal(number_in(&folder, "first"), Signal::TERM);
+    wait_for("the upload", || folder.path("published").exists());
+    let (code, _, stderr) = saving.signal(Signal::TERM);
+    assert_ne!(code, 0);
+    let name = std::fs::read_to_string(folder.path("published")).unwrap();
+    let warning = format!("for {}, it can be incomplete", name.trim());
+    assert!(stderr.contains(&warning), "{stderr}");
+}
+
+#[test]
+fn outer_lock_does_not_end_the_input_of_a_later_program() {
+    let server = large();
+    let folder = Folder::new();
+    let upload = "cat | sh -c 'trap \"\" TERM; echo $$ >pid; cat >part; mv part whole'";
+    let (endpoint, is_held) = stalling_endpoint(&server);
+    let program = pipe(&server, upload, &format!("--endpoints {endpoint}"));
+    let tool = crate::support::binary();
+    let outer = [tool.to_str().unwrap(), "lock", "piped", "--"];
+    let wrapper = ["sh", "-c", "\"$@\"; :", "sh"];
+    let program = program.started_by(&[&outer[..], &wrapper].concat());
+    let saving = Running::start(program.in_folder(&folder.path("")));
+    wait_for("half of the snapshot", || {
+        is_held.load(Ordering::SeqCst) && folder.path("part").exists()
+    });
+    assert_eq!(saving.signal(Signal::TERM).0, 143);
+    wait_for_upload(&folder);
+    assert!(!folder.path("whole").exists());
+}
+
 fn number_in(folder: &Folder, name: &str) -> i32 {
     std::fs::read_to_string(folder.path(name))
         .unwrap()

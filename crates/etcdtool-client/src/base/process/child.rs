@@ -3,8 +3,6 @@
 use std::ffi::{OsStr, OsString};
 use std::process::ExitStatus;
 
-#[cfg(unix)]
-use rustix::process::{Pid, kill_process_group};
 use tokio::process::{Child, Command};
 
 use super::family;
@@ -34,16 +32,6 @@ pub fn separate_group(command: &mut Command) {
 
 #[cfg(not(unix))]
 pub fn separate_group(_: &mut Command) {}
-
-/// Kills the processes in the group of the child. Does nothing if the child has no group of its own, or has ended.
-#[cfg(unix)]
-pub(super) fn kill_group(child: &Child) {
-    let pid = child.id().and_then(|id| Pid::from_raw(id.try_into().ok()?));
-    let _ = pid.map(|pid| kill_process_group(pid, rustix::process::Signal::KILL));
-}
-
-#[cfg(not(unix))]
-pub(super) fn kill_group(_: &Child) {}
 
 /// The child's exit code, or 128 plus the signal that ended it.
 pub fn exit_code(status: ExitStatus) -> u8 {

@@ -151,9 +151,8 @@ impl Family {
 /// Whether a signal to our process group reaches the process.
 #[cfg(unix)]
 pub(super) fn is_in_our_group(id: u32) -> bool {
-    use rustix::process::{Pid, getpgid, getpgrp};
-    let id = i32::try_from(id).ok().and_then(Pid::from_raw);
-    id.is_some_and(|id| getpgid(Some(id)) == Ok(getpgrp()))
+    use rustix::process::{getpgid, getpgrp};
+    pid(id).is_some_and(|id| getpgid(Some(id)) == Ok(getpgrp()))
 }
 
 /// The events of a console reach all its processes.
@@ -225,11 +224,31 @@ impl Process {
     }
 }
 
-/// Sends a signal to one process.
+/// Sends a signal to one process. Ignores errors: the process may have just exited, or belong to another user.
 #[cfg(unix)]
 pub(super) fn send(id: u32, request: Request) {
-    use rustix::process::{self, Pid};
-    let signal = match request {
+    if let Some(id) = pid(id) {
+        let _ = rustix::process::kill_process(id, signal(request));
+    }
+}
+
+/// Sends a signal to the process group that `leader` leads. Does nothing if there is no such group.
+#[cfg(unix)]
+pub(super) fn send_to_group(leader: u32, request: Request) {
+    if let Some(leader) = pid(leader) {
+        let _ = rustix::process::kill_process_group(leader, signal(request));
+    }
+}
+
+#[cfg(unix)]
+fn pid(id: u32) -> Option<rustix::process::Pid> {
+    rustix::process::Pid::from_raw(i32::try_from(id).ok()?)
+}
+
+#[cfg(unix)]
+fn signal(request: Request) -> rustix::process::Signal {
+    use rustix::process;
+    match request {
         Request::End(Signal::Interrupt) => process::Signal::INT,
         Request::End(Signal::Terminate) => process::Signal::TERM,
         Request::End(Signal::Hangup) => process::Signal::HUP,
@@ -238,15 +257,15 @@ pub(super) fn send(id: u32, request: Request) {
         Request::User2 => process::Signal::USR2,
         Request::Freeze => process::Signal::STOP,
         Request::Kill => process::Signal::KILL,
-    };
-    let id = i32::try_from(id).ok().and_then(Pid::from_raw);
-    // Ignore errors: the process may have just exited, or belong to another user.
-    let _ = id.map(|id| process::kill_process(id, signal));
+    }
 }
 
 /// Windows has no signals; the events of a console reach all its processes.
 #[cfg(not(unix))]
 pub(super) fn send(_: u32, _: Request) {}
+
+#[cfg(not(unix))]
+pub(super) fn send_to_group(_: u32, _: Request) {}
 
 #[cfg(test)]
 mod tests {

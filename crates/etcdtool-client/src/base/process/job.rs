@@ -13,7 +13,7 @@ use futures_util::FutureExt;
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::time::{self, Instant};
 
-use super::child::{exit_code, kill_group, signal_of};
+use super::child::{exit_code, signal_of};
 use super::family::{self, Family, Process};
 use super::sentinel::{GROUP_SIGNAL_DELAY, Sentinel};
 use super::signals::{JobSignals, Request, Signal, Signals};
@@ -190,6 +190,8 @@ impl Job {
     /// Kills all processes. They are frozen first, so that none of them can react to the end of another one.
     pub fn kill(&mut self) {
         let mut frozen = HashSet::new();
+        // Begin with the child's group, because the search for descendants leaves them time to react to someone else's signal.
+        self.send_to_own_group(Request::Freeze);
         self.send_to_child(Request::Freeze);
         let mut descendants = Vec::new();
         for _ in 0..MAX_FREEZE_ROUNDS {
@@ -208,7 +210,7 @@ impl Job {
         for process in descendants.iter().rev() {
             family::send(process.id, Request::Kill);
         }
-        kill_group(&self.child);
+        self.send_to_own_group(Request::Kill);
         // An error means that the child has already ended.
         let _ = self.child.start_kill();
     }
@@ -342,6 +344,7 @@ impl Job {
                 .await
                 .is_err()
         {
+            self.send_to_child(Request::End(Signal::Terminate));
             self.send_to_running(&steps, Signal::Terminate, Reached::NoProcess);
         }
         if time::timeout_at(start + timeout, self.all_ended())
@@ -413,6 +416,13 @@ impl Job {
     fn send_to_child(&self, request: Request) {
         if let Some(id) = self.child.id() {
             family::send(id, request);
+        }
+    }
+
+    /// Does nothing unless the child is running, and leads a process group of its own.
+    fn send_to_own_group(&self, request: Request) {
+        if let Some(id) = self.child.id() {
+            family::send_to_group(id, request);
         }
     }
 

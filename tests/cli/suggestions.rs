@@ -263,3 +263,18 @@ fn messages_suggest_commands_only_through_the_type() {
     );
     assert!(unused.is_empty(), "no longer exceptions: {unused:?}");
 }
+
+#[test]
+fn warning_about_the_user_of_a_destination_names_the_destination() {
+    let server = DEFAULT.newest();
+    run(server, "put needless/a 1").expect(0);
+    let to = server.endpoint_list();
+    let line = format!("copy needless/ needless-copy/ --to {to} --dest-user a:b");
+    let copied = run(server, &line).expect(0);
+    let stderr = copied.stderr_text();
+    let warning = format!(
+        "{}: the user has no effect there",
+        to.trim_start_matches("http://")
+    );
+    assert!(stderr.contains(&warning), "{stderr}");
+}

@@ -197,8 +197,14 @@ impl Connection {
         let token = self.wait_for_call(rpc::AUTHENTICATE, session, &none, deadline, token);
         let token = token.await?;
         if self.is_native() && login.warns_about(&token) {
-            let warning = "authentication is off in this cluster: --user has no effect";
-            self.shared.reporter.warn(warning);
+            let warning = match self.shared.settings.second_cluster() {
+                None => "authentication is off in this cluster: --user has no effect".to_owned(),
+                Some(_) => format!(
+                    "authentication is off at {}: the user has no effect there",
+                    self.endpoint_list()
+                ),
+            };
+            self.shared.reporter.warn(&warning);
         }
         Ok(token)
     }

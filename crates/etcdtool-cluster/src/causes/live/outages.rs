@@ -27,9 +27,9 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
     }
     let (state, step) = if it.member.name.is_empty() {
         (
-            "was added, but has never started",
+            "has never started in this cluster",
             message!(
-                "start it with --initial-cluster-state existing, or use `{}`",
+                "if the cluster was restored from a snapshot, restore the same snapshot on that member; otherwise start it with --initial-cluster-state existing, or use `{}`",
                 Suggestion::on_cluster("member remove")
             ),
         )

@@ -190,9 +190,8 @@ impl Snapshot {
     fn opened(&self) -> Result<Opened> {
         let open = || -> Result<Opened> {
             let mut opened = open::open(&self.address, self.size, &self.storage)?;
-            // A member that runs on a copy of a snapshot keeps the outdated checksum in its reserved space.
-            if self.path().ends_with("snap/db") {
-                opened.transfer.hidden_checksum = None;
+            if has_run_in_member(self.path()) {
+                opened.drop_outdated_checksum();
             }
             Ok(opened)
         };
@@ -292,6 +291,11 @@ impl Snapshot {
             Suggestion::on_cluster("snapshot save")
         )))
     }
+}
+
+/// Whether the file is the database of a data directory in which etcd has written a log.
+fn has_run_in_member(database: &Path) -> bool {
+    database.ends_with("snap/db") && database.with_file_name("../wal").is_dir()
 }
 
 /// Separates damage from the failure of a temporary file.

@@ -6,7 +6,7 @@ use std::io::{self, BufRead, BufReader, IsTerminal, Read, Seek, Write};
 use std::path::Path;
 use std::sync::Arc;
 
-use etcd_files::MappedFile;
+use etcd_files::{Checksum, MappedFile};
 use etcdtool_client::base::Unit;
 use etcdtool_client::base::error::{Error, Kind, Result, Stage, system_reason};
 use etcdtool_client::base::files::{
@@ -15,7 +15,7 @@ use etcdtool_client::base::files::{
 
 use super::error::{cannot_read, damaged};
 use super::kind::{can_be_database, container_of, is_database, kind_of};
-use super::transfer::{Transfer, leading_text};
+use super::transfer::{CHECKSUM, Transfer, leading_text};
 use crate::store::{Bucket, Download};
 use crate::{Address, Storage};
 
@@ -47,6 +47,17 @@ impl Opened {
         Self {
             file: Arc::new(file),
             transfer,
+        }
+    }
+
+    /// Hides a checksum that does not match. A member that runs on a plain copy of a snapshot changes the pages, but not the
+    /// checksum after them.
+    pub(super) fn drop_outdated_checksum(&mut self) {
+        self.transfer.hidden_checksum = None;
+        if let Some(file) = Arc::get_mut(&mut self.file)
+            && Checksum::verify(file) == Checksum::Wrong
+        {
+            file.truncate(file.len() - CHECKSUM);
         }
     }
 

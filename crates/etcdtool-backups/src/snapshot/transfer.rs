@@ -6,7 +6,8 @@ use etcdtool_client::base::{counted, printable};
 
 use super::kind::is_database;
 
-const CHECKSUM: usize = 32;
+/// The length of the checksum at the end of a snapshot.
+pub(super) const CHECKSUM: usize = 32;
 /// How many foreign bytes a message quotes.
 const QUOTED: usize = 60;
 

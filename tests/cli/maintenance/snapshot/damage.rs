@@ -266,6 +266,8 @@ fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
     assert_reports(&cut, "ends within its checksum");
     let padded = scene.run("count --from padded.db").expect(0);
     assert_reports(&padded, "values can be damaged");
+    let forced = scene.run("snapshot restore value.db --data-dir forced --skip-hash-check -q");
+    assert_reports(&forced.expect(0), "values can be damaged");
     let unverified = scene.run("snapshot salvage crashed keys.jsonl --yes");
     assert_reports(&unverified.expect(0), "has no checksum");
 
@@ -340,4 +342,25 @@ fn only_member_with_an_old_database_is_recovered_with_all_keys() {
     );
     let _etcd = scene.start("");
     assert_eq!(scene.run("count").expect(0).stdout_text().trim(), "13");
+}
+
+#[test]
+fn outdated_checksum_in_a_member_is_no_damage() {
+    let scene = Scene::new(&newest());
+    let etcd = scene.start("");
+    scene.run("put early 1").expect(0);
+    scene.run("snapshot save good.db").expect(0);
+    scene.run("put late 1").expect(0);
+    etcd.signal(Signal::TERM);
+    // This is how a member's database ends if the member was started on a copy of a snapshot.
+    let snapshot = fs::read(scene.path("good.db")).unwrap();
+    let mut database = fs::read(scene.path("data/member/snap/db")).unwrap();
+    database.extend(snapshot.last_chunk::<32>().unwrap());
+    fs::write(scene.path("data/member/snap/db"), &database).unwrap();
+    let counted = scene.run("count --from data").expect(0);
+    assert_eq!(counted.stdout_text().trim(), "2");
+    assert_eq!(counted.stderr_text(), "");
+
+    fs::remove_dir_all(scene.path("data/member/wal")).unwrap();
+    assert_reports(&scene.run("count --from data").expect(6), "checksum");
 }

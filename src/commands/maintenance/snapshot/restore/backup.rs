@@ -57,7 +57,14 @@ impl Backup {
                     "it is incomplete, or the database of a stopped member: --skip-hash-check restores it",
                 ))
             }
-            _ => Ok((backup, file)),
+            Checksum::Wrong => {
+                snapshot.reporter().warn_always(&format!(
+                    "the checksum of {} is wrong, so the restored values can be damaged",
+                    path.display()
+                ));
+                Ok((backup, file))
+            }
+            Checksum::Correct | Checksum::Missing => Ok((backup, file)),
         }
     }
 

@@ -23,34 +23,21 @@ struct Bench<'a> {
 pub(crate) fn main() {
     let keys: usize = std::env::var("BENCH_KEYS").map_or(1_000_000, |keys| keys.parse().unwrap());
     let folder = tempfile::tempdir().unwrap();
-    let bench = Bench {
-        builds: Builds::new(),
-        cluster: empty(),
-        folder: folder.path(),
-    };
+    let bench = Bench { builds: Builds::new(), cluster: empty(), folder: folder.path() };
     let mut random = fastrand::Rng::with_seed(1);
     let mut value = || String::from_iter((0..25).map(|_| format!("{:08x}", random.u32(..))));
     let pairs = (0..keys).map(|number| (format!("bench/{number:09}"), value().into_bytes()));
     load_pairs(&bench.cluster, pairs);
-    bench
-        .builds
-        .print_heading(&format!("{keys} keys, etcd {}", bench.cluster.version));
+    bench.builds.print_heading(&format!("{keys} keys, etcd {}", bench.cluster.version));
     bench.beside_etcdctl("get of one key", "get bench/000000000", 100);
-    let (name, end) = (
-        format!("get -w json of {} keys", keys * 3 / 10),
-        keys * 3 / 10,
-    );
+    let (name, end) = (format!("get -w json of {} keys", keys * 3 / 10), keys * 3 / 10);
     bench.beside_etcdctl(&name, &format!("get bench/ bench/{end:09} -w json"), 7);
     bench.cpu_times();
     bench.snapshots();
 }
 
 fn empty() -> Cluster {
-    Cluster::start(
-        &newest(),
-        1,
-        &["--etcd-arg=--quota-backend-bytes=8589934592"],
-    )
+    Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=8589934592"])
 }
 
 impl Bench<'_> {
@@ -66,9 +53,7 @@ impl Bench<'_> {
     fn beside_etcdctl(&self, name: &str, line: &str, repetitions: usize) {
         let mut real = Runs::default();
         let baseline = || real.measure_time(self.placed(self.original("etcdctl", line)));
-        let runs = self
-            .builds
-            .in_turns(repetitions, line, |it| self.placed(it), baseline);
+        let runs = self.builds.in_turns(repetitions, line, |it| self.placed(it), baseline);
         let cells = runs.iter().map(|it| with_speed(it, &real));
         print_row(name, cells, &format!("etcdctl {}", real.wall_with_range()));
     }
@@ -82,26 +67,13 @@ impl Bench<'_> {
         let mut real = Runs::default();
         let json = || placed(self.original("etcdctl", "get bench/ --prefix -w json"));
         let line = "get bench/ --prefix -o jsonl";
-        let runs = self
-            .builds
-            .in_turns(REPETITIONS, line, placed, || real.measure_time(json()));
-        print(
-            "get -o jsonl",
-            &runs,
-            &format!("etcdctl -w json {}", real.cpu_with_range()),
-        );
+        let runs = self.builds.in_turns(REPETITIONS, line, placed, || real.measure_time(json()));
+        print("get -o jsonl", &runs, &format!("etcdctl -w json {}", real.cpu_with_range()));
 
-        self.placed(tool(&self.cluster, ["export", "keys.jsonl"]))
-            .run()
-            .expect(0);
-        let (text, mut sums) = (
-            fs::read(self.folder.join("keys.jsonl")).unwrap(),
-            Vec::new(),
-        );
+        self.placed(tool(&self.cluster, ["export", "keys.jsonl"])).run().expect(0);
+        let (text, mut sums) = (fs::read(self.folder.join("keys.jsonl")).unwrap(), Vec::new());
         let sum = || sums.push(timed(|| ring::digest::digest(&ring::digest::SHA256, &text)));
-        let runs = self
-            .builds
-            .in_turns(REPETITIONS, "export keys.jsonl.zst --yes", placed, sum);
+        let runs = self.builds.in_turns(REPETITIONS, "export keys.jsonl.zst --yes", placed, sum);
         let checksum = format!("its checksum alone {}", with_range(&sums));
         print("export to .zst", &runs, &checksum);
 
@@ -110,16 +82,12 @@ impl Bench<'_> {
             runs.measure_time(program.at(&target).in_folder(self.folder));
         };
         let line = "import keys.jsonl";
-        let runs = self
-            .builds
-            .measure_in_turns(REPETITIONS, line, into_empty_cluster, || {});
+        let runs = self.builds.measure_in_turns(REPETITIONS, line, into_empty_cluster, || {});
         print("import", &runs, &checksum);
     }
 
     fn snapshots(&self) {
-        self.placed(tool(&self.cluster, words("snapshot save backup.db")))
-            .run()
-            .expect(0);
+        self.placed(tool(&self.cluster, words("snapshot save backup.db"))).run().expect(0);
         let (backup, data) = (self.folder.join("backup.db"), self.folder.join("data"));
         let clean = || {
             if data.exists() {
@@ -145,10 +113,8 @@ impl Bench<'_> {
         };
         let megabytes = fs::metadata(&backup).unwrap().len() / 1_000_000;
         for (command, flags) in [("status", ""), ("restore", "--data-dir data")] {
-            let (line, mut real) = (
-                format!("snapshot {command} backup.db {flags}"),
-                Runs::default(),
-            );
+            let (line, mut real) =
+                (format!("snapshot {command} backup.db {flags}"), Runs::default());
             let runs = self.builds.in_turns(REPETITIONS, &line, placed, || {
                 real.measure_time(placed(self.original("etcdutl", &line)));
                 limits();

@@ -25,24 +25,12 @@ const MIN_IMPORT_RATE: f64 = 0.9;
 /// The maximum time of `get`, relative to a request whose response is dropped.
 const MAX_OVERHEAD: f64 = 1.15;
 
-const PLAIN: Targets = Targets {
-    wall: 2.0,
-    cpu: 8.0,
-    memory: 64.0,
-};
-const JSON: Targets = Targets {
-    wall: 3.0,
-    cpu: 10.0,
-    memory: 64.0,
-};
+const PLAIN: Targets = Targets { wall: 2.0, cpu: 8.0, memory: 64.0 };
+const JSON: Targets = Targets { wall: 3.0, cpu: 10.0, memory: 64.0 };
 
 pub(crate) fn main() {
     let keys = std::env::var("BENCH_KEYS").map_or(1_000_000, |keys| keys.parse().unwrap());
-    let cluster = Cluster::start(
-        &newest(),
-        1,
-        &["--etcd-arg=--quota-backend-bytes=8589934592"],
-    );
+    let cluster = Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=8589934592"]);
     load(&cluster, "bench/", keys);
     let rows = read(&cluster);
     let get = rows[0].wall();
@@ -54,10 +42,7 @@ pub(crate) fn main() {
 
 /// A member that accepts the transactions of the loop.
 fn empty() -> Cluster {
-    let arguments = [
-        "--etcd-arg=--quota-backend-bytes=8589934592",
-        "--etcd-arg=--max-txn-ops=512",
-    ];
+    let arguments = ["--etcd-arg=--quota-backend-bytes=8589934592", "--etcd-arg=--max-txn-ops=512"];
     Cluster::start(&newest(), 1, &arguments)
 }
 
@@ -78,17 +63,11 @@ fn round_trip(cluster: &Cluster, keys: usize) {
     let imported = empty();
     let import = measure(&imported, "import keys.jsonl");
     let part = plain.as_secs_f64() / import.as_secs_f64();
-    let verdict = if part < MIN_IMPORT_RATE {
-        format!(" MISSED {MIN_IMPORT_RATE}")
-    } else {
-        String::new()
-    };
+    let verdict =
+        if part < MIN_IMPORT_RATE { format!(" MISSED {MIN_IMPORT_RATE}") } else { String::new() };
     println!("import: {part:.2} of the rate of plain transactions of {OPERATIONS} puts{verdict}");
     let same = are_same(&file, &imported, keys);
-    println!(
-        "the imported keys are {}",
-        if same { "equal" } else { "DIFFERENT" }
-    );
+    println!("the imported keys are {}", if same { "equal" } else { "DIFFERENT" });
 }
 
 /// The time for writing the keys with etcd-client alone.
@@ -96,9 +75,7 @@ fn plain_loop(cluster: &Cluster, keys: usize) -> Duration {
     let value = [b'v'; 200];
     let start = Instant::now();
     block_on(async {
-        let client = etcd_client::Client::connect(&cluster.endpoints, None)
-            .await
-            .unwrap();
+        let client = etcd_client::Client::connect(&cluster.endpoints, None).await.unwrap();
         let batches = (0..keys).step_by(OPERATIONS).map(|first| {
             let mut kv = client.kv_client();
             async move {
@@ -119,11 +96,7 @@ fn plain_loop(cluster: &Cluster, keys: usize) -> Duration {
 /// Whether the file and the cluster have the same keys and values.
 fn are_same(file: &Path, cluster: &Cluster, keys: usize) -> bool {
     let mut export = tool(cluster, ["export"]).command();
-    let mut export = export
-        .stdout(Stdio::piped())
-        .stderr(Stdio::null())
-        .spawn()
-        .unwrap();
+    let mut export = export.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
     let second: ChildStdout = export.stdout.take().unwrap();
     let first = BufReader::new(std::fs::File::open(file).unwrap()).lines();
     let key_value = |line: std::io::Result<String>| {
@@ -182,10 +155,7 @@ fn measure_overhead(cluster: &Cluster, get: Duration) {
         .collect();
     times.sort();
     let ratio = get.as_secs_f64() / times[REPETITIONS / 2].as_secs_f64();
-    let verdict = if ratio > MAX_OVERHEAD {
-        format!(" MISSED {MAX_OVERHEAD}x")
-    } else {
-        String::new()
-    };
+    let verdict =
+        if ratio > MAX_OVERHEAD { format!(" MISSED {MAX_OVERHEAD}x") } else { String::new() };
     println!("get --prefix takes {ratio:.2}x the time of the request alone{verdict}");
 }

@@ -18,17 +18,8 @@ const REPETITIONS: usize = 3;
 pub(crate) fn main() {
     let most: usize = std::env::var("BENCH_PODS").map_or(150_000, |pods| pods.parse().unwrap());
     let (builds, folder) = (Builds::new(), tempfile::tempdir().unwrap());
-    let cluster = Cluster::start(
-        &newest(),
-        1,
-        &["--etcd-arg=--quota-backend-bytes=8589934592"],
-    );
-    let run = |line: &str| {
-        tool(&cluster, words(line))
-            .in_folder(folder.path())
-            .run()
-            .expect(0)
-    };
+    let cluster = Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=8589934592"]);
+    let run = |line: &str| tool(&cluster, words(line)).in_folder(folder.path()).run().expect(0);
     run(&format!("import {DATA}/before.jsonl.zst"));
     let pod = enlarged(&run(&format!("get {POD} --raw")).stdout);
     for pods in [0..most / 10, most / 10..most] {
@@ -48,9 +39,8 @@ pub(crate) fn main() {
                 runs.measure_time_and_own_memory(program.in_folder(folder.path()));
             };
             let runs = builds.measure_in_turns(REPETITIONS, &line, measure, || {});
-            let cells = runs
-                .iter()
-                .map(|it| format!("{} {} MiB", it.wall_with_range(), it.memory() >> 20));
+            let cells =
+                runs.iter().map(|it| format!("{} {} MiB", it.wall_with_range(), it.memory() >> 20));
             print_row(command, cells, &limit);
         }
     }

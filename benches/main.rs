@@ -74,9 +74,7 @@ const BENCHMARKS: [(&str, fn()); 18] = [
 
 fn main() {
     // Cargo adds flags.
-    let names = std::env::args()
-        .skip(1)
-        .filter(|word| !word.starts_with('-'));
+    let names = std::env::args().skip(1).filter(|word| !word.starts_with('-'));
     let names: Vec<_> = names.collect();
     for (name, run) in BENCHMARKS {
         if names.is_empty() || names.iter().any(|wanted| wanted == name) {

@@ -26,13 +26,7 @@ pub(crate) fn main() {
 
     let destination = cluster();
     let start = Instant::now();
-    let words = [
-        "mirror",
-        "--once",
-        "--prefix",
-        "first/",
-        &destination.endpoints[0],
-    ];
+    let words = ["mirror", "--once", "--prefix", "first/", &destination.endpoints[0]];
     let mut ours = spawn(tool(&source, words));
     let ended = ours.wait4().unwrap();
     assert!(ended.status.success());
@@ -40,33 +34,15 @@ pub(crate) fn main() {
     let memory = ended.rusage.maxrss as f64 / f64::from(1 << 20);
 
     let destination = cluster();
-    let words = [
-        "make-mirror",
-        "--prefix",
-        "first/",
-        &destination.endpoints[0],
-    ];
-    let real = rate(
-        etcdctl(&source.version, &source, words),
-        &destination,
-        "first/",
-        keys,
-        TIME_LIMIT,
-    );
+    let words = ["make-mirror", "--prefix", "first/", &destination.endpoints[0]];
+    let real =
+        rate(etcdctl(&source.version, &source, words), &destination, "first/", keys, TIME_LIMIT);
     report("first copy", ours, real, INITIAL_MIN);
     println!("peak memory: {memory:.1} MiB");
 
     for changes in [
-        Changes {
-            name: "changes of many keys per revision",
-            load,
-            keys: LIVE,
-        },
-        Changes {
-            name: "changes of one key per revision",
-            load: load_singly,
-            keys: SINGLE,
-        },
+        Changes { name: "changes of many keys per revision", load, keys: LIVE },
+        Changes { name: "changes of one key per revision", load: load_singly, keys: SINGLE },
     ] {
         let ours = live(&source, &changes, |prefix, destination| {
             tool(&source, ["mirror", "--prefix", prefix, destination])
@@ -87,29 +63,18 @@ struct Changes {
 }
 
 fn cluster() -> Cluster {
-    Cluster::start(
-        &newest(),
-        1,
-        &["--etcd-arg=--quota-backend-bytes=8589934592"],
-    )
+    Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=8589934592"])
 }
 
 fn report(name: &str, ours: f64, real: f64, min: f64) {
     let ratio = ours / real;
-    let verdict = if ratio < min {
-        format!(" MISSED {min}x")
-    } else {
-        String::new()
-    };
+    let verdict = if ratio < min { format!(" MISSED {min}x") } else { String::new() };
     println!("{name}: {ours:.0} keys per second, etcdctl {real:.0}: {ratio:.1}x{verdict}");
 }
 
 fn spawn(program: Program) -> Child {
     let mut command = program.command();
-    command
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::null());
+    command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
     command.spawn().unwrap()
 }
 

@@ -20,10 +20,7 @@ pub(crate) fn main() {
     let kills = std::env::var("BENCH_KILLS").map_or(20, |kills| kills.parse().unwrap());
     run("checkpoint at the destination", kills, None, 0);
     let folder = tempfile::tempdir().unwrap();
-    let flag = format!(
-        "--checkpoint-file={}",
-        folder.path().join("checkpoint").display()
-    );
+    let flag = format!("--checkpoint-file={}", folder.path().join("checkpoint").display());
     // After each kill of the mirror or the destination, the last transaction can be applied twice.
     run("checkpoint in a file", kills, Some(&flag), 2 * kills * 8);
 }
@@ -64,10 +61,7 @@ fn run(name: &str, kills: usize, flag: Option<&str>, max_repeated: usize) {
             }
         }
         is_over.store(true, Ordering::Relaxed);
-        assert!(
-            ended.is_none(),
-            "the mirror ended without being killed: {ended:?}"
-        );
+        assert!(ended.is_none(), "the mirror ended without being killed: {ended:?}");
     });
     source.tool(["put", "k/last", "x"]).run().expect(0);
     let expected = history(&source);
@@ -77,11 +71,7 @@ fn run(name: &str, kills: usize, flag: Option<&str>, max_repeated: usize) {
     let (lost, repeated) = (missing(&expected, &mirrored), missing(&mirrored, &expected));
     let changes: usize = expected.values().map(Vec::len).sum();
     let is_same = states(&expected) == states(&mirrored);
-    let verdict = if lost > 0 || repeated > max_repeated || !is_same {
-        " MISSED"
-    } else {
-        ""
-    };
+    let verdict = if lost > 0 || repeated > max_repeated || !is_same { " MISSED" } else { "" };
     println!(
         "{name}: {kills} kills of the mirror, the source and the destination; {} transactions, {changes} changes: \
          {lost} lost, {repeated} repeated, equal at the end: {is_same}{verdict}",
@@ -92,10 +82,7 @@ fn run(name: &str, kills: usize, flag: Option<&str>, max_repeated: usize) {
 fn start(source: &Member, destination: &Member, flag: Option<&str>) -> Child {
     let words = ["mirror", "--quiet", "--prefix=k/", &destination.url];
     let mut command = source.tool(words.into_iter().chain(flag)).command();
-    command
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::inherit());
+    command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::inherit());
     command.spawn().unwrap()
 }
 
@@ -104,12 +91,7 @@ fn checkpoint(destination: &Member, flag: Option<&str>) -> i64 {
     let bytes = match flag.and_then(|flag| flag.split_once('=')) {
         Some((_, file)) => std::fs::read(file).unwrap_or_default(),
         None => {
-            let words = [
-                "get",
-                "__etcdtool/mirror/",
-                "--prefix",
-                "--print-value-only",
-            ];
+            let words = ["get", "__etcdtool/mirror/", "--prefix", "--print-value-only"];
             destination.tool(words).run().stdout
         }
     };
@@ -178,8 +160,6 @@ fn missing(these: &History, others: &History) -> usize {
 }
 
 fn states(history: &History) -> BTreeMap<&String, &String> {
-    let last = history
-        .iter()
-        .filter_map(|(key, changes)| Some((key, changes.last()?.as_ref()?)));
+    let last = history.iter().filter_map(|(key, changes)| Some((key, changes.last()?.as_ref()?)));
     last.collect()
 }

@@ -7,14 +7,8 @@ use crate::support::{Program, cargo, newest, offline, words};
 use crate::table::{self, Row, Targets};
 
 const REPETITIONS: usize = 7;
-const STATUS: Targets = Targets {
-    wall: 3.0,
-    ..Targets::NONE
-};
-const RESTORE: Targets = Targets {
-    wall: 2.5,
-    ..Targets::NONE
-};
+const STATUS: Targets = Targets { wall: 3.0, ..Targets::NONE };
+const RESTORE: Targets = Targets { wall: 2.5, ..Targets::NONE };
 
 /// A name, the number of keys, and the size of their values.
 const BACKUPS: &[(&str, u32, u32)] = &[
@@ -44,10 +38,7 @@ pub(crate) fn main() {
         let line = ["snapshot", "status", backup.to_str().unwrap()];
         let real = || Program::new(version.program("etcdutl"), line);
         let statuses = side_by_side(REPETITIONS, || offline(line), real);
-        (
-            Row::new(name, STATUS, statuses),
-            Row::new(name, RESTORE, restores),
-        )
+        (Row::new(name, STATUS, statuses), Row::new(name, RESTORE, restores))
     });
     let (statuses, restores): (Vec<_>, Vec<_>) = rows.unzip();
     for (command, rows) in [("status", statuses), ("restore", restores)] {

@@ -16,22 +16,14 @@ pub(crate) fn main() {
     let prefix = ["get", "bench/", "--prefix"];
     let json = [&prefix[..], &["-w", "json"]].concat();
     let mut rows = vec![
-        row(
-            "get --prefix, 10 k keys",
-            25,
-            &["get", "bench/00", "--prefix"],
-            ours,
-            real,
-        ),
+        row("get --prefix, 10 k keys", 25, &["get", "bench/00", "--prefix"], ours, real),
         row("get --prefix, 100 k keys", 11, &prefix, ours, real),
         row("the same, -w json", 11, &json, ours, real),
     ];
     let lease = prepare(&cluster);
     let lines = READS.iter().map(|line| {
-        let words: Vec<_> = line
-            .split(' ')
-            .map(|word| if word == "LEASE" { &lease } else { word })
-            .collect();
+        let words: Vec<_> =
+            line.split(' ').map(|word| if word == "LEASE" { &lease } else { word }).collect();
         row(line, 40, &words, ours, real)
     });
     rows.extend(lines);
@@ -75,15 +67,10 @@ fn row(
 /// Creates what `READS` needs; returns the ID of a lease with a key.
 fn prepare(cluster: &Cluster) -> String {
     for line in PREPARATION {
-        etcdctl(&cluster.version, cluster, line.split(' '))
-            .run()
-            .expect(0);
+        etcdctl(&cluster.version, cluster, line.split(' ')).run().expect(0);
     }
     let grant = ["lease", "grant", "100000", "-w", "json"];
-    let lease = etcdctl(&cluster.version, cluster, grant)
-        .run()
-        .expect(0)
-        .json();
+    let lease = etcdctl(&cluster.version, cluster, grant).run().expect(0).json();
     let lease = format!("{:x}", lease["ID"].as_u64().unwrap());
     let put = ["put", "leased", "v", "--lease", &lease];
     etcdctl(&cluster.version, cluster, put).run().expect(0);
@@ -95,13 +82,8 @@ fn load(cluster: &Cluster) {
     let value = "v".repeat(100);
     for chunk in 0..KEYS / PUTS {
         let keys = chunk * PUTS..(chunk + 1) * PUTS;
-        let puts: String = keys
-            .map(|key| format!("put bench/{key:06} {value}\n"))
-            .collect();
+        let puts: String = keys.map(|key| format!("put bench/{key:06} {value}\n")).collect();
         let txn = format!("\n{puts}\n\n");
-        tool(cluster, ["txn", "-o", "json"])
-            .stdin(txn)
-            .run()
-            .expect(0);
+        tool(cluster, ["txn", "-o", "json"]).stdin(txn).run().expect(0);
     }
 }

@@ -16,16 +16,8 @@ const REPETITIONS: usize = 3;
 const VALUE: usize = 1 << 20;
 const ROUND_TRIP: Duration = Duration::from_millis(40);
 
-const NEAR: Targets = Targets {
-    wall: 1.4,
-    cpu: 2.5,
-    memory: 24.0,
-};
-const FAR: Targets = Targets {
-    wall: 3.0,
-    memory: 24.0,
-    ..Targets::NONE
-};
+const NEAR: Targets = Targets { wall: 1.4, cpu: 2.5, memory: 24.0 };
+const FAR: Targets = Targets { wall: 3.0, memory: 24.0, ..Targets::NONE };
 
 pub(crate) fn main() {
     let megabytes = std::env::var("BENCH_MEGABYTES").map_or(400, |size| size.parse().unwrap());
@@ -35,13 +27,7 @@ pub(crate) fn main() {
     let far = distant(&cluster.endpoints[0], ROUND_TRIP);
     let rows = [
         row("snapshot save", NEAR, &cluster, folder.path(), None),
-        row(
-            "the same with 40 ms round trip",
-            FAR,
-            &cluster,
-            folder.path(),
-            Some(&far),
-        ),
+        row("the same with 40 ms round trip", FAR, &cluster, folder.path(), Some(&far)),
     ];
     println!("{megabytes} MB of values");
     table::print(&format!("etcdctl {}", cluster.version), &rows);
@@ -71,17 +57,11 @@ fn row(
 /// Writes values of 1 MB.
 fn load(cluster: &Cluster, megabytes: usize) {
     block_on(async {
-        let mut bulk = BulkWriter::new(
-            connection(cluster, Duration::from_secs(3600)),
-            BulkOptions::default(),
-        );
+        let mut bulk =
+            BulkWriter::new(connection(cluster, Duration::from_secs(3600)), BulkOptions::default());
         for number in 0..megabytes {
             let (key, value) = (format!("bench/{number}"), vec![number as u8; VALUE - 1000]);
-            let writes = [Write::Put {
-                key: key.as_bytes(),
-                value: &value,
-                lease: 0,
-            }];
+            let writes = [Write::Put { key: key.as_bytes(), value: &value, lease: 0 }];
             bulk.write(Entry::of(&writes), ()).await.unwrap();
             bulk.results();
         }

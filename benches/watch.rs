@@ -48,26 +48,14 @@ fn rows(cluster: &Cluster, name: &str, load: Load) {
     println!("{name}");
     let real_simple = cost(cluster, &simple, &real, load);
     let real_json = cost(cluster, &json, &real, load);
-    row(
-        "-w simple",
-        &real_simple,
-        &cost(cluster, &simple, &ours, load),
-    );
+    row("-w simple", &real_simple, &cost(cluster, &simple, &ours, load));
     row("-w json", &real_json, &cost(cluster, &json, &ours, load));
-    row(
-        "-o jsonl beside -w json",
-        &real_json,
-        &cost(cluster, &jsonl, &native, load),
-    );
+    row("-o jsonl beside -w json", &real_json, &cost(cluster, &jsonl, &native, load));
 }
 
 fn row(name: &str, real: &Cost, ours: &Cost) {
     let ratio = real.cpu.as_secs_f64() / ours.cpu.as_secs_f64();
-    let verdict = if ratio < MIN_RATIO {
-        format!(" MISSED {MIN_RATIO}x")
-    } else {
-        String::new()
-    };
+    let verdict = if ratio < MIN_RATIO { format!(" MISSED {MIN_RATIO}x") } else { String::new() };
     let (real, cpu, rate) = (real.cpu, ours.cpu, ours.rate);
     let memory = ours.memory as f64 / MIB;
     println!(
@@ -84,11 +72,7 @@ fn cost(
 ) -> Cost {
     let words = [&["watch", "w/", "--prefix"], format].concat();
     let mut command = program(&words).command();
-    let mut child = command
-        .stdout(Stdio::piped())
-        .stderr(Stdio::null())
-        .spawn()
-        .unwrap();
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
     // The first event shows that the watch has started.
     let first = std::thread::spawn(move || {
@@ -102,10 +86,7 @@ fn cost(
     let reading = std::thread::spawn(move || {
         // "w/last" in each format: as a line, in quotes, and in base64.
         while let Some(Ok(line)) = lines.next() {
-            if line == "w/last"
-                || ["\"w/last\"", "dy9sYXN0"]
-                    .iter()
-                    .any(|last| line.contains(last))
+            if line == "w/last" || ["\"w/last\"", "dy9sYXN0"].iter().any(|last| line.contains(last))
             {
                 break;
             }
@@ -129,27 +110,8 @@ fn cost(
 fn write_singly(cluster: &Cluster) {
     let (rate, total) = (EVENTS_PER_SECOND.to_string(), EVENTS.to_string());
     let (value, keys) = (VALUE.to_string(), "100");
-    let words = [
-        "bench",
-        "put",
-        "--yes",
-        "--prefix",
-        "w/load/",
-        "--clients",
-        "64",
-        "--conns",
-        "4",
-    ];
-    let load = [
-        "--rate",
-        &rate,
-        "--total",
-        &total,
-        "--value-size",
-        &value,
-        "--keys",
-        keys,
-    ];
+    let words = ["bench", "put", "--yes", "--prefix", "w/load/", "--clients", "64", "--conns", "4"];
+    let load = ["--rate", &rate, "--total", &total, "--value-size", &value, "--keys", keys];
     tool(cluster, [&words[..], &load].concat()).run().expect(0);
 }
 
@@ -159,9 +121,8 @@ fn write_together(cluster: &Cluster) {
     for transaction in 0..EVENTS / PUTS {
         let due = Duration::from_secs_f64((transaction * PUTS) as f64 / EVENTS_PER_SECOND as f64);
         sleep(due.saturating_sub(start.elapsed()));
-        let puts: String = (0..PUTS)
-            .map(|number| format!("put w/{number:03} {}\n", "v".repeat(VALUE)))
-            .collect();
+        let puts: String =
+            (0..PUTS).map(|number| format!("put w/{number:03} {}\n", "v".repeat(VALUE))).collect();
         let txn = format!("\n{puts}\n\n");
         tool(cluster, ["txn"]).stdin(txn).run().expect(0);
     }

@@ -44,10 +44,7 @@ fn follow_and_restore(name: &str, changes: usize, write: impl Fn(&Cluster)) {
         let status = at_server("backup status backups -o json").run().json();
         status["clusters"][0]["changes"]["periods"][0]["last_revision"] == last
     });
-    println!(
-        "{changes} {name}, {:.0} a second",
-        changes as f64 / written.as_secs_f64()
-    );
+    println!("{changes} {name}, {:.0} a second", changes as f64 / written.as_secs_f64());
     println!(
         "  saved {:.1} s after the last one, with {:.1} s of CPU time, in {} MiB (target: 100)",
         (start.elapsed() - written).as_secs_f64(),
@@ -75,12 +72,6 @@ fn follow_and_restore(name: &str, changes: usize, write: impl Fn(&Cluster)) {
 /// User and system time together.
 fn cpu_seconds(process: &Running) -> f64 {
     let stat = std::fs::read_to_string(format!("/proc/{}/stat", process.pid())).unwrap();
-    let ticks = stat
-        .rsplit_once(") ")
-        .unwrap()
-        .1
-        .split(' ')
-        .skip(11)
-        .take(2);
+    let ticks = stat.rsplit_once(") ").unwrap().1.split(' ').skip(11).take(2);
     ticks.map(|it| it.parse::<f64>().unwrap()).sum::<f64>() / 100.0
 }

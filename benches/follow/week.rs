@@ -90,11 +90,7 @@ fn write_snapshot(minio: &Store, server: &Cluster, second: i64) -> (String, i64)
     let create = tool(server, words("backup create .")).in_folder(folder.path());
     create.run().expect(0);
     let read = |extension: &str| {
-        let mut paths = folder
-            .path()
-            .read_dir()
-            .unwrap()
-            .map(|it| it.unwrap().path());
+        let mut paths = folder.path().read_dir().unwrap().map(|it| it.unwrap().path());
         let path = paths.find(|it| it.extension() == Some(extension.as_ref()));
         std::fs::read(path.unwrap()).unwrap()
     };

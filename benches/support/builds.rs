@@ -18,23 +18,14 @@ impl Builds {
     }
 
     pub(crate) fn print_heading(&self, title: &str) {
-        let names = self
-            .0
-            .iter()
-            .map(|path| path.parent()?.file_name()?.to_str());
-        print_row(
-            title,
-            names.map(|name| name.unwrap().to_owned()),
-            "baseline",
-        );
+        let names = self.0.iter().map(|path| path.parent()?.file_name()?.to_str());
+        print_row(title, names.map(|name| name.unwrap().to_owned()), "baseline");
     }
 
     /// The command for each build.
     pub(crate) fn programs(&self, line: &str) -> impl Iterator<Item = Program> {
         let line = line.to_owned();
-        self.0
-            .iter()
-            .map(move |path| Program::new(path, words(&line)))
+        self.0.iter().map(move |path| Program::new(path, words(&line)))
     }
 
     /// Runs the command with each build, and then `baseline`, several times. `prepare` comes just before each run.

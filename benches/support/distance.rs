@@ -31,10 +31,7 @@ fn forward(mut from: TcpStream, mut to: TcpStream, delay: Duration) {
     thread::spawn(move || {
         let mut buffer = vec![0; 1 << 16];
         while let Ok(length @ 1..) = from.read(&mut buffer) {
-            if sender
-                .send((Instant::now() + delay, buffer[..length].to_vec()))
-                .is_err()
-            {
+            if sender.send((Instant::now() + delay, buffer[..length].to_vec())).is_err() {
                 return;
             }
         }

@@ -18,11 +18,7 @@ pub(crate) fn load_pairs(cluster: &Cluster, pairs: impl Iterator<Item = (String,
 
 /// Writes keys of 200 bytes, each in its own revision.
 pub(crate) fn load_singly(cluster: &Cluster, prefix: &str, keys: usize) {
-    let plan = BulkOptions {
-        in_flight: 64,
-        max_entries: Some(1),
-        ..BulkOptions::default()
-    };
+    let plan = BulkOptions { in_flight: 64, max_entries: Some(1), ..BulkOptions::default() };
     write(cluster, numbered(prefix, keys), plan);
 }
 

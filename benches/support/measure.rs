@@ -104,11 +104,7 @@ impl Runs {
     /// Measures the wall time, and the peak memory without mapped files, whose pages the system can take back.
     pub(crate) fn measure_time_and_own_memory(&mut self, program: Program) {
         let (mut command, start) = (program.command(), Instant::now());
-        let mut child = command
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .spawn()
-            .unwrap();
+        let mut child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
         loop {
             std::thread::sleep(Duration::from_millis(5));
             self.memory = self.memory.max(own_memory(child.id()));
@@ -124,12 +120,8 @@ impl Runs {
 /// The memory of a process without mapped files, in bytes; 0 if the process has ended.
 fn own_memory(process: u32) -> u64 {
     let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap();
-    let own = status
-        .lines()
-        .find_map(|line| line.strip_prefix("RssAnon:")?.strip_suffix("kB"));
-    own.map_or(0, |kilobytes| {
-        kilobytes.trim().parse::<u64>().unwrap() << 10
-    })
+    let own = status.lines().find_map(|line| line.strip_prefix("RssAnon:")?.strip_suffix("kB"));
+    own.map_or(0, |kilobytes| kilobytes.trim().parse::<u64>().unwrap() << 10)
 }
 
 pub(crate) fn timed<T>(work: impl FnOnce() -> T) -> Duration {

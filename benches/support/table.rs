@@ -27,12 +27,7 @@ pub(crate) struct Targets {
 
 impl Row {
     pub(crate) fn new(name: &'static str, targets: Targets, (ours, real): (Runs, Runs)) -> Self {
-        Self {
-            name,
-            ours,
-            real,
-            targets,
-        }
+        Self { name, ours, real, targets }
     }
 
     /// The median wall time of etcdtool.
@@ -42,11 +37,7 @@ impl Row {
 }
 
 impl Targets {
-    pub(crate) const NONE: Self = Self {
-        wall: 0.0,
-        cpu: 0.0,
-        memory: 0.0,
-    };
+    pub(crate) const NONE: Self = Self { wall: 0.0, cpu: 0.0, memory: 0.0 };
 }
 
 pub(crate) fn print(original: &str, rows: &[Row]) {
@@ -83,10 +74,7 @@ fn line(row: &Row) -> String {
     for (is_missed, target) in [
         (wall < targets.wall, format!("wall {}x", targets.wall)),
         (cpu < targets.cpu, format!("CPU {}x", targets.cpu)),
-        (
-            is_over(memory, targets.memory),
-            format!("{} MiB", targets.memory),
-        ),
+        (is_over(memory, targets.memory), format!("{} MiB", targets.memory)),
     ] {
         if is_missed {
             line += &format!("  MISSED {target}");

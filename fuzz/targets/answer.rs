@@ -83,10 +83,7 @@ pub(super) fn run(bytes: &[u8]) {
             MemberChangeOutput::new(MemberChange::Promoted, 1, header, members)
         }),
         13 => {
-            let leader = |id| Leader {
-                id: Id(id),
-                name: name(),
-            };
+            let leader = |id| Leader { id: Id(id), name: name() };
             show!(|response| MoveLeaderOutput::new(leader(0), leader(u64::MAX), Some(response)))
         }
         14 => show!(|response| {

@@ -18,10 +18,7 @@ pub(super) fn run(bytes: &[u8]) {
         line.extend(words.iter().cloned());
         let raw = line.iter().map(|word| word.to_string_lossy().into_owned());
         let (raw, nothing) = (raw.collect::<Vec<_>>(), Environment::new(mode, []));
-        let _ = (
-            Style::guess(&raw, &nothing),
-            requested_color(&raw, &nothing),
-        );
+        let _ = (Style::guess(&raw, &nothing), requested_color(&raw, &nothing));
         match cli::parse(line, mode, false) {
             Parsed::Run(cli) => drop(cli.command.needs_cluster()),
             Parsed::Text(text) => assert!(is_harmless(text.as_bytes())),

@@ -10,12 +10,7 @@ use super::support::show;
 pub(super) fn run(bytes: &[u8]) {
     let logs = [LogOutput::read("log", bytes)];
     let mut diagnosis = Diagnosis::default();
-    diagnosis.add(Sources {
-        seen: None,
-        logs: &logs,
-        files: None,
-        now: 0,
-    });
+    diagnosis.add(Sources { seen: None, logs: &logs, files: None, now: 0 });
     // No log can show a quorum, so no remedy gives up data.
     for step in diagnosis.causes.iter().flat_map(|it| &it.now) {
         assert!(match step {
@@ -24,8 +19,5 @@ pub(super) fn run(bytes: &[u8]) {
             Step::Unchecked(_) | Step::Advice(_) => true,
         });
     }
-    show(
-        &DiagnoseOutput::new(diagnosis, &ConnectionFlags::default()),
-        bytes.len() as u8,
-    );
+    show(&DiagnoseOutput::new(diagnosis, &ConnectionFlags::default()), bytes.len() as u8);
 }

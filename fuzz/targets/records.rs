@@ -12,10 +12,7 @@ use super::support::is_reported;
 pub(super) fn run(bytes: &[u8]) {
     let formats = RecordFormat::value_variants().iter().copied().map(Some);
     for format in formats.chain([None]) {
-        let options = ReadOptions {
-            format,
-            ..ReadOptions::default()
-        };
+        let options = ReadOptions { format, ..ReadOptions::default() };
         match open_text(bytes, None) {
             Ok(text) => is_written_again(read(text, &options)),
             Err(error) => is_reported(&error.explained("file")),
@@ -27,9 +24,7 @@ fn read(input: impl BufRead + Send, options: &ReadOptions) -> Vec<Record> {
     let explain = |error: RecordError| is_reported(&error.explained("file"));
     let records = Records::open(input, options).map_err(explain);
     let records = records.into_iter().flatten();
-    records
-        .filter_map(|record| record.map_err(explain).ok())
-        .collect()
+    records.filter_map(|record| record.map_err(explain).ok()).collect()
 }
 
 /// Checks that the records are the same when they are written and read again.
@@ -43,10 +38,7 @@ fn is_written_again(mut records: Vec<Record>) {
         revision: 1,
         server_version: None,
         tool_version: String::new(),
-        range: Range {
-            key: vec![0],
-            end: None,
-        },
+        range: Range { key: vec![0], end: None },
         leases: true,
         part: None,
     };

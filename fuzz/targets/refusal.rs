@@ -15,10 +15,7 @@ pub(super) fn run(bytes: &[u8]) {
     for failure in [
         Failure::Status(status),
         Failure::Unreadable(message.clone()),
-        Failure::Lost {
-            sent: true,
-            message,
-        },
+        Failure::Lost { sent: true, message },
     ] {
         is_reported(&Error::from(CallError {
             rpc: rpc::KNOWN[usize::from(code) % rpc::KNOWN.len()],

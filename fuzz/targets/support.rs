@@ -48,11 +48,7 @@ impl io::Write for Written {
 pub(super) fn is_reported(error: &Error) {
     for structured in [false, true] {
         let written = Written::default();
-        let style = Style {
-            structured,
-            color: false,
-            exit_code: None,
-        };
+        let style = Style { structured, color: false, exit_code: None };
         report(error, style, &reporter(written.clone(), Mode::Native));
         let written = written.0.lock().unwrap();
         assert!(match structured {

@@ -46,10 +46,7 @@ impl Abbreviation {
         let is_set = |flag| matches!(matches.try_get_one::<bool>(flag), Ok(Some(true)));
         let is_safe = READING.contains(&name.as_str()) || is_set("yes") || is_set("dry_run");
         let about = command.get_about().map(ToString::to_string);
-        (!is_safe).then(|| Self {
-            command: name,
-            about: about.unwrap_or_default(),
-        })
+        (!is_safe).then(|| Self { command: name, about: about.unwrap_or_default() })
     }
 
     /// Asks for confirmation on a terminal; without one, only prints a warning.

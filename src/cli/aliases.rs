@@ -64,14 +64,8 @@ mod tests {
                 }
             }
         }
-        assert_ne!(
-            parsed("rm k", Mode::Etcdctl),
-            parsed("del k", Mode::Etcdctl)
-        );
-        assert_ne!(
-            parsed("user ls", Mode::Etcdctl),
-            parsed("user list", Mode::Etcdctl)
-        );
+        assert_ne!(parsed("rm k", Mode::Etcdctl), parsed("del k", Mode::Etcdctl));
+        assert_ne!(parsed("user ls", Mode::Etcdctl), parsed("user list", Mode::Etcdctl));
     }
 
     /// `abbreviations.txt` has each command with the abbreviations that a release accepts.
@@ -84,11 +78,7 @@ mod tests {
             assert!(help.contains(&format!("etcdtool {path}")), "{path}");
             for word in abbreviations.split(' ') {
                 let typed = format!("{parent} {word}");
-                assert_eq!(
-                    parsed(&format!("{typed} -h"), Mode::Native),
-                    help,
-                    "{typed}"
-                );
+                assert_eq!(parsed(&format!("{typed} -h"), Mode::Native), help, "{typed}");
             }
         }
     }

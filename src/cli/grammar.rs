@@ -35,11 +35,7 @@ pub(super) fn shortest_for(words: &[OsString], mode: Mode) -> Option<Grammar> {
     let root = root_with(|setting| setting.may_be_in(words), mode);
     let entry = command_in(words, &root, mode)?;
     let command = build(entry, mode).mut_subcommands(|below| {
-        if may_be_named(&below, words) {
-            below
-        } else {
-            Grammar::new(below.get_name().to_owned())
-        }
+        if may_be_named(&below, words) { below } else { Grammar::new(below.get_name().to_owned()) }
     });
     Some(root.subcommand(command))
 }
@@ -81,9 +77,7 @@ fn root_with(has_flag: impl Fn(&Setting) -> bool, mode: Mode) -> Grammar {
 
 fn entries(mode: Mode) -> impl Iterator<Item = &'static Entry> + Clone {
     let listed = GROUPS.iter().flat_map(|(_, entries)| *entries);
-    listed
-        .chain(UNLISTED)
-        .filter(move |entry| is_available(entry, mode))
+    listed.chain(UNLISTED).filter(move |entry| is_available(entry, mode))
 }
 
 /// Whether the command exists in this mode.
@@ -99,9 +93,7 @@ pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
     if !command.has_subcommands() || is_runnable {
         return command;
     }
-    let command = command
-        .subcommand_required(true)
-        .arg_required_else_help(true);
+    let command = command.subcommand_required(true).arg_required_else_help(true);
     if mode.is_native() {
         return command;
     }

@@ -118,11 +118,7 @@ pub(super) const GROUPS: &[(&str, &[Entry])] = &[
 /// Commands that the help leaves out.
 pub(super) const UNLISTED: &[Entry] = &[
     ("help", Both, help::HelpArgs::augment_args),
-    (
-        "bound-to-parent",
-        Ours,
-        bound_to_parent::BoundToParentArgs::augment_args,
-    ),
+    ("bound-to-parent", Ours, bound_to_parent::BoundToParentArgs::augment_args),
 ];
 
 /// The subcommands that etcdtool adds to etcdctl's commands, as (parent, subcommand).

@@ -51,11 +51,7 @@ const NAME_WIDTH: usize = 12;
 /// The grammar for completion scripts. Scripts also offer hidden flags and commands, so remove those for the drop-in, which would
 /// refuse them.
 pub fn completed(mode: Mode) -> Command {
-    if mode.is_drop_in() {
-        without_hidden(&whole(mode))
-    } else {
-        whole(mode)
-    }
+    if mode.is_drop_in() { without_hidden(&whole(mode)) } else { whole(mode) }
 }
 
 fn without_hidden(command: &Command) -> Command {
@@ -155,10 +151,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         text += &arguments(grouped(&path, own), styles);
     }
     let program = mode.program();
-    text += &format!(
-        "\n{}\n\nConnection and output options: {program} options",
-        examples(command)
-    );
+    text += &format!("\n{}\n\nConnection and output options: {program} options", examples(command));
     let details = command.get_long_about().filter(|_| is_long);
     let about = match details.map(ToString::to_string) {
         Some(text) => paragraphs(&text).into(),
@@ -268,9 +261,8 @@ fn groups(mode: Mode, styles: &Styles) -> String {
     let heading = styles.get_header();
     let mut list = String::new();
     for (group, entries) in GROUPS {
-        let entries = entries
-            .iter()
-            .filter(|(_, origin, _)| mode.is_native() || *origin == Origin::Both);
+        let entries =
+            entries.iter().filter(|(_, origin, _)| mode.is_native() || *origin == Origin::Both);
         let lines = entries.map(|(name, ..)| line_of(name, NAME_WIDTH, summary(name), styles));
         let commands: String = lines.collect();
         if !commands.is_empty() {
@@ -351,12 +343,8 @@ pub(super) fn examples(command: &Command) -> String {
     let Some(text) = command.get_after_help().map(ToString::to_string) else {
         let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());
         let texts: Vec<_> = subcommands.map(examples).collect();
-        let first = texts
-            .iter()
-            .filter_map(|text| text.lines().find(|it| is_end_of_example(it)));
-        return [&["Examples:"][..], &first.collect::<Vec<_>>()]
-            .concat()
-            .join("\n");
+        let first = texts.iter().filter_map(|text| text.lines().find(|it| is_end_of_example(it)));
+        return [&["Examples:"][..], &first.collect::<Vec<_>>()].concat().join("\n");
     };
     paragraphs(&text)
 }
@@ -365,11 +353,7 @@ pub(super) fn examples(command: &Command) -> String {
 fn paragraphs(text: &str) -> String {
     let paragraphs = text.split("\n\n").map(|paragraph| {
         let is_prose = paragraph.lines().all(|line| !line.starts_with(' '));
-        if is_prose {
-            wrap(paragraph, WIDTH).join("\n")
-        } else {
-            paragraph.to_owned()
-        }
+        if is_prose { wrap(paragraph, WIDTH).join("\n") } else { paragraph.to_owned() }
     });
     paragraphs.collect::<Vec<_>>().join("\n\n")
 }
@@ -377,11 +361,7 @@ fn paragraphs(text: &str) -> String {
 /// The options that every command takes, explained in full.
 pub fn options_of_all(mode: Mode, color: bool) -> String {
     let text = Command::new("")
-        .args(
-            root(mode)
-                .get_arguments()
-                .filter(|option| option.is_global_set()),
-        )
+        .args(root(mode).get_arguments().filter(|option| option.is_global_set()))
         .disable_help_flag(true)
         .term_width(WIDTH)
         .help_template("Every command takes these options.\n\n{all-args}")
@@ -390,9 +370,5 @@ pub fn options_of_all(mode: Mode, color: bool) -> String {
 }
 
 fn shown(text: &StyledStr, color: bool) -> String {
-    if color {
-        text.ansi().to_string()
-    } else {
-        text.to_string()
-    }
+    if color { text.ansi().to_string() } else { text.to_string() }
 }

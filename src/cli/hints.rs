@@ -48,9 +48,7 @@ fn for_new_password(cli: &Cli) -> Option<&'static str> {
         return None;
     };
     let has = |name| cli.options.settings.get(name).is_some();
-    let has_password = ["password", "password-file", "password-stdin"]
-        .into_iter()
-        .any(has);
+    let has_password = ["password", "password-file", "password-stdin"].into_iter().any(has);
     (has_password && !has("user")).then_some(
         "the flags that begin with --password are for your own log-in; for the new password, use --new-password-file or --new-password-stdin",
     )

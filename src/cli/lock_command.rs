@@ -14,11 +14,7 @@ use crate::settings::table::{Setting, setting_named};
 pub(super) fn warning(command: &Command, words: &[OsString], mode: Mode) -> Option<String> {
     let job = job_of(command)?;
     let line = Line::new(job, words, mode)?;
-    let taken: Vec<String> = line
-        .taken_flags
-        .iter()
-        .map(|flag| format!("'{flag}'"))
-        .collect();
+    let taken: Vec<String> = line.taken_flags.iter().map(|flag| format!("'{flag}'")).collect();
     (!taken.is_empty()).then(|| {
         format!(
             "lock takes {} for itself, and runs '{}' without that: if it is meant for lock, write it before the command; otherwise write {}",
@@ -73,21 +69,14 @@ impl Line {
                 taken_flags.push(flag_name(word));
             }
         }
-        Some(Self {
-            before,
-            program,
-            taken_flags,
-        })
+        Some(Self { before, program, taken_flags })
     }
 
     /// The corrected line, with `--` before COMMAND. The warning can end up in a log, and any argument can be a secret, so a
     /// placeholder replaces them all. The placeholder is a shell error, so a pasted line cannot run with arguments missing.
     fn with_separator(&self) -> String {
         let before = self.before.join(" ");
-        format!(
-            "`{before} -- {} <…>`, with the arguments in place of <…>",
-            self.program
-        )
+        format!("`{before} -- {} <…>`, with the arguments in place of <…>", self.program)
     }
 }
 
@@ -135,16 +124,10 @@ fn without_secrets(words: &[OsString]) -> Vec<String> {
     let show = |word: &OsString| {
         let text = word.to_string_lossy();
         let joined = text.split_once('=').and_then(|(flag, value)| {
-            Some((
-                flag,
-                setting_named(flag.strip_prefix("--")?)?.redacted(value),
-            ))
+            Some((flag, setting_named(flag.strip_prefix("--")?)?.redacted(value)))
         });
         let quoted = |value: &str| shell_bytes(without_url_secrets(value).as_bytes());
-        match (
-            std::mem::replace(&mut previous, value_follows(word)),
-            joined,
-        ) {
+        match (std::mem::replace(&mut previous, value_follows(word)), joined) {
             (Some(setting), _) => quoted(&setting.redacted(&text)),
             (None, Some((flag, value))) => format!("{flag}={}", quoted(&value)),
             (None, None) => shell_bytes(word.as_encoded_bytes()),
@@ -180,14 +163,8 @@ mod tests {
         ];
         for (line, flags, meant) in cases {
             let warning = warning_for(line).unwrap();
-            assert!(
-                warning.contains(&format!("takes {flags} for itself")),
-                "{warning}"
-            );
-            assert!(
-                warning.contains(&format!("`etcdtool {meant} <…>`")),
-                "{warning}"
-            );
+            assert!(warning.contains(&format!("takes {flags} for itself")), "{warning}");
+            assert!(warning.contains(&format!("`etcdtool {meant} <…>`")), "{warning}");
         }
     }
 

@@ -67,14 +67,10 @@ fn hint(tunnel: &Tunnel, own: &Endpoint, cx: &Context) -> Message {
     let cacert = connection.tls.settings().cacert.as_deref();
     let deadline = Deadline::after(TIMEOUT);
     let search = deadline.limit(find(tunnel, cacert, own));
-    let found = block_on(async { Ok::<_, Error>(search.await.flatten()) })
-        .ok()
-        .flatten();
+    let found = block_on(async { Ok::<_, Error>(search.await.flatten()) }).ok().flatten();
     let endpoints = found.as_deref().unwrap_or("URL,URL");
     let mut settings = cx.settings().explained.iter();
-    let context = settings
-        .find(|it| it.setting == "context")
-        .and_then(|it| it.value.as_deref());
+    let context = settings.find(|it| it.setting == "context").and_then(|it| it.value.as_deref());
     let shown = shell_word(endpoints);
     match context {
         Some(name) if found.is_some() => message!(

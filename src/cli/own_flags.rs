@@ -27,9 +27,7 @@ fn is_own(path: &str, flag: &Arg) -> bool {
     let Some(name) = flag.get_long().filter(|_| !flag.is_global_set()) else {
         return false;
     };
-    let mut lines = ETCDCTL_FLAGS
-        .lines()
-        .filter_map(|line| line.split_once(" | "));
+    let mut lines = ETCDCTL_FLAGS.lines().filter_map(|line| line.split_once(" | "));
     let theirs = lines.find(|(command, _)| *command == path);
     let is_theirs = theirs.is_some_and(|(_, flags)| flags.split(' ').any(|flag| flag == name));
     !is_theirs && !SKIP_CHECKS.contains(&name)
@@ -49,11 +47,7 @@ mod tests {
     use crate::cli::{Parsed, parse};
 
     fn mode(line: &str) -> Mode {
-        match parse(
-            line.split(' ').map(Into::into).collect(),
-            Mode::Etcdctl,
-            false,
-        ) {
+        match parse(line.split(' ').map(Into::into).collect(), Mode::Etcdctl, false) {
             Parsed::Run(cli) => cli.mode,
             _ => panic!("{line} is wrong"),
         }

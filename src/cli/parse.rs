@@ -48,11 +48,7 @@ pub fn parse(words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
     // This is not `put --keep-alive`: the word may be another flag's value, so parse the whole line.
     let mut whole = parse_line(words, mode, color);
     let is_valid = matches!(whole, Parsed::Run(_)) && put_with_keep_alive(&mut whole).is_none();
-    if is_valid || matches!(before, Parsed::Run(_)) {
-        whole
-    } else {
-        before
-    }
+    if is_valid || matches!(before, Parsed::Run(_)) { whole } else { before }
 }
 
 fn put_with_keep_alive(parsed: &mut Parsed) -> Option<&mut PutArgs> {
@@ -142,9 +138,7 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
 fn wrong(error: &clap::Error, words: &[OsString], mode: Mode) -> Parsed {
     let explained = explain(error, words);
     // The drop-in prints no hints.
-    let hint = mode
-        .is_native()
-        .then(|| for_wrong_line(error, words, &whole(mode)));
+    let hint = mode.is_native().then(|| for_wrong_line(error, words, &whole(mode)));
     Parsed::Wrong(match hint.flatten() {
         Some(hint) => explained.hint(hint),
         None => explained,
@@ -155,24 +149,13 @@ fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::E
     let mut grammar = without_help(like_cobra(grammar, mode));
     let mut matches = grammar.try_get_matches_from_mut(words)?;
     let abbreviation = Abbreviation::find(&grammar, &matches, words).filter(|_| mode.is_native());
-    let mode = if mode.is_drop_in() && has_own_flag(&grammar, &matches) {
-        Mode::Native
-    } else {
-        mode
-    };
+    let mode =
+        if mode.is_drop_in() && has_own_flag(&grammar, &matches) { Mode::Native } else { mode };
     let yes = yes::is_given(&matches);
     let options = GlobalOptions::from_arg_matches_mut(&mut matches);
     let command = Command::from_arg_matches_mut(&mut matches);
     options
-        .and_then(|options| {
-            Ok(Cli {
-                options,
-                command: command?,
-                mode,
-                abbreviation,
-                yes,
-            })
-        })
+        .and_then(|options| Ok(Cli { options, command: command?, mode, abbreviation, yes }))
         .map_err(|error| error.format(&mut grammar))
 }
 
@@ -190,11 +173,8 @@ fn unknown_subcommand(error: &clap::Error, words: &[OsString], mode: Mode) -> Op
     let index = words.iter().position(|word| *word == *unknown)?;
     let grammar = whole(mode);
     let is_parent = |word: &OsString| {
-        let mut all = grammar
-            .get_subcommands()
-            .filter(|command| command.has_subcommands());
-        word.to_str()
-            .is_some_and(|word| all.any(|command| command.get_name().starts_with(word)))
+        let mut all = grammar.get_subcommands().filter(|command| command.has_subcommands());
+        word.to_str().is_some_and(|word| all.any(|command| command.get_name().starts_with(word)))
     };
     words.get(1..index)?.iter().any(is_parent).then_some(index)
 }
@@ -206,14 +186,10 @@ fn flag_error(words: &[OsString], mode: Mode) -> Option<clap::Error> {
             return parent;
         }
         let any = Arg::new("\0words").num_args(0..);
-        Grammar::new(parent.get_name().to_owned())
-            .args(parent.get_arguments().cloned())
-            .arg(any)
+        Grammar::new(parent.get_name().to_owned()).args(parent.get_arguments().cloned()).arg(any)
     };
     let grammar = grammar_for(words, mode).mut_subcommands(childless);
-    let error = like_cobra(grammar, mode)
-        .try_get_matches_from(words)
-        .err()?;
+    let error = like_cobra(grammar, mode).try_get_matches_from(words).err()?;
     (error.kind() != ErrorKind::DisplayHelp).then_some(error)
 }
 
@@ -240,19 +216,14 @@ mod tests {
         let read = |grammar, line: &[String]| {
             let words: Vec<_> = line.iter().map(OsString::from).collect();
             let cli = read(grammar, &words, Mode::Native);
-            format!(
-                "{:?}",
-                cli.unwrap_or_else(|error| panic!("{line:?}: {error}"))
-            )
+            format!("{:?}", cli.unwrap_or_else(|error| panic!("{line:?}: {error}")))
         };
         for setting in settings().filter(|setting| setting.sources.flag) {
             let long = format!("--{}=1", setting.name);
             let short = setting.short().map(|letter| format!("-q{letter}1"));
             for flag in [Some(long), short].into_iter().flatten() {
-                for line in [
-                    ["etcdtool", &flag, "member", "l"],
-                    ["etcdtool", "mem", "list", &flag],
-                ] {
+                for line in [["etcdtool", &flag, "member", "l"], ["etcdtool", "mem", "list", &flag]]
+                {
                     let line = line.map(str::to_owned);
                     let words = line.each_ref().map(OsString::from);
                     let short = shortest_for(&words, Mode::Native).unwrap();

@@ -164,17 +164,11 @@ mod tests {
         if !takes_value(flag) {
             // cobra takes the next word as its value where the flag is unknown.
             let alone = (!mode.is_drop_in()).then(|| vec![name.clone()]);
-            return alone
-                .into_iter()
-                .chain([vec![format!("{name}=true")]])
-                .collect();
+            return alone.into_iter().chain([vec![format!("{name}=true")]]).collect();
         }
         let values = flag.get_possible_values();
         let value = values.first().map_or("1", |value| value.get_name());
-        vec![
-            vec![format!("{name}={value}")],
-            vec![name, value.to_owned()],
-        ]
+        vec![vec![format!("{name}={value}")], vec![name, value.to_owned()]]
     }
 
     #[test]
@@ -223,10 +217,7 @@ mod tests {
         }
         // cobra takes `get` as the value of a flag that the root lacks.
         assert!(read("--prefix get a", Mode::Etcdctl).contains("unknown command \"a\""));
-        assert_eq!(
-            read("--prefix get a", Mode::Native),
-            read("get --prefix a", Mode::Native)
-        );
+        assert_eq!(read("--prefix get a", Mode::Native), read("get --prefix a", Mode::Native));
         assert!(read("--nope get a", Mode::Native).contains("--nope"));
     }
 }

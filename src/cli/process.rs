@@ -69,15 +69,11 @@ fn stdout() -> Box<dyn Write + Send> {
 }
 
 pub(super) fn mode(words: &[OsString]) -> Mode {
-    words
-        .first()
-        .map_or(Mode::Native, |program| Mode::from_program(program))
+    words.first().map_or(Mode::Native, |program| Mode::from_program(program))
 }
 
 pub(super) fn show_text(mut printer: Box<dyn Write + Send>, text: &str) -> u8 {
     // Ignore write errors, so that a closed pipe does not make the command fail.
-    let _ = printer
-        .write_all(text.as_bytes())
-        .and_then(|()| printer.flush());
+    let _ = printer.write_all(text.as_bytes()).and_then(|()| printer.flush());
     exit::OK
 }

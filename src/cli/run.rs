@@ -36,16 +36,10 @@ pub fn run(process: Process) -> u8 {
     {
         return snapshot_of_etcdctl::run(&words, process);
     }
-    let raw: Vec<String> = process
-        .words
-        .iter()
-        .map(|word| word.to_string_lossy().into_owned())
-        .collect();
-    let mut style = if mode.is_native() {
-        Style::guess(&raw, &process.environment)
-    } else {
-        Style::default()
-    };
+    let raw: Vec<String> =
+        process.words.iter().map(|word| word.to_string_lossy().into_owned()).collect();
+    let mut style =
+        if mode.is_native() { Style::guess(&raw, &process.environment) } else { Style::default() };
     let colorful = requested_color(&raw, &process.environment);
     style.color = colorful.unwrap_or(process.terminals.stderr) && mode.is_native();
     let words = process.words.clone();
@@ -106,19 +100,12 @@ fn resolve_and_run(
         warn_of_name(resembled, style, reporter);
         // Warn even with --quiet, because that flag may itself have been meant for lock's COMMAND.
         if let Some(warning) = lock_command::warning(&cli.command, &process.words, mode) {
-            reporter
-                .clone()
-                .structured(style.structured)
-                .warn_always(&warning);
+            reporter.clone().structured(style.structured).warn_always(&warning);
         }
     };
     let resolved = settings(cli, mode, &process.environment);
     let resolved = resolved.map(|settings| {
-        if cli.command.needs_cluster() {
-            settings
-        } else {
-            settings.without_prompt()
-        }
+        if cli.command.needs_cluster() { settings } else { settings.without_prompt() }
     });
     let mut settings = match resolved {
         Ok(settings) => settings,
@@ -144,13 +131,9 @@ fn resolve_and_run(
         .on_terminal(terminals.stderr)
         .structured(style.structured);
     warn_of_line(style, &reporter);
-    if let Err(error) = reach_cluster(
-        &cli.command,
-        mode,
-        &mut settings,
-        &process.environment,
-        &reporter,
-    ) {
+    if let Err(error) =
+        reach_cluster(&cli.command, mode, &mut settings, &process.environment, &reporter)
+    {
         return finish(Err(error), mode, style, &reporter);
     }
     let stdout = if terminals.stdout && terminals.stderr {
@@ -177,12 +160,7 @@ fn resolve_and_run(
     if cli.mode.is_drop_in() {
         return etcdctl::finish(run_as_etcdctl(cli, mode, &context, &mut printer), &reporter);
     }
-    finish(
-        run_command(cli, mode, &context, &mut printer),
-        mode,
-        style,
-        &reporter,
-    )
+    finish(run_command(cli, mode, &context, &mut printer), mode, style, &reporter)
 }
 
 fn run_command(cli: &Cli, mode: Mode, context: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -277,9 +255,8 @@ fn reach_cluster(
         // Do not fail if the tunnel cannot be opened, because `version` and `member recover` work without a server.
         let opened = block_on(settings.connection.open_tunnel(Duration::ZERO, reporter));
         if let (Err(error), Command::Member(_)) = (opened, command) {
-            reporter.warn_always(&format!(
-                "cannot check whether the old members are running: {error}"
-            ));
+            reporter
+                .warn_always(&format!("cannot check whether the old members are running: {error}"));
         }
     }
     Ok(())
@@ -299,9 +276,7 @@ fn discover(command: &Command, settings: &mut Settings, reporter: &Reporter) -> 
         _ => connection.wait_for_server,
     };
     let opened = block_on(connection.open_tunnel(timeout, reporter));
-    let is_closed = opened
-        .as_ref()
-        .is_err_and(|it| it.kind() == Kind::Unreachable);
+    let is_closed = opened.as_ref().is_err_and(|it| it.kind() == Kind::Unreachable);
     match command {
         // Let `health` run and report the outage, because a monitor would otherwise keep showing the last verdict.
         Command::Health(args) if is_closed && !args.is_probe() => Ok(()),

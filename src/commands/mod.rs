@@ -1,9 +1,6 @@
 //! The subcommands. The folders are the groups of the help: `etcdtool a b` is `GROUP/a/b.rs`.
 
-#![allow(
-    refining_impl_trait,
-    reason = "an output's own methods use the fields of its document"
-)]
+#![allow(refining_impl_trait, reason = "an output's own methods use the fields of its document")]
 
 pub mod auth;
 pub mod cluster;

@@ -56,13 +56,7 @@ pub async fn add_user(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Re
 pub async fn change_password(args: &PasswdArgs, cx: &Context, printer: &mut Printer) -> Result {
     let password = new_password(&args.name, args.source.interactive, cx)?;
     cx.identify()?;
-    Ok(printer
-        .run(user::change_password(
-            &args.name,
-            &password,
-            &cx.connection(),
-        ))
-        .await?)
+    Ok(printer.run(user::change_password(&args.name, &password, &cx.connection())).await?)
 }
 
 fn new_password(name: &str, is_interactive: bool, cx: &Context) -> Result<SecretString> {

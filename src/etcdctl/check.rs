@@ -18,9 +18,7 @@ pub async fn perf(args: &PerfArgs, cx: &Context, printer: &mut Printer) -> Resul
     printer.check::<CheckPerfOutput>()?;
     let (plan, keys) = (args.plan(), args.keys());
     check_unused(&keys, &args.prefix, cx).await?;
-    let mut load = Load::connect(cx.connector(), plan.clients)
-        .await?
-        .without_limit();
+    let mut load = Load::connect(cx.connector(), plan.clients).await?.without_limit();
     let ended = args.load.run(&mut load, plan, &keys, async {}, cx).await?;
     let (measured, cleaned, signal, ()) = ended;
     // Ctrl-C shows what was measured so far.
@@ -38,9 +36,7 @@ pub async fn datascale(args: &DatascaleArgs, cx: &Context, printer: &mut Printer
     check_unused(&keys, &args.prefix, cx).await?;
     let endpoint = cx.settings().connection.endpoints.first();
     let endpoint = endpoint.ok_or_else(|| Failure::usage("there is no endpoint"))?;
-    let mut load = Load::connect(cx.connector(), plan.clients)
-        .await?
-        .without_limit();
+    let mut load = Load::connect(cx.connector(), plan.clients).await?.without_limit();
     let member = cx.connector().endless_connection_to(endpoint.clone());
     let before = memory(&member).await;
     let before = before.map_err(|error| unread(error, "before", printer))?;
@@ -76,9 +72,5 @@ async fn check_unused(keys: &Keys, prefix: &str, cx: &Context) -> Result<()> {
 }
 
 fn verdict(has_passed: bool) -> Result {
-    if has_passed {
-        Ok(Outcome::DONE)
-    } else {
-        Err(Failure::already_reported())
-    }
+    if has_passed { Ok(Outcome::DONE) } else { Err(Failure::already_reported()) }
 }

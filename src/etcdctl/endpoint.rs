@@ -27,13 +27,9 @@ use crate::settings::options::WriteOut;
 
 pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<EndpointHealthOutput>()?;
-    let checked = cx
-        .connector()
-        .ask_each(&endpoints(args.cluster, cx).await?, check)
-        .await;
-    let checked = checked
-        .into_iter()
-        .map(|(endpoint, health)| EndpointHealth { endpoint, ..health });
+    let checked = cx.connector().ask_each(&endpoints(args.cluster, cx).await?, check).await;
+    let checked =
+        checked.into_iter().map(|(endpoint, health)| EndpointHealth { endpoint, ..health });
     let health = EndpointHealthOutput::from_iter(checked);
     printer.print(&health)?;
     if health.ok {
@@ -43,9 +39,8 @@ pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) ->
         for endpoint in &health.endpoints {
             if let Some(problem) = &endpoint.problem {
                 let (name, reason) = (&endpoint.endpoint, problem.etcdctl_text());
-                cx.reporter().line(&format!(
-                    "{name} is unhealthy: failed to commit proposal: {reason}"
-                ));
+                cx.reporter()
+                    .line(&format!("{name} is unhealthy: failed to commit proposal: {reason}"));
             }
         }
     }
@@ -55,15 +50,9 @@ pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) ->
 pub async fn status(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<EndpointStatusOutput>()?;
     let ask = async |connection: Connection| Ok(maintenance::status(&connection).await?);
-    let asked = cx
-        .connector()
-        .ask_each(&endpoints(args.cluster, cx).await?, ask)
-        .await;
+    let asked = cx.connector().ask_each(&endpoints(args.cluster, cx).await?, ask).await;
     let last = report_failures(&asked, "status", cx)?;
-    printer.print(&EndpointStatusOutput {
-        endpoints: asked,
-        names: Names::default(),
-    })?;
+    printer.print(&EndpointStatusOutput { endpoints: asked, names: Names::default() })?;
     match last {
         Some(_) => Err(Failure::already_reported()),
         None => Ok(Outcome::DONE),
@@ -78,10 +67,7 @@ pub async fn hashkv(
 ) -> Result {
     printer.check::<HashkvOutput<'_>>()?;
     let hash = async |connection: Connection| comparison::hash(&connection, args.rev).await;
-    let asked = cx
-        .connector()
-        .ask_each(&endpoints(all.cluster, cx).await?, hash)
-        .await;
+    let asked = cx.connector().ask_each(&endpoints(all.cluster, cx).await?, hash).await;
     let last = report_failures(&asked, "hash", cx)?;
     printer.print(&HashkvOutput(&Hashes {
         endpoints: asked,
@@ -97,9 +83,8 @@ pub async fn defrag(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> R
     let mut outcome = Ok(Outcome::DONE);
     for endpoint in endpoints(args.cluster, cx).await? {
         let start = Instant::now();
-        let connection = cx
-            .connector()
-            .connection_to([endpoint.clone()], cx.connector().fresh_deadline());
+        let connection =
+            cx.connector().connection_to([endpoint.clone()], cx.connector().fresh_deadline());
         let done = maintenance::defragment(&connection).await;
         let took = start.elapsed();
         let Err(error) = done else {
@@ -134,9 +119,7 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     // As in etcdctl, do not check which member answers at an address.
     let map = &cx.settings().connection.endpoint_map;
     let urls = listed.members.iter().flat_map(|it| &it.client_ur_ls);
-    Ok(urls
-        .map(|url| map.reach(url))
-        .collect::<std::result::Result<_, _>>()?)
+    Ok(urls.map(|url| map.reach(url)).collect::<std::result::Result<_, _>>()?)
 }
 
 /// Prints a line for each endpoint that failed, and returns the last failure. A failed login aborts at once instead.
@@ -153,9 +136,8 @@ fn report_failures<T>(
             return Err(failure);
         }
         let reason = failure.message();
-        cx.reporter().line(&format!(
-            "Failed to get the {subject} of endpoint {endpoint} ({reason})"
-        ));
+        cx.reporter()
+            .line(&format!("Failed to get the {subject} of endpoint {endpoint} ({reason})"));
         last = Some(failure);
     }
     Ok(last)

@@ -15,10 +15,7 @@ pub struct Failure {
 
 impl Failure {
     pub fn new(message: impl Into<String>) -> Self {
-        Self {
-            message: Some(message.into()),
-            code: exit::etcdctl::ERROR,
-        }
+        Self { message: Some(message.into()), code: exit::etcdctl::ERROR }
     }
 
     /// A failure caused by invalid arguments.
@@ -28,20 +25,14 @@ impl Failure {
 
     /// A failure without a message, because the output already explains it.
     pub fn already_reported() -> Self {
-        Self {
-            message: None,
-            code: exit::etcdctl::ERROR,
-        }
+        Self { message: None, code: exit::etcdctl::ERROR }
     }
 
     /// Puts the object in front of the message.
     #[must_use]
     pub fn about(self, object: &str) -> Self {
         let message = format!("{object}: {}", self.message());
-        Self {
-            message: Some(message),
-            ..self
-        }
+        Self { message: Some(message), ..self }
     }
 
     /// Whether the login failed, so that etcdctl could not create its client and would exit at once.

@@ -24,11 +24,7 @@ pub async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result 
     check_bounds(args)?;
     let request = args.request()?;
     printer.check::<GetOutput>()?;
-    let mode = if args.stream {
-        ReadMode::Stream
-    } else {
-        ReadMode::SingleCall
-    };
+    let mode = if args.stream { ReadMode::Stream } else { ReadMode::SingleCall };
     let options = ScanOptions::new(cx.command_timeout()).with_mode(mode);
     let mut scan = Scan::start(cx.endless_connection(), request.clone(), options).await?;
     get::print(args, &request, &mut scan, printer).await?;
@@ -37,18 +33,8 @@ pub async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result 
 
 pub(super) fn check_bounds(args: &GetArgs) -> Result<()> {
     let bounds = [
-        (
-            "getMinCreateRev",
-            args.min_create_rev,
-            "getMaxCreateRev",
-            args.max_create_rev,
-        ),
-        (
-            "getMinModRev",
-            args.min_mod_rev,
-            "getMaxModRev",
-            args.max_mod_rev,
-        ),
+        ("getMinCreateRev", args.min_create_rev, "getMaxCreateRev", args.max_create_rev),
+        ("getMinModRev", args.min_mod_rev, "getMaxModRev", args.max_mod_rev),
     ];
     for (lower, min, upper, max) in bounds {
         let (min, max) = (min.unwrap_or(0), max.unwrap_or(0));
@@ -62,11 +48,7 @@ pub(super) fn check_bounds(args: &GetArgs) -> Result<()> {
 
 pub async fn put(args: &PutArgs, cx: &Context) -> Result<PutOutput> {
     let is_piped = lacks_value(args);
-    let value = if is_piped {
-        cx.read_stdin(cx.request_limit())?
-    } else {
-        Vec::new()
-    };
+    let value = if is_piped { cx.read_stdin(cx.request_limit())? } else { Vec::new() };
     if is_piped && value.is_empty() {
         return Err(no_value());
     }

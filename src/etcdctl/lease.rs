@@ -39,9 +39,7 @@ pub async fn revoke(args: &RevokeArgs, cx: &Context) -> Result<LeaseRevokeOutput
 
 /// `lease timetolive`. An expired lease is a normal result, not an error.
 pub async fn timetolive(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveOutput> {
-    let id = args
-        .lease_id()
-        .ok_or_else(|| Failure::usage("bad lease ID, expecting ID in Hex"))?;
+    let id = args.lease_id().ok_or_else(|| Failure::usage("bad lease ID, expecting ID in Hex"))?;
     let lease = lease::time_to_live(&cx.connection(), id, args.keys).await;
     let lease = lease.map_err(bad_connection)?;
     Ok(LeaseTimetoliveOutput::new(lease, args.keys))

@@ -100,9 +100,7 @@ impl Claim<'_> {
             Kind::NotFound => Failure::new("mutex: session is expired"),
             _ => error.into(),
         };
-        session
-            .open(if self.ttl > 0 { self.ttl } else { DEFAULT_TTL })
-            .await?;
+        session.open(if self.ttl > 0 { self.ttl } else { DEFAULT_TTL }).await?;
         let session = &*session;
         let place = concurrency::join(session, &self.name, &self.value).await;
         let mut place = place.map_err(expired)?;

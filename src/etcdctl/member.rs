@@ -16,9 +16,7 @@ use crate::settings::options::member_id;
 
 pub async fn add(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result {
     let urls = peer_urls::parse(&args.peer_urls)?;
-    let options = args
-        .learner
-        .then(|| MemberAddOptions::new().with_is_learner());
+    let options = args.learner.then(|| MemberAddOptions::new().with_is_learner());
     let add = async {
         let added = client(cx).await?.member_add(urls, options).await;
         let response = added.map_err(Error::from)?.0;

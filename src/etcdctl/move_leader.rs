@@ -21,9 +21,8 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context, printer: &mut Printer) -> 
 async fn move_to(target: u64, cx: &Context) -> Result<MoveLeaderOutput> {
     let endpoints = &cx.settings().connection.endpoints;
     for endpoint in endpoints {
-        let connection = cx
-            .connector()
-            .connection_to([endpoint.clone()], cx.connector().deadline());
+        let connection =
+            cx.connector().connection_to([endpoint.clone()], cx.connector().deadline());
         let status = maintenance::status(&connection).await?;
         let member = status.header.map_or(0, |header| header.member_id);
         if member == status.leader {
@@ -33,14 +32,9 @@ async fn move_to(target: u64, cx: &Context) -> Result<MoveLeaderOutput> {
         }
     }
     let given = Vec::from_iter(endpoints.iter().map(Endpoint::as_str)).join(" ");
-    Err(Failure::usage(format!(
-        "no leader endpoint given at [{given}]"
-    )))
+    Err(Failure::usage(format!("no leader endpoint given at [{given}]")))
 }
 
 fn unnamed(id: u64) -> Leader {
-    Leader {
-        id: Id(id),
-        name: String::new(),
-    }
+    Leader { id: Id(id), name: String::new() }
 }

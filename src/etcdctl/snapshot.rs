@@ -37,12 +37,7 @@ async fn fetch(args: &SaveArgs, cx: &Context) -> Result<SnapshotSaveOutput> {
         .ok_or_else(|| Failure::new("context deadline exceeded"))??;
     draft.finish()?;
     let took = start.elapsed();
-    Ok(SnapshotSaveOutput::new(
-        args.file.as_written(),
-        None,
-        fetched,
-        took,
-    ))
+    Ok(SnapshotSaveOutput::new(args.file.as_written(), None, fetched, took))
 }
 
 fn only_endpoint(cx: &Context) -> Result<Endpoint> {

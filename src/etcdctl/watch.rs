@@ -50,11 +50,8 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
 /// Prints why a watch or a command ended.
 fn report(end: &End, watches: &mut Watches<'_>, cx: &Context) -> Result<()> {
     match end {
-        End::Watch(Canceled {
-            reason, response, ..
-        }) => {
-            cx.reporter()
-                .line(&format!("watch was canceled ({reason})"));
+        End::Watch(Canceled { reason, response, .. }) => {
+            cx.reporter().line(&format!("watch was canceled ({reason})"));
             if !watches.show.is_etcdctls(WriteOut::Simple) {
                 watches.show.next(&WatchOutput::seen(response.clone()))?;
             }
@@ -62,8 +59,7 @@ fn report(end: &End, watches: &mut Watches<'_>, cx: &Context) -> Result<()> {
         End::Command(FailedCommand { command, status }) => {
             let words = command.iter().map(|word| quote(&bytes_of(word)));
             let (command, status) = (Vec::from_iter(words).join(" "), ended::status(*status));
-            cx.reporter()
-                .line(&format!("command [{command}] error ({status})"));
+            cx.reporter().line(&format!("command [{command}] error ({status})"));
         }
     }
     Ok(())

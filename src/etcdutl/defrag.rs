@@ -38,8 +38,5 @@ pub(super) fn run(data_dir: &Path, printer: &mut Printer, log: &Log<'_>) -> Resu
 }
 
 fn size_fields(size: i64) -> [(&'static str, Value); 2] {
-    [
-        ("current-db-size-bytes", json!(size)),
-        ("current-db-size", json!(humanize::bytes(size))),
-    ]
+    [("current-db-size-bytes", json!(size)), ("current-db-size", json!(humanize::bytes(size)))]
 }

@@ -27,13 +27,7 @@ Examples:
 )]
 pub struct Line {
     /// Output format: fields, json, protobuf, simple or table
-    #[arg(
-        short,
-        long,
-        global = true,
-        value_name = "FORMAT",
-        default_value = "simple"
-    )]
+    #[arg(short, long, global = true, value_name = "FORMAT", default_value = "simple")]
     pub(super) write_out: String,
     /// How long to wait for another process that uses the file; 0 waits without end
     #[arg(

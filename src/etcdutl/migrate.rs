@@ -107,10 +107,7 @@ fn log_steps(before: StorageVersion, target: StorageVersion, log: &Log<'_>) {
     };
     for minor in steps {
         let version = json!(format!("{}.{minor}.0", target.major));
-        log.info(
-            "updated storage version",
-            &[("new-storage-version", version)],
-        );
+        log.info("updated storage version", &[("new-storage-version", version)]);
     }
 }
 

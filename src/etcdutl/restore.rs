@@ -35,11 +35,7 @@ pub(super) struct RestoreArgs {
     #[arg(long, value_name = "NAME", default_value = "default")]
     name: String,
     /// All members of the new cluster
-    #[arg(
-        long,
-        value_name = "NAME=URL,…",
-        default_value = "default=http://localhost:2380"
-    )]
+    #[arg(long, value_name = "NAME=URL,…", default_value = "default=http://localhost:2380")]
     initial_cluster: String,
     /// Text that makes the IDs of the new cluster unique
     #[arg(long, value_name = "TOKEN", default_value = "etcd-cluster")]
@@ -70,9 +66,7 @@ impl RestoreArgs {
     pub(super) fn run(&self, log: &Log<'_>) -> Result<Outcome> {
         let file = self.files.only("restore")?.to_owned();
         if (self.bump_revision > 0) != self.mark_compacted {
-            return Err(Error::usage(
-                "--mark-compacted required if --revision-bump > 0",
-            ));
+            return Err(Error::usage("--mark-compacted required if --revision-bump > 0"));
         }
         let written = self.restore(file, log);
         written.map_err(super::without_bad_args)
@@ -96,10 +90,7 @@ impl RestoreArgs {
         let log_dir = wal_dir.clone();
         let directories = [
             ("path", json!(file)),
-            (
-                "wal-dir",
-                json!(log_dir.unwrap_or_else(|| member_dir.join("wal"))),
-            ),
+            ("wal-dir", json!(log_dir.unwrap_or_else(|| member_dir.join("wal")))),
             ("data-dir", json!(data_dir)),
             ("snap-dir", json!(member_dir.join("snap"))),
         ];
@@ -227,10 +218,7 @@ fn refusal(error: RestoreError, data_dir: &Path, snapshot: &[u8]) -> Error {
                 let numbers = checksum.iter().map(u8::to_string);
                 numbers.collect::<Vec<_>>().join(" ")
             };
-            let (expected, found) = (
-                numbers(expected),
-                numbers(digest(&SHA256, content).as_ref()),
-            );
+            let (expected, found) = (numbers(expected), numbers(digest(&SHA256, content).as_ref()));
             format!("expected sha256 [{expected}], got [{found}]")
         }
         _ => return explain(error, data_dir),

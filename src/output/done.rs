@@ -32,11 +32,7 @@ pub struct DoneTextOutput(pub DoneOutput);
 
 impl DoneOutput {
     pub fn new(header: Option<PbResponseHeader>, message: impl Into<Vec<u8>>) -> Self {
-        Self {
-            header: header.into(),
-            message: message.into(),
-            sentence: None,
-        }
+        Self { header: header.into(), message: message.into(), sentence: None }
     }
 
     /// Sets a sentence that replaces etcdctl's message on a terminal, for messages that do not say what changed.

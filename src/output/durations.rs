@@ -5,11 +5,8 @@ use etcdtool_client::base::wrap::words;
 
 /// The two largest units, rounded: `45s`, `5m 30s`, `2h 30m`, `3d`.
 pub(crate) fn human_duration(seconds: i64) -> String {
-    const UNITS: [[(i64, char); 2]; 3] = [
-        [(86_400, 'd'), (3600, 'h')],
-        [(3600, 'h'), (60, 'm')],
-        [(60, 'm'), (1, 's')],
-    ];
+    const UNITS: [[(i64, char); 2]; 3] =
+        [[(86_400, 'd'), (3600, 'h')], [(3600, 'h'), (60, 'm')], [(60, 'm'), (1, 's')]];
     let rounded = |unit: i64| seconds.saturating_add(unit / 2) / unit * unit;
     let round_to = UNITS.iter().find(|[(large, _), _]| seconds >= *large);
     let seconds = round_to.map_or(seconds, |[_, (small, _)]| rounded(*small));

@@ -31,10 +31,7 @@ pub fn tokens(text: &str) -> impl Iterator<Item = (Token, &str)> {
             '"' => (Token::String, string_length(rest)),
             first if is_punctuation(first) => (Token::Punctuation, 1),
             first if is_space(first) => (Token::Space, until(|it| !is_space(it))),
-            _ => (
-                Token::Literal,
-                until(|it| it == '"' || is_space(it) || is_punctuation(it)),
-            ),
+            _ => (Token::Literal, until(|it| it == '"' || is_space(it) || is_punctuation(it))),
         };
         let (text, after) = rest.split_at_checked(length)?;
         rest = after;
@@ -171,9 +168,7 @@ mod tests {
         let (kinds, texts): (Vec<_>, Vec<_>) = tokens(line).unzip();
         assert_eq!(texts.concat(), line);
         let mark = Punctuation;
-        let expected = [
-            Space, Name, mark, Space, mark, String, mark, Literal, String,
-        ];
+        let expected = [Space, Name, mark, Space, mark, String, mark, Literal, String];
         assert_eq!(kinds, expected);
     }
 }

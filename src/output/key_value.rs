@@ -48,11 +48,8 @@ impl<'a> KeyValue<'a> {
     pub fn new(kv: impl Into<Pair<'a>>, with_value: bool) -> Self {
         let kv = kv.into();
         let (key, key_base64) = text_or_base64(kv.key);
-        let (value, value_base64) = if with_value {
-            text_or_base64(kv.value)
-        } else {
-            (None, None)
-        };
+        let (value, value_base64) =
+            if with_value { text_or_base64(kv.value) } else { (None, None) };
         Self {
             key,
             key_base64,
@@ -179,9 +176,7 @@ pub fn write_key_value<'a>(
         out.key(kv.key)?;
         out.write_all(b"\n")?;
     }
-    let object = out
-        .decodes()
-        .then(|| object_as_yaml(kv.value, kv.mod_revision));
+    let object = out.decodes().then(|| object_as_yaml(kv.value, kv.mod_revision));
     if let Some(yaml) = object.flatten() {
         return out.write_all(yaml.as_bytes());
     }
@@ -271,9 +266,7 @@ pub(crate) fn table<'a>(
         table.row(cells);
     }
     let table = match times {
-        Some(_) => table
-            .details(["LEASE", "VERSION", "CREATED"])
-            .expendable(["MODIFIED", "TTL"]),
+        Some(_) => table.details(["LEASE", "VERSION", "CREATED"]).expendable(["MODIFIED", "TTL"]),
         None => table
             .details(["VERSION", "CREATED"])
             .expendable(["VERSION", "CREATED", "MODIFIED", "LEASE"]),

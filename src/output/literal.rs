@@ -51,12 +51,9 @@ mod tests {
 
     #[test]
     fn different_keys_look_different() {
-        for (text, shown) in [
-            ("a b", "a b"),
-            ("a\nb", r#""a\nb""#),
-            (r"a\nb", r"a\nb"),
-            ("a ", r#""a ""#),
-        ] {
+        for (text, shown) in
+            [("a b", "a b"), ("a\nb", r#""a\nb""#), (r"a\nb", r"a\nb"), ("a ", r#""a ""#)]
+        {
             assert_eq!(key(text.as_bytes()), shown);
         }
     }

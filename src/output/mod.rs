@@ -1,9 +1,6 @@
 //! What the outputs of commands have in common: the formats, headers, IDs, keys and values, and differences.
 
-#![allow(
-    refining_impl_trait,
-    reason = "an output's own methods use the fields of its document"
-)]
+#![allow(refining_impl_trait, reason = "an output's own methods use the fields of its document")]
 
 pub mod diff;
 pub(crate) mod done;

@@ -44,11 +44,7 @@ pub(crate) fn label(out: &Text<'_>, name: &[u8], note: &str) -> Cell {
 
 /// The cell for a row's note, in a column without a heading.
 pub(crate) fn note_cell(note: &str) -> Cell {
-    if note.is_empty() {
-        Cell::blank()
-    } else {
-        note.into()
-    }
+    if note.is_empty() { Cell::blank() } else { note.into() }
 }
 
 /// Writes the table of the largest prefixes on a terminal. With a total, the other keys get a row, too.
@@ -62,11 +58,7 @@ pub(crate) fn write_table(
     let count = 3 + usize::from(with_written);
     let mut table = Table::new(&Vec::from_iter(headings.take(count)));
     let rows = prefixes.iter().map(|Prefix { name, sizes }| {
-        let note = if name.is_empty() {
-            "keys without /"
-        } else {
-            ""
-        };
+        let note = if name.is_empty() { "keys without /" } else { "" };
         (*sizes, note, name.as_slice())
     });
     let rest = total.map(|total| rest(prefixes, *total));
@@ -75,12 +67,7 @@ pub(crate) fn write_table(
     let last = last.filter_map(|(sizes, note)| Some((sizes?, note, b"".as_slice())));
     for (sizes, note, name) in rows.chain(last) {
         let [bytes, written] = [sizes.bytes, sizes.written].map(readable_size);
-        let cells = [
-            label(out, name, note),
-            sizes.keys.into(),
-            bytes.into(),
-            written.into(),
-        ];
+        let cells = [label(out, name, note), sizes.keys.into(), bytes.into(), written.into()];
         table.row(cells.into_iter().take(count));
     }
     out.table(table)
@@ -89,9 +76,8 @@ pub(crate) fn write_table(
 /// The sizes of the keys outside all of these prefixes.
 fn rest(prefixes: &[Prefix], total: KeySizes) -> KeySizes {
     let is_outermost = |prefix: &&Prefix| {
-        let mut shorter = prefixes
-            .iter()
-            .filter(|other| (1..prefix.name.len()).contains(&other.name.len()));
+        let mut shorter =
+            prefixes.iter().filter(|other| (1..prefix.name.len()).contains(&other.name.len()));
         !shorter.any(|other| prefix.name.starts_with(&other.name))
     };
     let outermost = prefixes.iter().filter(is_outermost);

@@ -47,10 +47,7 @@ impl UndecidedKey {
                 value_base64,
             }
         });
-        Self {
-            key: key.to_vec().into(),
-            candidates: candidates.collect(),
-        }
+        Self { key: key.to_vec().into(), candidates: candidates.collect() }
     }
 }
 
@@ -76,10 +73,7 @@ impl<'a> Preview<'a> {
         let found = position.ok().and_then(|position| undecided.get(position));
         Self {
             candidates: found.map(|it| &*it.candidates),
-            change: DiffOutput {
-                difference,
-                with_values: true,
-            },
+            change: DiffOutput { difference, with_values: true },
         }
     }
 }

@@ -67,10 +67,7 @@ impl Chosen {
         let entry = self.context.get(setting)?;
         let mut words = entry.items.clone();
         // Resolve only programs given with a path, because a bare name is looked up in PATH.
-        if let Some(program) = words
-            .first_mut()
-            .filter(|program| program.contains(is_separator))
-        {
+        if let Some(program) = words.first_mut().filter(|program| program.contains(is_separator)) {
             *program = self.path(program);
         }
         let timeout = self.context.text(&format!("{setting}-timeout"));
@@ -94,11 +91,7 @@ impl Chosen {
     }
 
     fn origin(&self, entry: &Entry) -> Origin {
-        Origin::Context {
-            file: self.file.clone(),
-            line: entry.line,
-            rank: self.rank,
-        }
+        Origin::Context { file: self.file.clone(), line: entry.line, rank: self.rank }
     }
 
     pub(super) fn name(&self) -> &str {
@@ -128,9 +121,7 @@ impl Chosen {
     /// Whether the context has credentials that don't apply.
     pub(super) fn leaves_out(&self) -> bool {
         self.withholds_credentials()
-            && CREDENTIALS
-                .iter()
-                .any(|key| self.context.get(key).is_some())
+            && CREDENTIALS.iter().any(|key| self.context.get(key).is_some())
     }
 }
 

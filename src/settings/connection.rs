@@ -34,9 +34,7 @@ pub(super) fn connection(
         domain: domain.to_owned(),
         service_name: values.text("discovery-srv-name").map(str::to_owned),
         insecure: values.is_on("insecure-discovery"),
-        dns_server: values
-            .text("dns-server")
-            .and_then(|text| values::name_server(text).ok()),
+        dns_server: values.text("dns-server").and_then(|text| values::name_server(text).ok()),
         is_lenient: values.mode.is_drop_in(),
     });
     let mut tls = tls(values)?;
@@ -54,22 +52,14 @@ pub(super) fn connection(
     // In drop-in mode, ignore a zero timeout from a variable, as most etcdctl commands do.
     let is_usable =
         !command_timeout.is_zero() || values.mode.is_native() || values.is_flag("command-timeout");
-    let command_timeout = if is_usable {
-        command_timeout
-    } else {
-        Duration::from_secs(5)
-    };
+    let command_timeout = if is_usable { command_timeout } else { Duration::from_secs(5) };
     let is_given = is_usable && values.rank("command-timeout") > Rank::Default;
     let endpoint_map = values.text("endpoint-map").map(values::endpoint_map);
     let proxy = environment.https_proxy().map(|proxy| {
         let except = environment.no_proxy();
         Proxy::new(&proxy.value, except.as_ref().map_or("", |it| &it.value))
     });
-    let dial_timeout = if dial_timeout.is_zero() {
-        A_YEAR
-    } else {
-        dial_timeout
-    };
+    let dial_timeout = if dial_timeout.is_zero() { A_YEAR } else { dial_timeout };
     let keepalive_time = values.duration("keepalive-time").max(MIN_KEEPALIVE_TIME);
     let given_keepalive =
         Some(keepalive_time).filter(|_| values.rank("keepalive-time") > Rank::Default);
@@ -95,9 +85,7 @@ pub(super) fn connection(
         tls: Tls::new(tls),
         is_destination: false,
         own_flags: None,
-        endpoint_map: endpoint_map
-            .and_then(std::result::Result::ok)
-            .unwrap_or_default(),
+        endpoint_map: endpoint_map.and_then(std::result::Result::ok).unwrap_or_default(),
         protected: None,
         is_native: values.mode.is_native(),
         redials: values.mode.is_drop_in(),
@@ -108,9 +96,8 @@ fn kube_record(values: &Values, confirmed: Option<String>) -> KubeRecord {
     let text = |name| values.text(name).map(str::to_owned);
     let has_tunnel =
         text("kube-context").is_some() || matches!(values.origin("via"), Origin::Context { .. });
-    let context = values
-        .context
-        .filter(|context| values.via().is_some_and(|via| context.covers(&via)));
+    let context =
+        values.context.filter(|context| values.via().is_some_and(|via| context.covers(&via)));
     match context.filter(|_| has_tunnel && !values.is_on("follow-kubectl")) {
         Some(context) => KubeRecord {
             owner: Some(context.name().to_owned()),
@@ -139,12 +126,10 @@ fn tls(values: &Values) -> Result<TlsSettings> {
     let [cert, key] = ["cert", "key"].map(|name| values.text(name));
     if cert.is_some() != key.is_some() {
         let (key, cert) = (key.unwrap_or_default(), cert.unwrap_or_default());
-        return Err(
-            Error::usage("--cert and --key must be used together: one of them is missing")
-                .etcdctl_message(format!(
-                    "KeyFile and CertFile must both be present[key: {key}, cert: {cert}]"
-                )),
-        );
+        return Err(Error::usage("--cert and --key must be used together: one of them is missing")
+            .etcdctl_message(format!(
+                "KeyFile and CertFile must both be present[key: {key}, cert: {cert}]"
+            )));
     }
     Ok(TlsSettings {
         cert: values.file("cert")?,
@@ -167,28 +152,20 @@ fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
     let items = Vec::from_iter(items.filter(|item| !item.is_empty()));
     if items.is_empty() {
         // Match etcdctl's exit code: for an empty string, it waits for a member with an empty name and fails to connect.
-        let code = if list.is_empty() {
-            exit::etcdctl::BAD_CONNECTION
-        } else {
-            exit::etcdctl::ERROR
-        };
+        let code =
+            if list.is_empty() { exit::etcdctl::BAD_CONNECTION } else { exit::etcdctl::ERROR };
         return Err(Error::usage("no endpoint: the list is empty")
             .etcdctl_message("etcdclient: no available endpoints")
             .etcdctl_code(code));
     }
-    items
-        .into_iter()
-        .map(|endpoint| Endpoint::parse(endpoint, is_secure))
-        .collect()
+    items.into_iter().map(|endpoint| Endpoint::parse(endpoint, is_secure)).collect()
 }
 
 /// Chooses the output format. If both variables are set, `ETCDTOOL_OUTPUT` wins. A context can set only one of the two.
 pub(super) fn format(values: &Values) -> Result<Format> {
     let [ours, etcdctls] = ["output", "write-out"].map(|name| values.rank(name));
     if ours == Rank::Flag && etcdctls == Rank::Flag {
-        return Err(Error::usage(
-            "-o and -w cannot be used together: choose one",
-        ));
+        return Err(Error::usage("-o and -w cannot be used together: choose one"));
     }
     let is_variable = |name| matches!(values.origin(name), Origin::Variable(_));
     let is_etcdctls = etcdctls > ours && !(is_variable("output") && is_variable("write-out"));

@@ -110,10 +110,7 @@ impl Context {
     }
 
     pub fn access(&self) -> Access<'_> {
-        Access {
-            connector: self.connector(),
-            storage: self.storage(),
-        }
+        Access { connector: self.connector(), storage: self.storage() }
     }
 
     /// Whether both standard input and stderr are terminals.
@@ -125,10 +122,7 @@ impl Context {
     pub fn shows_terminal_tables(&self) -> bool {
         use OutputChoice::{Auto, Table, Wide};
         self.terminals.stdout
-            && matches!(
-                self.settings.output.format,
-                Format::Ours(Auto | Table | Wide)
-            )
+            && matches!(self.settings.output.format, Format::Ours(Auto | Table | Wide))
     }
 
     /// Whether a person is at the terminal, and has not skipped the prompts with `--yes`.
@@ -151,12 +145,7 @@ impl Context {
     /// prompting.
     pub fn expect_input(&self) {
         // Ignore errors and empty input here, because the code that reads the data reports them.
-        let has_data = || {
-            std::io::stdin()
-                .lock()
-                .fill_buf()
-                .is_ok_and(|data| !data.is_empty())
-        };
+        let has_data = || std::io::stdin().lock().fill_buf().is_ok_and(|data| !data.is_empty());
         if self.pipeline().is_some() && has_data() {
             self.reads_stdin.store(true, Ordering::Relaxed);
         }
@@ -209,8 +198,7 @@ impl Context {
         if self.settings.mode.is_drop_in() {
             settings.identity.take_if(|identity| is_anonymous(identity));
         }
-        self.connector
-            .get_or_init(|| Connector::new(settings, self.reporter.clone()));
+        self.connector.get_or_init(|| Connector::new(settings, self.reporter.clone()));
         Ok(())
     }
 
@@ -297,10 +285,7 @@ impl Context {
 
     /// A connection that does not log in, because logging in needs a leader and a password.
     fn anonymous_connection(&self, deadline: Deadline) -> Connection {
-        let settings = ConnectionSettings {
-            identity: None,
-            ..self.settings.connection.clone()
-        };
+        let settings = ConnectionSettings { identity: None, ..self.settings.connection.clone() };
         let (endpoints, reporter) = (settings.endpoints.clone(), self.reporter.clone());
         Connection::new(endpoints, Arc::new(settings), deadline, reporter)
     }
@@ -410,8 +395,7 @@ impl Context {
             return false;
         }
         if self.yes {
-            self.reporter
-                .warn(&format!("accepted by --yes: {question}"));
+            self.reporter.warn(&format!("accepted by --yes: {question}"));
             return true;
         }
         let (reporter, prompt) = (self.reporter.clone(), format!("{question} [y/N] "));

@@ -67,33 +67,21 @@ impl Contexts {
         let file = match read {
             Some(file) => file,
             None if contexts.is_file_given => {
-                return Err(
-                    Error::usage(format!("there is no config file {}", shown_name(&path)))
-                        .hint(config::set_context(&name.unwrap_or_default())),
-                );
+                return Err(Error::usage(format!("there is no config file {}", shown_name(&path)))
+                    .hint(config::set_context(&name.unwrap_or_default())));
             }
             None => ConfigFile::empty(&path),
         };
         let protected = file.config.contexts.iter().filter(|it| it.is_protected());
         contexts.protected = protected
-            .map(|context| {
-                (
-                    context.name.clone(),
-                    own_endpoints(context),
-                    own_via(context),
-                )
-            })
+            .map(|context| (context.name.clone(), own_endpoints(context), own_via(context)))
             .collect();
         let context = match (&name, &file.config.current) {
             (Some(name), _) if name.is_empty() => None,
             (Some(name), _) => Some(file.context(name)?),
             (None, None) => None,
             (None, Some((name, line))) => {
-                contexts.current = Some(Origin::Context {
-                    file: path.clone(),
-                    line: *line,
-                    rank,
-                });
+                contexts.current = Some(Origin::Context { file: path.clone(), line: *line, rank });
                 let place = format!("{}:{line}: current-context", path.display());
                 Some(file.context(name).map_err(|error| error.about(&place))?)
             }
@@ -186,9 +174,8 @@ impl Contexts {
             return Ok(());
         }
         let confirmed = confirmed.escape_debug();
-        let error = Error::usage(format!(
-            "--confirm-context {confirmed} does not match a context in use"
-        ));
+        let error =
+            Error::usage(format!("--confirm-context {confirmed} does not match a context in use"));
         Err(match &self.chosen {
             Some(chosen) => error.hint(format!("the context in use is {chosen}")),
             None => error.hint("no context is in use"),
@@ -206,19 +193,12 @@ fn flag_of_contexts(options: &GlobalOptions) -> Option<&'static str> {
 
 /// A context's endpoints, plus the addresses in its endpoint map.
 fn own_endpoints(context: &NamedContext) -> Vec<Endpoint> {
-    let is_secure = ["cacert", "cert", "tls-server-name"]
-        .iter()
-        .any(|key| context.get(key).is_some())
-        || context.text("insecure-skip-tls-verify").as_deref() == Some("true")
-        || context.text("insecure-transport").as_deref() == Some("false");
-    let items = |key: &str| {
-        context
-            .get(key)
-            .map_or(&[][..], |entry| entry.items.as_slice())
-    };
-    let mapped = items("endpoint-map")
-        .iter()
-        .flat_map(|pair| pair.split('='));
+    let is_secure =
+        ["cacert", "cert", "tls-server-name"].iter().any(|key| context.get(key).is_some())
+            || context.text("insecure-skip-tls-verify").as_deref() == Some("true")
+            || context.text("insecure-transport").as_deref() == Some("false");
+    let items = |key: &str| context.get(key).map_or(&[][..], |entry| entry.items.as_slice());
+    let mapped = items("endpoint-map").iter().flat_map(|pair| pair.split('='));
     let all = items("endpoints").iter().map(String::as_str).chain(mapped);
     all.chain(implied_endpoint(context))
         .filter_map(|text| Endpoint::parse(text, is_secure).ok())

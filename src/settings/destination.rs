@@ -99,9 +99,7 @@ impl Settings {
         };
         let mut options = options(flags, environment);
         options.settings.set("context", &*context.name);
-        options
-            .settings
-            .set("config", file.path.display().to_string());
+        options.settings.set("config", file.path.display().to_string());
         let confirmed = self.confirmed.clone();
         options.confirm_context = confirmed.filter(|confirmed| *confirmed == context.name);
         let without_cluster = environment.clone().without_cluster();
@@ -174,10 +172,7 @@ fn options(flags: &DestinationOptions, environment: &Environment) -> GlobalOptio
         ("cert", path(&flags.dest_cert)),
         ("key", path(&flags.dest_key)),
         ("cacert", path(&flags.dest_cacert)),
-        (
-            "insecure-transport",
-            flags.dest_insecure_transport.map(|it| it.to_string()),
-        ),
+        ("insecure-transport", flags.dest_insecure_transport.map(|it| it.to_string())),
         ("user", user.or_else(|| variable(DEST_USER))),
         ("password", secret(&flags.dest_password).or(password)),
     ];

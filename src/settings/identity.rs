@@ -13,17 +13,8 @@ use super::origin::Origin;
 
 /// The settings that can supply a token or a password. At equal rank, the last one wins.
 const TOKENS: &[&str] = &["auth-jwt-token-file", "auth-jwt-token"];
-const PASSWORDS: &[&str] = &[
-    "password-command",
-    "password-stdin",
-    "password-file",
-    "password",
-];
-const PASSPHRASES: &[&str] = &[
-    "key-passphrase-command",
-    "key-passphrase-file",
-    "key-passphrase",
-];
+const PASSWORDS: &[&str] = &["password-command", "password-stdin", "password-file", "password"];
+const PASSPHRASES: &[&str] = &["key-passphrase-command", "key-passphrase-file", "key-passphrase"];
 
 /// Returns the identity, and the error from reading the context's password file, which matters only to commands that log in.
 pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<Error>)> {
@@ -31,9 +22,8 @@ pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<
     let password = strongest(values, PASSWORDS)?;
     let rank = |name: Option<&str>| name.map(|name| values.rank(name));
     let user = values.text("user").map(str::to_owned);
-    let user_rank = user
-        .as_ref()
-        .map(|_| values.rank("user").max(rank(password).unwrap_or_default()));
+    let user_rank =
+        user.as_ref().map(|_| values.rank("user").max(rank(password).unwrap_or_default()));
     // With the same rank the token wins, as in etcdctl.
     let is_user = values.mode.is_native() && user_rank > rank(token);
     if let Some(token) = token.filter(|_| !is_user) {
@@ -42,28 +32,20 @@ pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<
     let Some(user) = user else {
         return match password {
             // etcdctl ignores a password without a user.
-            Some(name) if name != "password" && values.is_flag(name) => Err(Error::usage(format!(
-                "--{name} has no effect without --user"
-            ))),
+            Some(name) if name != "password" && values.is_flag(name) => {
+                Err(Error::usage(format!("--{name} has no effect without --user")))
+            }
             _ => Ok((None, None)),
         };
     };
     let is_separate = |name: &&str| {
         !values.mode.is_native() || values.rank(name) >= values.rank("user") || !user.contains(':')
     };
-    let known = |password| {
-        Ok((
-            Some(Identity::User {
-                name: user.clone(),
-                password,
-            }),
-            None,
-        ))
-    };
+    let known = |password| Ok((Some(Identity::User { name: user.clone(), password }), None));
     match password.filter(is_separate) {
-        Some("password") => known(Password::Known(fixed(
-            values.text("password").unwrap_or_default(),
-        ))),
+        Some("password") => {
+            known(Password::Known(fixed(values.text("password").unwrap_or_default())))
+        }
         Some("password-stdin") => known(Password::FirstLine),
         Some(name @ "password-command") => match values.context.and_then(|it| it.command(name)) {
             Some(command) => known(Password::Command(command)),
@@ -106,10 +88,7 @@ pub(super) fn passphrase(values: &Values) -> Result<Option<Passphrase>> {
         Some(name @ "key-passphrase-file") => {
             Some(Passphrase::Known(first_line_of(Path::new(text(name)))?))
         }
-        Some(name) => values
-            .context
-            .and_then(|it| it.command(name))
-            .map(Passphrase::Command),
+        Some(name) => values.context.and_then(|it| it.command(name)).map(Passphrase::Command),
         None => values.mode.is_native().then_some(Passphrase::Prompt),
     })
 }

@@ -35,12 +35,7 @@ impl<'a> Values<'a> {
         mode: Mode,
         context: Option<&'a Chosen>,
     ) -> Result<Self> {
-        let mut values = Self {
-            mode,
-            context,
-            found: HashMap::new(),
-            problems: HashMap::new(),
-        };
+        let mut values = Self { mode, context, found: HashMap::new(), problems: HashMap::new() };
         for setting in table::settings() {
             let given = given(setting, options, environment);
             if mode.is_drop_in()
@@ -116,9 +111,7 @@ impl<'a> Values<'a> {
     }
 
     pub(super) fn origin(&self, name: &str) -> &Origin {
-        self.found
-            .get(name)
-            .map_or(&Origin::Default, |(_, origin)| origin)
+        self.found.get(name).map_or(&Origin::Default, |(_, origin)| origin)
     }
 
     pub(super) fn rank(&self, name: &str) -> Rank {
@@ -219,9 +212,7 @@ fn invalid(
             Error::usage(format!("empty string is passed to --{name} option"))
         }
         Origin::Flag(_) => Error::usage(format!("invalid value '{value}' for --{name}: {reason}"))
-            .etcdctl_message(format!(
-                "invalid argument {value:?} for \"--{name}\" flag: {etcdctl}"
-            ))
+            .etcdctl_message(format!("invalid argument {value:?} for \"--{name}\" flag: {etcdctl}"))
             .etcdctl_code(exit::etcdctl::ERROR),
         Origin::Variable(variable) => Error::usage(format!(
             "invalid value in the environment variable {variable}"

@@ -23,10 +23,7 @@ const SYNONYMS: &[(&str, &str)] = &[
 /// Returns a warning for each unknown variable that resembles a known one. Values are left out, because they may be secrets.
 pub(super) fn warnings(environment: &Environment) -> Vec<String> {
     let known = settings().filter(|it| it.sources.has_variable());
-    let known: Vec<_> = known
-        .map(|it| it.variable())
-        .chain(env::OF_COMMANDS)
-        .collect();
+    let known: Vec<_> = known.map(|it| it.variable()).chain(env::OF_COMMANDS).collect();
     let warnings = environment.with_prefix().filter_map(|(name, value)| {
         if known.iter().any(|it| it.has_name(name)) {
             return None;
@@ -39,9 +36,7 @@ pub(super) fn warnings(environment: &Environment) -> Vec<String> {
         let same_prefix =
             Some(meant.of_etcdctl()).filter(|it| name.starts_with(ETCDCTLS) && meant.has_name(it));
         let right = same_prefix.unwrap_or_else(|| meant.of_etcdtool());
-        Some(format!(
-            "the variable {name} is ignored: did you mean {right}?"
-        ))
+        Some(format!("the variable {name} is ignored: did you mean {right}?"))
     });
     warnings.collect()
 }

@@ -230,11 +230,7 @@ fn warnings(
                 .to_owned(),
         );
     }
-    let files = [
-        "password-file",
-        "key-passphrase-file",
-        "auth-jwt-token-file",
-    ];
+    let files = ["password-file", "key-passphrase-file", "auth-jwt-token-file"];
     let files = files.iter().filter_map(|name| values.text(name));
     warnings.extend(files.filter_map(|path| prompt::exposure(Path::new(path))));
     if let Some(chosen) =
@@ -263,13 +259,9 @@ fn visible_secrets(values: &Values) -> Vec<(&'static str, &'static str)> {
     let has_password = |user: &str| user.contains(':');
     let is_user = values.is_flag("user") && values.text("user").is_some_and(has_password);
     let flags = [
-        values
-            .is_flag("password")
-            .then_some(("password", "--password")),
+        values.is_flag("password").then_some(("password", "--password")),
         is_user.then_some(("password", "--user NAME:PASSWORD")),
-        values
-            .is_flag("auth-jwt-token")
-            .then_some(("token", "--auth-jwt-token")),
+        values.is_flag("auth-jwt-token").then_some(("token", "--auth-jwt-token")),
     ];
     flags.into_iter().flatten().collect()
 }

@@ -70,11 +70,7 @@ impl Sources {
 }
 
 const fn sources(flag: bool, etcdctl: bool, config_file: bool) -> Sources {
-    Sources {
-        flag,
-        etcdctl,
-        config_file,
-    }
+    Sources { flag, etcdctl, config_file }
 }
 
 const ALL: Sources = sources(true, true, true);
@@ -91,13 +87,7 @@ const fn setting(
     sources: Sources,
     help: &'static str,
 ) -> Setting {
-    Setting {
-        name,
-        kind,
-        default,
-        sources,
-        help,
-    }
+    Setting { name, kind, default, sources, help }
 }
 
 /// The settings, grouped by their heading in the help.
@@ -193,9 +183,7 @@ pub fn setting_named(name: &str) -> Option<&'static Setting> {
 pub fn flags(is_chosen: impl Fn(&Setting) -> bool) -> Vec<Arg> {
     let mut flags = Vec::new();
     for (heading, settings) in SECTIONS {
-        let chosen = settings
-            .iter()
-            .filter(|it| it.sources.flag && is_chosen(it));
+        let chosen = settings.iter().filter(|it| it.sources.flag && is_chosen(it));
         flags.extend(chosen.map(|it| it.argument().help_heading(*heading).global(true)));
     }
     flags
@@ -233,17 +221,14 @@ impl Setting {
         match self.kind {
             // Repeating the flag adds to the list, as in etcdctl.
             Endpoints => argument.action(ArgAction::Append),
-            Path if self.name == "identity" => argument
-                .action(ArgAction::Append)
-                .value_hint(ValueHint::FilePath),
+            Path if self.name == "identity" => {
+                argument.action(ArgAction::Append).value_hint(ValueHint::FilePath)
+            }
             Path => argument.value_hint(ValueHint::FilePath),
-            Switch => argument
-                .num_args(0..=1)
-                .require_equals(true)
-                .default_missing_value("true"),
-            Choice(_, choices) => argument.add(ArgValueCandidates::new(move || {
-                possible_value_candidates(choices())
-            })),
+            Switch => argument.num_args(0..=1).require_equals(true).default_missing_value("true"),
+            Choice(_, choices) => {
+                argument.add(ArgValueCandidates::new(move || possible_value_candidates(choices())))
+            }
             _ if self.name == "context" => argument.add(Candidates::Contexts),
             _ => argument,
         }
@@ -255,9 +240,9 @@ impl Setting {
             let word = word.as_encoded_bytes();
             match (word.strip_prefix(b"--"), word.strip_prefix(b"-")) {
                 (Some(long), _) => long.starts_with(self.name.as_bytes()),
-                (None, Some(short)) => self
-                    .short()
-                    .is_some_and(|letter| short.contains(&(letter as u8))),
+                (None, Some(short)) => {
+                    self.short().is_some_and(|letter| short.contains(&(letter as u8)))
+                }
                 (None, None) => false,
             }
         })

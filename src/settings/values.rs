@@ -20,10 +20,7 @@ pub struct WrongValue {
 
 impl WrongValue {
     pub fn new(reason: impl Into<String>) -> Self {
-        Self {
-            reason: reason.into(),
-            etcdctl: String::new(),
-        }
+        Self { reason: reason.into(), etcdctl: String::new() }
     }
 }
 
@@ -64,10 +61,8 @@ pub(super) fn endpoint_map(text: &str) -> Result<EndpointMap, WrongValue> {
 
 /// A number of bytes. `is_strict` refuses a negative one.
 pub(super) fn size(text: &str, is_strict: bool) -> Result<i64, WrongValue> {
-    let size = golang::integer::parse(text).map_err(|etcdctl| WrongValue {
-        reason: "expected a number".to_owned(),
-        etcdctl,
-    })?;
+    let size = golang::integer::parse(text)
+        .map_err(|etcdctl| WrongValue { reason: "expected a number".to_owned(), etcdctl })?;
     if size < 0 && is_strict {
         return Err(WrongValue::new("expected a number that is not negative"));
     }
@@ -91,8 +86,5 @@ pub(super) fn check_choice(text: &str, choices: &[PossibleValue]) -> Result<(), 
     let visible = choices.iter().filter(|choice| !choice.is_hide_set());
     let names: Vec<_> = visible.map(PossibleValue::get_name).collect();
     let reason = format!("expected one of {}", names.join(", "));
-    Err(WrongValue {
-        etcdctl: reason.clone(),
-        reason,
-    })
+    Err(WrongValue { etcdctl: reason.clone(), reason })
 }

@@ -17,10 +17,7 @@ fn abbreviated_change_asks_on_a_terminal() {
         assert_eq!(terminal.end().1, code);
         assert_eq!(stdout_of(server, "get asked --raw"), value);
     }
-    for program in [
-        tool(server, words("ge asked")),
-        drop_in(server, words("pu asked 1")),
-    ] {
+    for program in [tool(server, words("ge asked")), drop_in(server, words("pu asked 1"))] {
         let (shown, code) = Terminal::start(program).end();
         assert_eq!((shown.contains("abbreviation"), code), (false, 0));
     }
@@ -58,8 +55,5 @@ fn file_of_auth_apply_can_follow_the_flag_of_kubectl() {
         let program = tool(SERVERS.newest(), words(line));
         program.stdin("roles: {shop: {}}").run().expect(0).stdout
     };
-    assert_eq!(
-        apply("auth apply -f - --dry-run"),
-        apply("auth apply - --dry-run")
-    );
+    assert_eq!(apply("auth apply -f - --dry-run"), apply("auth apply - --dry-run"));
 }

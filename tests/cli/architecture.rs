@@ -19,8 +19,7 @@ fn documented_folders() -> Vec<String> {
         .skip_while(|line| !line.starts_with("| folder |"))
         .skip(2)
         .take_while(|line| line.starts_with('|'));
-    rows.map(|row| row.split(['`', '/']).nth(2).unwrap().to_owned())
-        .collect()
+    rows.map(|row| row.split(['`', '/']).nth(2).unwrap().to_owned()).collect()
 }
 
 /// The folders that a file names as `crate::FOLDER`, outside comments and tests.
@@ -28,9 +27,7 @@ fn used_folders(file: &SourceFile) -> Vec<&str> {
     if file.name.ends_with("tests.rs") || !file.name.ends_with(".rs") {
         return Vec::new();
     }
-    let paths = file
-        .code_lines()
-        .flat_map(|line| line.split("crate::").skip(1));
+    let paths = file.code_lines().flat_map(|line| line.split("crate::").skip(1));
     let names = paths.filter_map(|path| path.split(|c: char| !c.is_ascii_lowercase()).next());
     names.collect()
 }
@@ -81,9 +78,7 @@ fn commands_are_in_the_folder_of_their_group() {
     let help = offline(["--help"]).env("COLUMNS", "200").run().expect(0);
     for (group, folder) in GROUPS {
         let lines = help.stdout_text().lines();
-        let lines = lines
-            .skip_while(|line| *line != format!("{group}:"))
-            .skip(1);
+        let lines = lines.skip_while(|line| *line != format!("{group}:")).skip(1);
         let commands = lines.map_while(|line| line.split_whitespace().next());
         let mut commands = BTreeSet::from_iter(commands.map(|name| name.replace('-', "_")));
         let mut found = names_in(folder);
@@ -99,9 +94,7 @@ fn commands_are_in_the_folder_of_their_group() {
 #[test]
 fn only_one_file_decides_by_the_words_of_the_server() {
     let rows = source_file("crates/etcdtool-client/src/connection/refusals.rs").text;
-    let texts = rows
-        .lines()
-        .filter_map(|row| row.trim().strip_prefix("(\""));
+    let texts = rows.lines().filter_map(|row| row.trim().strip_prefix("(\""));
     let texts = Vec::from_iter(texts.filter_map(|row| row.split('"').next()));
     assert!(texts.len() > 30);
     for file in source_files() {
@@ -109,9 +102,7 @@ fn only_one_file_decides_by_the_words_of_the_server() {
         for searched in searches.filter_map(|rest| rest.split('"').next()) {
             let is_known = searched.contains(' ')
                 && searched.len() > 5
-                && texts
-                    .iter()
-                    .any(|it| it.contains(searched) || searched.contains(it));
+                && texts.iter().any(|it| it.contains(searched) || searched.contains(it));
             assert!(
                 !is_known || file.name.ends_with("tests.rs"),
                 "{}: use ServerError for {searched:?}",
@@ -154,22 +145,14 @@ fn commands_describe_one_program() {
         if folders.iter().any(|it| name.starts_with(it)) || name.ends_with("tests.rs") {
             continue;
         }
-        let questions = [
-            "is_drop_in()",
-            "is_native()",
-            "Mode::Etcdctl",
-            "Mode::Native",
-        ];
+        let questions = ["is_drop_in()", "is_native()", "Mode::Etcdctl", "Mode::Native"];
         if questions.iter().any(|question| code.contains(question)) {
             found.push(name.clone());
         }
     }
     let is_known = |name: &&String| !NAME_IS_NEEDED.iter().any(|(it, _)| name.starts_with(it));
     let new = Vec::from_iter(found.iter().filter(is_known));
-    assert!(
-        new.is_empty(),
-        "{new:?} ask for the name of the program: use src/etcdctl/"
-    );
+    assert!(new.is_empty(), "{new:?} ask for the name of the program: use src/etcdctl/");
     for (known, _) in NAME_IS_NEEDED {
         let is_used = found.iter().any(|name| name.starts_with(known));
         assert!(is_used, "{known} does not need its exception");
@@ -179,9 +162,7 @@ fn commands_describe_one_program() {
 /// The files and folders in the page's table of the rules that can lose data.
 fn documented_rules() -> Vec<String> {
     let page = fs::read_to_string(repository().join("ARCHITECTURE.md")).unwrap();
-    let rows = page
-        .lines()
-        .skip_while(|line| !line.starts_with("| rule |"));
+    let rows = page.lines().skip_while(|line| !line.starts_with("| rule |"));
     let rows = rows.skip(2).take_while(|line| line.starts_with('|'));
     let paths = rows.flat_map(|row| {
         let cells = Vec::from_iter(row.split('|'));
@@ -231,29 +212,16 @@ fn exported_functions_are_named_outside_their_crate() {
     let words = Vec::from_iter(roots.iter().map(|root| (root, words_below(root))));
     let mut unused = Vec::new();
     for root in &internal {
-        let is_named = |name: &str| {
-            words
-                .iter()
-                .any(|(other, words)| *other != root && words.contains(name))
-        };
+        let is_named =
+            |name: &str| words.iter().any(|(other, words)| *other != root && words.contains(name));
         for file in files_below(root) {
-            let starts = [
-                "pub fn ",
-                "pub async fn ",
-                "pub const fn ",
-                "pub const ",
-                "pub static ",
-            ];
+            let starts = ["pub fn ", "pub async fn ", "pub const fn ", "pub const ", "pub static "];
             let items = file.code_lines().filter_map(|line| {
-                starts
-                    .iter()
-                    .find_map(|start| line.trim_start().strip_prefix(start))
+                starts.iter().find_map(|start| line.trim_start().strip_prefix(start))
             });
             let names = items.filter_map(|item| item.split(['(', '<', ':']).next());
             unused.extend(
-                names
-                    .filter(|name| !is_named(name))
-                    .map(|name| format!("{}: {name}", file.name)),
+                names.filter(|name| !is_named(name)).map(|name| format!("{}: {name}", file.name)),
             );
         }
     }
@@ -319,12 +287,7 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
 
 #[test]
 fn one_type_reads_the_text_that_people_save() {
-    let readers = [
-        "fs::read(",
-        "read_to_string(",
-        "read_to_end(",
-        "read_at_most(",
-    ];
+    let readers = ["fs::read(", "read_to_string(", "read_to_end(", "read_at_most("];
     let mut unused = BTreeSet::from_iter(READS_NO_SAVED_TEXT.iter().map(|it| it.0));
     for file in source_files() {
         let (name, code) = (&file.name, file.code());

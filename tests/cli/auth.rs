@@ -95,10 +95,7 @@ fn auth_enable_with_yes_acts_on_a_terminal_as_in_a_script() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let enable = || Terminal::start(tool(&cluster, words("auth enable --yes"))).end();
     let (shown, code) = enable();
-    assert!(
-        code == 5 && shown.contains("there is no user root"),
-        "{shown}"
-    );
+    assert!(code == 5 && shown.contains("there is no user root"), "{shown}");
     let add = tool(&cluster, words("user add root --new-password-stdin"));
     add.stdin("pw\n").run().expect(0);
     assert_eq!(enable().1, 0);
@@ -156,11 +153,7 @@ fn auth_status_works_since_etcd_3_5() {
         let table = run(&cluster, "auth status -o table").expect(0);
         assert!(table.stdout_text().contains("enabled"), "{table}");
         let dry = run(&cluster, "auth disable --dry-run").expect(0);
-        assert!(
-            dry.stdout_text()
-                .starts_with("Authentication Status: true\n"),
-            "{dry}"
-        );
+        assert!(dry.stdout_text().starts_with("Authentication Status: true\n"), "{dry}");
         run(&cluster, "auth disable").expect(0);
         let lines = run(&cluster, "auth status -o jsonl").expect(0).json();
         assert_eq!(lines["enabled"], false);
@@ -182,9 +175,7 @@ fn permission_denied_error_names_the_endpoint() {
             run(&cluster, line).expect(0);
         }
         as_user(&cluster, "alice:pw", "get open").run().expect(0);
-        as_user(&cluster, "alice:pw", "user get alice")
-            .run()
-            .expect(0);
+        as_user(&cluster, "alice:pw", "user get alice").run().expect(0);
         for (user, line) in [
             ("alice:wrong", "get open"),
             ("missing:pw", "get open"),
@@ -199,9 +190,7 @@ fn permission_denied_error_names_the_endpoint() {
             ("alice:pw", "role grant-permission readers read shut"),
             ("alice:pw", "auth disable"),
         ] {
-            let refused = as_user(&cluster, user, &format!("{line} -v -o json"))
-                .run()
-                .expect(7);
+            let refused = as_user(&cluster, user, &format!("{line} -v -o json")).run().expect(7);
             let report = refused.stderr_text().lines().last().unwrap();
             let report: serde_json::Value = serde_json::from_str(report).unwrap();
             assert_eq!(report["stage"], "authentication", "{refused}");
@@ -246,10 +235,7 @@ async fn invalid_token_is_renewed_on_the_same_connection() {
             let got = kv.get("renewed", None).await.unwrap();
             assert_eq!(got.kvs()[0].value_str().unwrap(), round);
         }
-        assert_eq!(
-            run(&cluster, "get renewed -o json").json()["kvs"][0]["version"],
-            3
-        );
+        assert_eq!(run(&cluster, "get renewed -o json").json()["kvs"][0]["version"], 3);
 
         let change = tool(&cluster, words("user passwd root --new-password-stdin"));
         change.stdin("another").run().expect(0);
@@ -300,10 +286,7 @@ fn missing_password_is_prompted_for() {
     };
     let (shown, code) = typed("pw");
     assert_eq!(code, 0, "{shown}");
-    assert!(
-        shown.contains("no roles") && !shown.contains("pw"),
-        "{shown}"
-    );
+    assert!(shown.contains("no roles") && !shown.contains("pw"), "{shown}");
     assert_eq!(typed("wrong").1, 7);
     // A command without a cluster needs no password.
     let version = as_user(&cluster, "alice", "version").run().expect(0);
@@ -314,13 +297,9 @@ fn missing_password_is_prompted_for() {
 #[test]
 fn drop_in_auth_enable_grants_root_its_role() {
     let cluster = Cluster::start(&newest(), 1, &[]);
-    etcdctl(&cluster.version, &cluster, words("user add root:pw"))
-        .run()
-        .expect(0);
+    etcdctl(&cluster.version, &cluster, words("user add root:pw")).run().expect(0);
     let enable = drop_in(&cluster, words("auth enable")).run().expect(0);
     assert_eq!(enable.stdout_text(), "Authentication Enabled\n");
-    let root = as_user(&cluster, "root:pw", "user get root")
-        .run()
-        .expect(0);
+    let root = as_user(&cluster, "root:pw", "user get root").run().expect(0);
     assert_eq!(root.stdout_text(), "User: root\nRoles: root\n");
 }

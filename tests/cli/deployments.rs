@@ -42,14 +42,7 @@ layouts! {
 }
 
 /// The checks of `health` that depend on the layout, and not on the speed of this machine or on versions.
-const CHECKS: [&str; 6] = [
-    "quorum",
-    "members",
-    "alarms",
-    "data",
-    "requests",
-    "certificates",
-];
+const CHECKS: [&str; 6] = ["quorum", "members", "alarms", "data", "requests", "certificates"];
 
 struct Trial {
     layout: Layout,
@@ -82,21 +75,11 @@ impl Trial {
     fn healthy_cluster_is_not_called_broken(&self) {
         let (site, layout) = (&self.site, self.layout);
         site.run("put app/k v").expect(0);
-        let health = site
-            .run("health --sample 0 --fail-on critical -o json")
-            .expect(0);
-        let unchecked = if layout.reaches_all() {
-            vec![]
-        } else {
-            vec!["unknown members"]
-        };
+        let health = site.run("health --sample 0 --fail-on critical -o json").expect(0);
+        let unchecked = if layout.reaches_all() { vec![] } else { vec!["unknown members"] };
         assert_eq!(problems(&health), unchecked, "{health}");
         if !layout.reaches_all() {
-            let remedy = if layout == Layout::GrpcProxy {
-                "gRPC proxy"
-            } else {
-                "--endpoint-map"
-            };
+            let remedy = if layout == Layout::GrpcProxy { "gRPC proxy" } else { "--endpoint-map" };
             let health = site.run("health --sample 0").expect(6);
             assert!(health.stdout_text().contains(remedy), "{health}");
         }
@@ -112,19 +95,13 @@ impl Trial {
         let has_users = matches!(layout, Layout::PrefixUser | Layout::CertificateUser);
         if has_users && !self.version.at_least(&[3, 5]) {
             let upgrade = site.run("upgrade check").expect(5);
-            assert!(
-                upgrade.stdout_text().contains("authentication is on"),
-                "{upgrade}"
-            );
+            assert!(upgrade.stdout_text().contains("authentication is on"), "{upgrade}");
         }
         let top = site.run("top --count 1 --no-writes -o json").expect(0);
         assert_eq!(top.json()[0]["has_quorum"], true, "{top}");
         let has_remedy = top.stderr_text().contains("--endpoint-map");
         assert_eq!(has_remedy, layout == Layout::PortForward, "{top}");
-        let plan = site.run(&format!(
-            "member remove {} --dry-run",
-            self.site.member_id(2)
-        ));
+        let plan = site.run(&format!("member remove {} --dry-run", self.site.member_id(2)));
         let plan = plan.expect(if layout == Layout::GrpcProxy { 5 } else { 0 });
         assert!(!plan.stdout_text().contains("no quorum"), "{plan}");
     }
@@ -132,10 +109,7 @@ impl Trial {
     fn each_member_is_reached_once(&self) {
         let (site, layout) = (&self.site, self.layout);
         let voters: BTreeSet<_> = (0..3).map(|place| self.site.member_id(place)).collect();
-        for line in [
-            "endpoint status --cluster -o json",
-            "ping --cluster -o json",
-        ] {
+        for line in ["endpoint status --cluster -o json", "ping --cluster -o json"] {
             let all = site.run(line);
             // The proxy lists itself, which a warning says. A learner serves no linearizable read.
             if layout == Layout::GrpcProxy {
@@ -151,10 +125,7 @@ impl Trial {
         let compared = site.run("endpoint hashkv --compare --cluster -o json");
         assert_eq!(compared.code == 0, self.can_maintain, "{compared}");
         if layout == Layout::PortForward {
-            assert!(
-                compared.stdout_text().contains("--endpoint-map"),
-                "{compared}"
-            );
+            assert!(compared.stdout_text().contains("--endpoint-map"), "{compared}");
         }
         if self.can_maintain {
             assert_eq!(member_ids(&compared.json()), voters, "{compared}");
@@ -163,9 +134,7 @@ impl Trial {
             let before = self.defragmentations(3);
             let done = site.run(line);
             assert_eq!(done.code == 0, self.can_maintain, "{done}");
-            let expected = before
-                .iter()
-                .map(|count| count + u32::from(self.can_maintain));
+            let expected = before.iter().map(|count| count + u32::from(self.can_maintain));
             assert_eq!(self.defragmentations(3), Vec::from_iter(expected), "{done}");
         }
     }
@@ -197,40 +166,25 @@ impl Trial {
         let health = site.run("health --sample 0 -o json").expect(6);
         if layout != Layout::GrpcProxy {
             assert_eq!(health.json()["verdict"], "degraded", "{health}");
-            assert!(
-                health.stdout_text().contains("m3 does not respond"),
-                "{health}"
-            );
+            assert!(health.stdout_text().contains("m3 does not respond"), "{health}");
             assert_ne!(site.run("endpoint health --cluster").code, 0);
         }
         site.run("health --sample 0 --fail-on critical").expect(0);
-        site.run("health --sample 0 --fail-on critical --deep")
-            .expect(6);
+        site.run("health --sample 0 --fail-on critical --deep").expect(6);
         site.run("upgrade check").expect(5);
         let before = self.defragmentations(2);
-        for line in [
-            "endpoint hashkv --compare --cluster",
-            "space",
-            "defrag --cluster",
-            "move-leader m3",
-        ] {
+        for line in
+            ["endpoint hashkv --compare --cluster", "space", "defrag --cluster", "move-leader m3"]
+        {
             let failed = site.run(line);
             assert_ne!(failed.code, 0, "{failed}");
         }
         assert_eq!(self.defragmentations(2), before);
-        site.run(&format!(
-            "member remove {} --dry-run",
-            self.site.member_id(1)
-        ))
-        .expect(5);
+        site.run(&format!("member remove {} --dry-run", self.site.member_id(1))).expect(5);
     }
 
     fn dead_member_can_be_removed(&self, id: &str) {
-        let force = if self.layout == Layout::GrpcProxy {
-            " --force"
-        } else {
-            ""
-        };
+        let force = if self.layout == Layout::GrpcProxy { " --force" } else { "" };
         let removed = self.site.run(&format!("member remove {id} -o json{force}"));
         if self.layout.is_root() {
             let members = removed.expect(0).json()["members"].to_string();
@@ -241,12 +195,7 @@ impl Trial {
     }
 
     fn commands_end_without_a_cluster(&self) {
-        let lines = [
-            "get app/k",
-            "health --sample 0",
-            "endpoint health",
-            "defrag --cluster",
-        ];
+        let lines = ["get app/k", "health --sample 0", "endpoint health", "defrag --cluster"];
         in_parallel(&lines, |line| {
             let failed = self.site.run(line);
             assert_ne!(failed.code, 0, "{failed}");
@@ -256,9 +205,7 @@ impl Trial {
     /// How often each of the first members was defragmented.
     fn defragmentations(&self, members: usize) -> Vec<u32> {
         let name = "etcd_disk_backend_defrag_duration_seconds_count";
-        (0..members)
-            .map(|place| self.site.metric(place, name) as u32)
-            .collect()
+        (0..members).map(|place| self.site.metric(place, name) as u32).collect()
     }
 }
 
@@ -270,9 +217,7 @@ fn problems(health: &Finished) -> Vec<String> {
     let findings =
         findings.map(|it| (it["level"].as_str().unwrap(), it["check"].as_str().unwrap()));
     let problems = findings.filter(|(level, check)| *level != "ok" && CHECKS.contains(check));
-    Vec::from_iter(BTreeSet::from_iter(
-        problems.map(|(level, check)| format!("{level} {check}")),
-    ))
+    Vec::from_iter(BTreeSet::from_iter(problems.map(|(level, check)| format!("{level} {check}"))))
 }
 
 /// The values of all fields `member_id`.
@@ -280,10 +225,7 @@ fn member_ids(document: &Value) -> BTreeSet<String> {
     match document {
         Value::Array(items) => items.iter().flat_map(member_ids).collect(),
         Value::Object(fields) => {
-            let own = fields
-                .get("member_id")
-                .and_then(Value::as_str)
-                .map(str::to_owned);
+            let own = fields.get("member_id").and_then(Value::as_str).map(str::to_owned);
             fields.values().flat_map(member_ids).chain(own).collect()
         }
         _ => BTreeSet::new(),

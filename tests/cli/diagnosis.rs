@@ -85,10 +85,7 @@ fn check_text(name: &str, row: &Row, failed: &Finished) {
     };
     let cause = line("cause: ");
     assert!(matches_end(&row.cause, cause), "{name}: {row:?}\n{failed}");
-    assert!(
-        matches(&row.hint, line("hint: ")),
-        "{name}: {row:?}\n{failed}"
-    );
+    assert!(matches(&row.hint, line("hint: ")), "{name}: {row:?}\n{failed}");
 }
 
 /// Whether the cell is a pattern for the text.
@@ -134,16 +131,11 @@ fn sources() -> Vec<PathBuf> {
 
 #[test]
 fn every_diagnosis_row_has_a_test() {
-    let sources: String = sources()
-        .into_iter()
-        .map(|path| fs::read_to_string(path).unwrap())
-        .collect();
+    let sources: String =
+        sources().into_iter().map(|path| fs::read_to_string(path).unwrap()).collect();
     assert!(rows().len() > 30, "the table has lost rows");
     for name in rows().keys() {
-        assert!(
-            sources.contains(&format!("\"{name}\"")),
-            "no test produces {name}"
-        );
+        assert!(sources.contains(&format!("\"{name}\"")), "no test produces {name}");
     }
 }
 

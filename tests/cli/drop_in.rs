@@ -85,28 +85,20 @@ fn report<'a>(differences: impl Iterator<Item = (&'a Case, Option<String>)>) {
             // An older version may have been equal.
             (None, Some(reason)) if newest().at_least(&[3, 7]) => {
                 let name = case.name();
-                failures.push(format!(
-                    "{name}\n  is equal in spite of its exception: {reason}\n"
-                ));
+                failures.push(format!("{name}\n  is equal in spite of its exception: {reason}\n"));
             }
             _ => {}
         }
     }
     let failed = failures.len();
-    assert!(
-        failures.is_empty(),
-        "{failed} of {all} lines:\n{}",
-        failures.join("\n")
-    );
+    assert!(failures.is_empty(), "{failed} of {all} lines:\n{}", failures.join("\n"));
 }
 
 fn check_reads(cases: &[Case]) {
     let target = reading();
-    check_parallel(cases, |case| {
-        match older_versions::other_effect(target.version, case) {
-            Some(_) => None,
-            None => compare::read(target, case),
-        }
+    check_parallel(cases, |case| match older_versions::other_effect(target.version, case) {
+        Some(_) => None,
+        None => compare::read(target, case),
     });
 }
 
@@ -196,14 +188,8 @@ fn debug_settings_match_etcdctl() {
         let lines = lines.filter(|line| line.starts_with("ETCDCTL_"));
         lines.map(str::to_owned).collect::<Vec<_>>()
     };
-    let line = [
-        "get",
-        "a",
-        "--debug",
-        "--hex",
-        "--max-recv-bytes=0x100000",
-        "--command-timeout=90s",
-    ];
+    let line =
+        ["get", "a", "--debug", "--hex", "--max-recv-bytes=0x100000", "--command-timeout=90s"];
     let theirs = shown(etcdctl(&version, &cluster, line));
     let ours = shown(drop_in(&cluster, line));
     assert!(theirs.len() > 10, "{theirs:?}");
@@ -233,9 +219,7 @@ fn nospace_alarm_output_matches_etcdctl() {
     let cluster = Cluster::start(&version, 1, SMALL_QUOTA);
     let target = Target::new(&version, &cluster);
     target.seed(&maintenance::full());
-    check_parallel(&maintenance::reads_of_full(), |case| {
-        compare::read(&target, case)
-    });
+    check_parallel(&maintenance::reads_of_full(), |case| compare::read(&target, case));
 }
 
 #[test]
@@ -251,9 +235,7 @@ fn defrag_matches_etcdctl() {
     let version = version();
     let cluster = Cluster::start(&version, 3, &[]);
     let target = Target::new(&version, &cluster);
-    check(&maintenance::defragmentations(), |case| {
-        compare::read(&target, case)
-    });
+    check(&maintenance::defragmentations(), |case| compare::read(&target, case));
 }
 
 #[test]
@@ -261,9 +243,7 @@ fn defrag_matches_etcdctl() {
 fn snapshot_save_matches_etcdctl() {
     let target = reading();
     // One at a time: they write the same files.
-    check(&maintenance::snapshots(), |case| {
-        compare::read(target, case)
-    });
+    check(&maintenance::snapshots(), |case| compare::read(target, case));
     let utl = target.version.program("etcdutl");
     let file = format!("{}/compared.db", compare::folder());
     let saved = |program: Program| {
@@ -328,9 +308,7 @@ fn check_writes(cases: &[Case], playground: &[&str], state: &'static str) {
             let is_compared = is_exception || is_due;
             let difference = is_compared.then(|| compare::state(&theirs, &ours, state))??;
             let name = case.name();
-            Some(format!(
-                "state after {name}, or a case before it:\n{difference}"
-            ))
+            Some(format!("state after {name}, or a case before it:\n{difference}"))
         });
         if difference.is_some() && is_exception {
             // Makes the change that the drop-in refused, so that the state is equal again.
@@ -380,11 +358,7 @@ fn member_changes_match_etcdctl() {
 fn drop_in_has_every_command_and_flag() {
     for version in versions() {
         let missing = flags::unexpected(&version, flags::missing(&version));
-        assert!(
-            missing.is_empty(),
-            "missing from etcdctl {version}:\n{}",
-            missing.join("\n")
-        );
+        assert!(missing.is_empty(), "missing from etcdctl {version}:\n{}", missing.join("\n"));
     }
 }
 

@@ -17,9 +17,7 @@ fn report(finished: &Finished) -> Value {
     let report: Value =
         serde_json::from_str(text).unwrap_or_else(|error| panic!("{error}: {finished}"));
     let fields: Vec<_> = report.as_object().unwrap().keys().cloned().collect();
-    let mut expected = [
-        "code", "kind", "stage", "endpoint", "message", "causes", "hint",
-    ];
+    let mut expected = ["code", "kind", "stage", "endpoint", "message", "causes", "hint"];
     expected.sort_unstable();
     assert_eq!(fields, expected, "{finished}");
     assert_eq!(report["code"], finished.code);
@@ -91,21 +89,12 @@ fn error_lists_a_cause_for_each_endpoint() {
     let two = "127.0.0.1:1,localhost:2";
     let tried = offline(words("get a -o json --endpoints")).run();
     report(&tried.expect(2));
-    let tried = offline(["get", "a", "-o", "json", "--endpoints", two])
-        .run()
-        .expect(3);
+    let tried = offline(["get", "a", "-o", "json", "--endpoints", two]).run().expect(3);
     let report = report(&tried);
-    let endpoints: Vec<_> = report["causes"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|cause| &cause["endpoint"])
-        .collect();
+    let endpoints: Vec<_> =
+        report["causes"].as_array().unwrap().iter().map(|cause| &cause["endpoint"]).collect();
     assert_eq!(endpoints, ["127.0.0.1:1", "localhost:2"]);
-    assert_eq!(
-        (&report["endpoint"], &report["stage"]),
-        (&"127.0.0.1:1".into(), &"connect".into())
-    );
+    assert_eq!((&report["endpoint"], &report["stage"]), (&"127.0.0.1:1".into(), &"connect".into()));
 }
 
 #[test]
@@ -145,9 +134,7 @@ fn errors_and_logs_contain_no_secrets() {
         "endpoint health --user root:hunter2",
     ];
     let flags = [" -vv", " --debug -o json"];
-    let lines = lines
-        .iter()
-        .flat_map(|line| flags.map(|flags| format!("{line}{flags}")));
+    let lines = lines.iter().flat_map(|line| flags.map(|flags| format!("{line}{flags}")));
     let lines: Vec<_> = lines.collect();
     // In parallel, since some wait for a timeout.
     in_parallel(&lines, |line| assert_no_secret(&run(server, line)));
@@ -159,10 +146,7 @@ fn errors_and_logs_contain_no_secrets() {
         ("ETCDTOOL_ENDPOINTS", "https://root:hunter2@127.0.0.1:1"),
     ];
     in_parallel(&variables, |(variable, value)| {
-        for line in [
-            "get a --rev 999999999 --debug",
-            "get a --endpoints 127.0.0.1:1 -vv",
-        ] {
+        for line in ["get a --rev 999999999 --debug", "get a --endpoints 127.0.0.1:1 -vv"] {
             assert_no_secret(&tool(server, words(line)).env(variable, value).run());
         }
     });
@@ -170,20 +154,13 @@ fn errors_and_logs_contain_no_secrets() {
 
 fn assert_no_secret(finished: &Finished) {
     for text in [&finished.stdout, &finished.stderr] {
-        assert!(
-            !String::from_utf8_lossy(text).contains(SECRET),
-            "{finished}"
-        );
+        assert!(!String::from_utf8_lossy(text).contains(SECRET), "{finished}");
     }
 }
 
 #[test]
 fn output_format_of_options_and_completion_is_refused() {
-    for line in [
-        "options -o json",
-        "completion bash -o table",
-        "options -w json",
-    ] {
+    for line in ["options -o json", "completion bash -o table", "options -w json"] {
         let refused = offline(words(line)).run().expect(2);
         assert_eq!(refused.stdout_text(), "", "{line}");
         let error = refused.stderr_text();
@@ -194,8 +171,5 @@ fn output_format_of_options_and_completion_is_refused() {
 #[test]
 fn hashkv_refuses_a_negative_revision() {
     let refused = offline(words("endpoint hashkv --rev=-1")).run().expect(2);
-    assert!(
-        refused.stderr_text().contains("-1 is not a revision"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("-1 is not a revision"), "{refused}");
 }

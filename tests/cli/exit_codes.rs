@@ -40,10 +40,7 @@ fn usage_error_exits_with_2() {
     for line in ["nope", "get a --nope"] {
         offline(words(line)).run().expect_unknown(2);
     }
-    offline(["get", "a"])
-        .env("ETCDTOOL_COMMAND_TIMEOUT", "x")
-        .run()
-        .expect(2);
+    offline(["get", "a"]).env("ETCDTOOL_COMMAND_TIMEOUT", "x").run().expect(2);
 }
 
 #[test]
@@ -67,10 +64,7 @@ fn unreachable_endpoint_exits_with_3() {
         "snapshot save -",
     ] {
         // Only a system service could listen on port 1.
-        offline(words(line))
-            .env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1")
-            .run()
-            .expect(3);
+        offline(words(line)).env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1").run().expect(3);
     }
 }
 
@@ -85,10 +79,7 @@ fn not_found_exits_with_4() {
 fn unmet_condition_exits_with_5() {
     let server = SERVERS.newest();
     run(server, "put five x --if-mod-rev 1").expect(5);
-    tool(server, ["txn"])
-        .stdin("mod(\"five\") = \"1\"\n\n\n\n")
-        .run()
-        .expect(5);
+    tool(server, ["txn"]).stdin("mod(\"five\") = \"1\"\n\n\n\n").run().expect(5);
 }
 
 #[test]
@@ -113,17 +104,9 @@ fn permission_denied_exits_with_7() {
     }
     let as_user = |user: &str, line: &str| -> Program {
         let program = tool(&server, words(line)).env("ETCDTOOL_USER", user);
-        program
-            .without_env("ETCDTOOL_PASSWORD")
-            .without_env("ETCDCTL_PASSWORD")
+        program.without_env("ETCDTOOL_PASSWORD").without_env("ETCDCTL_PASSWORD")
     };
-    for line in [
-        "get seven",
-        "put seven y",
-        "del seven",
-        "watch seven",
-        "member list",
-    ] {
+    for line in ["get seven", "put seven y", "del seven", "watch seven", "member list"] {
         as_user("root:wrong", line).run().expect(7);
         as_user("missing:wrong", line).run().expect(7);
     }
@@ -145,12 +128,7 @@ fn permission_denied_exits_with_7() {
     ] {
         as_user("guest:guest", line).run().expect(7);
     }
-    for line in [
-        "watch seven",
-        "endpoint hashkv --compare",
-        "defrag",
-        "elect seven --listen",
-    ] {
+    for line in ["watch seven", "endpoint hashkv --compare", "defrag", "elect seven --listen"] {
         let anonymous = as_user("", line).without_env("ETCDCTL_USER");
         anonymous.run().expect(7);
     }
@@ -176,9 +154,7 @@ fn lost_response_to_a_write_exits_with_8() {
     let unknown = run(server, &line).expect(8);
     let error = "may or may not have been applied";
     assert!(unknown.stderr_text().contains(error), "{unknown}");
-    wait_for("the write", || {
-        run(server, "get eight --exit-code").code == 0
-    });
+    wait_for("the write", || run(server, "get eight --exit-code").code == 0);
 }
 
 #[test]
@@ -243,15 +219,7 @@ fn unsent_write_exits_with_3() {
     run(server, "put early yes --command-timeout 0s").expect(3);
     let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let endpoint = silent.local_addr().unwrap().to_string();
-    let put = [
-        "put",
-        "early",
-        "yes",
-        "--command-timeout",
-        "300ms",
-        "--endpoints",
-        &endpoint,
-    ];
+    let put = ["put", "early", "yes", "--command-timeout", "300ms", "--endpoints", &endpoint];
     tool(server, put).run().expect(3);
     run(server, "get early --exit-code").expect(4);
 }
@@ -276,15 +244,9 @@ fn error_names_each_silent_endpoint() {
         "defrag --dry-run",
     ] {
         let program = offline_line(&format!("{line} --command-timeout 400ms"));
-        let ended = program
-            .env("ETCDTOOL_ENDPOINTS", list.join(","))
-            .run()
-            .expect(3);
+        let ended = program.env("ETCDTOOL_ENDPOINTS", list.join(",")).run().expect(3);
         let text = format!("{}{}", ended.stdout_text(), ended.stderr_text());
-        assert!(
-            list.iter().all(|endpoint| text.contains(endpoint)),
-            "{ended}"
-        );
+        assert!(list.iter().all(|endpoint| text.contains(endpoint)), "{ended}");
     }
 }
 

@@ -70,11 +70,7 @@ fn error_has_the_cause_of_each_broken_endpoint() {
     let cluster = three_members();
     let (refusing, black_hole) = (Refusing::new(), BlackHole::new());
     let _frozen = Frozen::member(cluster.pids[0]);
-    let urls = [
-        refusing.url(),
-        black_hole.url(),
-        cluster.endpoints[0].clone(),
-    ];
+    let urls = [refusing.url(), black_hole.url(), cluster.endpoints[0].clone()];
     let limit = Duration::from_secs(2) + SLACK;
     let (got, took) = run_within(limit, get(&urls.join(","), &[]));
     let [refusing, black_hole, frozen] = urls;
@@ -94,20 +90,12 @@ fn error_has_the_cause_of_each_broken_endpoint() {
 fn frozen_member_is_unreachable_after_the_dial_timeout() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let _frozen = Frozen::member(cluster.pids[0]);
-    for command in [
-        &["get", "k"][..],
-        &["put", "k", "v"],
-        &["watch", "k"],
-        &["member", "list"],
-    ] {
+    for command in [&["get", "k"][..], &["put", "k", "v"], &["watch", "k"], &["member", "list"]] {
         let line = command.iter().chain(&["--dial-timeout=300ms"]);
         let limit = Duration::from_millis(300) + SLACK;
         let (done, _) = run_within(limit, tool(&cluster, line.clone()));
         let done = done.expect(3);
-        assert!(
-            done.stderr_text().contains("no response within 300ms"),
-            "{done}"
-        );
+        assert!(done.stderr_text().contains("no response within 300ms"), "{done}");
     }
 }
 
@@ -121,17 +109,11 @@ fn slow_server_is_awaited_until_the_timeouts() {
     assert_eq!(got.stdout_text(), "k\nslow\n");
 
     let got = get(&slow.url(), &["--dial-timeout=100ms"]).run().expect(3);
-    assert!(
-        got.stderr_text().contains("no response within 100ms"),
-        "{got}"
-    );
+    assert!(got.stderr_text().contains("no response within 100ms"), "{got}");
     let limit = Duration::from_millis(600) + SLACK;
     let (got, _) = run_within(limit, get(&slow.url(), &["--command-timeout=600ms"]));
     let got = got.expect(3);
-    assert!(
-        got.stderr_text().contains("no response within 600ms"),
-        "{got}"
-    );
+    assert!(got.stderr_text().contains("no response within 600ms"), "{got}");
 }
 
 #[test]

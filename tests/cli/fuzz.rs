@@ -48,16 +48,11 @@ fn fuzz_targets_do_not_panic() {
     let number =
         std::env::var("FUZZ_INPUTS").map_or(repeats(40, 100), |number| number.parse().unwrap());
     let failures = in_parallel(targets::TARGETS, |(name, read)| {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR"))
-            .join("fuzz/corpus")
-            .join(name);
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz/corpus").join(name);
         let files = std::fs::read_dir(folder).unwrap();
         let mut paths: Vec<_> = files.map(|file| file.unwrap().path()).collect();
         paths.sort();
-        let corpus: Vec<_> = paths
-            .iter()
-            .map(|path| std::fs::read(path).unwrap())
-            .collect();
+        let corpus: Vec<_> = paths.iter().map(|path| std::fs::read(path).unwrap()).collect();
         let mut random = Rng::with_seed(1);
         let derived = (0..number).map(|_| mutate(&mut random, &corpus));
         let mut inputs = corpus.iter().cloned().chain(derived);

@@ -13,10 +13,7 @@ fn assert_up_to_date(path: &str, generated: &str) {
         std::fs::write(&file, generated).unwrap();
     }
     let committed = std::fs::read_to_string(&file).unwrap_or_default();
-    assert!(
-        committed == generated,
-        "{path} is out of date: run 'make generated' and commit it"
-    );
+    assert!(committed == generated, "{path} is out of date: run 'make generated' and commit it");
 }
 
 #[test]
@@ -41,10 +38,7 @@ fn assert_page_up_to_date(name: &str, generated: &str) {
     let start = format!("<!-- generated: {name} -->\n");
     let (before, rest) = page.split_once(&start).unwrap();
     let (_, after) = rest.split_once("<!-- end -->").unwrap();
-    let page = format!(
-        "{before}{start}\n{}\n\n<!-- end -->{after}",
-        generated.trim()
-    );
+    let page = format!("{before}{start}\n{}\n\n<!-- end -->{after}", generated.trim());
     assert_up_to_date(&format!("docs/{name}.md"), &page);
 }
 
@@ -53,11 +47,7 @@ fn table_of_settings_is_up_to_date() {
     let mut table = "| setting | meaning | given by | default |\n|---|---|---|---|\n".to_owned();
     for setting in settings() {
         let sources = setting.sources;
-        let variable = if sources.etcdctl {
-            "both variables"
-        } else {
-            "variable"
-        };
+        let variable = if sources.etcdctl { "both variables" } else { "variable" };
         let given = [
             (sources.flag, "flag"),
             (sources.has_variable(), variable),

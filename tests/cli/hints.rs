@@ -211,10 +211,7 @@ fn first_guesses_get_a_note_on_a_terminal() {
         ("get guess/*", "leave it out, and use --prefix"),
         ("watch guess/*", "leave it out, and use --prefix"),
         ("ls guess/*", "leave it out"),
-        (
-            "undelete guess/",
-            "use --prefix to search the keys below it",
-        ),
+        ("undelete guess/", "use --prefix to search the keys below it"),
         ("del guess/*/old", "--match takes a pattern"),
     ] {
         Terminal::start(tool(SERVERS.newest(), words(line))).wait_for(note);
@@ -256,10 +253,7 @@ fn failed_handshake_gets_no_hint_about_the_quorum() {
     for command in ["member list", "get k"] {
         let line = format!("{command} --endpoints https://{address}");
         let error = stderr_of(offline_line(&line), 3);
-        assert!(
-            error.contains("TLS") && !error.contains("quorum"),
-            "{error}"
-        );
+        assert!(error.contains("TLS") && !error.contains("quorum"), "{error}");
     }
 }
 
@@ -298,21 +292,14 @@ fn offered_formats_are_accepted() {
         }
     }
     let error = stderr_of(offline_line("get k -o xml"), 2);
-    assert!(
-        error.contains("jsonl") && !error.contains("metrics"),
-        "{error}"
-    );
+    assert!(error.contains("jsonl") && !error.contains("metrics"), "{error}");
 }
 
 #[test]
 fn member_that_has_not_started_is_removed_by_its_peer_url() {
     let server = Cluster::start(&newest(), 1, &[]);
     let url = "http://127.0.0.1:1";
-    run(
-        &server,
-        &format!("member add m2 --peer-urls {url} --learner"),
-    )
-    .expect(0);
+    run(&server, &format!("member add m2 --peer-urls {url} --learner")).expect(0);
     let error = stderr_of(tool(&server, words("member remove m2")), 4);
     assert!(error.contains(&format!("its peer URL {url}")), "{error}");
     run(&server, &format!("member replace {url} --dry-run")).expect(2);
@@ -374,22 +361,14 @@ fn hint_about_new_passwords_does_not_replace_another_one() {
     std::fs::write(folder.path().join("password"), "secret").unwrap();
     let in_folder = |line: &str| {
         let program = offline(words(line)).in_folder(folder.path());
-        program
-            .env("XDG_CONFIG_HOME", folder.path())
-            .without_terminal()
+        program.env("XDG_CONFIG_HOME", folder.path()).without_terminal()
     };
     let endpoint = &SERVERS.newest().endpoints[0];
     let set = format!("config set prod endpoints={endpoint} user=root protected=true");
     in_folder(&set).run().expect(0);
-    let error = stderr_of(
-        in_folder("user add shop --password-file password --dial-timeout x"),
-        2,
-    );
+    let error = stderr_of(in_folder("user add shop --password-file password --dial-timeout x"), 2);
     assert!(!error.contains("--new-password"), "{error}");
     let add = "--context prod user add shop --password-file password --no-password";
     let error = stderr_of(in_folder(add), 2);
-    assert!(
-        error.contains("--confirm-context") && !error.contains("--new-password"),
-        "{error}"
-    );
+    assert!(error.contains("--confirm-context") && !error.contains("--new-password"), "{error}");
 }

@@ -33,27 +33,13 @@ impl Kine {
                 .arg(program)
                 .args(["--listen-address", &endpoint, "--metrics-bind-address", "0"])
                 // Without an interval, it compacts on request.
-                .args([
-                    "--compact-interval",
-                    "0",
-                    "--compact-min-retain",
-                    "0",
-                    "--endpoint",
-                ])
-                .arg(format!(
-                    "sqlite://{}/state.db?_journal_mode=WAL",
-                    folder.path().display()
-                ))
+                .args(["--compact-interval", "0", "--compact-min-retain", "0", "--endpoint"])
+                .arg(format!("sqlite://{}/state.db?_journal_mode=WAL", folder.path().display()))
                 .stdin(Stdio::null())
                 .stderr(Stdio::null());
         });
         let is_old = version == "0.14";
-        let kine = Self {
-            process,
-            folder,
-            endpoint,
-            is_old,
-        };
+        let kine = Self { process, folder, endpoint, is_old };
         kine.run("get /k --wait-for-server 60s").expect(0);
         kine
     }
@@ -99,10 +85,9 @@ fn each(test: impl Fn(&Kine) + Sync) {
 #[ignore = "slow: kine"]
 fn terminal_claims_no_state_of_members() {
     each(|kine| {
-        for (line, expected) in [
-            ("member list", "not checked"),
-            ("health", "checked kine: reads\r"),
-        ] {
+        for (line, expected) in
+            [("member list", "not checked"), ("health", "checked kine: reads\r")]
+        {
             let (shown, code) = Terminal::start(kine.tool(line)).end();
             assert!(code == 0 && shown.contains(expected), "{shown}");
         }
@@ -114,9 +99,7 @@ fn terminal_claims_no_state_of_members() {
 fn reads_are_those_of_etcd() {
     each(|kine| {
         let etcd = Cluster::start(&newest(), 1, &[]);
-        let keys = [
-            "/a/", "/a/b", "/a/b/c", "/a/b_c", "/a/bxc", "/a/B", "/a/é", "/ab", "/b/1",
-        ];
+        let keys = ["/a/", "/a/b", "/a/b/c", "/a/b_c", "/a/bxc", "/a/B", "/a/é", "/ab", "/b/1"];
         // The second write of a key is not the last write of all.
         for (key, value) in keys.iter().chain(&keys[1..3]).zip((0..20).rev()) {
             kine.put(key, &value.to_string());
@@ -162,9 +145,7 @@ fn export_has_all_keys_of_several_pages() {
                 connection_to(&[&kine.endpoint], Deadline::never(), Reporter::silent());
             let mut kv = connection.kv().await.unwrap();
             for number in 0..keys {
-                kv.put(format!("/registry/pods/p{number}"), "v", None)
-                    .await
-                    .unwrap();
+                kv.put(format!("/registry/pods/p{number}"), "v", None).await.unwrap();
             }
         });
         let file = kine.folder.path().join("all.jsonl");
@@ -176,10 +157,7 @@ fn export_has_all_keys_of_several_pages() {
         }
         let text = std::fs::read_to_string(file).unwrap();
         assert_eq!(text.matches("/registry/pods/p").count(), keys);
-        assert_eq!(
-            kine.stdout("count /registry/pods/p1 --prefix").trim(),
-            "311"
-        );
+        assert_eq!(kine.stdout("count /registry/pods/p1 --prefix").trim(), "311");
     });
 }
 
@@ -194,10 +172,7 @@ fn history_and_watch_have_the_changes_of_their_range() {
         kine.put("/h/b", "more");
         let second = kine.put("/h/a1", "new");
         kine.delete("/h/a1");
-        assert_eq!(
-            lines(&mut past, 6),
-            ["PUT", "/h/a1", "new", "DELETE", "/h/a1", ""]
-        );
+        assert_eq!(lines(&mut past, 6), ["PUT", "/h/a1", "new", "DELETE", "/h/a1", ""]);
         // A watch of new events has none of the past.
         kine.put("/w/k", "past");
         let is_done = AtomicBool::new(false);
@@ -224,9 +199,7 @@ fn history_and_watch_have_the_changes_of_their_range() {
         let last = kine.put("/h/b", "last");
         let compact = format!("compaction {} --endpoints {}", last - 1, kine.endpoint);
         offline_etcdctl(&newest(), words(&compact)).run().expect(0);
-        wait_for("the compaction", || {
-            kine.run(&format!("get /h/a1 --rev {second}")).code != 0
-        });
+        wait_for("the compaction", || kine.run(&format!("get /h/a1 --rev {second}")).code != 0);
         assert_eq!(kinds("/h/a --prefix"), [false, true, false]);
     });
 }
@@ -239,17 +212,11 @@ fn kube_commands_show_living_objects() {
         kine.put("/registry/namespaces/default", namespace);
         for color in ["blue", "green"] {
             let map = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"colors","namespace":"default"},"data":{"wall":"COLOR"}}"#;
-            kine.put(
-                "/registry/configmaps/default/colors",
-                &map.replace("COLOR", color),
-            );
+            kine.put("/registry/configmaps/default/colors", &map.replace("COLOR", color));
         }
         assert!(kine.stdout("kube get cm -A").contains("colors"));
         let log = kine.stdout("kube log cm/colors -n default");
-        assert!(
-            log.contains("blue -> green") && !log.contains("deleted"),
-            "{log}"
-        );
+        assert!(log.contains("blue -> green") && !log.contains("deleted"), "{log}");
         let held = r#"{"apiVersion":"v1","kind":"PersistentVolume","spec":{"persistentVolumeReclaimPolicy":"Delete"},"metadata":{"name":"held","finalizers":["a.io/b"],"deletionTimestamp":"2026-01-01T00:00:00Z"}}"#;
         kine.put("/registry/persistentvolumes/held", held);
         let folder = tempfile::tempdir().unwrap();
@@ -257,10 +224,7 @@ fn kube_commands_show_living_objects() {
         undelete.in_folder(folder.path()).run().expect(0);
         kine.run("kube check").expect(0);
         kine.delete("/registry/configmaps/default/colors");
-        assert!(
-            kine.stdout("kube log cm/colors -n default")
-                .contains("deleted")
-        );
+        assert!(kine.stdout("kube log cm/colors -n default").contains("deleted"));
     });
 }
 
@@ -269,12 +233,7 @@ fn kube_commands_show_living_objects() {
 fn kine_is_healthy_and_other_commands_name_it() {
     each(|kine| {
         assert_eq!(kine.stdout("health"), "healthy\n");
-        for line in [
-            "health --ready",
-            "health --live",
-            "endpoint health --cluster",
-            "ping",
-        ] {
+        for line in ["health --ready", "health --live", "endpoint health --cluster", "ping"] {
             kine.run(line).expect(0);
         }
         kine.run("health --deep").expect(6);
@@ -301,12 +260,8 @@ fn kine_is_healthy_and_other_commands_name_it() {
             &format!("backup create {}", kine.folder.path().display()),
             &format!("backup follow {}", kine.folder.path().display()),
         ] {
-            let failed = offline(
-                ["--endpoints", &kine.endpoint]
-                    .into_iter()
-                    .chain(words(line)),
-            )
-            .run();
+            let failed =
+                offline(["--endpoints", &kine.endpoint].into_iter().chain(words(line))).run();
             assert!(
                 failed.code != 0 && failed.to_string().contains("the server is kine"),
                 "{failed}"
@@ -318,13 +273,8 @@ fn kine_is_healthy_and_other_commands_name_it() {
 
 #[test]
 fn database_file_is_named_and_not_called_damaged() {
-    let file = crate::support::file(
-        "state.db",
-        &[&b"SQLite format 3\0"[..], &[0; 8176]].concat(),
-    );
-    let failed = offline(["kube", "get", "ns", "--from", file.to_str().unwrap()])
-        .run()
-        .expect(1);
+    let file = crate::support::file("state.db", &[&b"SQLite format 3\0"[..], &[0; 8176]].concat());
+    let failed = offline(["kube", "get", "ns", "--from", file.to_str().unwrap()]).run().expect(1);
     assert!(failed.stderr_text().contains("kine.sock"), "{failed}");
     assert!(!failed.stderr_text().contains("damaged"), "{failed}");
 }

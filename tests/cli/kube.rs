@@ -27,11 +27,8 @@ struct Kubernetes {
     folder: tempfile::TempDir,
 }
 
-const KEYS: &str = concat!(
-    "--encryption-config ",
-    env!("CARGO_MANIFEST_DIR"),
-    "/tests/cli/kube/encryption.yaml"
-);
+const KEYS: &str =
+    concat!("--encryption-config ", env!("CARGO_MANIFEST_DIR"), "/tests/cli/kube/encryption.yaml");
 
 impl Kubernetes {
     fn start() -> Self {
@@ -39,10 +36,8 @@ impl Kubernetes {
     }
 
     fn of_version(version: &Version) -> Self {
-        let kubernetes = Self {
-            server: Cluster::start(version, 1, &[]),
-            folder: tempfile::tempdir().unwrap(),
-        };
+        let kubernetes =
+            Self { server: Cluster::start(version, 1, &[]), folder: tempfile::tempdir().unwrap() };
         kubernetes.import(include_bytes!("kube/before.jsonl.zst"));
         kubernetes.save();
         kubernetes
@@ -50,17 +45,13 @@ impl Kubernetes {
 
     /// Replaces the backup.
     fn save(&self) {
-        tool(&self.server, ["snapshot", "save", "--yes", &self.backup()])
-            .run()
-            .expect(0);
+        tool(&self.server, ["snapshot", "save", "--yes", &self.backup()]).run().expect(0);
     }
 
     /// Runs a subcommand of `kube` with the encryption keys, in the folder of the backup.
     fn kube(&self, line: &str) -> Finished {
         let line = format!("kube {line} {KEYS}");
-        tool(&self.server, words(&line))
-            .in_folder(self.folder.path())
-            .run()
+        tool(&self.server, words(&line)).in_folder(self.folder.path()).run()
     }
 
     /// Stores an object with these fields, and returns the revision. `key` is `RESOURCE/[NAMESPACE/]NAME`, `kind` is
@@ -68,17 +59,12 @@ impl Kubernetes {
     fn store(&self, key: &str, kind: &str, mut object: Value) -> i64 {
         let (version, kind) = kind.split_once(' ').unwrap();
         (object["apiVersion"], object["kind"]) = (version.into(), kind.into());
-        for (field, value) in ["name", "namespace"]
-            .iter()
-            .zip(key.split_once('/').unwrap().1.rsplit('/'))
+        for (field, value) in
+            ["name", "namespace"].iter().zip(key.split_once('/').unwrap().1.rsplit('/'))
         {
             object["metadata"][field] = value.into();
         }
-        put(
-            &self.server,
-            &format!("/registry/{key}"),
-            &object.to_string(),
-        )
+        put(&self.server, &format!("/registry/{key}"), &object.to_string())
     }
 
     /// Stores the claim `shop/data` and its volume `data`, which has the reclaim policy Delete.
@@ -94,10 +80,7 @@ impl Kubernetes {
     }
 
     fn import(&self, objects: &[u8]) {
-        tool(&self.server, ["import", "-"])
-            .stdin(objects)
-            .run()
-            .expect(0);
+        tool(&self.server, ["import", "-"]).stdin(objects).run().expect(0);
     }
 
     fn backup(&self) -> String {
@@ -110,14 +93,8 @@ impl Kubernetes {
 
     /// Deletes the namespace as Kubernetes does. Its volume stays, and another service takes over its address.
     fn lose_namespace(&self) {
-        let keys = tool(&self.server, words("get /registry/ --prefix --keys-only"))
-            .run()
-            .expect(0);
-        for key in keys
-            .stdout_text()
-            .lines()
-            .filter(|key| key.contains("/shop"))
-        {
+        let keys = tool(&self.server, words("get /registry/ --prefix --keys-only")).run().expect(0);
+        for key in keys.stdout_text().lines().filter(|key| key.contains("/shop")) {
             tool(&self.server, ["del", key]).run().expect(0);
         }
         self.import(include_bytes!("kube/after.jsonl.zst"));
@@ -151,9 +128,7 @@ fn assert_says(finished: &Finished, texts: &[&str]) {
 fn messages(finished: &Finished) -> String {
     let manager = regex::Regex::new("--field-manager etcdtool-[0-9a-f]{8}").unwrap();
     let fixed = "--field-manager etcdtool-5f3a9c1e";
-    manager
-        .replace_all(finished.stderr_text(), fixed)
-        .into_owned()
+    manager.replace_all(finished.stderr_text(), fixed).into_owned()
 }
 
 /// Fails the test unless docs/kubernetes.md has the command with this output, or after a line `…` with its end.
@@ -163,8 +138,5 @@ fn assert_documented(command: &str, output: &str) {
     let shown = shown.split("```").next().unwrap();
     let end = shown.strip_prefix("…\n");
     let is_same = end.map_or(shown == output, |end| output.ends_with(end));
-    assert!(
-        is_same,
-        "docs/kubernetes.md differs from:\n$ {command}\n{output}"
-    );
+    assert!(is_same, "docs/kubernetes.md differs from:\n$ {command}\n{output}");
 }

@@ -50,9 +50,7 @@ fn lease_commands_in_every_format() {
     let mut transcript = Transcript::default();
     run(&server, "lease grant 100000 --id 1111222233334444").expect(0);
     for key in ["Ключ", "a\nb"] {
-        tool(&server, ["put", key, "v", "--lease", "1111222233334444"])
-            .run()
-            .expect(0);
+        tool(&server, ["put", key, "v", "--lease", "1111222233334444"]).run().expect(0);
     }
     for format in ["plain", "table", "json", "jsonl", "yaml"] {
         for line in [
@@ -66,9 +64,8 @@ fn lease_commands_in_every_format() {
             let line = format!("{line} -o {format}");
             let shown = run(&server, &line).expect(0).snapshot();
             // The remaining time differs between runs.
-            let shown = (99_900..99_999).fold(shown, |shown, left: u32| {
-                shown.replace(&left.to_string(), "99999")
-            });
+            let shown = (99_900..99_999)
+                .fold(shown, |shown, left: u32| shown.replace(&left.to_string(), "99999"));
             transcript.record_text(&line, &shown);
         }
     }

@@ -16,17 +16,12 @@ fn user_with_one_prefix_works_beside_a_dead_member() {
     ] {
         run(&cluster, line).expect(0);
     }
-    let add = format!(
-        "member add m4 --learner --if-absent --peer-urls {}",
-        free_url()
-    );
+    let add = format!("member add m4 --learner --if-absent --peer-urls {}", free_url());
     let added = run(&cluster, &add).expect(0);
     signal(cluster.pids[0], rustix::process::Signal::KILL);
     let app = |line: &str| {
         let program = tool(&cluster, words(line)).env("ETCDTOOL_USER", "app:pw");
-        program
-            .without_env("ETCDTOOL_PASSWORD")
-            .without_env("ETCDCTL_PASSWORD")
+        program.without_env("ETCDTOOL_PASSWORD").without_env("ETCDCTL_PASSWORD")
     };
     let stdout = |line: &str| app(line).run().expect(0).stdout_text().to_owned();
     wait_for("a leader", || app("put app/n 1").run().code == 0);
@@ -43,8 +38,5 @@ fn user_with_one_prefix_works_beside_a_dead_member() {
     let revoked = app("lease revoke - 2").stdin(empty).run().expect(5);
     assert!(revoked.stdout_text().contains("1 revoked"), "{revoked}");
     app("lease revoke 1 2 --with-keys").run().expect(7);
-    assert_eq!(
-        run(&cluster, &add).expect(0).stdout_text(),
-        added.stdout_text()
-    );
+    assert_eq!(run(&cluster, &add).expect(0).stdout_text(), added.stdout_text());
 }

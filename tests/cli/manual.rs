@@ -48,9 +48,7 @@ struct Step {
 /// Runs the `console` blocks of a text in a shell on a terminal. Fails the test if an output differs.
 pub(crate) fn run_examples(cluster: &Cluster, text: &str) {
     let folder = tempfile::tempdir().unwrap();
-    run_steps(&steps(text), |script| {
-        shell(folder.path(), script).at(cluster)
-    });
+    run_steps(&steps(text), |script| shell(folder.path(), script).at(cluster));
 }
 
 fn run_steps(steps: &[Step], shell: impl FnOnce(&str) -> Program) {
@@ -83,17 +81,12 @@ fn marked(command: &str) -> String {
 pub(crate) fn shell(place: &Path, script: &str) -> Program {
     let folder = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
-    Program::new("sh", ["-c", script])
-        .in_folder(place)
-        .env("PATH", path)
+    Program::new("sh", ["-c", script]).in_folder(place).env("PATH", path)
 }
 
 /// The steps of all `console` blocks.
 fn steps(page: &str) -> Vec<Step> {
-    let blocks = page
-        .split("```console\n")
-        .skip(1)
-        .filter_map(|rest| rest.split("\n```").next());
+    let blocks = page.split("```console\n").skip(1).filter_map(|rest| rest.split("\n```").next());
     blocks.flat_map(session).collect()
 }
 
@@ -104,10 +97,7 @@ fn session(block: &str) -> Vec<Step> {
         match (line.strip_prefix("$ "), steps.last_mut()) {
             (Some(command), _) if !in_here_document => {
                 in_here_document = command.contains("<<'END'");
-                steps.push(Step {
-                    command: command.to_owned(),
-                    printed: String::new(),
-                });
+                steps.push(Step { command: command.to_owned(), printed: String::new() });
             }
             (_, Some(step)) if in_here_document => {
                 step.command += &format!("\n{line}");

@@ -24,9 +24,7 @@ fn endless_input_is_refused_with_its_limit() {
         ("auth apply -", "16 MiB"),
         ("watch -i", "16 MiB"),
     ] {
-        let refused = with_endless_input(tool(SERVERS.newest(), words(line)))
-            .run()
-            .expect(2);
+        let refused = with_endless_input(tool(SERVERS.newest(), words(line))).run().expect(2);
         let reason = format!("it is larger than {limit}");
         assert!(refused.stderr_text().contains(&reason), "{refused}");
     }
@@ -43,15 +41,8 @@ fn endless_input_is_refused_with_its_limit() {
 fn huge_cursor_file_is_refused_and_kept() {
     let path = file("huge-cursor", "");
     File::create(&path).unwrap().set_len(3 << 30).unwrap();
-    let refused = tool(
-        SERVERS.newest(),
-        ["watch", "k", "--cursor", path.to_str().unwrap()],
-    )
-    .run();
-    assert!(
-        refused.code != 0 && refused.stderr_text().contains("256 MiB"),
-        "{refused}"
-    );
+    let refused = tool(SERVERS.newest(), ["watch", "k", "--cursor", path.to_str().unwrap()]).run();
+    assert!(refused.code != 0 && refused.stderr_text().contains("256 MiB"), "{refused}");
     assert_eq!(path.metadata().unwrap().len(), 3 << 30);
     std::fs::remove_file(path).unwrap();
 }
@@ -69,16 +60,10 @@ fn error_quotes_only_the_beginning_of_a_long_line() {
         ("auth apply -", format!("{{\"{long}\": 1}}")),
         ("auth apply -", format!("users: {{a: {{roles: [{long}]}}}}")),
         ("watch -i", format!("{long}\n")),
-        (
-            "import - --dry-run",
-            format!(r#"{{"key": "a", "{long}": 1}}"#),
-        ),
+        ("import - --dry-run", format!(r#"{{"key": "a", "{long}": 1}}"#)),
     ] {
         let refused = tool(SERVERS.newest(), words(line)).stdin(input).run();
         let size = refused.stderr_text().len();
-        assert!(
-            refused.code != 0 && (1..2_000).contains(&size),
-            "{line}: {size} bytes"
-        );
+        assert!(refused.code != 0 && (1..2_000).contains(&size), "{line}: {size} bytes");
     }
 }

@@ -54,10 +54,7 @@ fn dry_runs_as_etcdctl_change_nothing() {
             let line = format!("{command} {arguments} --dry-run {format}");
             let shown = drop_in(&cluster, words(&line)).run();
             assert!([0, 1].contains(&shown.code), "{shown}");
-            assert!(
-                !shown.stdout.is_empty() || !shown.stderr.is_empty(),
-                "{shown}"
-            );
+            assert!(!shown.stdout.is_empty() || !shown.stderr.is_empty(), "{shown}");
             assert_eq!(state(&cluster), before, "{shown}");
         }
     }
@@ -70,14 +67,8 @@ fn every_dry_run_of_etcdctl_is_tested() {
     let mut found = BTreeSet::new();
     for command in etcdtool::internal::cli::command().get_subcommands() {
         let name = command.get_name();
-        let below = command
-            .get_subcommands()
-            .map(|it| format!("{name} {}", it.get_name()));
-        let paths = if command.has_subcommands() {
-            below.collect()
-        } else {
-            vec![name.to_owned()]
-        };
+        let below = command.get_subcommands().map(|it| format!("{name} {}", it.get_name()));
+        let paths = if command.has_subcommands() { below.collect() } else { vec![name.to_owned()] };
         for path in paths {
             let help = tool_as("etcdctl", words(&format!("{path} --help"))).run();
             let mut lines = help.stdout_text().lines();
@@ -96,19 +87,11 @@ fn conditions_as_etcdctl_are_checked() {
     let etcdctl = |line: &str| drop_in(&cluster, words(line)).run();
     etcdctl("put a 1 --if-absent").expect(0);
     etcdctl("put a 2 --if-absent").expect(1);
-    assert_eq!(
-        etcdctl("get a --exit-code").expect(0).stdout_text(),
-        "a\n1\n"
-    );
+    assert_eq!(etcdctl("get a --exit-code").expect(0).stdout_text(), "a\n1\n");
     assert_eq!(etcdctl("get a --raw").expect(0).stdout_text(), "1");
     // The exit code stays that of etcdctl.
     let failed = "value(\"a\") = \"2\"\n\nput a 3\n\n\n";
     let file = crate::support::file("own-flags.txn", failed);
     let line = format!("txn --file {}", file.display());
-    assert!(
-        etcdctl(&line)
-            .expect(0)
-            .stdout_text()
-            .starts_with("FAILURE")
-    );
+    assert!(etcdctl(&line).expect(0).stdout_text().starts_with("FAILURE"));
 }

@@ -26,10 +26,7 @@ const REVOKE: &str = r#""$0" lease list | "$0" lease revoke - --with-keys"#;
 
 #[test]
 fn piped_data_does_not_skip_the_question() {
-    let (server, folder) = (
-        Cluster::start(&newest(), 1, &[]),
-        tempfile::tempdir().unwrap(),
-    );
+    let (server, folder) = (Cluster::start(&newest(), 1, &[]), tempfile::tempdir().unwrap());
     put_leased(&server);
     put(&server, "app/a", "old");
     put(&server, "app/b", "old");
@@ -62,10 +59,7 @@ fn piped_data_does_not_skip_the_question() {
 
 #[test]
 fn scripts_are_not_asked() {
-    let (server, folder) = (
-        Cluster::start(&newest(), 1, &[]),
-        tempfile::tempdir().unwrap(),
-    );
+    let (server, folder) = (Cluster::start(&newest(), 1, &[]), tempfile::tempdir().unwrap());
     for line in [
         format!("{REVOKE} --yes"),
         format!("{REVOKE} 2> log"),
@@ -82,11 +76,7 @@ fn scripts_are_not_asked() {
     ] {
         put_leased(&server);
         let (shown, code) = Terminal::start(shell(&server, folder.path(), &line)).end();
-        assert_eq!(
-            (code, count_keys(&server, "leased/")),
-            (0, 0),
-            "{line}: {shown}"
-        );
+        assert_eq!((code, count_keys(&server, "leased/")), (0, 0), "{line}: {shown}");
         assert!(!shown.contains(UNASKED), "{line}: {shown}");
     }
 }
@@ -100,12 +90,8 @@ fn first_process_of_a_terminal_is_warned_and_not_asked() {
     let folder = tempfile::tempdir().unwrap();
     let import = r#"echo '{"key":"k","value":"new"}' | "$T" import -; echo ended"#;
     std::fs::write(folder.path().join("deploy.sh"), import).unwrap();
-    for line in [
-        "exec sh deploy.sh",
-        "exec bash -m deploy.sh",
-        "exec bash -m < deploy.sh",
-        import,
-    ] {
+    for line in ["exec sh deploy.sh", "exec bash -m deploy.sh", "exec bash -m < deploy.sh", import]
+    {
         put(&server, "k", "old");
         let script = shell(&server, folder.path(), line).env("T", binary());
         let (shown, code) = Terminal::start(script).end();

@@ -20,17 +20,9 @@ fn fill(server: &Cluster) {
 fn output_pipe_closed_early_is_no_error() {
     let server = SERVERS.newest();
     fill(server);
-    for flags in [
-        "",
-        "-o json",
-        "-o jsonl",
-        "-o yaml",
-        "-o table",
-        "--raw",
-        "-0",
-        "-w json",
-        "-w fields",
-    ] {
+    for flags in
+        ["", "-o json", "-o jsonl", "-o yaml", "-o table", "--raw", "-0", "-w json", "-w fields"]
+    {
         let mut get = Running::start(tool(server, words(&format!("get pipes/ --prefix {flags}"))));
         get.byte();
         assert_eq!(get.close_stdout(), (0, String::new()), "{flags}");
@@ -72,12 +64,8 @@ fn output_pipe_closed_before_the_start_is_no_error() {
         let (reader, writer) = std::io::pipe().unwrap();
         drop(reader);
         let mut command = tool(server, words(line)).command();
-        let ended = command
-            .stdin(Stdio::null())
-            .stdout(writer)
-            .stderr(Stdio::piped())
-            .output()
-            .unwrap();
+        let ended =
+            command.stdin(Stdio::null()).stdout(writer).stderr(Stdio::piped()).output().unwrap();
         let expected = if line.ends_with("--nope") { 2 } else { 0 };
         assert_eq!(ended.status.code(), Some(expected), "{line}");
         assert_eq!(ended.stderr.is_empty(), expected == 0, "{line}");
@@ -89,11 +77,7 @@ fn closed_stderr_keeps_the_exit_code() {
     let (reader, writer) = std::io::pipe().unwrap();
     drop(reader);
     let mut command = offline(words("get a --endpoints 127.0.0.1:1 -vv")).command();
-    let ended = command
-        .stdin(Stdio::null())
-        .stderr(writer)
-        .output()
-        .unwrap();
+    let ended = command.stdin(Stdio::null()).stderr(writer).output().unwrap();
     assert_eq!(ended.status.code(), Some(3));
 }
 
@@ -101,12 +85,7 @@ fn closed_stderr_keeps_the_exit_code() {
 fn full_disk_exits_with_1() {
     let server = SERVERS.newest();
     run(server, "put disk x").expect(0);
-    let full = || {
-        std::fs::File::options()
-            .write(true)
-            .open("/dev/full")
-            .unwrap()
-    };
+    let full = || std::fs::File::options().write(true).open("/dev/full").unwrap();
     for (line, is_in_chunks) in [
         ("get disk", true),
         ("get disk -o json", true),
@@ -117,12 +96,8 @@ fn full_disk_exits_with_1() {
         ("completion bash", false),
     ] {
         let mut command = tool(server, words(line)).command();
-        let ended = command
-            .stdin(Stdio::null())
-            .stdout(full())
-            .stderr(Stdio::piped())
-            .output()
-            .unwrap();
+        let ended =
+            command.stdin(Stdio::null()).stdout(full()).stderr(Stdio::piped()).output().unwrap();
         let stderr = String::from_utf8(ended.stderr).unwrap();
         assert_eq!(ended.status.code(), Some(1), "{line}: {stderr}");
         let message = if is_in_chunks {

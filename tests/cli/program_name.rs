@@ -9,11 +9,8 @@ fn similar_name_prints_a_warning() {
         let link = folder.path().join(name);
         std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_etcdtool"), &link).unwrap();
         let endpoint = format!("unix://{}", folder.path().join("none").display());
-        let run = |line| {
-            Program::new(&link, words(line))
-                .env("ETCDTOOL_ENDPOINTS", &endpoint)
-                .run()
-        };
+        let run =
+            |line| Program::new(&link, words(line)).env("ETCDTOOL_ENDPOINTS", &endpoint).run();
         let warning = format!("the program must be named exactly {meant}");
         for line in ["options", "--version", "nope", "get k --retries x"] {
             let done = run(line);

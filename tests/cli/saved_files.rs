@@ -65,9 +65,7 @@ fn indented_certificate_is_read() {
     // Settings are checked first, with exit code 2. The server has no TLS.
     let address = SERVERS.newest().endpoints[0].replace("http://", "");
     let line = format!("get k --endpoints https://{address} --cacert");
-    offline_line(&format!("{line} {}", path.display()))
-        .run()
-        .expect(3);
+    offline_line(&format!("{line} {}", path.display())).run().expect(3);
 }
 
 #[test]

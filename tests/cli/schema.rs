@@ -20,10 +20,7 @@ fn assert_matches(root: &Value, schema: &Value, value: &Value, place: &str) {
         let choice = choice.unwrap_or_else(|| panic!("{place}: {value} fits none of {choices:?}"));
         return assert_matches(root, choice, value, place);
     }
-    assert!(
-        fits(root, schema, value),
-        "{place}: {value} is not {schema}"
-    );
+    assert!(fits(root, schema, value), "{place}: {value} is not {schema}");
     for (index, item) in value.as_array().into_iter().flatten().enumerate() {
         assert_matches(root, &schema["items"], item, &format!("{place}[{index}]"));
     }
@@ -35,9 +32,7 @@ fn assert_matches(root: &Value, schema: &Value, value: &Value, place: &str) {
         assert!(fields.contains_key(name), "{place} has no {name}: {value}");
     }
     for (name, field) in fields {
-        let known = schema["properties"]
-            .get(name)
-            .or(schema.get("additionalProperties"));
+        let known = schema["properties"].get(name).or(schema.get("additionalProperties"));
         let known = known.unwrap_or_else(|| panic!("{place}.{name} is not in the schema"));
         assert_matches(root, known, field, &format!("{place}.{name}"));
     }
@@ -46,11 +41,7 @@ fn assert_matches(root: &Value, schema: &Value, value: &Value, place: &str) {
 /// Whether the value has the schema's type, and its constant if there is one.
 fn fits(root: &Value, schema: &Value, value: &Value) -> bool {
     if let Some(name) = schema["$ref"].as_str() {
-        return fits(
-            root,
-            root.pointer(name.trim_start_matches('#')).unwrap(),
-            value,
-        );
+        return fits(root, root.pointer(name.trim_start_matches('#')).unwrap(), value);
     }
     if let Some(choices) = schema["anyOf"].as_array().or(schema["oneOf"].as_array()) {
         return choices.iter().any(|choice| fits(root, choice, value));
@@ -73,27 +64,20 @@ fn fits(root: &Value, schema: &Value, value: &Value) -> bool {
     let tag = schema["properties"]["type"]["const"].as_str();
     of_type
         && schema.get("const").is_none_or(|constant| constant == value)
-        && schema["enum"]
-            .as_array()
-            .is_none_or(|choices| choices.contains(value))
+        && schema["enum"].as_array().is_none_or(|choices| choices.contains(value))
         && tag.is_none_or(|tag| value["type"] == *tag)
 }
 
 /// Fails the test unless the document matches the schema of this name.
 pub(crate) fn check(name: &str, document: &Value) {
     let schemas = etcdtool::internal::cli::schemas();
-    let (_, schema) = schemas
-        .into_iter()
-        .find(|(known, _)| *known == name)
-        .unwrap();
+    let (_, schema) = schemas.into_iter().find(|(known, _)| *known == name).unwrap();
     let schema = serde_json::to_value(&schema).unwrap();
     assert_matches(&schema, &schema, document, name);
 }
 
 fn check_output(server: &Cluster, name: &str, words: &[&str], stdin: &str) {
-    let finished = tool(server, words.iter().chain(&["-o", "json"]))
-        .stdin(stdin)
-        .run();
+    let finished = tool(server, words.iter().chain(&["-o", "json"])).stdin(stdin).run();
     check(name, &finished.json());
 }
 
@@ -151,14 +135,8 @@ fn json_of_binary_keys_and_errors_matches_its_schemas() {
     use std::os::unix::ffi::OsStrExt;
     let server = SERVERS.newest();
     let key = std::ffi::OsStr::from_bytes(b"schema-\xff");
-    tool(server, [std::ffi::OsStr::new("put"), key, key])
-        .run()
-        .expect(0);
+    tool(server, [std::ffi::OsStr::new("put"), key, key]).run().expect(0);
     check_output(server, "get", &["get", "schema-", "--prefix"], "");
-    let failed = tool(
-        server,
-        ["get", "schema", "--endpoints", "127.0.0.1:1", "-o", "json"],
-    )
-    .run();
+    let failed = tool(server, ["get", "schema", "--endpoints", "127.0.0.1:1", "-o", "json"]).run();
     check("error", &serde_json::from_slice(&failed.stderr).unwrap());
 }

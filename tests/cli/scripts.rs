@@ -85,10 +85,7 @@ fn demo_needs_only_etcd_itself_in_path() {
     let tool = "echo \"$1 with $(command -v etcd) [$ETCDTOOL_USER$ETCDCTL_USER]\"";
     machine.install("target/debug/etcdtool", tool);
     let demo = machine.run("ETCDTOOL_USER=a ETCDCTL_USER=b scripts/demo");
-    let expected = format!(
-        "playground with {} []\n",
-        machine.path("bin/etcd").display()
-    );
+    let expected = format!("playground with {} []\n", machine.path("bin/etcd").display());
     assert!(demo.expect(0).stdout_text().ends_with(&expected));
 }
 
@@ -129,11 +126,7 @@ fn tests_are_refused_in_a_path_with_a_space() {
 #[test]
 fn files_of_another_user_in_target_are_named() {
     let machine = Machine::new();
-    fs::set_permissions(
-        machine.path("target/debug"),
-        PermissionsExt::from_mode(0o555),
-    )
-    .unwrap();
+    fs::set_permissions(machine.path("target/debug"), PermissionsExt::from_mode(0o555)).unwrap();
     let install = machine.program("scripts/install-tools build");
     let refused = install.without_privileges().run().expect(1);
     assert!(refused.stderr_text().contains("chown -R"), "{refused}");

@@ -48,23 +48,9 @@ fn credentials(secrets: &mut Secrets) -> Vec<Credentials> {
     };
     let root = format!("root:{}", secrets.create("user"));
     flags(&["--user", &root], "");
-    flags(
-        &["--user", "root", "--password", &secrets.create("password")],
-        "",
-    );
-    flags(
-        &[
-            "--user",
-            "root",
-            "--password-file",
-            &secrets.file("password-file"),
-        ],
-        "",
-    );
-    flags(
-        &["--user", "root", "--password-stdin"],
-        &secrets.create("password-stdin"),
-    );
+    flags(&["--user", "root", "--password", &secrets.create("password")], "");
+    flags(&["--user", "root", "--password-file", &secrets.file("password-file")], "");
+    flags(&["--user", "root", "--password-stdin"], &secrets.create("password-stdin"));
     flags(&["--auth-jwt-token", &secrets.create("token")], "");
     flags(&["--auth-jwt-token-file", &secrets.file("token-file")], "");
     // Flags with a mistake.
@@ -72,24 +58,10 @@ fn credentials(secrets: &mut Secrets) -> Vec<Credentials> {
     flags(&["--user", "root", &misplaced], "");
     let mistyped = format!("--pasword={}", secrets.create("mistyped"));
     flags(&["--user", "root", &mistyped], "");
-    flags(
-        &[
-            "--user",
-            "root",
-            "--passwd",
-            &secrets.create("mistyped-apart"),
-        ],
-        "",
-    );
+    flags(&["--user", "root", "--passwd", &secrets.create("mistyped-apart")], "");
     for variables in [
-        vec![(
-            "ETCDTOOL_USER",
-            format!("root:{}", secrets.create("user-variable")),
-        )],
-        vec![(
-            "ETCDCTL_USER",
-            format!("root:{}", secrets.create("etcdctl-variable")),
-        )],
+        vec![("ETCDTOOL_USER", format!("root:{}", secrets.create("user-variable")))],
+        vec![("ETCDCTL_USER", format!("root:{}", secrets.create("etcdctl-variable")))],
         vec![
             ("ETCDTOOL_USER", "root".to_owned()),
             ("ETCDTOOL_PASSWORD", secrets.create("password-variable")),
@@ -100,10 +72,7 @@ fn credentials(secrets: &mut Secrets) -> Vec<Credentials> {
             ("ETCDTOOL_USER", "root".to_owned()),
         ],
     ] {
-        credentials.push(Credentials {
-            variables,
-            ..Credentials::default()
-        });
+        credentials.push(Credentials { variables, ..Credentials::default() });
     }
     credentials
 }
@@ -112,11 +81,7 @@ fn credentials(secrets: &mut Secrets) -> Vec<Credentials> {
 fn targets(guarded: &Cluster) -> [String; 3] {
     let plain = guarded.endpoint_list();
     let tls = plain.replace("http:", "https:");
-    [
-        "127.0.0.1:1 --command-timeout 300ms".to_owned(),
-        format!("{tls} --command-timeout 1s"),
-        plain,
-    ]
+    ["127.0.0.1:1 --command-timeout 300ms".to_owned(), format!("{tls} --command-timeout 1s"), plain]
 }
 
 const VERBOSITIES: [&str; 3] = ["", "-o json --debug", "-o yaml -vv"];
@@ -140,10 +105,7 @@ fn errors_never_contain_credentials() {
                 let line = words(&line).map(str::to_owned).chain(way.flags.clone());
                 let finished = run_with(way, offline(line));
                 assert_ne!(finished.code, 0, "{finished}");
-                assert_absent(
-                    &secrets.0,
-                    &[&finished.stdout[..], &finished.stderr].concat(),
-                );
+                assert_absent(&secrets.0, &[&finished.stdout[..], &finished.stderr].concat());
             }
             for command in ["put k v", "auth status"] {
                 let line = format!("{command} --endpoints {target} --debug");
@@ -153,10 +115,7 @@ fn errors_never_contain_credentials() {
                 if way.flags.iter().all(|flag| !flag.contains("assw"))
                     || !finished.stderr_text().contains("flag")
                 {
-                    assert_absent(
-                        &secrets.0,
-                        &[&finished.stdout[..], &finished.stderr].concat(),
-                    );
+                    assert_absent(&secrets.0, &[&finished.stdout[..], &finished.stderr].concat());
                 }
             }
         });
@@ -175,79 +134,29 @@ fn errors_never_contain_new_passwords() {
     let named = format!("alice:{}", secrets.create("new"));
     line(&["user", "add", &named], "");
     line(&["user", "add", "alice", &named], "");
-    line(
-        &[
-            "user",
-            "add",
-            "alice",
-            "--new-user-password",
-            &secrets.create("new-flag"),
-        ],
-        "",
-    );
-    line(
-        &[
-            "user",
-            "add",
-            "alice",
-            "--new-password-file",
-            &secrets.file("new-file"),
-        ],
-        "",
-    );
-    line(
-        &["user", "add", "alice", "--new-password-stdin"],
-        &secrets.create("new-stdin"),
-    );
-    line(
-        &["user", "add", "alice", "--interactive=false"],
-        &secrets.create("new-word"),
-    );
+    line(&["user", "add", "alice", "--new-user-password", &secrets.create("new-flag")], "");
+    line(&["user", "add", "alice", "--new-password-file", &secrets.file("new-file")], "");
+    line(&["user", "add", "alice", "--new-password-stdin"], &secrets.create("new-stdin"));
+    line(&["user", "add", "alice", "--interactive=false"], &secrets.create("new-word"));
     line(&["user", "add", "alice", &secrets.create("new-beside")], "");
-    line(
-        &["user", "passwd", "alice", &secrets.create("passwd-beside")],
-        "",
-    );
-    line(
-        &["user", "passwd", "alice", "--new-password-stdin"],
-        &secrets.create("passwd-stdin"),
-    );
-    line(
-        &[
-            "auth",
-            "enable",
-            &format!("root:{}", secrets.create("enable")),
-        ],
-        "",
-    );
+    line(&["user", "passwd", "alice", &secrets.create("passwd-beside")], "");
+    line(&["user", "passwd", "alice", "--new-password-stdin"], &secrets.create("passwd-stdin"));
+    line(&["auth", "enable", &format!("root:{}", secrets.create("enable"))], "");
     let there = ["make-mirror", "127.0.0.1:1"];
     let to = |flags: &[&str]| {
-        [&there[..], flags]
-            .concat()
-            .iter()
-            .map(|&word| word.to_owned())
-            .collect::<Vec<_>>()
+        [&there[..], flags].concat().iter().map(|&word| word.to_owned()).collect::<Vec<_>>()
     };
     let dest = format!("root:{}", secrets.create("dest-user"));
     lines.push((to(&["--dest-user", &dest]), String::new()));
     let dest = secrets.create("dest-password");
-    lines.push((
-        to(&["--dest-user", "root", "--dest-password", &dest]),
-        String::new(),
-    ));
+    lines.push((to(&["--dest-user", "root", "--dest-password", &dest]), String::new()));
     let endpoint = format!(
         "http://root:{}@127.0.0.1:1",
         secrets.create("endpoint").replace(['/', '+', '%'], "-")
     );
-    secrets
-        .0
-        .push(secrets.0.last().unwrap().replace(['/', '+', '%'], "-"));
+    secrets.0.push(secrets.0.last().unwrap().replace(['/', '+', '%'], "-"));
     lines.push((
-        vec![
-            "get".to_owned(),
-            "k".to_owned(),
-            format!("--endpoints={endpoint}"),
-        ],
+        vec!["get".to_owned(), "k".to_owned(), format!("--endpoints={endpoint}")],
         String::new(),
     ));
     for (line, stdin) in &lines {
@@ -260,17 +169,10 @@ fn errors_never_contain_new_passwords() {
                 &unreachable[..]
             };
             let flags = words(verbosity).map(str::to_owned);
-            let whole = line
-                .iter()
-                .cloned()
-                .chain(unreachable.to_vec())
-                .chain(flags);
+            let whole = line.iter().cloned().chain(unreachable.to_vec()).chain(flags);
             let finished = offline(whole).stdin(format!("{stdin}\n")).run();
             assert_ne!(finished.code, 0, "{finished}");
-            assert_absent(
-                &secrets.0,
-                &[&finished.stdout[..], &finished.stderr].concat(),
-            );
+            assert_absent(&secrets.0, &[&finished.stdout[..], &finished.stderr].concat());
         }
     }
 }
@@ -283,10 +185,7 @@ fn errors_never_contain_private_keys() {
     let authority = Authority::new(&folder.join("authority"), "authority");
     let pair = authority.sign("ours", &certificate(&[], "ours"));
     let good = std::fs::read_to_string(&pair.key).unwrap();
-    let inner: Vec<_> = good
-        .lines()
-        .filter(|line| !line.starts_with("--"))
-        .collect();
+    let inner: Vec<_> = good.lines().filter(|line| !line.starts_with("--")).collect();
     secrets.0.extend(inner.iter().map(|&line| line.to_owned()));
     let key = secrets.create("key");
     for (name, text) in [
@@ -294,14 +193,8 @@ fn errors_never_contain_private_keys() {
         ("foreign", good.replace("PRIVATE KEY", "PRIVATE NOTE")),
         ("open", good.replace("-----END", "-----EN")),
         ("words", key.clone()),
-        (
-            "not-base64",
-            format!("-----BEGIN PRIVATE KEY-----\n{key}\n-----END PRIVATE KEY-----\n"),
-        ),
-        (
-            "encrypted",
-            good.replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY"),
-        ),
+        ("not-base64", format!("-----BEGIN PRIVATE KEY-----\n{key}\n-----END PRIVATE KEY-----\n")),
+        ("encrypted", good.replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY")),
     ] {
         let path = folder.join(name);
         std::fs::write(&path, text).unwrap();
@@ -314,10 +207,7 @@ fn errors_never_contain_private_keys() {
                 );
                 let finished = offline_line(&line).run();
                 assert_ne!(finished.code, 0, "{finished}");
-                assert_absent(
-                    &secrets.0,
-                    &[&finished.stdout[..], &finished.stderr].concat(),
-                );
+                assert_absent(&secrets.0, &[&finished.stdout[..], &finished.stderr].concat());
             }
         }
     }

@@ -106,11 +106,7 @@ fn prepare(member: &Logged) -> i64 {
 
     put(&member.server, KEY, &object(FOREIGN));
     let name = back_up("foreign");
-    fs::copy(
-        file("foreign", &name, "db"),
-        member.path("unlisted/etcd-snapshot-1"),
-    )
-    .unwrap();
+    fs::copy(file("foreign", &name, "db"), member.path("unlisted/etcd-snapshot-1")).unwrap();
     let other = format!("{}-1", name.rsplit_once('-').unwrap().0);
     for end in ["db", "json"] {
         fs::rename(file("foreign", &name, end), file("foreign", &other, end)).unwrap();
@@ -120,11 +116,7 @@ fn prepare(member: &Logged) -> i64 {
     member.run(&format!("compaction {revision} --physical --yes"));
     let name = back_up("intact");
     fs::copy(file("intact", &name, "db"), member.path("intact.db")).unwrap();
-    fs::copy(
-        file("intact", &name, "json"),
-        file("changed", &name, "json"),
-    )
-    .unwrap();
+    fs::copy(file("intact", &name, "json"), file("changed", &name, "json")).unwrap();
     for changed in [member.path("changed.db"), file("changed", &name, "db")] {
         change_value(&member.path("intact.db"), &changed);
     }

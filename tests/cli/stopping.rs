@@ -116,12 +116,8 @@ fn jobs_under_a_lock_never_overlap() {
         let folder = folder.path();
         let (first, pid) = start_group(with_job(server, "lock overlap --", WRAPPER, folder));
         wait_for_log(folder, "started");
-        let mut second = Running::start(with_job(
-            server,
-            "lock overlap --",
-            "echo second >>log",
-            folder,
-        ));
+        let mut second =
+            Running::start(with_job(server, "lock overlap --", "echo second >>log", folder));
         second.wait_for_stderr("waiting for the lock");
         Target::Group.send(pid, Signal::TERM);
         assert_eq!((first.end().0, second.end().0), (143, 0));
@@ -133,13 +129,7 @@ fn jobs_under_a_lock_never_overlap() {
 fn start_with_step(name: &str, script: &str, folder: &Path) -> (Running, Pid, Pid) {
     let line = format!("lock {name} --");
     let (running, pid) = start_group(with_job(SERVERS.newest(), &line, script, folder));
-    let step = || {
-        fs::read_to_string(folder.join("pid"))
-            .ok()?
-            .trim()
-            .parse()
-            .ok()
-    };
+    let step = || fs::read_to_string(folder.join("pid")).ok()?.trim().parse().ok();
     wait_for("the step", || step().is_some());
     (running, pid, Pid::from_raw(step().unwrap()).unwrap())
 }
@@ -189,11 +179,7 @@ fn other_signals_reach_the_job_and_keep_the_lock() {
     let script = "for name in QUIT USR1 USR2; do trap \"echo $name\" $name; done; echo ready; while :; do sleep 0.02; done";
     let mut running = Running::start(with_job(server, "lock others --", script, folder.path()));
     assert_eq!(running.line(), "ready");
-    for (signal, name) in [
-        (Signal::QUIT, "QUIT"),
-        (Signal::USR1, "USR1"),
-        (Signal::USR2, "USR2"),
-    ] {
+    for (signal, name) in [(Signal::QUIT, "QUIT"), (Signal::USR1, "USR1"), (Signal::USR2, "USR2")] {
         running.send(signal);
         assert_eq!(running.line(), name);
     }
@@ -226,18 +212,11 @@ fn data_in_the_way_of_a_lock_gets_a_warning() {
     let server = SERVERS.newest();
     let holder = run(server, "lock app --detach --ttl 10m").expect(0);
     let behind_holder = run(server, "lock app --wait 0 -- true").expect(5);
-    assert!(
-        !behind_holder.stderr_text().contains("warning"),
-        "{behind_holder}"
-    );
+    assert!(!behind_holder.stderr_text().contains("warning"), "{behind_holder}");
     put(server, "app/color", "blue");
     let mut waiter = Running::start(tool(server, words("lock app -- echo mine")));
     waiter.wait_for_stderr("'app/color' has no lease");
-    run(
-        server,
-        &format!("lock --release {}", holder.stdout_text().trim()),
-    )
-    .expect(0);
+    run(server, &format!("lock --release {}", holder.stdout_text().trim())).expect(0);
     run(server, "del app/color").expect(0);
     assert_eq!(waiter.line(), "mine");
 }
@@ -297,10 +276,7 @@ fn cursor_stays_if_a_step_was_ended_and_its_script_succeeds() {
 #[ignore = "slow: waits for the watchdog"]
 fn watch_whose_output_is_blocked_still_ends_after_a_signal() {
     let server = SERVERS.newest();
-    tool(server, ["put", "blocked"])
-        .stdin(vec![b'v'; 1 << 20])
-        .run()
-        .expect(0);
+    tool(server, ["put", "blocked"]).stdin(vec![b'v'; 1 << 20]).run().expect(0);
     let mut running = Running::start(tool(server, words("watch blocked --rev 1 -- true")));
     assert_eq!(running.line(), "PUT");
     running.send(Signal::TERM);

@@ -37,10 +37,7 @@ fn hint_finding_and_warning_reach_the_same_cluster() {
     assert_eq!(commands(refused.stderr_text()), [&disarm, &reclaim]);
     let refused = at_full("put a 1 -o json").expect(1);
     let error: serde_json::Value = serde_json::from_str(refused.stderr_text()).unwrap();
-    assert_eq!(
-        commands(error["hint"].as_str().unwrap()),
-        [&disarm, &reclaim]
-    );
+    assert_eq!(commands(error["hint"].as_str().unwrap()), [&disarm, &reclaim]);
 
     let health = at_full("health -o json").expect(6).json();
     let mut findings = health["findings"].as_array().unwrap().iter();
@@ -77,10 +74,7 @@ fn hint_about_a_destination_reaches_the_destination() {
     let config = file("suggested-context.toml", &text);
     let copy = tool(source, words(&format!("{copy} @full")));
     let error = stderr_of(copy.env("ETCDTOOL_CONFIG", config), 1);
-    assert_eq!(
-        commands(&error),
-        remedies.map(|remedy| format!("--context full {remedy}"))
-    );
+    assert_eq!(commands(&error), remedies.map(|remedy| format!("--context full {remedy}")));
 }
 
 #[test]
@@ -148,12 +142,7 @@ fn command_for_root_lacks_the_refused_credentials() {
         "--client-cert-auth".to_owned(),
     ];
     let server = TlsMember::start(&newest(), &folder, &flags);
-    for line in [
-        "user add root:pw",
-        "role add root",
-        "user grant-role root root",
-        "auth enable",
-    ] {
+    for line in ["user add root:pw", "role add root", "user grant-role root root", "auth enable"] {
         let line = format!("{line} --endpoints {}", server.plain);
         offline_line(&line).run().expect(0);
     }
@@ -183,9 +172,7 @@ fn command_for_root_lacks_the_refused_credentials() {
     let list = format!("{cluster} {ann} user list");
     assert_eq!(commands(&wrong), [&list]);
     assert!(!wrong.contains("secret"), "{wrong}");
-    offline_line(&format!("{list} --user root:pw"))
-        .run()
-        .expect(0);
+    offline_line(&format!("{list} --user root:pw")).run().expect(0);
 }
 
 #[test]
@@ -206,10 +193,7 @@ fn command_without_a_cluster_gets_no_flags_of_one() {
 
 /// Files that spell out a command of this program outside the help of a command, and why.
 const SPELLED_OUT: &[(&str, &str)] = &[
-    (
-        "src/cli/hints/",
-        "a line that cannot be parsed has no flags",
-    ),
+    ("src/cli/hints/", "a line that cannot be parsed has no flags"),
     ("src/commands/local/help/markdown.rs", "links of the manual"),
     ("src/commands/local/help/topics.rs", "links of the manual"),
 ];
@@ -256,11 +240,7 @@ fn messages_suggest_commands_only_through_the_type() {
             wrong.extend(lines.iter().map(|line| format!("{name}: {}", line.trim())));
         }
     }
-    assert!(
-        wrong.is_empty(),
-        "use Suggestion and Message:\n{}",
-        wrong.join("\n")
-    );
+    assert!(wrong.is_empty(), "use Suggestion and Message:\n{}", wrong.join("\n"));
     assert!(unused.is_empty(), "no longer exceptions: {unused:?}");
 }
 
@@ -272,9 +252,6 @@ fn warning_about_the_user_of_a_destination_names_the_destination() {
     let line = format!("copy needless/ needless-copy/ --to {to} --dest-user a:b");
     let copied = run(server, &line).expect(0);
     let stderr = copied.stderr_text();
-    let warning = format!(
-        "{}: the user has no effect there",
-        to.trim_start_matches("http://")
-    );
+    let warning = format!("{}: the user has no effect there", to.trim_start_matches("http://"));
     assert!(stderr.contains(&warning), "{stderr}");
 }

@@ -61,10 +61,7 @@ fn member_list_shows_the_leader_and_members_without_a_response() {
     members.kill(2);
     let shown = screen(members.tool(words(&line)), 0);
     let note = "note: m3 could not be reached from here";
-    assert_in_order(
-        &shown,
-        &["m1 follower", "m2 leader", "m3 no response", note],
-    );
+    assert_in_order(&shown, &["m1 follower", "m2 leader", "m3 no response", note]);
     assert_eq!(members.tool(words(&line)).run().snapshot(), before);
     let verbose = format!("{line} -v --endpoints {}", members.client_urls[0]);
     assert_in_order(&screen(offline(words(&verbose)), 0), &["refused", "NAME"]);
@@ -72,11 +69,7 @@ fn member_list_shows_the_leader_and_members_without_a_response() {
     // The endpoints are written differently from the client URLs.
     let endpoints = members.client_urls.join(",").replace("http://", "");
     let status = |flags: &str| {
-        offline(
-            ["endpoint", "status", "--endpoints", &endpoints]
-                .into_iter()
-                .chain(words(flags)),
-        )
+        offline(["endpoint", "status", "--endpoints", &endpoints].into_iter().chain(words(flags)))
     };
     assert_in_order(&screen(status(PATIENT), 6), &["m1", "m2", "m3", "refused"]);
     let document = status("-o json").run().expect(6).json();
@@ -87,11 +80,7 @@ fn member_list_shows_the_leader_and_members_without_a_response() {
 fn narrow_tables_keep_what_the_next_command_needs() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let url = free_url();
-    run(
-        &cluster,
-        &format!("member add new --learner --peer-urls {url}"),
-    )
-    .expect(0);
+    run(&cluster, &format!("member add new --learner --peer-urls {url}")).expect(0);
     let shown = on_screen(&cluster, "member list", 0);
     assert_in_order(&shown, &["ID", "m1", "unstarted", &url]);
 
@@ -101,10 +90,7 @@ fn narrow_tables_keep_what_the_next_command_needs() {
     let mut findings = report["findings"].as_array().unwrap().iter();
     let command = findings.find_map(|it| it["command"].as_str()).unwrap();
     let shown = screen(health("table"), 0).concat();
-    assert!(
-        shown.contains(command) && !shown.contains("COMMAND"),
-        "{shown}"
-    );
+    assert!(shown.contains(command) && !shown.contains("COMMAND"), "{shown}");
 }
 
 #[test]
@@ -112,11 +98,7 @@ fn narrow_table_keeps_the_commands_of_other_programs() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let version = cluster.version.to_string();
     let (minor, _) = version.rsplit_once('.').unwrap();
-    let shown = on_screen(
-        &cluster,
-        &format!("upgrade check --to {minor}.99 -o table"),
-        0,
-    );
+    let shown = on_screen(&cluster, &format!("upgrade check --to {minor}.99 -o table"), 0);
     assert_in_order(&shown, &["systemctl restart etcd"]);
 }
 
@@ -140,17 +122,9 @@ fn member_list_in_a_pipe_requests_a_status_only_for_the_leader_in_json() {
 #[test]
 #[ignore = "slow: four clusters"]
 fn member_list_claims_only_what_is_seen_from_here() {
-    let unreached = [
-        "m1 leader",
-        "m2 up, not reached",
-        "m3 up, not reached",
-        "m2, m3 could not",
-    ];
+    let unreached = ["m1 leader", "m2 up, not reached", "m3 up, not reached", "m2, m3 could not"];
     for (layout, expected) in [
-        (
-            Layout::Balancer,
-            &["m1 leader", "m2 follower", "m3 follower"][..],
-        ),
+        (Layout::Balancer, &["m1 leader", "m2 follower", "m3 follower"][..]),
         (Layout::PortForward, &unreached),
         (Layout::GrpcProxy, &["not checked", "hides the members"]),
         (Layout::PrefixUser, &["m1", "m2", "m3"]),
@@ -171,48 +145,25 @@ fn without_a_quorum_health_has_one_command() {
     members.kill(1);
     members.kill(2);
     let piped = || members.tool(words("health --sample 0")).run().expect(6);
-    wait_for("no leader", || {
-        piped().stdout_text().contains("m1 has no leader")
-    });
+    wait_for("no leader", || piped().stdout_text().contains("m1 has no leader"));
     let shown = screen(members.tool(words("health --sample 0")), 6);
     assert_eq!(shown.concat().matches('`').count(), 2, "{shown:#?}");
     assert!(shown.concat().contains("`etcdtool diagnose`"), "{shown:#?}");
     let piped = piped();
-    for command in [
-        "help lost-majority",
-        "endpoint status --cluster",
-        "ping --cluster",
-        "diagnose",
-    ] {
+    for command in ["help lost-majority", "endpoint status --cluster", "ping --cluster", "diagnose"]
+    {
         assert!(piped.stdout_text().contains(command), "{piped}");
     }
     let table = screen(members.tool(words("health --sample 0 -o table")), 6);
     assert_eq!(table.concat().matches("etcdtool ").count(), 1, "{table:#?}");
     let refused = screen(members.tool(words("member list --command-timeout 2s")), 3);
     let hint = "member list --consistency s` needs no quorum";
-    assert_in_order(
-        &refused,
-        &["NAME", "m1", "m2", "m3", "no quorum has confirmed", hint],
-    );
-    let refused = members
-        .tool(words("member list --command-timeout 2s"))
-        .run()
-        .expect(3);
-    assert!(
-        refused.stdout.is_empty() && refused.stderr_text().contains(hint),
-        "{refused}"
-    );
+    assert_in_order(&refused, &["NAME", "m1", "m2", "m3", "no quorum has confirmed", hint]);
+    let refused = members.tool(words("member list --command-timeout 2s")).run().expect(3);
+    assert!(refused.stdout.is_empty() && refused.stderr_text().contains(hint), "{refused}");
     let line = format!("member list --consistency s {PATIENT}");
     let shown = screen(members.tool(words(&line)), 0);
-    assert_in_order(
-        &shown,
-        &[
-            "m1 no leader",
-            "m2 no response",
-            "m3 no response",
-            "from here",
-        ],
-    );
+    assert_in_order(&shown, &["m1 no leader", "m2 no response", "m3 no response", "from here"]);
 }
 
 #[test]
@@ -222,25 +173,14 @@ fn endpoint_status_keeps_a_quota_that_is_nearly_used() {
         let line = format!("endpoint status {PATIENT}");
         // Check only the heading, because the note below the table can name the hidden column.
         let heading = &on_screen(&cluster, &line, 0)[0];
-        assert!(
-            heading.contains("ROLE") && !heading.contains("QUOTA"),
-            "{heading}"
-        );
+        assert!(heading.contains("ROLE") && !heading.contains("QUOTA"), "{heading}");
         let size = || {
             let status = run(&cluster, "endpoint status -o json").expect(0).json();
-            status["endpoints"][0]["status"]["db_size"]
-                .as_u64()
-                .unwrap()
+            status["endpoints"][0]["status"]["db_size"].as_u64().unwrap()
         };
-        tool(&cluster, ["put", "k"])
-            .stdin(vec![b'x'; 1_500_000])
-            .run()
-            .expect(0);
+        tool(&cluster, ["put", "k"]).stdin(vec![b'x'; 1_500_000]).run().expect(0);
         wait_for("the commit", || size() >= 1_500_000);
-        assert_in_order(
-            &on_screen(&cluster, &line, 0),
-            &["QUOTA", "m1", "% of 2.0 MB"],
-        );
+        assert_in_order(&on_screen(&cluster, &line, 0), &["QUOTA", "m1", "% of 2.0 MB"]);
     }
 }
 
@@ -249,10 +189,7 @@ fn ping_shows_steps_only_for_failures_and_with_verbose() {
     let cluster = Cluster::start(&newest(), 3, &["--tls"]);
     let shown = on_screen(&cluster, "ping", 0);
     assert!(shown.len() <= 10, "{shown:#?}");
-    assert_in_order(
-        &shown,
-        &["m1 ", " ok ", "m2 ", "m3 ", "verified", "-v shows"],
-    );
+    assert_in_order(&shown, &["m1 ", " ok ", "m2 ", "m3 ", "verified", "-v shows"]);
     let steps = |text: &str| text.matches("linearizable_read").count();
     assert_eq!(steps(&text(&on_screen(&cluster, "ping -v", 0))), 3);
     for line in ["ping", "ping -o table"] {
@@ -282,26 +219,10 @@ fn good_verdicts_name_what_was_checked() {
         ),
         ("health --sample 0", "versions not measured: disk", &[]),
         ("health --sample 0 --deep", ", data", &["backups"]),
-        (
-            "health --live",
-            "live checked one endpoint: the server responds",
-            &["leader"],
-        ),
-        (
-            "health --ready",
-            "ready checked one endpoint: it has a leader",
-            &[],
-        ),
-        (
-            &diagnose,
-            "nothing found checked 3 members for ",
-            &["lines", "files"],
-        ),
-        (
-            &format!("snapshot check {file}"),
-            "checked the checksum, all pages",
-            &["write-ahead"],
-        ),
+        ("health --live", "live checked one endpoint: the server responds", &["leader"]),
+        ("health --ready", "ready checked one endpoint: it has a leader", &[]),
+        (&diagnose, "nothing found checked 3 members for ", &["lines", "files"]),
+        (&format!("snapshot check {file}"), "checked the checksum, all pages", &["write-ahead"]),
         (
             &format!("upgrade check --to {}", cluster.version),
             "checked 1 member: quorum",
@@ -310,10 +231,7 @@ fn good_verdicts_name_what_was_checked() {
     ] {
         let shown = text(&on_screen(&cluster, line, 0));
         assert!(shown.contains(expected), "{line}: {shown}");
-        assert!(
-            !absent.iter().any(|it| shown.contains(it)),
-            "{line}: {shown}"
-        );
+        assert!(!absent.iter().any(|it| shown.contains(it)), "{line}: {shown}");
         let piped = run(&cluster, line).expect(0);
         assert!(!piped.snapshot().contains("checked "), "{piped}");
     }
@@ -322,33 +240,18 @@ fn good_verdicts_name_what_was_checked() {
 #[test]
 fn health_shows_a_known_fault_to_a_person_and_unmeasured_checks_in_json() {
     let folder = tempfile::tempdir().unwrap();
-    let (cluster, file) = (
-        Cluster::start(&newest(), 1, &[]),
-        folder.path().join("h.json"),
-    );
-    run(
-        &cluster,
-        &format!(
-            "health --sample 0 --exclude versions --save {}",
-            file.display()
-        ),
-    )
-    .expect(0);
+    let (cluster, file) = (Cluster::start(&newest(), 1, &[]), folder.path().join("h.json"));
+    run(&cluster, &format!("health --sample 0 --exclude versions --save {}", file.display()))
+        .expect(0);
     let saved = std::fs::read_to_string(&file).unwrap();
     let version = format!("\"{}\"", cluster.version);
     std::fs::write(&file, saved.replace(&version, "\"3.7.3\"")).unwrap();
     let health = |flags: &str| offline(words(&format!("health --from {} {flags}", file.display())));
-    assert_in_order(
-        &screen(health(""), 0),
-        &["healthy note: etcd 3.7.3 can lose writes"],
-    );
+    assert_in_order(&screen(health(""), 0), &["healthy note: etcd 3.7.3 can lose writes"]);
     assert_eq!(health("").run().expect(0).stdout_text(), "healthy\n");
     let document = health("-o json").run().expect(0).json();
     let unmeasured = document["unmeasured"].as_array().unwrap();
-    assert!(
-        unmeasured.contains(&"disk".into()) && document["ok"] == true,
-        "{document}"
-    );
+    assert!(unmeasured.contains(&"disk".into()) && document["ok"] == true, "{document}");
 }
 
 #[test]
@@ -361,40 +264,17 @@ fn defrag_leaves_one_line_for_each_member() {
     assert_eq!(shown.len(), 3, "{shown:#?}");
     assert_in_order(
         &shown,
-        &[
-            "m1: defragmented in ",
-            "m2: defragmented in ",
-            "m3: defragmented in ",
-        ],
+        &["m1: defragmented in ", "m2: defragmented in ", "m3: defragmented in "],
     );
     let piped = run(&cluster, "defrag --cluster").expect(0);
-    assert_eq!(
-        piped
-            .stderr_text()
-            .matches(" of 3): defragmenting ")
-            .count(),
-        3,
-        "{piped}"
-    );
-    assert!(
-        piped
-            .stdout_text()
-            .contains(&format!("{}, m1, ", cluster.endpoints[0])),
-        "{piped}"
-    );
+    assert_eq!(piped.stderr_text().matches(" of 3): defragmenting ").count(), 3, "{piped}");
+    assert!(piped.stdout_text().contains(&format!("{}, m1, ", cluster.endpoints[0])), "{piped}");
 }
 
 fn playground(version: &Version, arguments: &[&str]) -> Program {
     let etcd = version.program("etcd").display().to_string();
     let port = free_ports(6).to_string();
-    let line = [
-        "playground",
-        "--size=3",
-        "--etcd",
-        &etcd,
-        "--base-port",
-        &port,
-    ];
+    let line = ["playground", "--size=3", "--etcd", &etcd, "--base-port", &port];
     offline(line.iter().chain(arguments))
 }
 
@@ -407,14 +287,9 @@ fn playground_exports_the_processes_and_outlives_a_member() {
     signal(terminal.wait_for("\r\n").parse().unwrap(), Signal::TERM);
     terminal.wait_for("m3 has ended");
     let list = offline(
-        [
-            "member",
-            "list",
-            "--endpoints",
-            endpoints.trim_matches('\''),
-        ]
-        .into_iter()
-        .chain(words(PATIENT)),
+        ["member", "list", "--endpoints", endpoints.trim_matches('\'')]
+            .into_iter()
+            .chain(words(PATIENT)),
     );
     assert_in_order(&screen(list, 0), &["m3 no response"]);
     terminal.press_control('c');
@@ -453,9 +328,6 @@ fn demo_runs_with_and_without_a_terminal() {
         assert!(shown.iter().any(|it| it.starts_with("LEASE ")), "{shown:?}");
         let piped = demo().run().expect(0);
         assert_in_order(&[piped.stdout_text().to_owned()], &expected);
-        assert!(
-            piped.stdout_text().contains("versions\nhealthy\n"),
-            "{piped}"
-        );
+        assert!(piped.stdout_text().contains("versions\nhealthy\n"), "{piped}");
     }
 }

@@ -49,22 +49,14 @@ fn errors_wrap_between_words_and_outside_commands() {
     }
     let shown = screen(offline(line), 20);
     assert!(shown.lines().count() > 1, "{shown}");
-    assert!(
-        shown.lines().skip(1).all(|it| it.starts_with(' ')),
-        "{shown}"
-    );
+    assert!(shown.lines().skip(1).all(|it| it.starts_with(' ')), "{shown}");
     let json = screen(offline(["renamenx", "a", "b", "-o", "json"]), 20);
     assert_eq!(json.lines().count(), 1, "{json}");
 }
 
 #[test]
 fn warnings_wrap_behind_their_label() {
-    let program = || {
-        tool(
-            SERVERS.newest(),
-            words("del warned/ --prefix --match ** --yes"),
-        )
-    };
+    let program = || tool(SERVERS.newest(), words("del warned/ --prefix --match ** --yes"));
     let shown = screen(program(), 28);
     let start = "warning: the filter accepts\n         every key\n";
     assert!(shown.starts_with(start), "{shown}");
@@ -94,10 +86,7 @@ fn findings_wrap_only_on_a_terminal() {
         let piped = program().run().expect(6);
         let piped = piped.stdout_text();
         assert!(piped.lines().any(|line| line.len() > 40), "{piped}");
-        assert!(
-            !piped.contains("\n    ") || command == "diagnose",
-            "{piped}"
-        );
+        assert!(!piped.contains("\n    ") || command == "diagnose", "{piped}");
         let shown = screen(program(), 40);
         let is_step = |line: &&str| line.get(6..).is_some_and(|it| it.starts_with("etcdtool "));
         let sentences = Vec::from_iter(shown.lines().filter(|line| !is_step(line)));
@@ -113,10 +102,7 @@ fn findings_wrap_only_on_a_terminal() {
 fn tables_break_quoted_values_but_no_commands() {
     let url = free_url();
     let shown = screen(offline(["health", "-o", "table", "--endpoints", &url]), 100);
-    assert!(
-        shown.contains(&format!("etcdtool --endpoints {url} ping")),
-        "{shown}"
-    );
+    assert!(shown.contains(&format!("etcdtool --endpoints {url} ping")), "{shown}");
     let full = Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=1"]);
     assert_ne!(run(&full, "put k v").code, 0);
     let flags = format!("--endpoints {}", full.endpoints[0]);
@@ -126,16 +112,10 @@ fn tables_break_quoted_values_but_no_commands() {
     assert!(shown.contains(&reclaim), "{shown}");
 
     let server = SERVERS.newest();
-    let value = format!(
-        "kubectl '{}end' `a command in the middle` and more",
-        "word ".repeat(30)
-    );
+    let value = format!("kubectl '{}end' `a command in the middle` and more", "word ".repeat(30));
     tool(server, ["put", "quoted", &value]).run().expect(0);
     for columns in [60, 70, 80] {
-        assert_wrapped(
-            &screen(tool(server, words("history quoted -o table")), columns),
-            columns,
-        );
+        assert_wrapped(&screen(tool(server, words("history quoted -o table")), columns), columns);
     }
 }
 
@@ -165,10 +145,7 @@ fn revert_and_undelete_show_sizes_instead_of_values() {
         "revert a",
         "restored 1 key in revision 4\n  a (3 B)\nvalues: etcdtool get a\n",
     );
-    assert_eq!(
-        stdout_of(&server, "revert a"),
-        "written 1 (revisions 5 to 5)\n"
-    );
+    assert_eq!(stdout_of(&server, "revert a"), "written 1 (revisions 5 to 5)\n");
     result(&server, "del a", "deleted 1 key\n");
     result(
         &server,
@@ -176,11 +153,7 @@ fn revert_and_undelete_show_sizes_instead_of_values() {
         "restored 1 key in revision 7\n  a (3 B)\nvalues: etcdtool get a\n",
     );
     put(&server, "b", "1");
-    result(
-        &server,
-        "revert b",
-        "deleted 1 key in revision 9\n  b (deleted)\n",
-    );
+    result(&server, "revert b", "deleted 1 key in revision 9\n  b (deleted)\n");
 
     for number in 10..22 {
         put(&server, &format!("many/{number}"), "v");
@@ -197,39 +170,23 @@ fn results_of_writes_and_history_have_nouns() {
     let history = format!("{made} put from/a\n");
     assert!(stdout_of(server, "history from/a").starts_with(&history));
     let shown = screen(tool(server, words("history from/a")), 80);
-    assert!(
-        shown.contains(&format!("revision {made}: put from/a\n")),
-        "{shown}"
-    );
+    assert!(shown.contains(&format!("revision {made}: put from/a\n")), "{shown}");
 
     result(server, "copy from/ to/ --yes", "copied 1 key\n");
-    result(
-        server,
-        "copy from/ to/ --yes",
-        "copied 0 keys; 1 already equal\n",
-    );
+    result(server, "copy from/ to/ --yes", "copied 0 keys; 1 already equal\n");
     let piped = stdout_of(server, "copy from/ to/");
     assert_eq!(piped, "copied: 0 new, 0 changed, 1 equal\n");
     result(server, "rename to/ moved/ --yes", "renamed 1 key\n");
-    assert_eq!(
-        screen(tool(server, words("del moved/a -w simple")), 80),
-        "1\n"
-    );
+    assert_eq!(screen(tool(server, words("del moved/a -w simple")), 80), "1\n");
     assert_eq!(screen(drop_in(server, words("del from/a")), 80), "1\n");
 
     let path = file("terminal-text.jsonl", r#"{"key":"imported","value":"1"}"#);
     let import = || tool(server, ["import", path.to_str().unwrap(), "--yes"]);
     let shown = screen(import(), 80);
-    let expected = format!(
-        "imported 1 key in revision {}\n",
-        revision(server, "imported")
-    );
+    let expected = format!("imported 1 key in revision {}\n", revision(server, "imported"));
     assert!(shown.contains(&expected), "{shown}");
     let piped = import().run().expect(0);
-    assert!(
-        piped.stdout_text().starts_with("written 1 (revisions "),
-        "{piped}"
-    );
+    assert!(piped.stdout_text().starts_with("written 1 (revisions "), "{piped}");
 }
 
 #[test]
@@ -239,10 +196,7 @@ fn tables_have_no_borders_and_durations_have_units() {
     result(server, "lease grant 180000", " granted for 2d 2h\n");
     let shown = screen(tool(server, words("lease list")), 80);
     let (heading, row) = shown.trim_end().rsplit_once('\n').unwrap();
-    assert!(
-        heading.ends_with("LEASE                TTL   GRANTED TTL   KEYS"),
-        "{shown}"
-    );
+    assert!(heading.ends_with("LEASE                TTL   GRANTED TTL   KEYS"), "{shown}");
     let (lease, times) = row.split_once(' ').unwrap();
     assert_eq!(times, "  2d 2h         2d 2h   -");
     let line = format!("lease timetolive {lease}");
@@ -275,10 +229,7 @@ fn backups_have_an_age_on_a_terminal() {
     let shown = screen(backup(status), 200);
     assert!(shown.contains(": older than 2h 30m\n"), "{shown}");
     let piped = backup(status).run().expect(6);
-    assert!(
-        piped.stdout_text().ends_with(": older than 2h30m0s\n"),
-        "{piped}"
-    );
+    assert!(piped.stdout_text().ends_with(": older than 2h30m0s\n"), "{piped}");
 }
 
 #[test]

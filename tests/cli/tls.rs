@@ -57,15 +57,8 @@ impl TlsServer {
             all.push(format!("--trusted-ca-file={}", authority.display()));
             all.push("--client-cert-auth".to_owned());
         }
-        copy_certificate(
-            &folder,
-            &authority.sign("server", &certificate(NAMES, "server")),
-        );
-        Self {
-            member: TlsMember::start(version, &folder, &all),
-            authority,
-            folder,
-        }
+        copy_certificate(&folder, &authority.sign("server", &certificate(NAMES, "server")));
+        Self { member: TlsMember::start(version, &folder, &all), authority, folder }
     }
 
     /// Replaces the server's certificate.

@@ -123,15 +123,9 @@ fn ids_accept_a_0x_prefix() {
     let server = SERVERS.newest();
     run(server, "lease grant 100 --id 0xabc1").expect(0);
     run(server, "put hex v --lease 0xabc1").expect(0);
-    txn_from_stdin(
-        server,
-        "lease(\"hex\") = 0xabc1\n\nput hex w --lease=0xabc1\n\n\n",
-    )
-    .expect(0);
+    txn_from_stdin(server, "lease(\"hex\") = 0xabc1\n\nput hex w --lease=0xabc1\n\n\n").expect(0);
     assert_eq!(
-        stdout_of(server, "lease timetolive 0xABC1 --keys -o json")
-            .matches("hex")
-            .count(),
+        stdout_of(server, "lease timetolive 0xABC1 --keys -o json").matches("hex").count(),
         1
     );
     run(server, "lease keep-alive 0xabc1 --once").expect(0);

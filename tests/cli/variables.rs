@@ -5,9 +5,7 @@ use crate::support::{Cluster, drop_in, newest, offline_line, tool};
 /// The warnings of a command that sends nothing.
 fn warnings(variables: &[(&str, &str)]) -> String {
     let explain = offline_line("config explain");
-    let explain = variables
-        .iter()
-        .fold(explain, |it, (name, value)| it.env(name, value));
+    let explain = variables.iter().fold(explain, |it, (name, value)| it.env(name, value));
     explain.run().expect(0).stderr_text().to_owned()
 }
 
@@ -52,10 +50,6 @@ fn write_is_sent_after_the_warning_and_etcdctl_has_none() {
     let put = ["put", "k", "v"];
     let [ours, etcdctl] = [tool(&server, put), drop_in(&server, put)]
         .map(|it| it.env("ETCDCTL_ENDPOINT", "127.0.0.1:1").run().expect(0));
-    assert!(
-        ours.stderr_text()
-            .contains("did you mean ETCDCTL_ENDPOINTS?"),
-        "{ours}"
-    );
+    assert!(ours.stderr_text().contains("did you mean ETCDCTL_ENDPOINTS?"), "{ours}");
     assert_eq!((etcdctl.stdout_text(), etcdctl.stderr_text()), ("OK\n", ""));
 }

@@ -24,9 +24,7 @@ fn colour_is_off_without_a_terminal_unless_requested() {
     assert!(table(health("--color always")));
     assert!(table(health("").env("CLICOLOR_FORCE", "1")));
     assert!(!table(health("").env("CLICOLOR_FORCE", "0")));
-    assert!(!table(
-        health("").env("CLICOLOR_FORCE", "1").env("NO_COLOR", "1")
-    ));
+    assert!(!table(health("").env("CLICOLOR_FORCE", "1").env("NO_COLOR", "1")));
     assert!(table(health("--color always").env("NO_COLOR", "1")));
     assert!(!table(health("--color never").env("CLICOLOR_FORCE", "1")));
     assert!(table(health("").env("ETCDTOOL_COLOR", "always")));
@@ -36,10 +34,7 @@ fn colour_is_off_without_a_terminal_unless_requested() {
         "get a --nope --color=always",
         "get a --dial-timeout x --color always",
     ] {
-        assert!(
-            stderr_of_any_code(offline_line(line)).contains('\x1b'),
-            "{line}"
-        );
+        assert!(stderr_of_any_code(offline_line(line)).contains('\x1b'), "{line}");
     }
     assert!(
         stderr_of_any_code(offline_line("get a --nope").env("CLICOLOR_FORCE", "1"))
@@ -61,36 +56,18 @@ fn verbose_adds_and_quiet_removes_messages() {
     assert_eq!(stderr_of(tool(server, words("get a")), 0), "");
     let connected = format!("etcdtool: connected to {}\n", server.endpoints[0]);
     for more in ["-v", "-vv", "--verbose", "--debug", "--debug=true"] {
-        assert_eq!(
-            stderr_of(tool(server, words(&format!("get a {more}"))), 0),
-            connected
-        );
+        assert_eq!(stderr_of(tool(server, words(&format!("get a {more}"))), 0), connected);
     }
+    assert_eq!(stderr_of(tool(server, words("get a")).env("ETCDCTL_DEBUG", "true"), 0), connected);
     assert_eq!(
-        stderr_of(tool(server, words("get a")).env("ETCDCTL_DEBUG", "true"), 0),
-        connected
-    );
-    assert_eq!(
-        stderr_of(
-            tool(server, words("get a --debug=false")).env("ETCDCTL_DEBUG", "true"),
-            0
-        ),
+        stderr_of(tool(server, words("get a --debug=false")).env("ETCDCTL_DEBUG", "true"), 0),
         ""
     );
     assert_ne!(stderr_of(tool(server, words("del quiet --dry-run")), 0), "");
     for less in ["-q", "--quiet"] {
-        assert_eq!(
-            stderr_of(
-                tool(server, words(&format!("del quiet --dry-run {less}"))),
-                0
-            ),
-            ""
-        );
+        assert_eq!(stderr_of(tool(server, words(&format!("del quiet --dry-run {less}"))), 0), "");
         assert_ne!(
-            stderr_of(
-                offline_line(&format!("get a --endpoints 127.0.0.1:1 {less}")),
-                3
-            ),
+            stderr_of(offline_line(&format!("get a --endpoints 127.0.0.1:1 {less}")), 3),
             ""
         );
     }

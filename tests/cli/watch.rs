@@ -56,16 +56,10 @@ fn watch_prints_ranges_history_and_previous_values() {
             put(server, key, "2");
         }
         let printed = |what: &str, count| {
-            keys(
-                &mut watch(server, &format!("watch {what} --rev {first} -o jsonl")),
-                count,
-            )
+            keys(&mut watch(server, &format!("watch {what} --rev {first} -o jsonl")), count)
         };
         assert_eq!(printed("range/a", 2), ["range/a", "range/a"]);
-        assert_eq!(
-            printed("range/ --prefix", 4),
-            ["range/a", "range/b", "range/c", "range/a"]
-        );
+        assert_eq!(printed("range/ --prefix", 4), ["range/a", "range/b", "range/c", "range/a"]);
         assert_eq!(printed("range/b range/d", 2), ["range/b", "range/c"]);
         assert_eq!(printed("rang --prefix", 5).last().unwrap(), "range/a");
         let mut plain = watch(server, &format!("watch range/a --prev-kv --rev {first}"));
@@ -80,10 +74,7 @@ fn watch_prints_ranges_history_and_previous_values() {
     run(SERVERS.newest(), "watch").expect(2);
     for (line, hint) in [
         ("watch a b c", "use --prefix to watch several prefixes"),
-        (
-            "get a/ b/ --prefix",
-            "for two prefixes, run the command for each",
-        ),
+        ("get a/ b/ --prefix", "for two prefixes, run the command for each"),
     ] {
         let refused = run(SERVERS.newest(), line).expect(2);
         assert!(refused.stderr_text().contains(hint), "{refused}");
@@ -134,28 +125,18 @@ fn watch_streams_every_format() {
     );
     let mut yaml = watch(server, &line("yaml"));
     let started = lines(&mut yaml, 3);
-    assert!(
-        started.iter().any(|line| line.starts_with("header:")),
-        "{started:?}"
-    );
+    assert!(started.iter().any(|line| line.starts_with("header:")), "{started:?}");
     let mut json = watch(server, &line("json"));
     assert_eq!(json.line(), "[");
     let table = lines(&mut watch(server, &line("table")), 4);
-    assert!(
-        table[1].contains("REVISION") && table[3].contains("put"),
-        "{table:?}"
-    );
+    assert!(table[1].contains("REVISION") && table[3].contains("put"), "{table:?}");
 }
 
 #[test]
 fn watch_completes_its_json_document() {
     let server = SERVERS.newest();
     let first = put(server, "ended", "1");
-    let ended = run(
-        server,
-        &format!("watch ended --rev {first} -o json -- false"),
-    )
-    .expect(1);
+    let ended = run(server, &format!("watch ended --rev {first} -o json -- false")).expect(1);
     assert_eq!(ended.json()[0]["events"][0]["kv"]["value"], "1");
 
     let line = format!("watch ended --rev {first} -o json");
@@ -186,12 +167,7 @@ fn watch_runs_a_command_for_each_event() {
     let killed = tool(server, words(&line).chain(["sh", "-c", "kill -9 $$"])).run();
     killed.expect(137);
     let missing = run(server, &format!("{line} /no/such/program")).expect(2);
-    assert!(
-        missing
-            .stderr_text()
-            .contains("cannot run /no/such/program"),
-        "{missing}"
-    );
+    assert!(missing.stderr_text().contains("cannot run /no/such/program"), "{missing}");
 }
 
 #[test]
@@ -205,17 +181,12 @@ fn watch_of_a_compacted_revision_exits_with_1() {
         run(&server, "compaction --latest").expect(0);
         let ended = run(&server, "watch gone --rev 2").expect(1);
         assert!(
-            ended
-                .stderr_text()
-                .contains("revision 2 was compacted, the oldest one is 4"),
+            ended.stderr_text().contains("revision 2 was compacted, the oldest one is 4"),
             "{ended}"
         );
         let ended = run(&server, "watch gone --rev 2 -o json").expect(1);
         assert_eq!(ended.json(), serde_json::json!([]));
-        assert!(
-            ended.stderr_text().contains("\"stage\":\"server_refusal\""),
-            "{ended}"
-        );
+        assert!(ended.stderr_text().contains("\"stage\":\"server_refusal\""), "{ended}");
     }
 }
 
@@ -230,10 +201,7 @@ fn watch_prints_progress_notifications() {
         let line = watch(&server, "watch progress --progress-notify").line();
         assert_eq!(line, format!("progress notify: {first}"));
         let line = watch(&server, "watch progress --progress-notify -o jsonl").line();
-        assert_eq!(
-            line,
-            format!("{{\"type\":\"progress\",\"revision\":{first}}}")
-        );
+        assert_eq!(line, format!("{{\"type\":\"progress\",\"revision\":{first}}}"));
     }
 }
 
@@ -286,29 +254,16 @@ fn watch_receives_large_past_events() {
 #[test]
 fn watch_shows_only_keys_and_values_that_match() {
     let server = SERVERS.newest();
-    let revision = run(server, "put match/a/state ready -o json")
-        .expect(0)
-        .json();
+    let revision = run(server, "put match/a/state ready -o json").expect(0).json();
     let revision = revision["header"]["revision"].as_i64().unwrap();
-    for line in [
-        "match/a/log x",
-        "match/b/state failed",
-        "match/b/state ready",
-    ] {
+    for line in ["match/a/log x", "match/b/state failed", "match/b/state ready"] {
         run(server, &format!("put {line}")).expect(0);
     }
     let line =
         format!("watch match/ --prefix --rev {revision} --match match/*/state --grep ^ready");
     let mut watch = Running::start(tool(server, words(&line)));
     let shown: Vec<_> = (0..6).map(|_| watch.line()).collect();
-    let expected = [
-        "PUT",
-        "match/a/state",
-        "ready",
-        "PUT",
-        "match/b/state",
-        "ready",
-    ];
+    let expected = ["PUT", "match/a/state", "ready", "PUT", "match/b/state", "ready"];
     assert_eq!(shown, expected);
     run(server, "watch match/ --prefix --resync --match x").expect(2);
 }

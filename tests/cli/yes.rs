@@ -18,17 +18,11 @@ fn prompt_for_an_abbreviation_can_be_skipped() {
 #[test]
 fn only_the_context_and_protected_contexts_read_answers() {
     let mut files = source_files();
-    files.retain(|file| {
-        file.code_lines()
-            .any(|it| it.contains("::line_from_terminal("))
-    });
+    files.retain(|file| file.code_lines().any(|it| it.contains("::line_from_terminal(")));
     let mut names = Vec::from_iter(files.iter().map(|file| file.name.as_str()));
     names.sort_unstable();
     assert_eq!(
         names,
-        [
-            "crates/etcdtool-client/src/connection/protection.rs",
-            "src/settings/context.rs"
-        ]
+        ["crates/etcdtool-client/src/connection/protection.rs", "src/settings/context.rs"]
     );
 }

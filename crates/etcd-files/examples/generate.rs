@@ -27,22 +27,13 @@ fn main() -> Result<(), Box<dyn Error>> {
     let size = size.parse()?;
     let mut random = Rng::with_seed(1);
     let records = (0..changes).map(|number| {
-        let value: Vec<u8> = std::iter::repeat_with(|| random.alphanumeric() as u8)
-            .take(size)
-            .collect();
+        let value: Vec<u8> =
+            std::iter::repeat_with(|| random.alphanumeric() as u8).take(size).collect();
         record(number, keys, &value)
     });
 
-    let file = File::options()
-        .read(true)
-        .write(true)
-        .create(true)
-        .truncate(true)
-        .open(path)?;
-    let mut pages = Pages {
-        out: BufWriter::with_capacity(1 << 20, &file),
-        next: 2,
-    };
+    let file = File::options().read(true).write(true).create(true).truncate(true).open(path)?;
+    let mut pages = Pages { out: BufWriter::with_capacity(1 << 20, &file), next: 2 };
     pages.out.write_all(&[0; 2 * PAGE])?;
     let root = pages.write_tree(records)?;
     let empty = pages.write(LEAF, 0, &[])?;
@@ -169,16 +160,8 @@ fn header(id: u64, kind: u16, count: usize, span: usize) -> Vec<u8> {
 /// A page that describes a transaction.
 fn meta(id: u64, root: u64, count: u64) -> Vec<u8> {
     let mut page = header(id, META, 0, 1);
-    page.extend(
-        [0xED0C_DAED, 2, PAGE as u32, 0]
-            .map(u32::to_ne_bytes)
-            .concat(),
-    );
-    page.extend(
-        [root, 0, u64::MAX, count, id]
-            .map(u64::to_ne_bytes)
-            .concat(),
-    );
+    page.extend([0xED0C_DAED, 2, PAGE as u32, 0].map(u32::to_ne_bytes).concat());
+    page.extend([root, 0, u64::MAX, count, id].map(u64::to_ne_bytes).concat());
     let add = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01B3);
     let hash = page.iter().skip(16).fold(0xCBF2_9CE4_8422_2325, add);
     page.extend(hash.to_ne_bytes());

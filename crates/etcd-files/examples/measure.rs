@@ -54,12 +54,7 @@ fn main() -> Result<()> {
             theirs: &status,
             changes_copy: false,
         },
-        Step {
-            name: "check",
-            ours: &|| check(snapshot),
-            theirs: &status,
-            changes_copy: false,
-        },
+        Step { name: "check", ours: &|| check(snapshot), theirs: &status, changes_copy: false },
         Step {
             name: "restore",
             ours: &|| restore(snapshot, &restored),
@@ -126,11 +121,7 @@ fn main() -> Result<()> {
             }
         }
         let [clock, processors] = medians(&ours);
-        write!(
-            out,
-            "{:<17} {clock:.3} s, {processors:.2} s, {memory} MiB",
-            step.name
-        )?;
+        write!(out, "{:<17} {clock:.3} s, {processors:.2} s, {memory} MiB", step.name)?;
         if !theirs.is_empty() {
             let [their_clock, their_processors] = medians(&theirs);
             let factor = their_clock / clock;
@@ -151,10 +142,7 @@ struct Times {
 
 impl Times {
     fn now() -> Self {
-        Self {
-            clock: Instant::now(),
-            processors: processor_time(),
-        }
+        Self { clock: Instant::now(), processors: processor_time() }
     }
 
     /// The seconds on the clock, and those of the processors.
@@ -169,10 +157,7 @@ fn processor_time() -> f64 {
     let stat = fs::read_to_string("/proc/self/stat").unwrap_or_default();
     let (_, fields) = stat.rsplit_once(')').unwrap_or_default();
     let fields = fields.split_whitespace().skip(11).take(4);
-    fields
-        .filter_map(|field| field.parse::<f64>().ok())
-        .sum::<f64>()
-        / 100.0
+    fields.filter_map(|field| field.parse::<f64>().ok()).sum::<f64>() / 100.0
 }
 
 fn medians(times: &[[f64; 2]]) -> [f64; 2] {
@@ -188,11 +173,7 @@ fn medians(times: &[[f64; 2]]) -> [f64; 2] {
 
 fn run(command: &mut Command) -> Result<()> {
     let command = command.stdout(Stdio::null()).stderr(Stdio::null());
-    if command.status()?.success() {
-        Ok(())
-    } else {
-        Err("etcdutl failed".into())
-    }
+    if command.status()?.success() { Ok(()) } else { Err("etcdutl failed".into()) }
 }
 
 /// Returns the largest number of MiB that the work needs at a time, without pages of files.

@@ -11,10 +11,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let [snapshot, data_dir] = paths.as_slice() else {
         return Err("usage: restore SNAPSHOT DIRECTORY".into());
     };
-    let member = (
-        "default".to_owned(),
-        vec!["http://localhost:2380".to_owned()],
-    );
+    let member = ("default".to_owned(), vec!["http://localhost:2380".to_owned()]);
     let cluster = NewCluster::new([member], "etcd-cluster").ok_or("the cluster has no member")?;
     let restore = Restore {
         cluster: &cluster,

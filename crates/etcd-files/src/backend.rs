@@ -329,15 +329,8 @@ impl Permission {
 }
 
 /// The buckets whose entries have a known format: `key`, and the buckets that [`is_decodable`] checks.
-pub(crate) const KNOWN_BUCKETS: [&[u8]; 7] = [
-    b"key",
-    b"members",
-    b"lease",
-    b"alarm",
-    b"authUsers",
-    b"authRoles",
-    b"meta",
-];
+pub(crate) const KNOWN_BUCKETS: [&[u8]; 7] =
+    [b"key", b"members", b"lease", b"alarm", b"authUsers", b"authRoles", b"meta"];
 
 /// Whether an entry has the format of its bucket. Entries that later versions of etcd may add are accepted.
 pub(crate) fn is_decodable(bucket: &[u8], key: &[u8], value: &[u8]) -> bool {

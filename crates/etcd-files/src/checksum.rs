@@ -33,9 +33,7 @@ impl Checksum {
         match file.len() % SECTOR {
             0 | 32 => Ok(()),
             ..32 => Err(Damage::of_file("the file ends within its checksum")),
-            _ => Err(Damage::of_file(
-                "other bytes follow the end of the snapshot",
-            )),
+            _ => Err(Damage::of_file("other bytes follow the end of the snapshot")),
         }
     }
 

@@ -60,10 +60,7 @@ impl NewCluster {
 
     /// The index and term of the last entry in the initial log, which has one entry per member.
     pub(crate) fn log_end(&self) -> RaftSnapshot {
-        RaftSnapshot {
-            index: self.members.len() as u64,
-            term: TERM,
-        }
+        RaftSnapshot { index: self.members.len() as u64, term: TERM }
     }
 
     /// Encodes a member's initial write-ahead log.
@@ -77,10 +74,7 @@ impl NewCluster {
         let state = state.number(3, index);
         let end = Message::default().number(1, index).number(2, term);
         let end = end.bytes(3, &self.voters().0);
-        let mut records = vec![
-            LogRecord::Metadata(&metadata.0),
-            LogRecord::Snapshot(&beginning.0),
-        ];
+        let mut records = vec![LogRecord::Metadata(&metadata.0), LogRecord::Snapshot(&beginning.0)];
         records.extend(entries.iter().map(|entry| LogRecord::Entry(&entry.0)));
         records.extend([LogRecord::State(&state.0), LogRecord::Snapshot(&end.0)]);
         wal::write(records)
@@ -138,10 +132,7 @@ pub(crate) fn hex_id(member: &Member) -> String {
 /// The member as etcd writes it, with the fields in the same order.
 pub(crate) fn member_json(member: &Member) -> String {
     let (id, urls) = (member.id, json!(member.peer_urls));
-    format!(
-        r#"{{"id":{id},"peerURLs":{urls},"name":{}}}"#,
-        json!(member.name)
-    )
+    format!(r#"{{"id":{id},"peerURLs":{urls},"name":{}}}"#, json!(member.name))
 }
 
 /// The first 8 bytes of the SHA-1 of all parts, as a number.

@@ -17,10 +17,7 @@ impl<'a> Backend<'a> {
             return Ok(difference);
         }
         // A compaction never removes a key that still exists, so compare the current keys without allowing for compactions.
-        Ok(first_difference(
-            [self.keys(last)?, other.keys(last)?],
-            [0, 0],
-        )?)
+        Ok(first_difference([self.keys(last)?, other.keys(last)?], [0, 0])?)
     }
 
     /// Calls `handle` for each current key whose latest record is missing from the other database, including its history.
@@ -65,8 +62,7 @@ impl<'a> Backend<'a> {
 
     fn changes(&self, last: i64) -> impl Iterator<Item = Result<Record<'a>, Damage>> + use<'a> {
         let is_later = move |record: &Record<'_>| record.revision.main > last;
-        self.records()
-            .take_while(move |record| !record.as_ref().is_ok_and(is_later))
+        self.records().take_while(move |record| !record.as_ref().is_ok_and(is_later))
     }
 
     /// The last change of each key that exists at a revision.
@@ -93,10 +89,9 @@ fn first_difference<'a>(
             (None, None) => return Ok(None),
             (Some(our), None) => (Ordering::Less, our.revision),
             (None, Some(their)) => (Ordering::Greater, their.revision),
-            (Some(our), Some(their)) => (
-                our.revision.cmp(&their.revision),
-                our.revision.min(their.revision),
-            ),
+            (Some(our), Some(their)) => {
+                (our.revision.cmp(&their.revision), our.revision.min(their.revision))
+            }
         };
         let differs = match order {
             Ordering::Less => revision.main > their_compaction,

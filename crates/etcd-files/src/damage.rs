@@ -15,33 +15,19 @@ pub struct Damage {
 
 impl Damage {
     pub(crate) fn of_file(problem: &'static str) -> Self {
-        Self {
-            page: None,
-            bucket: None,
-            key: None,
-            problem,
-        }
+        Self { page: None, bucket: None, key: None, problem }
     }
 
     pub(crate) fn of_page(page: u64, problem: &'static str) -> Self {
-        Self {
-            page: Some(page),
-            ..Self::of_file(problem)
-        }
+        Self { page: Some(page), ..Self::of_file(problem) }
     }
 
     pub(crate) fn of_entry(page: u64, bucket: &[u8], key: &[u8], problem: &'static str) -> Self {
-        Self {
-            key: Some(key.to_vec()),
-            ..Self::of_page(page, problem).in_bucket(bucket)
-        }
+        Self { key: Some(key.to_vec()), ..Self::of_page(page, problem).in_bucket(bucket) }
     }
 
     pub(crate) fn in_bucket(self, bucket: &[u8]) -> Self {
-        Self {
-            bucket: Some(bucket.escape_ascii().to_string()),
-            ..self
-        }
+        Self { bucket: Some(bucket.escape_ascii().to_string()), ..self }
     }
 }
 

@@ -54,11 +54,7 @@ pub fn is_member_dir(path: &Path) -> bool {
 
 /// The directory with `snap` and `wal`. `path` is a data directory, or already that directory.
 pub fn member_dir(path: &Path) -> PathBuf {
-    if is_member_dir(path) {
-        path.to_owned()
-    } else {
-        path.join("member")
-    }
+    if is_member_dir(path) { path.to_owned() } else { path.join("member") }
 }
 
 impl DataDir {
@@ -132,11 +128,7 @@ fn find_mismatch(
     snap_dir: &Path,
 ) -> Result<Option<Mismatch>, FileError> {
     let newest = log.last_snapshot().index;
-    let start = if database.needs_snap_file {
-        newest_snap_file(log, snap_dir)?
-    } else {
-        newest
-    };
+    let start = if database.needs_snap_file { newest_snap_file(log, snap_dir)? } else { newest };
     let is_continued = |index| log.first_file_index().max(log.start_index) <= index;
     // An outdated database is fine if one from the leader is waiting, because etcd switches to that one.
     let has_received = || snap_dir.join(format!("{start:016x}.snap.db")).exists();
@@ -191,16 +183,10 @@ impl fmt::Display for Mismatch {
             }
             Self::EntriesMissing(index) => write!(f, "the log lacks entries after entry {index}"),
             Self::DatabaseBehind(index) => {
-                write!(
-                    f,
-                    "the database is older than the log's snapshot at entry {index}"
-                )
+                write!(f, "the database is older than the log's snapshot at entry {index}")
             }
             Self::LogBehind(index) => {
-                write!(
-                    f,
-                    "the log ends at entry {index}, but the database has later entries"
-                )
+                write!(f, "the log ends at entry {index}, but the database has later entries")
             }
         }
     }

@@ -25,13 +25,8 @@ pub fn defragment(path: impl AsRef<Path>, is_cancelled: &AtomicBool) -> Result<(
     let old = MappedFile::open_exclusively(&path)?;
     let database = Database::parse(&old)?;
     remove_leftovers(folder)?;
-    let mut new = tempfile::Builder::new()
-        .prefix(TEMPORARY)
-        .tempfile_in(folder)?;
-    database.copy_to(&mut Cancellable {
-        file: new.as_file_mut(),
-        is_cancelled,
-    })?;
+    let mut new = tempfile::Builder::new().prefix(TEMPORARY).tempfile_in(folder)?;
+    database.copy_to(&mut Cancellable { file: new.as_file_mut(), is_cancelled })?;
     old.check_complete()?;
     let old = old.into_file();
     copy_owner(&old, new.as_file())?;
@@ -50,11 +45,7 @@ pub fn defragment(path: impl AsRef<Path>, is_cancelled: &AtomicBool) -> Result<(
 fn remove_leftovers(folder: &Path) -> io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
-        if entry
-            .file_name()
-            .as_encoded_bytes()
-            .starts_with(TEMPORARY.as_bytes())
-        {
+        if entry.file_name().as_encoded_bytes().starts_with(TEMPORARY.as_bytes()) {
             fs::remove_file(entry.path())?;
         }
     }

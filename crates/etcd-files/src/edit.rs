@@ -26,11 +26,7 @@ impl<'a> Edit<'a> {
     pub fn new(database: &Database<'a>) -> Result<Self, Damage> {
         let buckets = database.buckets()?.into_iter();
         let buckets = buckets.map(|bucket| (bucket.name().to_vec(), bucket.value().to_vec()));
-        Ok(Self {
-            database: *database,
-            pages: Vec::new(),
-            buckets: buckets.collect(),
-        })
+        Ok(Self { database: *database, pages: Vec::new(), buckets: buckets.collect() })
     }
 
     /// Replaces the entries of a small bucket, and creates it if it does not exist. `change` gets the old entries.

@@ -46,10 +46,7 @@ pub struct FileError {
 
 impl FileError {
     pub(crate) fn new(path: &Path, error: Error) -> Self {
-        Self {
-            path: path.to_owned(),
-            error,
-        }
+        Self { path: path.to_owned(), error }
     }
 }
 

@@ -33,10 +33,7 @@ impl Extension {
     pub fn new(base: &Backend<'_>) -> Result<Self, Error> {
         Ok(Self {
             entries: BufWriter::with_capacity(BUFFER, tempfile::tempfile()?),
-            last: Revision {
-                main: base.revision()?,
-                sub: i64::MAX,
-            },
+            last: Revision { main: base.revision()?, sub: i64::MAX },
             leases: HashMap::new(),
             kept_leases: HashSet::new(),
             message: Vec::new(),
@@ -117,12 +114,7 @@ impl Extension {
             let (key, ttl) = (id.to_be_bytes().to_vec(), ttls.get(&id).copied());
             if ttl.is_some() || !leases.contains_key(&key) {
                 let lease = Message::default().number(1, id.cast_unsigned());
-                leases.insert(
-                    key,
-                    lease
-                        .number(2, ttl.unwrap_or(default_ttl).cast_unsigned())
-                        .0,
-                );
+                leases.insert(key, lease.number(2, ttl.unwrap_or(default_ttl).cast_unsigned()).0);
             }
         }
         let file = base.rewrite(|_| true, &entries, ("lease", &leases))?;

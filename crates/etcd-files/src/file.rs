@@ -68,10 +68,7 @@ impl MappedFile {
     )]
     fn map(file: File, is_in_use: bool) -> io::Result<Self> {
         if !file.metadata()?.is_file() {
-            return Err(io::Error::new(
-                io::ErrorKind::InvalidInput,
-                "not a regular file",
-            ));
+            return Err(io::Error::new(io::ErrorKind::InvalidInput, "not a regular file"));
         }
         // SAFETY: Programs that respect the lock do not write to the file. A running etcd holds a lock of its own; it
         // never shortens the file, and writes to pages of the latest transaction only after the next one. `has_changed`
@@ -81,12 +78,7 @@ impl MappedFile {
         map.advise(memmap2::Advice::Sequential)?;
         #[cfg(unix)]
         crate::fault::tolerate(map.as_ptr_range());
-        Ok(Self {
-            len: map.len(),
-            map,
-            file,
-            is_in_use,
-        })
+        Ok(Self { len: map.len(), map, file, is_in_use })
     }
 
     /// Hides the bytes from `len` on. The file does not change.

@@ -108,9 +108,7 @@ impl Index {
     /// Like [`record`](Self::record), but returns the record still encoded, as a `KeyValue` message of etcd's API.
     pub fn encoded<'a>(&self, file: &'a [u8], number: usize) -> &'a [u8] {
         let entry = self.entry(file, number);
-        entry
-            .and_then(|entry| entry.get(REVISION..))
-            .unwrap_or_default()
+        entry.and_then(|entry| entry.get(REVISION..)).unwrap_or_default()
     }
 
     /// The number of keys that sort before `key`.
@@ -257,10 +255,7 @@ impl<'a> Builder<'a> {
     }
 
     fn encoded(&self) -> Vec<Entry> {
-        self.locations
-            .iter()
-            .map(|it| it.location.encode())
-            .collect()
+        self.locations.iter().map(|it| it.location.encode()).collect()
     }
 
     /// Sorts and merges the locations into an index. Fails if the temporary file can't be read.
@@ -349,12 +344,7 @@ fn merge<'a>(file: &'a [u8], runs: &[&'a [Entry]]) -> impl Iterator<Item = Entry
         fetch(locations.as_slice(), file, 128);
         let location = *locations.next()?;
         let found = Location::decode(location);
-        Some(Next {
-            key: Reverse(found.key(file)),
-            entry: found.entry(file)?,
-            location,
-            run,
-        })
+        Some(Next { key: Reverse(found.key(file)), entry: found.entry(file)?, location, run })
     };
     let mut heap: BinaryHeap<_> = (0..count).filter_map(&mut next).collect();
     let mut last: &[u8] = &[];
@@ -390,9 +380,7 @@ fn common<'a>(key: &'a [u8], other: &[u8]) -> &'a [u8] {
 
 /// The length of the keys' common prefix, which must be at least `known` bytes.
 fn common_length(locations: &[SortedLocation], file: &[u8], known: usize) -> usize {
-    let mut bytes = locations
-        .first()
-        .map_or(&[][..], |it| it.location.key(file));
+    let mut bytes = locations.first().map_or(&[][..], |it| it.location.key(file));
     for it in locations {
         let key = it.location.key(file);
         if !key.starts_with(bytes) {
@@ -431,11 +419,7 @@ mod tests {
         let mut random = Rng::with_seed(1);
         let (mut file, mut ends, mut present) = (Vec::new(), Vec::new(), BTreeMap::new());
         for main in 1..5000 {
-            let key = [
-                b"prefix-of-many-keys/",
-                &[random.u8(..), random.u8(..8)][..],
-            ]
-            .concat();
+            let key = [b"prefix-of-many-keys/", &[random.u8(..), random.u8(..8)][..]].concat();
             file.extend(Revision { main, sub: 0 }.encode());
             present.remove(&key);
             if random.bool() {

@@ -48,12 +48,7 @@ impl<'a> Leaf<'a> {
             end = next;
         }
         let content = is_contiguous.then(|| bytes.get(start..end));
-        Ok(Self {
-            page,
-            bytes,
-            elements,
-            content: content.flatten(),
-        })
+        Ok(Self { page, bytes, elements, content: content.flatten() })
     }
 
     /// Size in bytes, including overflow pages.

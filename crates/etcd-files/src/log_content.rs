@@ -293,11 +293,7 @@ fn log_files(directory: &Path) -> Result<Vec<PathBuf>, Error> {
     let mut files = files.collect::<io::Result<Vec<_>>>()?;
     files.retain(|path| index_in_name(path).is_some());
     files.sort();
-    if files.is_empty() {
-        Err(io::Error::from(io::ErrorKind::NotFound).into())
-    } else {
-        Ok(files)
-    }
+    if files.is_empty() { Err(io::Error::from(io::ErrorKind::NotFound).into()) } else { Ok(files) }
 }
 
 /// The second number in `SEQUENCE-INDEX.wal`.
@@ -385,10 +381,7 @@ mod tests {
             let (index, term) = numbers.split_once('.').unwrap_or((numbers, "0"));
             let (index, term) = (index.parse().unwrap(), term.parse().unwrap());
             let field = if kind == "s" { 1 } else { 3 };
-            (
-                kind,
-                Message::default().number(field, index).number(2, term),
-            )
+            (kind, Message::default().number(field, index).number(2, term))
         });
         let records: Vec<_> = records.collect();
         let file = wal::write(records.iter().map(|(kind, message)| match *kind {

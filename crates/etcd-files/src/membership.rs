@@ -139,8 +139,7 @@ fn is_learner(member: &Map<String, Json>) -> bool {
 fn has_common_url(one: &Map<String, Json>, other: &Map<String, Json>) -> bool {
     let one = one.get("peerURLs").and_then(Json::as_array);
     let other = other.get("peerURLs").and_then(Json::as_array);
-    one.zip(other)
-        .is_some_and(|(one, other)| one.iter().any(|url| other.contains(url)))
+    one.zip(other).is_some_and(|(one, other)| one.iter().any(|url| other.contains(url)))
 }
 
 #[cfg(test)]

@@ -15,15 +15,7 @@ pub(crate) struct Meta {
 }
 
 /// The possible page sizes. bbolt uses the page size of the system that created the file.
-const PAGE_SIZES: [usize; 7] = [
-    1 << 10,
-    2 << 10,
-    4 << 10,
-    8 << 10,
-    16 << 10,
-    32 << 10,
-    64 << 10,
-];
+const PAGE_SIZES: [usize; 7] = [1 << 10, 2 << 10, 4 << 10, 8 << 10, 16 << 10, 32 << 10, 64 << 10];
 const PAGE_HEADER: usize = 16;
 const META_SIZE: usize = 64;
 const MAGIC: u32 = 0xED0C_DAED;
@@ -66,13 +58,7 @@ impl Meta {
     /// The first two pages of a new database.
     pub(crate) fn encode_new(page_size: usize, root: u64, page_count: u64) -> Vec<u8> {
         let pages = [0, 1].map(|transaction| {
-            let meta = Self {
-                page_size,
-                root,
-                freelist: NO_FREELIST,
-                page_count,
-                transaction,
-            };
+            let meta = Self { page_size, root, freelist: NO_FREELIST, page_count, transaction };
             let mut page = meta.encode();
             page.resize(page_size, 0);
             page
@@ -106,14 +92,9 @@ impl Meta {
 pub(crate) fn likely_page_size(file: &[u8]) -> usize {
     let pages = |size: &usize| {
         let pages = (0..).zip(file.chunks(*size));
-        pages
-            .filter(|(id, page)| u64_at(page, 0) == Some(*id))
-            .count()
+        pages.filter(|(id, page)| u64_at(page, 0) == Some(*id)).count()
     };
-    PAGE_SIZES
-        .into_iter()
-        .max_by_key(pages)
-        .unwrap_or(PAGE_SIZES[0])
+    PAGE_SIZES.into_iter().max_by_key(pages).unwrap_or(PAGE_SIZES[0])
 }
 
 /// The FNV-1a hash.

@@ -95,27 +95,15 @@ impl<'a> Page<'a> {
 
     /// Parses a page from its first bytes, without checking the length that its header states.
     pub(crate) fn parse_start(id: u64, bytes: &'a [u8]) -> Result<Self, Damage> {
-        let header = || {
-            Some((
-                u64_at(bytes, 0)?,
-                u16_at(bytes, 8)?,
-                u16_at(bytes, 10)?,
-                u32_at(bytes, 12)?,
-            ))
-        };
+        let header =
+            || Some((u64_at(bytes, 0)?, u16_at(bytes, 8)?, u16_at(bytes, 10)?, u32_at(bytes, 12)?));
         let damage = |problem| Damage::of_page(id, problem);
         let (number, flags, count, overflow) =
             header().ok_or_else(|| damage("the page is cut off"))?;
         if number != id {
             return Err(damage("the page has the number of another one"));
         }
-        Ok(Self {
-            id,
-            span: u64::from(overflow) + 1,
-            flags,
-            count,
-            bytes,
-        })
+        Ok(Self { id, span: u64::from(overflow) + 1, flags, count, bytes })
     }
 
     /// Parses the inline page of a small bucket, which is embedded in the bucket list on page `id`.
@@ -123,13 +111,7 @@ impl<'a> Page<'a> {
         let (Some(LEAF), Some(count)) = (u16_at(bytes, 8), u16_at(bytes, 10)) else {
             return Err(Damage::of_page(id, "a small bucket has an unexpected type"));
         };
-        Ok(Self {
-            id,
-            span: 0,
-            flags: LEAF,
-            count,
-            bytes,
-        })
+        Ok(Self { id, span: 0, flags: LEAF, count, bytes })
     }
 
     /// Whether the page has other pages below it.
@@ -141,9 +123,7 @@ impl<'a> Page<'a> {
     pub(crate) fn child(&self, index: usize) -> Option<Result<(&'a [u8], u64), Damage>> {
         let element = elements(self.bytes, self.count)?.get(index)?;
         let start = position(index, element, 0);
-        let key = self
-            .bytes
-            .get(start..start.saturating_add(number(element, 1)));
+        let key = self.bytes.get(start..start.saturating_add(number(element, 1)));
         let key = key.ok_or_else(|| Damage::of_page(self.id, "a key is outside of its page"));
         let page = u64_at(element, 8).unwrap_or_default();
         Some(key.map(|key| (key, page)))
@@ -180,11 +160,7 @@ impl<'a> Page<'a> {
         if let Some(number) = number {
             *number = page.to_ne_bytes();
         }
-        PageContent {
-            flags: BRANCH,
-            count: self.count,
-            bytes,
-        }
+        PageContent { flags: BRANCH, count: self.count, bytes }
     }
 
     pub(crate) fn leaf(&self, kind: EntryKind) -> Result<Leaf<'a>, Damage> {

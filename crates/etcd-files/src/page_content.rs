@@ -29,11 +29,7 @@ impl PageContent {
             bytes.extend(key);
             bytes.extend(value);
         }
-        Some(Self {
-            flags: LEAF,
-            count,
-            bytes,
-        })
+        Some(Self { flags: LEAF, count, bytes })
     }
 
     /// A branch with the first key and the number of each page below it.
@@ -49,11 +45,7 @@ impl PageContent {
             position = position + key.len() - ELEMENT;
         }
         bytes.extend(children.iter().flat_map(|(key, _)| *key));
-        Some(Self {
-            flags: BRANCH,
-            count,
-            bytes,
-        })
+        Some(Self { flags: BRANCH, count, bytes })
     }
 
     /// Appends the page to `pages`, padded to whole pages. A large page takes overflow pages.
@@ -61,11 +53,7 @@ impl PageContent {
         let span = (HEADER + self.bytes.len()).div_ceil(page_size);
         let end = pages.len() + span * page_size;
         pages.extend(id.to_ne_bytes());
-        pages.extend(
-            [self.flags, self.count]
-                .map(u16::to_ne_bytes)
-                .as_flattened(),
-        );
+        pages.extend([self.flags, self.count].map(u16::to_ne_bytes).as_flattened());
         pages.extend((span as u32 - 1).to_ne_bytes());
         pages.extend(&self.bytes);
         pages.resize(end, 0);

@@ -69,10 +69,7 @@ pub(crate) struct Budget {
 }
 
 fn spend(budget: &mut u64, cost: u64) -> bool {
-    budget
-        .checked_sub(cost)
-        .map(|left| *budget = left)
-        .is_some()
+    budget.checked_sub(cost).map(|left| *budget = left).is_some()
 }
 
 /// The outline of a page that may be in use.
@@ -117,11 +114,7 @@ impl Outline {
         if page.kind() == PageKind::Branch {
             return Self::of_branch(page, budget).map(Some);
         }
-        if let Some(leaf) = page
-            .leaf(EntryKind::Bucket)
-            .ok()
-            .filter(|_| !page.is_empty())
-        {
+        if let Some(leaf) = page.leaf(EntryKind::Bucket).ok().filter(|_| !page.is_empty()) {
             return Ok(Some(Self::Buckets(Buckets::of(&leaf, budget, see)?.into())));
         }
         Ok(Values::of(&page.leaf(EntryKind::Value)?, budget, see)?.map(Self::Values))
@@ -135,12 +128,7 @@ impl Outline {
         for child in (0..).map_while(|index| page.child(index)) {
             let (key, child) = child?;
             let (key, mut order) = (Prefix::of(key), Order::default());
-            if !keys
-                .last()
-                .into_iter()
-                .chain([&key])
-                .all(|key| key.follows(&mut order))
-            {
+            if !keys.last().into_iter().chain([&key]).all(|key| key.follows(&mut order)) {
                 return Err(Damage::of_page(page.id, OUT_OF_ORDER));
             }
             keys.push(key);
@@ -149,10 +137,7 @@ impl Outline {
         if !spend(&mut budget.branch_keys, keys.len() as u64) {
             keys.clear();
         }
-        Ok(Self::Branch {
-            children: children.as_slice().into(),
-            keys: keys.as_slice().into(),
-        })
+        Ok(Self::Branch { children: children.as_slice().into(), keys: keys.as_slice().into() })
     }
 }
 
@@ -163,9 +148,7 @@ fn page_number(id: u64) -> u32 {
 
 /// Takes the size of the entries from the budget. Returns false if the budget is too small.
 fn spend_on(leaf: &Leaf<'_>, budget: &mut Budget) -> bool {
-    let sizes = leaf
-        .entries()
-        .map(|(key, value)| (key.len() + value.len()) as u64);
+    let sizes = leaf.entries().map(|(key, value)| (key.len() + value.len()) as u64);
     spend(&mut budget.bytes, sizes.sum())
 }
 
@@ -199,24 +182,13 @@ impl Values {
         let is_compaction = |key: &[u8]| COMPACTION_KEYS.iter().any(|name| name.as_bytes() == key);
         let compactions = leaf.entries().filter(|(key, _)| is_compaction(key));
         let compactions = compactions.filter_map(|(_, value)| Revision::decode(value));
-        let compaction = compactions
-            .map(|(revision, _)| revision.main)
-            .max()
-            .unwrap_or(0);
-        Ok(Some(Self {
-            range,
-            wrong_formats,
-            compaction,
-        }))
+        let compaction = compactions.map(|(revision, _)| revision.main).max().unwrap_or(0);
+        Ok(Some(Self { range, wrong_formats, compaction }))
     }
 
     /// A leaf of which only the last key has been read.
     pub(crate) fn of_last_key(key: &[u8]) -> Self {
-        Self {
-            range: Some([Prefix::of(key); 2]),
-            wrong_formats: 0,
-            compaction: 0,
-        }
+        Self { range: Some([Prefix::of(key); 2]), wrong_formats: 0, compaction: 0 }
     }
 
     /// Checks the leaf on `page` as a part of a bucket. Returns the latest revision that the leaf records, or 0.
@@ -240,21 +212,16 @@ impl Buckets {
         if !spend_on(leaf, budget) {
             return Err(too_large());
         }
-        let mut buckets = Self {
-            range: key_range(leaf)?,
-            roots: Vec::new(),
-            revision: 0,
-            has_key_bucket: false,
-        };
+        let mut buckets =
+            Self { range: key_range(leaf)?, roots: Vec::new(), revision: 0, has_key_bucket: false };
         for (name, value) in leaf.entries() {
             buckets.has_key_bucket |= name == b"key";
             match Root::parse(leaf.page(), value)? {
                 Root::Page(root) => buckets.roots.push((Format::of(name), page_number(root))),
                 Root::Inline(page) => {
                     let values = Values::of(&page.leaf(EntryKind::Value)?, budget, see)?;
-                    let revision = values
-                        .ok_or_else(too_large)?
-                        .check(page.id, Format::of(name))?;
+                    let revision =
+                        values.ok_or_else(too_large)?.check(page.id, Format::of(name))?;
                     buckets.revision = buckets.revision.max(revision);
                 }
             }

@@ -9,10 +9,7 @@ impl PageSet {
     /// An empty set for pages below `count`, which must not exceed the pages of the file.
     pub(crate) fn new(count: u64) -> Self {
         let words = usize::try_from(count.div_ceil(64)).unwrap_or(0);
-        Self {
-            bits: vec![0; words],
-            len: 0,
-        }
+        Self { bits: vec![0; words], len: 0 }
     }
 
     /// Adds `span` pages. Returns false if one of them is already in the set, or is not below the limit.

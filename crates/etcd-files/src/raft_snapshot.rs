@@ -69,10 +69,7 @@ mod tests {
 
     #[test]
     fn each_changed_bit_is_found() {
-        let snapshot = RaftSnapshot {
-            index: 300,
-            term: 1,
-        };
+        let snapshot = RaftSnapshot { index: 300, term: 1 };
         let sound = snapshot.write(b"{}", &Message::default().number(1, 7));
         assert_eq!(RaftSnapshot::parse(&sound), Ok(snapshot));
         for bit in 0..sound.len() * 8 {

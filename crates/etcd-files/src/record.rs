@@ -24,10 +24,8 @@ impl Revision {
         let (b'_', sub) = rest.split_first()? else {
             return None;
         };
-        let revision = Self {
-            main: i64::from_be_bytes(*main),
-            sub: i64::from_be_bytes(*sub.first_chunk()?),
-        };
+        let revision =
+            Self { main: i64::from_be_bytes(*main), sub: i64::from_be_bytes(*sub.first_chunk()?) };
         let is_valid = revision.main >= 0 && revision.sub >= 0 && matches!(suffix, [] | [DELETION]);
         is_valid.then_some((revision, !suffix.is_empty()))
     }

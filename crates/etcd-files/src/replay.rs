@@ -39,10 +39,8 @@ pub struct ReplayProgress {
 /// The member ID in a dummy alarm that marks the end of the log. etcd never refuses an alarm, and an alarm creates no revision.
 const END_MARKER: u64 = u64::MAX;
 /// Names and peer URLs of the two members. The URLs use port 0, so that they can't reach any program.
-const MEMBERS: [(&str, &str); 2] = [
-    (Replay::MEMBER, "https://127.0.0.1:0"),
-    ("absent", "https://[::1]:0"),
-];
+const MEMBERS: [(&str, &str); 2] =
+    [(Replay::MEMBER, "https://127.0.0.1:0"), ("absent", "https://[::1]:0")];
 
 impl Replay {
     /// Name of the member that must be started.
@@ -84,12 +82,7 @@ impl Replay {
         written?;
         let entries = new_log.last.index - start_index;
         new_log.finish()?;
-        Ok(Self {
-            database: data_dir.join("member/snap/db"),
-            start_index,
-            entries,
-            end,
-        })
+        Ok(Self { database: data_dir.join("member/snap/db"), start_index, entries, end })
     }
 
     /// Number of entries that etcd has to apply.
@@ -135,11 +128,8 @@ impl Replay {
         }
         let voters = old_value("confState")?;
         edit.update("meta", |meta| {
-            for (key, value) in [
-                ("consistent_index", index),
-                ("term", term),
-                ("confState", voters),
-            ] {
+            for (key, value) in [("consistent_index", index), ("term", term), ("confState", voters)]
+            {
                 meta.remove(key.as_bytes());
                 meta.extend(value.map(|value| (key.as_bytes().to_vec(), value)));
             }
@@ -168,10 +158,7 @@ impl NewLog {
     const BUFFER: usize = 1 << 20;
 
     fn create(cluster: &NewCluster, path: &Path) -> Result<Self, RestoreError> {
-        let member = cluster
-            .members()
-            .iter()
-            .find(|it| it.name == Replay::MEMBER);
+        let member = cluster.members().iter().find(|it| it.name == Replay::MEMBER);
         let buffer = cluster.log(member.ok_or(RestoreError::UnknownMember)?);
         let mut records = Log::new(&buffer);
         records.try_for_each(|record| record.map(drop))?;
@@ -198,17 +185,9 @@ impl NewLog {
     /// Appends the end marker, and commits all entries.
     fn finish(mut self) -> io::Result<()> {
         // The end marker is a request that raises a NOSPACE alarm.
-        let alarm = Message::default()
-            .number(1, 1)
-            .number(2, END_MARKER)
-            .number(3, 1);
+        let alarm = Message::default().number(1, 1).number(2, END_MARKER).number(3, 1);
         let header = Message::default().number(1, 1);
-        self.add_entry(
-            &Message::default()
-                .bytes(10, &alarm.0)
-                .bytes(100, &header.0)
-                .0,
-        )?;
+        self.add_entry(&Message::default().bytes(10, &alarm.0).bytes(100, &header.0).0)?;
         let state = Message::default().number(1, self.last.term).number(2, 0);
         let state = state.number(3, self.last.index);
         wal::append(&mut self.buffer, self.checksum, LogRecord::State(&state.0));

@@ -203,10 +203,7 @@ impl<'a> Fields<'a> {
     }
 
     fn delete(&self) -> Operation<'a> {
-        Operation::Delete {
-            key: self.bytes(1),
-            end: self.bytes(2),
-        }
+        Operation::Delete { key: self.bytes(1), end: self.bytes(2) }
     }
 
     fn txn(&self, depth: usize) -> Option<Operation<'a>> {
@@ -256,12 +253,7 @@ impl<'a> Fields<'a> {
             // etcd treats an unknown property as equal to any operand.
             _ => (Target::Version(0), [accepts_equal; 3]),
         };
-        Condition {
-            key: self.bytes(3),
-            end: self.bytes(64),
-            target,
-            accepts,
-        }
+        Condition { key: self.bytes(3), end: self.bytes(64), target, accepts }
     }
 }
 

@@ -55,9 +55,8 @@ impl StreamCheck {
             if self.pages.is_some() || self.buffer.len() as u64 >= Database::HEAD {
                 let pages = self.pages.get_or_insert_with(|| Pages::new(&self.buffer));
                 let unread = self.buffer.get(self.consumed..).unwrap_or_default();
-                self.consumed += pages
-                    .as_mut()
-                    .map_or(unread.len(), |pages| pages.read(unread, &mut see));
+                self.consumed +=
+                    pages.as_mut().map_or(unread.len(), |pages| pages.read(unread, &mut see));
             }
             // Drain only when half of the buffer is consumed, because draining after every chunk would take quadratic time.
             if self.consumed >= self.buffer.len() / 2 {
@@ -69,10 +68,7 @@ impl StreamCheck {
     /// Checks the tree. Returns the current revision, or damage. `see` gets the remaining records.
     pub fn finish(self, mut see: impl FnMut(&Record<'_>)) -> Result<i64, Damage> {
         let mut pages = self.pages.unwrap_or_else(|| Pages::new(&self.buffer))?;
-        pages.read(
-            self.buffer.get(self.consumed..).unwrap_or_default(),
-            &mut see,
-        );
+        pages.read(self.buffer.get(self.consumed..).unwrap_or_default(), &mut see);
         pages.check()
     }
 }
@@ -109,10 +105,7 @@ impl Pages {
             outlines: Vec::new(),
             awaited_keys: BTreeSet::new(),
             free: None,
-            budget: Budget {
-                bytes: MAX_BUFFERED,
-                branch_keys: 2 * meta.page_count + (1 << 16),
-            },
+            budget: Budget { bytes: MAX_BUFFERED, branch_keys: 2 * meta.page_count + (1 << 16) },
         })
     }
 
@@ -182,8 +175,7 @@ impl Pages {
             && end as u64 <= page.span * page_size
         {
             let position = page.id * page_size + key as u64;
-            self.awaited_keys
-                .insert((position, PREFIX.min(value - key), self.outlines.len()));
+            self.awaited_keys.insert((position, PREFIX.min(value - key), self.outlines.len()));
         }
         // This is a placeholder; `read_page` replaces it when the last key arrives.
         Ok(Outline::Damaged("an entry is outside of its page"))
@@ -193,9 +185,7 @@ impl Pages {
         if id >= self.meta.page_count {
             return Err(Damage::of_page(id, "the page is beyond the end"));
         }
-        let index = self
-            .outlines
-            .binary_search_by_key(&id, |page| page.id.into());
+        let index = self.outlines.binary_search_by_key(&id, |page| page.id.into());
         let page = index.ok().and_then(|index| self.outlines.get(index));
         page.ok_or_else(|| Damage::of_page(id, "the page has the number of another one"))
     }
@@ -254,10 +244,7 @@ impl<'a> Walk<'a> {
         let (range, revision) = match (&page.outline, bucket) {
             (Outline::Branch { children, keys }, _) => {
                 for (index, child) in children.iter().enumerate() {
-                    if !keys
-                        .get(index)
-                        .is_none_or(|key| order.accepts_branch(key.bytes()))
-                    {
+                    if !keys.get(index).is_none_or(|key| order.accepts_branch(key.bytes())) {
                         return damage(OUT_OF_ORDER);
                     }
                     self.check((*child).into(), bucket, depth + 1, order)?;

@@ -21,10 +21,7 @@ pub struct TemporaryDatabase {
 impl TemporaryDatabase {
     /// A database without keys.
     pub fn new() -> io::Result<Self> {
-        Ok(Self {
-            entries: BufWriter::new(tempfile::tempfile()?),
-            sizes: Vec::new(),
-        })
+        Ok(Self { entries: BufWriter::new(tempfile::tempfile()?), sizes: Vec::new() })
     }
 
     /// Adds a put of a value with its lease, or a deletion if `value` is `None`. Revisions must not decrease.

@@ -20,12 +20,7 @@ pub(crate) struct PageWriter<'w> {
 impl<'w> PageWriter<'w> {
     /// Creates a writer. `out` must be positioned at the start of page `next`.
     pub(crate) fn new(out: &'w mut dyn Write, page_size: usize, next: u64) -> Self {
-        Self {
-            out,
-            page_size,
-            buffer: Vec::with_capacity(BUFFER * 2),
-            next,
-        }
+        Self { out, page_size, buffer: Vec::with_capacity(BUFFER * 2), next }
     }
 
     /// Adds a page and returns its number.
@@ -62,10 +57,7 @@ struct Level<'a, T> {
 
 impl<T> Default for Level<'_, T> {
     fn default() -> Self {
-        Self {
-            elements: Vec::new(),
-            size: HEADER,
-        }
+        Self { elements: Vec::new(), size: HEADER }
     }
 }
 
@@ -84,11 +76,7 @@ impl<'a, T> Level<'a, T> {
             && self.elements.len() >= 2 + remaining
         {
             let rest = self.elements.split_off(self.elements.len() - remaining);
-            self.size = HEADER
-                + rest
-                    .iter()
-                    .map(|(key, _)| ELEMENT + key.len())
-                    .sum::<usize>();
+            self.size = HEADER + rest.iter().map(|(key, _)| ELEMENT + key.len()).sum::<usize>();
             full = Some(std::mem::replace(&mut self.elements, rest));
         }
         self.size += size;
@@ -107,11 +95,7 @@ pub(crate) struct TreeWriter<'a> {
 
 impl<'a> TreeWriter<'a> {
     pub(crate) fn new(kind: EntryKind) -> Self {
-        Self {
-            kind,
-            leaf: Level::default(),
-            branches: Vec::new(),
-        }
+        Self { kind, leaf: Level::default(), branches: Vec::new() }
     }
 
     /// Adds an entry. Entries must be in the order of their keys.

@@ -37,12 +37,7 @@ impl Unapplied {
             entries = entries.saturating_add(is_write(entry).into());
             is_certain = is_certain || is_plain_put(entry);
         })?;
-        Ok(Some(Self {
-            log,
-            applied_index,
-            entries,
-            may_be_applied: !is_certain,
-        }))
+        Ok(Some(Self { log, applied_index, entries, may_be_applied: !is_certain }))
     }
 }
 
@@ -53,11 +48,7 @@ fn is_plain_put(entry: LogEntry<'_>) -> bool {
     };
     let is_unconditional = matches!(
         request.action,
-        Action::Write(Operation::Put {
-            value: Some(_),
-            lease: Some(0),
-            ..
-        })
+        Action::Write(Operation::Put { value: Some(_), lease: Some(0), .. })
     );
     is_unconditional && request.user.is_empty()
 }

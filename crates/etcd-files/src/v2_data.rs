@@ -98,10 +98,7 @@ impl Sender {
     /// Classifies a v2 request. Returns `None` for any other request.
     fn of_v2_request(message: &[u8]) -> Option<Self> {
         let request = v2_request(message)?;
-        let (method, path) = (
-            bytes(request, 2),
-            String::from_utf8_lossy(bytes(request, 3)),
-        );
+        let (method, path) = (bytes(request, 2), String::from_utf8_lossy(bytes(request, 3)));
         let is_etcds = method == b"PUT" && (path == "/0/version" || is_member_path(&path));
         Some(if is_etcds { Self::Etcd } else { Self::User })
     }
@@ -150,11 +147,7 @@ mod tests {
         };
         for (method, path, expected) in [
             ("PUT", "/0/version", Sender::Etcd),
-            (
-                "PUT",
-                "/0/members/8e9e05c52164694d/attributes",
-                Sender::Etcd,
-            ),
+            ("PUT", "/0/members/8e9e05c52164694d/attributes", Sender::Etcd),
             ("PUT", "/0/members/x/attributes", Sender::User),
             ("DELETE", "/0/version", Sender::User),
             ("PUT", "/1/a", Sender::User),

@@ -46,31 +46,18 @@ struct Frame<'a> {
 impl<'a> Log<'a> {
     /// Starts at the beginning of the file.
     pub fn new(file: &'a [u8]) -> Self {
-        Self {
-            file,
-            position: 0,
-            checksum: 0,
-            is_last: false,
-            has_ended: false,
-        }
+        Self { file, position: 0, checksum: 0, is_last: false, has_ended: false }
     }
 
     /// Like `new`, but for the log's last file, whose last record may be torn by a crash. Like etcd, it treats a torn record as
     /// the end of the log, not as damage.
     pub fn new_last(file: &'a [u8]) -> Self {
-        Self {
-            is_last: true,
-            ..Self::new(file)
-        }
+        Self { is_last: true, ..Self::new(file) }
     }
 
     /// Starts at a file that follows files with this checksum, which is 0 for the first file.
     pub(crate) fn continuing(file: &'a [u8], checksum: u32, is_last: bool) -> Self {
-        Self {
-            checksum,
-            is_last,
-            ..Self::new(file)
-        }
+        Self { checksum, is_last, ..Self::new(file) }
     }
 
     /// The checksum of all records up to here.
@@ -88,10 +75,7 @@ impl<'a> Log<'a> {
             .filter(|(_, block)| **block != RESERVED)
             .flat_map(|(start, block)| (start..start + block.len()).step_by(8));
         positions.any(|position| {
-            let mut later = Self {
-                position,
-                ..Self::new_last(self.file)
-            };
+            let mut later = Self { position, ..Self::new_last(self.file) };
             matches!(later.frame(), Ok(Some(frame)) if frame.is_record())
         })
     }
@@ -214,10 +198,7 @@ impl<'a> Iterator for Log<'a> {
 /// Writes the first file of a log.
 pub(crate) fn write<'a>(records: impl IntoIterator<Item = LogRecord<'a>>) -> Vec<u8> {
     let mut file = Vec::new();
-    write_record(
-        &mut file,
-        &Message::default().number(1, CHECKSUM).number(2, 0),
-    );
+    write_record(&mut file, &Message::default().number(1, CHECKSUM).number(2, 0));
     let mut checksum = 0;
     for record in records {
         checksum = append(&mut file, checksum, record);

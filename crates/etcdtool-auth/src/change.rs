@@ -70,15 +70,10 @@ impl Change {
         let request = match self {
             Self::AddRole(role) => Request::AddRole(role.clone()),
             Self::DeleteRole(role) => Request::DeleteRole(role.clone()),
-            Self::Grant {
-                role, keys, result, ..
+            Self::Grant { role, keys, result, .. }
+            | Self::Revoke { role, keys, result: Some(result), .. } => {
+                Request::Grant(role.clone(), keys.clone(), *result)
             }
-            | Self::Revoke {
-                role,
-                keys,
-                result: Some(result),
-                ..
-            } => Request::Grant(role.clone(), keys.clone(), *result),
             Self::Revoke { role, keys, .. } => Request::Revoke(role.clone(), keys.clone()),
             Self::AddUser(user, None) => Request::AddUser(user.clone(), None),
             Self::AddUser(user, Some(Password::Plain(password))) => {
@@ -98,14 +93,12 @@ impl Change {
             Self::SetPassword(user, password) => {
                 Request::SetPassword(user.clone(), password.clone())
             }
-            Self::GrantRole { user, role } => Request::GrantRole {
-                user: user.clone(),
-                role: role.clone(),
-            },
-            Self::RevokeRole { user, role } => Request::RevokeRole {
-                user: user.clone(),
-                role: role.clone(),
-            },
+            Self::GrantRole { user, role } => {
+                Request::GrantRole { user: user.clone(), role: role.clone() }
+            }
+            Self::RevokeRole { user, role } => {
+                Request::RevokeRole { user: user.clone(), role: role.clone() }
+            }
         };
         vec![request]
     }
@@ -123,9 +116,9 @@ impl Change {
 
     pub fn reduction(&self) -> Option<Reduction<'_>> {
         match self {
-            Self::Revoke {
-                role, keys, result, ..
-            } => result.map(|access| Reduction { role, keys, access }),
+            Self::Revoke { role, keys, result, .. } => {
+                result.map(|access| Reduction { role, keys, access })
+            }
             _ => None,
         }
     }
@@ -152,10 +145,9 @@ impl Reduction<'_> {
         let temporary = keeping_role(self.role);
         let grant = |role: &str| Request::Grant(role.to_owned(), self.keys.clone(), self.access);
         let mut requests = vec![Request::AddRole(temporary.clone()), grant(&temporary)];
-        requests.extend(holders.into_iter().map(|user| Request::GrantRole {
-            user,
-            role: temporary.clone(),
-        }));
+        requests.extend(
+            holders.into_iter().map(|user| Request::GrantRole { user, role: temporary.clone() }),
+        );
         requests.extend([
             Request::Revoke(self.role.to_owned(), self.keys.clone()),
             grant(self.role),

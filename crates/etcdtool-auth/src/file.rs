@@ -13,13 +13,8 @@ use crate::{
 /// The error message starts with the line number.
 type Result<T> = std::result::Result<T, String>;
 
-const USER_FIELDS: [&str; 5] = [
-    "roles",
-    "password_file",
-    "password_env",
-    "password_hash",
-    "no_password",
-];
+const USER_FIELDS: [&str; 5] =
+    ["roles", "password_file", "password_env", "password_hash", "no_password"];
 const KEYS_FIELDS: [&str; 9] = [
     "prefix",
     "key",
@@ -66,10 +61,7 @@ impl AuthFile {
             let user = user(node, &definitions)?;
             definitions.users.insert(name.to_owned(), user);
         }
-        Ok(Self {
-            definitions,
-            missing_section,
-        })
+        Ok(Self { definitions, missing_section })
     }
 }
 
@@ -80,10 +72,7 @@ fn role(name: &str, node: &Node) -> Result<Permissions> {
     }
     let mut permissions = Permissions::new();
     for (field, list) in fields(node, "a role", &Access::ALL.map(Access::name))? {
-        for access in Access::ALL
-            .into_iter()
-            .filter(|access| access.name() == field)
-        {
+        for access in Access::ALL.into_iter().filter(|access| access.name() == field) {
             for item in items(list, field)? {
                 add_permission(&mut permissions, keys(item)?, access);
             }
@@ -121,17 +110,11 @@ fn keys(node: &Node) -> Result<Keys> {
         [("from", _), ("to", _)] => return Err(at(node, "'to' must be after 'from'")),
         _ => return Err(at(node, FORMS)),
     };
-    Ok(Keys {
-        key: range.key().to_vec(),
-        end: range.end().unwrap_or_default().to_vec(),
-    })
+    Ok(Keys { key: range.key().to_vec(), end: range.end().unwrap_or_default().to_vec() })
 }
 
 fn user(node: &Node, file: &Definitions) -> Result<User> {
-    let mut user = User {
-        line: node.line,
-        ..User::default()
-    };
+    let mut user = User { line: node.line, ..User::default() };
     for (field, value) in fields(node, "a user", &USER_FIELDS)? {
         if field == "roles" {
             for item in items(value, field)? {

@@ -65,12 +65,7 @@ impl fmt::Display for Warning {
 
 /// Returns the changes that make `current` match `wanted`. Fails if they may revoke the caller's root role.
 pub fn plan(current: &Definitions, wanted: &Definitions, options: Options) -> Result<Plan> {
-    let planner = Planner {
-        current,
-        wanted,
-        prunes: options.prunes,
-        caller: options.caller,
-    };
+    let planner = Planner { current, wanted, prunes: options.prunes, caller: options.caller };
     let plan = planner.plan(options.passwords);
     planner.check_own_access(&plan.changes)?;
     Ok(plan)
@@ -102,10 +97,8 @@ impl Planner<'_> {
         if self.prunes {
             self.prune(&mut changes);
         }
-        let order = Order {
-            current: self.current,
-            will_have: &|user, role| self.will_have(user, role),
-        };
+        let order =
+            Order { current: self.current, will_have: &|user, role| self.will_have(user, role) };
         let (mut changes, has_cycle) = order.sort(changes);
         warnings.extend(has_cycle.then_some(Warning::MixedPermissions));
         // Change the caller's password last, because the command cannot continue after that.
@@ -233,11 +226,7 @@ impl Planner<'_> {
     }
 
     fn prune(&self, changes: &mut Vec<Change>) {
-        let users = self
-            .current
-            .users
-            .keys()
-            .filter(|user| self.is_pruned(user));
+        let users = self.current.users.keys().filter(|user| self.is_pruned(user));
         changes.extend(users.cloned().map(Change::DeleteUser));
         let roles = self.current.roles.keys().filter(|role| {
             *role != ROOT && !role.starts_with(TEMPORARY) && !self.wanted.roles.contains_key(*role)

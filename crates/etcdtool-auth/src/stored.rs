@@ -23,11 +23,8 @@ impl Definitions {
                 Some(hash) => PasswordSource::Hash(hash.expose().into()),
                 None => PasswordSource::NoPassword,
             };
-            let found = User {
-                roles: user.roles.into_iter().collect(),
-                password: Some(password),
-                line: 0,
-            };
+            let found =
+                User { roles: user.roles.into_iter().collect(), password: Some(password), line: 0 };
             definitions.users.insert(user.name, found);
         }
         Ok(definitions)

@@ -118,9 +118,7 @@ pub fn database_path(path: &Path) -> PathBuf {
         return etcd_files::member_dir(path).join("snap/db");
     }
     let snapshot = || {
-        let name = Address::local(path)
-            .backup_name()
-            .filter(|_| !path.exists())?;
+        let name = Address::local(path).backup_name().filter(|_| !path.exists())?;
         let files = Form::ALL.map(|form| path.with_file_name(name.snapshot(form)));
         files.into_iter().find(|file| file.exists())
     };

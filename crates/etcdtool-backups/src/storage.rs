@@ -25,11 +25,7 @@ pub struct StorageSettings {
 
 impl StorageSettings {
     pub fn new(stores: StoreSettings, identity_files: Vec<PathBuf>) -> Self {
-        Self {
-            stores: Some(stores),
-            identity_files,
-            ..Self::default()
-        }
+        Self { stores: Some(stores), identity_files, ..Self::default() }
     }
 }
 
@@ -42,18 +38,12 @@ pub struct Storage {
 
 impl Storage {
     pub fn new(settings: &Arc<StorageSettings>, reporter: &Reporter) -> Self {
-        Self {
-            settings: Arc::clone(settings),
-            reporter: reporter.clone(),
-        }
+        Self { settings: Arc::clone(settings), reporter: reporter.clone() }
     }
 
     /// Storage for local files only, without object stores or decryption keys.
     pub fn files_only(reporter: &Reporter) -> Self {
-        Self {
-            settings: Arc::default(),
-            reporter: reporter.clone(),
-        }
+        Self { settings: Arc::default(), reporter: reporter.clone() }
     }
 
     pub fn reporter(&self) -> &Reporter {
@@ -66,11 +56,8 @@ impl Storage {
             self.warn_if_mistyped(address);
             return Ok(None);
         };
-        let missing = || {
-            Error::usage(format!(
-                "{url}: this command does not support object stores"
-            ))
-        };
+        let missing =
+            || Error::usage(format!("{url}: this command does not support object stores"));
         let stores = self.settings.stores.as_ref().ok_or_else(missing)?;
         if self.settings.checked_settings.set(()).is_ok()
             && let Some(warning) = settings_warning(url, stores)
@@ -126,11 +113,7 @@ impl Storage {
                 Err(error) => errors.push(error),
             }
         }
-        let fatal = if usable.is_empty() {
-            errors.pop()
-        } else {
-            None
-        };
+        let fatal = if usable.is_empty() { errors.pop() } else { None };
         for error in errors {
             self.reporter.warn(&error.summary());
         }

@@ -93,9 +93,6 @@ mod tests {
         assert_eq!(activity.failed_requests_per_second, Some(2.0));
         assert_eq!(activity.wal_fsync_p99, None);
         let first = Activity::new(&after, None);
-        assert_eq!(
-            (first.requests_per_second, first.watchers),
-            (None, Some(7.0))
-        );
+        assert_eq!((first.requests_per_second, first.watchers), (None, Some(7.0)));
     }
 }

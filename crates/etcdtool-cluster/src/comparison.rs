@@ -149,18 +149,9 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
     }
     let answered: Vec<_> = hashes
         .answered()
-        .map(|(_, hash)| {
-            (
-                hashed_revision(hash, hashes.rev),
-                compacted_at(hash),
-                hash.hash,
-            )
-        })
+        .map(|(_, hash)| (hashed_revision(hash, hashes.rev), compacted_at(hash), hash.hash))
         .collect();
-    let errors = hashes
-        .endpoints
-        .iter()
-        .filter_map(|(_, hash)| hash.as_ref().err());
+    let errors = hashes.endpoints.iter().filter_map(|(_, hash)| hash.as_ref().err());
     // Learners cannot return a hash, so ignore their errors.
     let errors = errors.filter(|error| !error.is(ServerError::Learner));
     // These errors mean that the member has not reached the revision or has compacted it, so a retry may work.
@@ -196,9 +187,7 @@ async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], connector: &Co
         let response = connection.kv().await?.get(HEALTH_KEY, None).await?;
         Ok::<_, Error>(response.0.header)
     };
-    let headers = connector
-        .ask_each_within(connector.fresh_deadline(), endpoints, read)
-        .await;
+    let headers = connector.ask_each_within(connector.fresh_deadline(), endpoints, read).await;
     let mut headers = headers.into_iter().filter_map(|(_, header)| header.ok()?);
     headers.any(|header| header.revision < highest)
 }
@@ -212,10 +201,7 @@ mod tests {
     /// A hash at a revision, of a store compacted at another one.
     fn hash(hash: u32, revision: i64, compact_revision: i64) -> Result<PbHashKvResponse, Error> {
         Ok(PbHashKvResponse {
-            header: Some(PbResponseHeader {
-                revision,
-                ..PbResponseHeader::default()
-            }),
+            header: Some(PbResponseHeader { revision, ..PbResponseHeader::default() }),
             hash,
             compact_revision,
             hash_revision: revision,
@@ -246,11 +232,7 @@ mod tests {
             (vec![hash(1, 9, 4), compacted], None),
         ] {
             let endpoints = hashes.into_iter().map(|hash| (String::new(), hash));
-            let hashes = Hashes {
-                endpoints: endpoints.collect(),
-                rev: 0,
-                names: Names::default(),
-            };
+            let hashes = Hashes { endpoints: endpoints.collect(), rev: 0, names: Names::default() };
             assert_eq!(judge(&hashes), expected, "{hashes:?}");
         }
     }

@@ -236,11 +236,7 @@ impl Target {
         let connection =
             connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());
         let options = alone.then(|| GetOptions::new().with_serializable());
-        let read = connection
-            .kv()
-            .await?
-            .get(etcdtool_client::kv::HEALTH_KEY, options)
-            .await;
+        let read = connection.kv().await?.get(etcdtool_client::kv::HEALTH_KEY, options).await;
         match read.map_err(Error::from) {
             Err(error) if error.kind() == Kind::Unreachable => Err(error),
             _ => Ok(()),

@@ -37,10 +37,7 @@ impl DiskCheck {
         let syncs = Measured::new()?;
         let measured = tokio::task::spawn_blocking(move || measure(file, limit, syncs)).await;
         let syncs = measured.map_err(io::Error::other).and_then(|syncs| syncs);
-        Ok(Self {
-            syncs: syncs.map_err(unwritable)?,
-            is_in_memory,
-        })
+        Ok(Self { syncs: syncs.map_err(unwritable)?, is_in_memory })
     }
 
     pub(crate) fn is_fast(&self) -> bool {

@@ -37,17 +37,10 @@ pub struct Progress {
 
 impl Progress {
     pub fn of(survey: &Survey) -> Self {
-        let downgrades = survey
-            .answers()
-            .filter_map(|(_, it)| it.downgrade_info.as_ref());
+        let downgrades = survey.answers().filter_map(|(_, it)| it.downgrade_info.as_ref());
         let mut downgrades = downgrades.filter(|it| it.enabled);
         let target = downgrades.find_map(|it| it.target_version.parse().ok());
-        let in_phase = |phase, next_step| Self {
-            phase,
-            target,
-            next_member: None,
-            next_step,
-        };
+        let in_phase = |phase, next_step| Self { phase, target, next_member: None, next_step };
         if let Some(missing) = names(survey, |it| version(it).is_none() || !it.is_healthy()) {
             let step =
                 message!("restart no other member until {missing} responds and has a leader");
@@ -64,10 +57,7 @@ impl Progress {
         }
         // Followers come first, so that the leader changes only once.
         let leader = survey.leader().map(|it| it.member.id);
-        let left = survey
-            .members
-            .iter()
-            .filter(|it| version(it) > Some(target));
+        let left = survey.members.iter().filter(|it| version(it) > Some(target));
         let Some(next) = left.min_by_key(|it| (Some(it.member.id) == leader, &it.member.name))
         else {
             let step = "wait a few seconds until etcd has ended the downgrade".into();
@@ -76,10 +66,7 @@ impl Progress {
         let name = naming::short_name(&next.member);
         let step =
             message!("on the machine of {name}, install etcd {target} and restart the member");
-        Self {
-            next_member: Some(name),
-            ..in_phase(Phase::Replacing, step)
-        }
+        Self { next_member: Some(name), ..in_phase(Phase::Replacing, step) }
     }
 }
 
@@ -117,11 +104,7 @@ fn version(member: &MemberStatus) -> Option<Minor> {
 
 /// Whether etcd of the target version can start on the member's data.
 pub fn has_converted(member: &MemberStatus, target: Minor) -> bool {
-    let is_reached = |version: &str| {
-        version
-            .parse()
-            .is_ok_and(|version: Minor| version <= target)
-    };
+    let is_reached = |version: &str| version.parse().is_ok_and(|version: Minor| version <= target);
     let status = member.status();
     status.is_some_and(|it| is_reached(&it.storage_version) || is_reached(&it.version))
 }

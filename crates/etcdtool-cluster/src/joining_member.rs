@@ -86,9 +86,7 @@ impl EnvironmentFile {
 
 /// The value of --initial-cluster for a new member with this name and these peer URLs.
 pub fn initial_cluster(others: &[PbMember], name: &str, urls: &[String]) -> String {
-    let others = others
-        .iter()
-        .map(|it| (it.name.as_str(), it.peer_ur_ls.as_slice()));
+    let others = others.iter().map(|it| (it.name.as_str(), it.peer_ur_ls.as_slice()));
     let members = others.chain([(name, urls)]);
     let members =
         members.flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")));
@@ -133,28 +131,18 @@ impl JoiningMember {
         if let Some(model) = shared.first().filter(|_| urls.is_empty()) {
             urls = Self::like(model, "", &self.peer_urls).client_urls;
         }
-        urls.extend(
-            shared
-                .into_iter()
-                .filter(|url| !has_loopback && is_loopback(url)),
-        );
+        urls.extend(shared.into_iter().filter(|url| !has_loopback && is_loopback(url)));
         urls
     }
 
     /// The variables as lines for a shell, and for `EnvironmentFile=` of systemd. `others` are the other members.
     pub fn environment(&self, cluster_id: u64, others: &[PbMember]) -> String {
-        let (peer, client) = (
-            self.listen_peer_urls.clone(),
-            self.listen_client_urls.clone(),
-        );
+        let (peer, client) = (self.listen_peer_urls.clone(), self.listen_client_urls.clone());
         let peer = peer.unwrap_or_else(|| listen_urls(&self.peer_urls));
         let client = client.unwrap_or_else(|| listen_urls(&self.own_client_urls(others)));
         let variables = [
             (NAME, self.name.clone()),
-            (
-                MEMBERS,
-                initial_cluster(others, &self.name, &self.peer_urls),
-            ),
+            (MEMBERS, initial_cluster(others, &self.name, &self.peer_urls)),
             ("ETCD_INITIAL_CLUSTER_STATE", "existing".to_owned()),
             (PEER_URLS, self.peer_urls.join(",")),
             (LISTEN_PEER_URLS, peer),
@@ -162,9 +150,7 @@ impl JoiningMember {
             (LISTEN_CLIENT_URLS, client),
             (CLUSTER_ID, format!("{cluster_id:x}")),
         ];
-        let lines = variables
-            .iter()
-            .map(|(name, value)| format!("{name}={}\n", unix_word(value)));
+        let lines = variables.iter().map(|(name, value)| format!("{name}={}\n", unix_word(value)));
         lines.collect()
     }
 }

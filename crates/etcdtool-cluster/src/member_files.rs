@@ -97,9 +97,7 @@ impl MemberFiles {
             data_dir.pop();
         }
         let wal_dir = wal_dir.map(directory).transpose()?;
-        let wal = wal_dir
-            .clone()
-            .unwrap_or_else(|| data_dir.join("member/wal"));
+        let wal = wal_dir.clone().unwrap_or_else(|| data_dir.join("member/wal"));
         let mut files = Self {
             ids: read_ids(&wal),
             disk: Disk::read(&data_dir, &wal).unwrap_or_default(),
@@ -113,10 +111,7 @@ impl MemberFiles {
             stray_path: None,
         };
         files.stray_path = files.find_stray_path();
-        files.state = files
-            .read_database()
-            .err()
-            .unwrap_or_else(|| files.compare(&wal));
+        files.state = files.read_database().err().unwrap_or_else(|| files.compare(&wal));
         Ok(files)
     }
 
@@ -126,12 +121,8 @@ impl MemberFiles {
 
     /// The revision of the database; 0 if that cannot be read.
     pub fn revision(&self) -> i64 {
-        let read = || {
-            Backend::parse(&MappedFile::open(self.database()).ok()?)
-                .ok()?
-                .revision()
-                .ok()
-        };
+        let read =
+            || Backend::parse(&MappedFile::open(self.database()).ok()?).ok()?.revision().ok();
         read().unwrap_or(0)
     }
 
@@ -182,8 +173,7 @@ impl MemberFiles {
             return Err(State::InUse);
         }
         let checked = Database::parse(&file).and_then(|database| database.check());
-        file.check_complete()
-            .map_err(|error| unreadable(&path, &error))?;
+        file.check_complete().map_err(|error| unreadable(&path, &error))?;
         checked
             .map(drop)
             .map_err(|damage| State::DatabaseDamaged(format!("{}: {damage}", path.display())))
@@ -234,11 +224,7 @@ fn directory(path: &Path) -> Result<PathBuf> {
 }
 
 fn unreadable(path: &Path, error: &io::Error) -> State {
-    State::Unreadable(format!(
-        "cannot read {}: {}",
-        path.display(),
-        system_reason(error)
-    ))
+    State::Unreadable(format!("cannot read {}: {}", path.display(), system_reason(error)))
 }
 
 fn paths(directory: &Path) -> impl Iterator<Item = PathBuf> + use<> {
@@ -262,10 +248,7 @@ pub(super) fn read_members(
     } else {
         in_log().filter(|it| !it.is_empty()).or_else(in_database)
     };
-    let (mut members, stored) = (
-        members.unwrap_or_default(),
-        in_database().unwrap_or_default(),
-    );
+    let (mut members, stored) = (members.unwrap_or_default(), in_database().unwrap_or_default());
     // Until the first start after a restore, only the database has the names.
     for member in members.iter_mut().filter(|it| it.name.is_empty()) {
         if let Some(stored) = stored.iter().find(|it| it.id == member.id) {
@@ -281,11 +264,7 @@ pub fn read_ids(wal: &Path) -> Option<Ids> {
         paths(wal).filter(|it| it.extension().is_some_and(|it| it == "wal") && it.is_file());
     files.find_map(|path| {
         let mut start = Vec::new();
-        File::open(path)
-            .ok()?
-            .take(512)
-            .read_to_end(&mut start)
-            .ok()?;
+        File::open(path).ok()?.take(512).read_to_end(&mut start).ok()?;
         match Log::new_last(&start).next()? {
             Ok(LogRecord::Metadata(message)) => Ids::decode(message).ok(),
             _ => None,
@@ -314,11 +293,7 @@ impl Disk {
             let is_shared = it.mode() & 0o002 != 0 || (it.gid() == group && it.mode() & 0o020 != 0);
             (user != 0 && it.uid() != user && !is_shared).then_some((path, it.uid()))
         });
-        Some(Self {
-            free: free.min(),
-            owner: (user, group),
-            foreign_file,
-        })
+        Some(Self { free: free.min(), owner: (user, group), foreign_file })
     }
 
     #[cfg(not(unix))]

@@ -36,11 +36,7 @@ impl MemberUrl {
 
     /// The host as a URL spells it, with brackets around an IPv6 address.
     pub(crate) fn host_in_url(&self) -> String {
-        if self.host.contains(':') {
-            format!("[{}]", self.host)
-        } else {
-            self.host.clone()
-        }
+        if self.host.contains(':') { format!("[{}]", self.host) } else { self.host.clone() }
     }
 }
 
@@ -68,11 +64,7 @@ mod tests {
 
     #[test]
     fn url_keeps_its_text() {
-        for url in [
-            "http://m1:2380",
-            "https://10.0.0.1:2379",
-            "http://[fd00::1]:1",
-        ] {
+        for url in ["http://m1:2380", "https://10.0.0.1:2379", "http://[fd00::1]:1"] {
             assert_eq!(MemberUrl::parse(url).unwrap().to_string(), url);
         }
         for other in ["unix://m1:2380", "m1:2380", ""] {

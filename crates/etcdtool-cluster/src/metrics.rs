@@ -26,12 +26,7 @@ impl Sample {
     }
 
     pub fn new(text: String, taken: Instant) -> Self {
-        Self {
-            text,
-            taken,
-            member: None,
-            clock_difference: None,
-        }
+        Self { text, taken, member: None, clock_difference: None }
     }
 
     /// The ID of the member. `None` if these are the metrics of something else.
@@ -125,11 +120,7 @@ impl Sample {
             if count >= rank {
                 // The last bucket has no upper limit, so return its lower limit instead of interpolating.
                 let part = (rank - counted) / (count - counted);
-                return Some(if to.is_finite() {
-                    from + (to - from) * part
-                } else {
-                    from
-                });
+                return Some(if to.is_finite() { from + (to - from) * part } else { from });
             }
             (from, counted) = (to, count);
         }
@@ -147,9 +138,7 @@ impl Sample {
     fn buckets(&self, name: &str) -> Vec<(f64, f64)> {
         let mut buckets: Vec<(f64, f64)> = Vec::new();
         for (labels, count) in self.series(name) {
-            let limit = labels
-                .split_once("le=\"")
-                .and_then(|(_, rest)| rest.split_once('"'));
+            let limit = labels.split_once("le=\"").and_then(|(_, rest)| rest.split_once('"'));
             let Some(limit) = limit.and_then(|(limit, _)| limit.parse::<f64>().ok()) else {
                 continue;
             };
@@ -191,10 +180,7 @@ memory_max 1
     fn samples() -> (Sample, Sample) {
         let start = Instant::now();
         let later = start + Duration::from_secs(2);
-        (
-            Sample::new(BEFORE.to_owned(), start),
-            Sample::new(AFTER.to_owned(), later),
-        )
+        (Sample::new(BEFORE.to_owned(), start), Sample::new(AFTER.to_owned(), later))
     }
 
     #[test]

@@ -78,17 +78,11 @@ mod tests {
     use super::*;
 
     fn member(id: u64, name: &str) -> PbMember {
-        PbMember {
-            id,
-            name: name.to_owned(),
-            ..PbMember::default()
-        }
+        PbMember { id, name: name.to_owned(), ..PbMember::default() }
     }
 
     fn found(members: &[PbMember], text: &str) -> std::result::Result<u64, Kind> {
-        find(members, text)
-            .map(|member| member.id)
-            .map_err(|error| error.kind())
+        find(members, text).map(|member| member.id).map_err(|error| error.kind())
     }
 
     #[test]

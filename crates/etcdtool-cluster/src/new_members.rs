@@ -71,13 +71,10 @@ pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -
     let earlier = members.iter().filter(|it| it.name < member.name);
     let on_host = earlier.filter(|it| host_of(it) == host_of(member));
     let port = on_host.fold(CLIENT_PORT, |port, _| port.saturating_add(PORT_DISTANCE));
-    let urls = member
-        .peer_urls
-        .iter()
-        .map(|url| match MemberUrl::parse(url) {
-            Some(url) => MemberUrl { port, ..url }.to_string(),
-            None => format!("http://localhost:{CLIENT_PORT}"),
-        });
+    let urls = member.peer_urls.iter().map(|url| match MemberUrl::parse(url) {
+        Some(url) => MemberUrl { port, ..url }.to_string(),
+        None => format!("http://localhost:{CLIENT_PORT}"),
+    });
     urls.collect()
 }
 
@@ -94,19 +91,11 @@ pub(super) fn listen_urls(urls: &[String]) -> String {
     let address = |url: &str| url.replace("://localhost:", "://127.0.0.1:");
     let is_covered = |position: usize, url: &String| {
         let all = MemberUrl::parse(url).map(on_all_addresses);
-        urls.iter()
-            .take(position)
-            .any(|it| address(it) == address(url))
+        urls.iter().take(position).any(|it| address(it) == address(url))
             || all.is_some_and(|all| all != *url && urls.contains(&all))
     };
-    let needed = urls
-        .iter()
-        .enumerate()
-        .filter(|(position, url)| !is_covered(*position, url));
-    needed
-        .map(|(_, url)| url.as_str())
-        .collect::<Vec<_>>()
-        .join(",")
+    let needed = urls.iter().enumerate().filter(|(position, url)| !is_covered(*position, url));
+    needed.map(|(_, url)| url.as_str()).collect::<Vec<_>>().join(",")
 }
 
 #[cfg(test)]
@@ -132,14 +121,7 @@ mod tests {
             ("b".to_owned(), urls(&["http://b:1"])),
         ];
         assert_eq!(members, expected);
-        for wrong in [
-            "",
-            "a",
-            "=http://a:1",
-            "a=a:1",
-            "a=http://a",
-            "a=http://a:1,",
-        ] {
+        for wrong in ["", "a", "=http://a:1", "a=a:1", "a=http://a", "a=http://a:1,"] {
             assert!(parse("--members", wrong).is_err(), "{wrong}");
         }
     }
@@ -147,9 +129,7 @@ mod tests {
     #[test]
     fn start_command_has_the_urls_of_the_member() {
         let start = |member: Member, old: &[Member]| {
-            start_command(&member, &[], old, Path::new("/d"), None)
-                .split_off(7)
-                .join(" ")
+            start_command(&member, &[], old, Path::new("/d"), None).split_off(7).join(" ")
         };
         let old = [member("https://10.0.0.1:2380", &["https://10.0.0.1:4001"])];
         assert_eq!(
@@ -170,36 +150,21 @@ mod tests {
 
     #[test]
     fn localhost_and_its_address_are_one_listener() {
-        let urls = [
-            "http://localhost:1",
-            "http://127.0.0.1:1",
-            "http://127.0.0.1:2",
-        ];
-        assert_eq!(
-            listen_urls(&urls.map(str::to_owned)),
-            "http://localhost:1,http://127.0.0.1:2"
-        );
+        let urls = ["http://localhost:1", "http://127.0.0.1:1", "http://127.0.0.1:2"];
+        assert_eq!(listen_urls(&urls.map(str::to_owned)), "http://localhost:1,http://127.0.0.1:2");
     }
 
     #[test]
     fn members_on_one_host_have_different_client_ports() {
-        let mut members = [
-            "http://10.0.0.1:2380",
-            "http://10.0.0.1:2381",
-            "http://b:2380",
-        ]
-        .map(|url| member(url, &[]));
+        let mut members = ["http://10.0.0.1:2380", "http://10.0.0.1:2381", "http://b:2380"]
+            .map(|url| member(url, &[]));
         for (name, member) in ["m1", "m2", "m3"].into_iter().zip(&mut members) {
             name.clone_into(&mut member.name);
         }
         // Restored members are sorted by their ID.
         members.reverse();
         let urls = members.each_ref().map(|it| client_urls(it, &members, &[]));
-        let expected = [
-            "http://b:2379",
-            "http://10.0.0.1:2389",
-            "http://10.0.0.1:2379",
-        ];
+        let expected = ["http://b:2379", "http://10.0.0.1:2389", "http://10.0.0.1:2379"];
         assert_eq!(urls, expected.map(|url| vec![url.to_owned()]));
     }
 }

@@ -48,11 +48,8 @@ pub(crate) fn find_client_url<'a>(
     // Ignore the scheme, because one port cannot serve both peers and clients.
     let address = |url: &str| url.trim().rsplit("://").next().map(str::to_ascii_lowercase);
     urls.iter().find_map(|url| {
-        let has_address = |it: &&PbMember| {
-            it.client_ur_ls
-                .iter()
-                .any(|own| address(own) == address(url))
-        };
+        let has_address =
+            |it: &&PbMember| it.client_ur_ls.iter().any(|own| address(own) == address(url));
         Some((url.as_str(), members.iter().copied().find(has_address)?))
     })
 }
@@ -78,10 +75,7 @@ pub fn mistake(url: &str) -> Option<String> {
     let end = rest.find(['/', '?', '#']).unwrap_or(rest.len());
     let (authority, path) = rest.split_at(end);
     let host = authority.rsplit('@').next().unwrap_or_default();
-    let Some((name, port)) = host
-        .rsplit_once(':')
-        .filter(|(_, port)| !port.ends_with(']'))
-    else {
+    let Some((name, port)) = host.rsplit_once(':').filter(|(_, port)| !port.ends_with(']')) else {
         return Some(form_mistake(url));
     };
     if !port.chars().all(|digit| digit.is_ascii_digit()) {
@@ -91,8 +85,7 @@ pub fn mistake(url: &str) -> Option<String> {
     if name.contains(':') && !(name.starts_with('[') && name.ends_with(']')) {
         return Some(form_mistake(url));
     }
-    path.starts_with('/')
-        .then(|| format!("URL must not contain a path: {url}"))
+    path.starts_with('/').then(|| format!("URL must not contain a path: {url}"))
 }
 
 fn scheme_mistake(url: &str) -> String {
@@ -125,14 +118,8 @@ mod tests {
             ("http://a:1,", format!("{scheme} ")),
             ("http://foo", format!("{form} http://foo")),
             ("http://[::1]", format!("{form} http://[::1]")),
-            (
-                "http://a:x",
-                "parse \"http://a:x\": invalid port \":x\" after host".to_owned(),
-            ),
-            (
-                "http://a:1/",
-                "URL must not contain a path: http://a:1/".to_owned(),
-            ),
+            ("http://a:x", "parse \"http://a:x\": invalid port \":x\" after host".to_owned()),
+            ("http://a:1/", "URL must not contain a path: http://a:1/".to_owned()),
         ] {
             let error = parse(list).unwrap_err();
             assert_eq!(error.etcdctl_text(), message, "{list}");

@@ -63,11 +63,8 @@ impl Quorum {
     /// Whether etcd would accept a new member. etcd counts it as a voter that is down, even if it is a learner. With `needs_all`,
     /// as in older versions, or with a single voter, all current voters must be up instead.
     pub(crate) fn admits_member(&self, needs_all: bool) -> bool {
-        let needed = if needs_all || self.voters == 1 {
-            self.voters
-        } else {
-            self.voters.div_ceil(2) + 1
-        };
+        let needed =
+            if needs_all || self.voters == 1 { self.voters } else { self.voters.div_ceil(2) + 1 };
         self.healthy >= needed
     }
 
@@ -144,12 +141,7 @@ pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> 
     } else {
         None
     };
-    Assessment {
-        before,
-        after,
-        refusal,
-        warnings: warnings(peers, change, before, after),
-    }
+    Assessment { before, after, refusal, warnings: warnings(peers, change, before, after) }
 }
 
 fn applied(peers: &[Peer], change: PlannedChange) -> Vec<Peer> {

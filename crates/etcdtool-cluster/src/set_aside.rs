@@ -50,30 +50,19 @@ pub fn plan(
     }
     warnings.push(EMPTY_CLUSTER);
     let member = files.data_dir.join("member");
-    let wal = files
-        .wal_dir
-        .clone()
-        .filter(|wal| !wal.starts_with(&member));
-    let moves = [member].into_iter().chain(wal).map(|from| Move {
-        to: free_name(&from, &exists),
-        from,
-    });
+    let wal = files.wal_dir.clone().filter(|wal| !wal.starts_with(&member));
+    let moves =
+        [member].into_iter().chain(wal).map(|from| Move { to: free_name(&from, &exists), from });
     let moves = moves.collect();
-    Ok(Plan {
-        moves,
-        doubt,
-        warnings,
-    })
+    Ok(Plan { moves, doubt, warnings })
 }
 
 impl Plan {
     /// Builds a Unix shell command that moves all directories back. The command deletes nothing and is safe to repeat.
     pub fn undo(&self, database: &Path) -> String {
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
-        let (aside, database) = (
-            Vec::from_iter(self.moves.iter().map(|it| word(&it.to))),
-            word(database),
-        );
+        let (aside, database) =
+            (Vec::from_iter(self.moves.iter().map(|it| word(&it.to))), word(database));
         let mut commands = vec![
             format!("ls -d {} >/dev/null", aside.join(" ")),
             format!(
@@ -82,9 +71,8 @@ impl Plan {
         ];
         for Move { from, to } in &self.moves {
             let (from, to) = (word(from), word(to));
-            commands.push(format!(
-                "{{ [ ! -e {from} ] || mv {from} {to}.undone; }} && mv {to} {from}"
-            ));
+            commands
+                .push(format!("{{ [ ! -e {from} ] || mv {from} {to}.undone; }} && mv {to} {from}"));
         }
         commands.join(" && ")
     }
@@ -92,10 +80,7 @@ impl Plan {
     /// Returns the moves that undo the first `done` moves after a failure, so that etcd does not start on only some of its files.
     pub fn rollback(&self, done: usize) -> impl Iterator<Item = Move> {
         let done = self.moves.iter().take(done).rev();
-        done.map(|Move { from, to }| Move {
-            from: to.clone(),
-            to: from.clone(),
-        })
+        done.map(|Move { from, to }| Move { from: to.clone(), to: from.clone() })
     }
 }
 
@@ -146,10 +131,7 @@ mod tests {
         let taken = ["/data/member.old", "/data/member.old2", "/wal.old"];
         assert_eq!(
             plan_with_wal("/wal", &taken).moves,
-            [
-                moved("/data/member", "/data/member.old3"),
-                moved("/wal", "/wal.old2")
-            ]
+            [moved("/data/member", "/data/member.old3"), moved("/wal", "/wal.old2")]
         );
     }
 
@@ -157,10 +139,7 @@ mod tests {
     fn rollback_undoes_only_the_finished_moves() {
         let plan = plan_with_wal("/wal", &[]);
         assert_eq!(plan.rollback(0).count(), 0);
-        assert_eq!(
-            Vec::from_iter(plan.rollback(1)),
-            [moved("/data/member.old", "/data/member")]
-        );
+        assert_eq!(Vec::from_iter(plan.rollback(1)), [moved("/data/member.old", "/data/member")]);
     }
 
     #[test]

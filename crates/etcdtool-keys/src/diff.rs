@@ -113,11 +113,7 @@ impl DiffSource {
 
     /// The header of a member's response, without waiting for a majority.
     async fn header(&self, timeout: Duration) -> Result<PbResponseHeader> {
-        let request = GetRequest {
-            limit: 1,
-            keys_only: true,
-            ..self.request(true)
-        };
+        let request = GetRequest { limit: 1, keys_only: true, ..self.request(true) };
         let options = ScanOptions::new(timeout).with_mode(ReadMode::SingleCall);
         let scan = Scan::start(self.keys.clone(), request, options).await?;
         Ok(*scan.header())
@@ -203,19 +199,13 @@ impl KeyDiff {
     /// Reports the number of keys read from both sources to `progress`.
     #[must_use]
     pub fn with_progress(self, progress: Progress) -> Self {
-        Self {
-            progress: Some(progress),
-            ..self
-        }
+        Self { progress: Some(progress), ..self }
     }
 
     /// Sets whether to ignore keys that have a lease in either source.
     #[must_use]
     pub fn skipping_leased(self, skips_leased: bool) -> Self {
-        Self {
-            skips_leased,
-            ..self
-        }
+        Self { skips_leased, ..self }
     }
 
     /// Returns the next difference, or `None` after the last one.
@@ -248,11 +238,7 @@ impl KeyDiff {
     }
 
     fn are_equal(&self, old: &PbKeyValue, new: &PbKeyValue) -> bool {
-        if self.are_members {
-            old == new
-        } else {
-            old.value == new.value
-        }
+        if self.are_members { old == new } else { old.value == new.value }
     }
 
     /// The numbers of keys so far.

@@ -25,8 +25,7 @@ pub struct Exported {
 
 /// Whether the file extension calls for compression.
 pub fn is_compressed(file: &Path) -> bool {
-    file.extension()
-        .is_some_and(|extension| extension.eq_ignore_ascii_case("zst"))
+    file.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("zst"))
 }
 
 /// Writes the rest of the scan. After an error the file is incomplete, which import detects.

@@ -77,11 +77,7 @@ pub struct Found {
 impl KeyFile {
     /// Creates the source without reading the file yet.
     pub fn new(snapshot: Snapshot, purpose: Purpose) -> Self {
-        Self {
-            snapshot,
-            purpose,
-            opened: Mutex::default(),
-        }
+        Self { snapshot, purpose, opened: Mutex::default() }
     }
 
     pub fn snapshot(&self) -> &Snapshot {
@@ -104,11 +100,8 @@ impl KeyFile {
         if file.is_in_use() {
             return Err(in_use(&path));
         }
-        let Salvage {
-            index,
-            revision,
-            loss,
-        } = Salvage::read(&file).map_err(|error| cannot_read(&path, &error))?;
+        let Salvage { index, revision, loss } =
+            Salvage::read(&file).map_err(|error| cannot_read(&path, &error))?;
         check_complete(&path, &file)?;
         if index.is_empty() && loss.damaged > 0 {
             let reason = match &transfer.damage {
@@ -118,10 +111,8 @@ impl KeyFile {
             return Err(damaged(&path, &reason).hint("use another snapshot"));
         }
         if let Some(damage) = &transfer.damage {
-            let warning = format!(
-                "values from {} can be damaged, because {damage}",
-                snapshot.address()
-            );
+            let warning =
+                format!("values from {} can be damaged, because {damage}", snapshot.address());
             snapshot.reporter().warn_always(&warning);
         }
         snapshot.warn(&transfer);
@@ -139,11 +130,7 @@ impl KeyFile {
             latest: revision,
             index,
         };
-        Self {
-            snapshot,
-            purpose: Purpose::Show,
-            opened: Mutex::new(Some(Arc::new(opened))),
-        }
+        Self { snapshot, purpose: Purpose::Show, opened: Mutex::new(Some(Arc::new(opened))) }
     }
 
     /// Finds the requested keys. Reuses the index from the previous request if that covers them.
@@ -176,10 +163,7 @@ impl KeyFile {
         let inspected = self.snapshot.inspect(self.purpose.verify(range), read)?;
         let (file, (transaction, compacted, latest, index)) = inspected.sound()?;
         if revision > latest || (revision > 0 && revision < compacted) {
-            let message = format!(
-                "{} has no revision {revision}",
-                self.snapshot.path().display()
-            );
+            let message = format!("{} has no revision {revision}", self.snapshot.path().display());
             let hint = format!("it has the revisions {} to {latest}", compacted.max(1));
             return Err(Error::failed(message).hint(hint));
         }
@@ -281,14 +265,7 @@ impl Found {
             numbers.end = numbers.start + limit;
             selected.iter_mut().for_each(|it| it.truncate(limit));
         }
-        Self {
-            opened,
-            numbers,
-            selected,
-            keys_only: request.keys_only,
-            more,
-            count,
-        }
+        Self { opened, numbers, selected, keys_only: request.keys_only, more, count }
     }
 
     /// The revision of the keys.
@@ -298,18 +275,11 @@ impl Found {
 
     /// A header without the IDs of a cluster and a member.
     pub fn header(&self) -> PbResponseHeader {
-        PbResponseHeader {
-            revision: self.opened.latest,
-            ..PbResponseHeader::default()
-        }
+        PbResponseHeader { revision: self.opened.latest, ..PbResponseHeader::default() }
     }
 
     pub fn summary(&self) -> RangeSummary {
-        RangeSummary {
-            header: Some(self.header()),
-            more: self.more,
-            count: self.count,
-        }
+        RangeSummary { header: Some(self.header()), more: self.more, count: self.count }
     }
 
     /// Returns the next chunk of keys, skipping the first `known`. Returns `None` if a running etcd has changed the file; the

@@ -45,9 +45,7 @@ impl BrokenObjects {
         writes: impl Iterator<Item = (&[u8], &[u8])>,
     ) -> Result<Self> {
         let mut broken = Self::default();
-        let writes: Vec<_> = writes
-            .filter(|(key, new)| is_suspicious(key, new))
-            .collect();
+        let writes: Vec<_> = writes.filter(|(key, new)| is_suspicious(key, new)).collect();
         read_keys(
             connection,
             ScanOptions::new(timeout),
@@ -85,10 +83,7 @@ impl BrokenObjects {
 
 /// Whether the first key with this prefix is an object.
 pub async fn has_objects(connection: &Connection, prefix: &[u8]) -> Result<bool> {
-    let request = GetRequest {
-        limit: 1,
-        ..GetRequest::of(KeyRange::prefix(prefix))
-    };
+    let request = GetRequest { limit: 1, ..GetRequest::of(KeyRange::prefix(prefix)) };
     let mut kv = connection.with_command_timeout().kv().await?;
     let answer = kv.get(request.range.key(), Some(request.options())).await?;
     Ok(answer.0.kvs.iter().any(|kv| is_object(&kv.value)))
@@ -112,20 +107,12 @@ mod tests {
 
     #[test]
     fn objects_are_protobuf_encrypted_or_custom_resources() {
-        for object in [
-            "k8s\0\n\x0c",
-            "k8s:enc:aescbc:v1:key1:x",
-            r#"{"apiVersion":"a/v1","kind":"B"}"#,
-        ] {
+        for object in
+            ["k8s\0\n\x0c", "k8s:enc:aescbc:v1:key1:x", r#"{"apiVersion":"a/v1","kind":"B"}"#]
+        {
             assert!(is_object(object.as_bytes()), "{object:?}");
         }
-        for other in [
-            "",
-            "1",
-            "{}",
-            r#"{"kind":"B"}"#,
-            "apiVersion: v1\nkind: Pod\n",
-        ] {
+        for other in ["", "1", "{}", r#"{"kind":"B"}"#, "apiVersion: v1\nkind: Pod\n"] {
             assert!(!is_object(other.as_bytes()), "{other:?}");
         }
     }

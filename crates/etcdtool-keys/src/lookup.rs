@@ -109,10 +109,7 @@ struct GroupSize {
 
 impl Default for GroupSize {
     fn default() -> Self {
-        Self {
-            wanted: AtomicUsize::new(1),
-            most: AtomicUsize::new(OPERATIONS),
-        }
+        Self { wanted: AtomicUsize::new(1), most: AtomicUsize::new(OPERATIONS) }
     }
 }
 
@@ -159,10 +156,7 @@ async fn read_group(
         }
         let error = Error::from(error);
         let failing_for = failing_since.get_or_insert_with(Instant::now).elapsed();
-        if can_retry(&error, false)
-            && options
-                .retry_policy
-                .is_some_and(|it| it.allows(failing_for))
+        if can_retry(&error, false) && options.retry_policy.is_some_and(|it| it.allows(failing_for))
         {
             connection.log_waiting(&format!("{}: trying again", error.message()));
             report_and_wait(connection, &error).await;

@@ -101,10 +101,7 @@ async fn answer(stream: TcpStream, metrics: impl Fn() -> String) {
         let (status, body) = match (request.method(), request.uri().path()) {
             (&Method::GET, PATH) => (StatusCode::OK, metrics()),
             (&Method::GET, LIVENESS) => (StatusCode::OK, "ok\n".to_owned()),
-            _ => (
-                StatusCode::NOT_FOUND,
-                format!("only GET {PATH} and {LIVENESS} are served\n"),
-            ),
+            _ => (StatusCode::NOT_FOUND, format!("only GET {PATH} and {LIVENESS} are served\n")),
         };
         Response::builder()
             .status(status)

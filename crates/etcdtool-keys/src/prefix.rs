@@ -8,10 +8,7 @@ pub struct PrefixRewrite {
 
 impl PrefixRewrite {
     pub fn new(from: impl Into<Vec<u8>>, to: impl Into<Vec<u8>>) -> Self {
-        Self {
-            from: from.into(),
-            to: to.into(),
-        }
+        Self { from: from.into(), to: to.into() }
     }
 
     pub fn from(&self) -> &[u8] {

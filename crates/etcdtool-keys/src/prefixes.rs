@@ -52,10 +52,7 @@ impl AddAssign for KeySizes {
 
 impl Default for Prefixes {
     fn default() -> Self {
-        Self {
-            depth: 2,
-            sums: HashMap::default(),
-        }
+        Self { depth: 2, sums: HashMap::default() }
     }
 }
 
@@ -99,10 +96,8 @@ impl Prefixes {
                 *directories.entry(directory).or_default() += *sizes;
             }
         }
-        let prefixes = directories.into_iter().map(|(name, sizes)| Prefix {
-            name: name.to_vec(),
-            sizes,
-        });
+        let prefixes =
+            directories.into_iter().map(|(name, sizes)| Prefix { name: name.to_vec(), sizes });
         let mut prefixes: Vec<_> = prefixes.collect();
         let sort = |prefixes: &mut Vec<Prefix>, size: fn(&KeySizes) -> u64| {
             prefixes.sort_by(|a, b| {
@@ -124,30 +119,19 @@ mod tests {
     fn largest(keys: &[String]) -> Vec<(String, u64, u64)> {
         let mut prefixes = Prefixes::default();
         for key in keys {
-            let sizes = KeySizes {
-                keys: 1,
-                bytes: 10,
-                written: 0,
-            };
+            let sizes = KeySizes { keys: 1, bytes: 10, written: 0 };
             prefixes.add(key.as_bytes(), sizes);
         }
         let prefixes = prefixes.largest().into_iter();
         let text = |name| String::from_utf8(name).unwrap();
-        prefixes
-            .map(|it| (text(it.name), it.sizes.keys, it.sizes.bytes))
-            .collect()
+        prefixes.map(|it| (text(it.name), it.sizes.keys, it.sizes.bytes)).collect()
     }
 
     #[test]
     fn directories_are_summed_up_to_the_second_separator() {
         let keys = ["/a/b/c/d", "/a/b/e", "/a/x", "/a/x/", "plain", "a/b", "/"];
-        let expected = [
-            ("/a/", 4, 40),
-            ("/a/b/", 2, 20),
-            ("", 2, 20),
-            ("/a/x/", 1, 10),
-            ("a/", 1, 10),
-        ];
+        let expected =
+            [("/a/", 4, 40), ("/a/b/", 2, 20), ("", 2, 20), ("/a/x/", 1, 10), ("a/", 1, 10)];
         let expected = expected.map(|(name, keys, bytes)| (name.to_owned(), keys, bytes));
         let mut found = largest(&keys.map(str::to_owned));
         found.sort();

@@ -46,11 +46,7 @@ pub(crate) async fn retry_repeatable<T>(
     timeout: Duration,
     call: impl AsyncFnMut() -> Result<T>,
 ) -> Result<T> {
-    retry_while(
-        |error, elapsed| can_retry(error, true) && elapsed < timeout,
-        call,
-    )
-    .await
+    retry_while(|error, elapsed| can_retry(error, true) && elapsed < timeout, call).await
 }
 
 /// `should_retry` receives each error, and the time since the first attempt.

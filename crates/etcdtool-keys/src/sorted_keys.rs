@@ -56,12 +56,7 @@ impl SortedKeys {
     }
 
     pub(super) fn of_file(keys: FileKeys, convert: Convert) -> Self {
-        Self {
-            revision: keys.revision,
-            input: Input::File(keys),
-            convert,
-            ready: VecDeque::new(),
-        }
+        Self { revision: keys.revision, input: Input::File(keys), convert, ready: VecDeque::new() }
     }
 
     /// The revision of the keys.

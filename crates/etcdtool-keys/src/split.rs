@@ -67,9 +67,7 @@ async fn part_starts(
             let mut reached = before;
             while !is_close(reached) && from < to && counts < MAX_COUNTS {
                 let middle = from.midpoint(to);
-                let separator = separators
-                    .get(middle)
-                    .map(|separator| separator.after(&low));
+                let separator = separators.get(middle).map(|separator| separator.after(&low));
                 let separator = separator.unwrap_or_default();
                 let (rest, next) = count(&separator, &high).await?;
                 counts += 1;
@@ -143,10 +141,7 @@ fn ranges(whole: &KeyRange, starts: Vec<Vec<u8>>) -> Vec<KeyRange> {
     };
     let ends = starts.clone().into_iter().chain([end.to_vec()]);
     let starts = std::iter::once(whole.key().to_vec()).chain(starts);
-    starts
-        .zip(ends)
-        .map(|(start, end)| KeyRange::between(start, end))
-        .collect()
+    starts.zip(ends).map(|(start, end)| KeyRange::between(start, end)).collect()
 }
 
 #[cfg(test)]
@@ -180,9 +175,7 @@ mod tests {
     }
 
     fn numbered(count: u32) -> BTreeSet<Vec<u8>> {
-        (0..count)
-            .map(|number| format!("app/jobs/{number:09}").into_bytes())
-            .collect()
+        (0..count).map(|number| format!("app/jobs/{number:09}").into_bytes()).collect()
     }
 
     #[tokio::test]
@@ -190,10 +183,7 @@ mod tests {
         let (parts, counts) = sizes(numbered(10_000), b"app0", 4).await;
         assert_eq!(parts.iter().sum::<usize>(), 10_000);
         assert_eq!(parts.len(), 4);
-        assert!(
-            parts.iter().all(|keys| (2000..3000).contains(keys)),
-            "{parts:?}"
-        );
+        assert!(parts.iter().all(|keys| (2000..3000).contains(keys)), "{parts:?}");
         assert!(counts < 50, "{counts}");
         fastrand::seed(3);
         for _ in 0..20 {

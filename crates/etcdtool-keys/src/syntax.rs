@@ -37,9 +37,9 @@ impl Syntax {
             Self::Json => serde_json::from_str::<IgnoredAny>(text)
                 .map(drop)
                 .map_err(|error| error.to_string()),
-            Self::Toml => Document::parse(text)
-                .map(drop)
-                .map_err(|error| error.message().to_owned()),
+            Self::Toml => {
+                Document::parse(text).map(drop).map_err(|error| error.message().to_owned())
+            }
             Self::Yaml => {
                 let mut events = Parser::new_from_str(text);
                 events.try_for_each(|event| event.map(drop).map_err(|error| error.to_string()))
@@ -71,11 +71,9 @@ mod tests {
         ] {
             assert_eq!(Syntax::of(text), syntax, "{text:?}");
         }
-        for (syntax, text) in [
-            (Syntax::Json, "{\"a\": 1"),
-            (Syntax::Toml, "a = "),
-            (Syntax::Yaml, "a: [1"),
-        ] {
+        for (syntax, text) in
+            [(Syntax::Json, "{\"a\": 1"), (Syntax::Toml, "a = "), (Syntax::Yaml, "a: [1")]
+        {
             assert!(syntax.check(text).is_err(), "{text:?}");
         }
     }

@@ -53,18 +53,9 @@ pub async fn find_saved_undo(
 ) -> Result<Undo> {
     let (first, cluster) = (revisions.first(), access.connector.endless_connection());
     let timeout = access.connector.settings().command_timeout;
-    let start = Start {
-        at: None,
-        revision: first,
-        selects: true,
-    };
+    let start = Start { at: None, revision: first, selects: true };
     let chosen = Box::pin(ChosenHistory::find(backups, start, access)).await?;
-    let progress = || {
-        access
-            .storage
-            .reporter()
-            .progress("searching", None, Unit::Items)
-    };
+    let progress = || access.storage.reporter().progress("searching", None, Unit::Items);
     if chosen.is_live {
         let before = GetRequest {
             revision: (first - 1).max(1),
@@ -75,10 +66,8 @@ pub async fn find_saved_undo(
             return find_undo(&cluster, range, revisions, expected, &progress()).await;
         }
     }
-    let file = KeyFile::new(
-        chosen.database(first, revisions.last(), &access.storage)?,
-        Purpose::Restore,
-    );
+    let file =
+        KeyFile::new(chosen.database(first, revisions.last(), &access.storage)?, Purpose::Restore);
     let mut keys = WrittenKeys::new(revisions);
     each_change_in(&file, range, |event| keys.add(&event))?;
     keys.check(0, expected)?;

@@ -23,10 +23,7 @@ impl ApiServer {
         processes.filter_map(|process| {
             let process = process.path();
             let line = fs::read(process.join("cmdline")).ok()?;
-            Self::of(
-                String::from_utf8_lossy(&line).split_terminator('\0'),
-                process,
-            )
+            Self::of(String::from_utf8_lossy(&line).split_terminator('\0'), process)
         })
     }
 
@@ -35,20 +32,15 @@ impl ApiServer {
         mut words: impl Iterator<Item = &'a str>,
         process: PathBuf,
     ) -> Option<Self> {
-        (Path::new(words.next()?).file_name()? == PROGRAM).then(|| Self {
-            arguments: words.map(str::to_owned).collect(),
-            process,
-        })
+        (Path::new(words.next()?).file_name()? == PROGRAM)
+            .then(|| Self { arguments: words.map(str::to_owned).collect(), process })
     }
 
     /// The value of a flag, written as `--name=value` or `--name value`.
     pub(crate) fn flag(&self, name: &str) -> Option<&str> {
         let mut arguments = self.arguments.iter();
         while let Some(argument) = arguments.next() {
-            match argument
-                .strip_prefix("--")
-                .and_then(|it| it.strip_prefix(name))
-            {
+            match argument.strip_prefix("--").and_then(|it| it.strip_prefix(name)) {
                 Some("") => return arguments.next().map(String::as_str),
                 Some(rest) if rest.starts_with('=') => return rest.get(1..),
                 _ => {}

@@ -82,9 +82,7 @@ impl Planned {
 /// The names of the definitions that are created together with their resources.
 pub(super) fn new_definitions(objects: &[Planned]) -> Vec<String> {
     let used: BTreeSet<_> = objects.iter().filter_map(Planned::definition).collect();
-    let new = objects
-        .iter()
-        .filter(|it| !it.exists && used.contains(&it.key));
+    let new = objects.iter().filter(|it| !it.exists && used.contains(&it.key));
     new.map(|it| it.manifest.name().name).collect()
 }
 
@@ -113,17 +111,13 @@ pub async fn resolve(
     conflicts.check_nodes(cluster, objects).await?;
     conflicts.check_addresses(cluster, objects).await?;
     // Protect the disks first, so that the Retain commands come before any command that waits for a deletion.
-    conflicts
-        .protect_disks(cluster, objects, &terminating)
-        .await?;
+    conflicts.protect_disks(cluster, objects, &terminating).await?;
     let reserved = conflicts.check_volumes(cluster, objects).await?;
     for name in terminating.values() {
-        conflicts.warnings.push(format!(
-            "{name} is still being deleted: kubectl fails until it is gone"
-        ));
         conflicts
-            .commands
-            .push(format!("kubectl wait --for delete {name} --timeout 10m"));
+            .warnings
+            .push(format!("{name} is still being deleted: kubectl fails until it is gone"));
+        conflicts.commands.push(format!("kubectl wait --for delete {name} --timeout 10m"));
     }
     // Free volumes by manifest only if that is safe: it needs --force-conflicts, which overwrites existing objects, and it can be
     // applied only once.
@@ -151,10 +145,7 @@ impl Conflicts {
     pub fn unknown(objects: &mut [Planned]) -> Self {
         objects.iter_mut().for_each(|object| object.exists = false);
         let note = "could not check for existing objects: kubectl does not overwrite them, and can report errors for them";
-        Self {
-            notes: vec![note.to_owned()],
-            ..Self::default()
-        }
+        Self { notes: vec![note.to_owned()], ..Self::default() }
     }
 
     /// Sets `exists` on the objects that the cluster has. Returns the terminating objects and parents that the restore must wait
@@ -261,18 +252,14 @@ impl Conflicts {
         let doomed = Box::pin(ending_claims(cluster, &deleted)).await?;
         for claim in &doomed {
             let name = arguments(&ObjectName::of_key(claim));
-            self.warnings.push(format!(
-                "{name} ends with its owner: a restored owner does not keep it"
-            ));
+            self.warnings
+                .push(format!("{name} ends with its owner: a restored owner does not keep it"));
         }
         let keys = objects.iter().map(|it| it.key.as_str());
         let mut keys = BTreeSet::from_iter(keys.filter(|it| it.starts_with("/persistentvolume")));
         keys.extend(doomed.iter().map(String::as_str));
         keys.extend(
-            terminating
-                .keys()
-                .map(String::as_str)
-                .filter(|it| it.starts_with("/namespaces/")),
+            terminating.keys().map(String::as_str).filter(|it| it.starts_with("/namespaces/")),
         );
         if keys.is_empty() {
             return Ok(());
@@ -368,24 +355,19 @@ impl Conflicts {
         let new: BTreeSet<_> = new.map(str::to_owned).collect();
         if !new.is_empty() {
             let current = cluster.names("/persistentvolumes/").await?;
-            self.missing_volumes
-                .extend(new.difference(&current).cloned());
+            self.missing_volumes.extend(new.difference(&current).cloned());
         }
         let mut reserved = Vec::new();
         for Planned { manifest, .. } in objects.iter_mut().filter(|it| !it.exists) {
             let Some(volume) = manifest.volume().filter(|it| !new.contains(*it)) else {
                 continue;
             };
-            let start = format!(
-                "PersistentVolumeClaim {}: its PV {volume}",
-                manifest.name().name
-            );
+            let start = format!("PersistentVolumeClaim {}: its PV {volume}", manifest.name().name);
             let empty = "a new, empty one will be assigned";
             match Volume::read(cluster, volume, manifest).await? {
                 Volume::Free => {}
                 Volume::Reserved(volume) => {
-                    self.notes
-                        .push(format!("{start} is still reserved for the deleted PVC"));
+                    self.notes.push(format!("{start} is still reserved for the deleted PVC"));
                     reserved.push(volume);
                 }
                 Volume::Unreadable => {
@@ -401,8 +383,7 @@ impl Conflicts {
                     manifest.release_volume();
                 }
                 Volume::Taken => {
-                    self.warnings
-                        .push(format!("{start} belongs to another PVC; {empty}"));
+                    self.warnings.push(format!("{start} belongs to another PVC; {empty}"));
                     manifest.release_volume();
                 }
             }

@@ -87,10 +87,7 @@ pub(super) async fn before_termination(
     while let Some(version) = object.filter(is_late) {
         reader.move_to(version.revision - 1);
         object = reader.get(&range.key).await.ok().flatten();
-        if object
-            .as_ref()
-            .is_none_or(|it| it.revision >= version.revision)
-        {
+        if object.as_ref().is_none_or(|it| it.revision >= version.revision) {
             return Ok(start);
         }
     }
@@ -125,13 +122,7 @@ pub(super) async fn earlier_deletions(
         let name = content.map_or_else(|| ObjectName::of_key(&change.key), ObjectName::of);
         if change.new.is_none() && name.kind != "event" && content.and_then(LeftOut::of).is_none() {
             let last_revision = change.old.map(|_| change.revision - 1);
-            deleted.insert(
-                change.key,
-                EarlierDeletion {
-                    name,
-                    last_revision,
-                },
-            );
+            deleted.insert(change.key, EarlierDeletion { name, last_revision });
         }
         Ok(())
     });
@@ -170,7 +161,6 @@ pub(super) fn can_cancel(object: &Value) -> bool {
 pub(crate) fn is_terminating(object: &StoredObject) -> bool {
     let content = object.content.as_ref();
     content.is_ok_and(|it| {
-        it.pointer("/metadata/deletionTimestamp")
-            .is_some_and(|time| !time.is_null())
+        it.pointer("/metadata/deletionTimestamp").is_some_and(|time| !time.is_null())
     })
 }

@@ -30,9 +30,7 @@ impl KeyRing {
         tunnel: Option<&Arc<Tunnel>>,
         reporter: &Reporter,
     ) -> Result<Self> {
-        let on_host = tunnel
-            .cloned()
-            .zip(config.and_then(path_on_host).map(str::to_owned));
+        let on_host = tunnel.cloned().zip(config.and_then(path_on_host).map(str::to_owned));
         Ok(Self {
             given: config.filter(|_| on_host.is_none()).map(read).transpose()?,
             on_host,
@@ -53,10 +51,8 @@ impl KeyRing {
 
     /// The keys to try. Keys that were found on this machine may belong to another cluster.
     pub fn keys(&self) -> &EncryptionKeys {
-        let warn = |error: Error| {
-            self.reporter
-                .warn(&format!("{}: {}", error.message(), error.reason()))
-        };
+        let warn =
+            |error: Error| self.reporter.warn(&format!("{}: {}", error.message(), error.reason()));
         let found = || match &self.on_host {
             Some((tunnel, path)) => read_on_host(tunnel, path).map_err(warn).unwrap_or_default(),
             None => find(Path::new("/"), &self.reporter),
@@ -124,12 +120,8 @@ fn read(file: &Path) -> Result<EncryptionKeys> {
 /// Reads the configuration from the SSH host. It runs in its own runtime, because values are decoded in synchronous code.
 fn read_on_host(tunnel: &Tunnel, path: &str) -> Result<EncryptionKeys> {
     let read = || {
-        let runtime = tokio::runtime::Builder::new_current_thread()
-            .enable_all()
-            .build();
-        runtime
-            .map_err(anyhow::Error::from)?
-            .block_on(tunnel.read_on_host(path, &[path]))
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+        runtime.map_err(anyhow::Error::from)?.block_on(tunnel.read_on_host(path, &[path]))
     };
     let content = std::thread::scope(|scope| scope.spawn(read).join());
     let content = content.map_err(|_| Error::failed(format!("reading {path} failed")))??;
@@ -170,19 +162,15 @@ mod tests {
             &["var/lib/rancher/rke2/server/cred/encryption-config.json".to_owned()],
             &["srv/kubernetes/kube-apiserver/encryptionconfig.yaml".to_owned()],
             // Objects can have the keys of an earlier revision.
-            &[
-                format!("{revision}-6/{of_openshift}"),
-                format!("{revision}-7/{of_openshift}"),
-            ],
+            &[format!("{revision}-6/{of_openshift}"), format!("{revision}-7/{of_openshift}")],
         ] {
             let root = tempfile::tempdir().unwrap();
             for (number, file) in files.iter().enumerate() {
                 add(root.path(), file, &format!("key{number}"));
             }
             let found = format!("{:?}", find(root.path(), &Reporter::silent()));
-            let expected: Vec<_> = (0..files.len())
-                .map(|number| ("aescbc", format!("key{number}")))
-                .collect();
+            let expected: Vec<_> =
+                (0..files.len()).map(|number| ("aescbc", format!("key{number}"))).collect();
             assert_eq!(found, format!("{expected:?}"), "{files:?}");
         }
     }
@@ -205,10 +193,7 @@ mod tests {
         let k3s = "var/lib/rancher/k3s/server/cred/encryption-config.json";
         add(root.path(), k3s, "k3s");
         for (process, flags) in [
-            (
-                7,
-                "--etcd-servers=http://a:1,http://b:1\0--encryption-provider-config=/enc",
-            ),
+            (7, "--etcd-servers=http://a:1,http://b:1\0--encryption-provider-config=/enc"),
             (8, "--etcd-servers=http://b:1\0--etcd-prefix=other/"),
         ] {
             add(root.path(), &format!("proc/{process}/root/enc"), "mine");
@@ -219,11 +204,7 @@ mod tests {
             ("b:1", "/registry", r#"Some([("aescbc", "mine")])"#),
             ("b:1", "/other", "Some([])"),
             ("a:1", "/other", "None"),
-            (
-                "https://localhost:2379",
-                "/registry",
-                r#"Some([("aescbc", "k3s")])"#,
-            ),
+            ("https://localhost:2379", "/registry", r#"Some([("aescbc", "k3s")])"#),
             ("c:1", "/registry", "None"),
         ] {
             let endpoints = [Endpoint::parse(endpoint, false).unwrap()];

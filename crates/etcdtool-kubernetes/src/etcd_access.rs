@@ -46,30 +46,20 @@ pub async fn find_on_host(tunnel: &Tunnel) -> Result<Vec<EtcdAccess>> {
         r#"may_exist() {{ d=$1; while [ -n "$d" ] && [ ! -e "$d" ]; do d=${{d%/*}}; done; [ "$d" = "$1" ] || [ ! -x "$d/" ]; }}; {} for f in $(grep -ls {PROGRAM} /proc/[0-9]*/cmdline); do printf 'process\t'; tr '\0\n' '\t ' <"$f"; echo; done; true"#,
         String::from_iter(files)
     );
-    let output = tunnel
-        .run_on_host(&format!("sh -c {}", unix_word(&script)))
-        .await?;
+    let output = tunnel.run_on_host(&format!("sh -c {}", unix_word(&script))).await?;
     let output = String::from_utf8_lossy(&output);
-    let processes = output
-        .lines()
-        .filter_map(|line| line.strip_prefix("process\t"));
+    let processes = output.lines().filter_map(|line| line.strip_prefix("process\t"));
     let servers = processes.filter_map(|line| ApiServer::of(line.split('\t'), PathBuf::new()));
     Ok(find_among(servers, |pattern| {
         let start = format!("file\t{pattern}\t");
         let files = output.lines().filter_map(|line| line.strip_prefix(&start));
-        files
-            .filter(|file| !file.contains('*'))
-            .map(PathBuf::from)
-            .collect()
+        files.filter(|file| !file.contains('*')).map(PathBuf::from).collect()
     }))
 }
 
 /// The path of etcd's settings file in the installation that has its CA certificate at `cacert`.
 pub fn settings_of_etcd(cacert: &str) -> Option<&'static str> {
-    INSTALLATIONS
-        .iter()
-        .find(|it| it.cacerts.contains(&cacert))?
-        .etcd_settings
+    INSTALLATIONS.iter().find(|it| it.cacerts.contains(&cacert))?.etcd_settings
 }
 
 /// `existing` returns the sorted files that match a pattern.
@@ -86,11 +76,7 @@ fn find_among(
         }
     }
     if found.is_empty() {
-        found.extend(
-            INSTALLATIONS
-                .iter()
-                .filter_map(|it| of_files(it, &existing)),
-        );
+        found.extend(INSTALLATIONS.iter().filter_map(|it| of_files(it, &existing)));
     }
     found
 }
@@ -124,9 +110,7 @@ fn of_files(
         key: Some(first(installation.key)?),
         // Take the highest number, because OpenShift has a numbered folder for each revision.
         encryption_config: installation.encryption_config.and_then(|pattern| {
-            existing(pattern)
-                .into_iter()
-                .max_by_key(|file| (file.as_os_str().len(), file.clone()))
+            existing(pattern).into_iter().max_by_key(|file| (file.as_os_str().len(), file.clone()))
         }),
         prefix: None,
         overrides: None,

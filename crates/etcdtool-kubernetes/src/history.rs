@@ -47,9 +47,7 @@ pub async fn read(reader: &ObjectReader, key: &str, history: &mut History) -> Re
     let range = ObjectRange::single(key);
     let current = reader.get(key).await?;
     each_change(reader, &range, |change| {
-        let ObjectWrite {
-            old, new, revision, ..
-        } = change;
+        let ObjectWrite { old, new, revision, .. } = change;
         if let Some(old) = old.filter(|it| !history.contains_key(&it.revision)) {
             add(history, old)?;
         }
@@ -62,9 +60,7 @@ pub async fn read(reader: &ObjectReader, key: &str, history: &mut History) -> Re
         }
     })
     .await?;
-    let is_deleted = history
-        .last_key_value()
-        .is_some_and(|(_, version)| version.is_none());
+    let is_deleted = history.last_key_value().is_some_and(|(_, version)| version.is_none());
     match current {
         Some(object) => add(history, object)?,
         None if !history.is_empty() && !is_deleted => {
@@ -81,10 +77,8 @@ pub async fn each_change(
     range: &ObjectRange,
     mut handle: impl FnMut(ObjectWrite) -> Result<()>,
 ) -> Result<()> {
-    each_event(reader, range, |event| {
-        write_of(event, reader, range).map_or(Ok(()), &mut handle)
-    })
-    .await
+    each_event(reader, range, |event| write_of(event, reader, range).map_or(Ok(()), &mut handle))
+        .await
 }
 
 /// Like [`each_change`], but also includes the changes saved in backups, with the times at which they were received. `start`
@@ -162,9 +156,7 @@ async fn each_event(
     range: &ObjectRange,
     mut handle: impl FnMut(Event) -> Result<()>,
 ) -> Result<()> {
-    let progress = reader
-        .reporter
-        .progress("reading the history", None, Unit::Items);
+    let progress = reader.reporter.progress("reading the history", None, Unit::Items);
     let mut handle_event = |event: Event| {
         progress.advance(1);
         handle(event)

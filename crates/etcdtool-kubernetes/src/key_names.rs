@@ -37,20 +37,14 @@ impl KeyNames {
 
     /// The object with this key below a usual prefix, as [`Self::arguments`] names it.
     pub fn object(key: &[u8]) -> Option<String> {
-        PREFIXES
-            .iter()
-            .find_map(|prefix| Self { prefix }.arguments(key))
+        PREFIXES.iter().find_map(|prefix| Self { prefix }.arguments(key))
     }
 
     /// The object with this key, or the kind and namespace of all keys with this prefix: `configmap/settings -n shop`,
     /// `configmap -n shop`, `configmap`. None for other keys, such as those of allocated ports.
     pub fn arguments(self, key: &[u8]) -> Option<String> {
         let key = str::from_utf8(key).ok()?.strip_prefix(self.prefix)?;
-        let ObjectName {
-            kind,
-            namespace,
-            name,
-        } = ObjectName::of_key(key);
+        let ObjectName { kind, namespace, name } = ObjectName::of_key(key);
         let (group, rest) = key.strip_prefix('/')?.split_once('/')?;
         let is_custom = group.contains('.') && !Resource::has_group(group) && !rest.is_empty();
         if !is_custom && !Resource::built_in().any(|it| it.is_named(&kind)) {
@@ -75,9 +69,7 @@ mod tests {
 
     #[test]
     fn keys_become_arguments_of_kube_get() {
-        let names = KeyNames {
-            prefix: "/registry",
-        };
+        let names = KeyNames { prefix: "/registry" };
         for (key, arguments) in [
             ("configmaps/", Some("configmap")),
             ("configmaps/shop/", Some("configmap -n shop")),
@@ -86,10 +78,7 @@ mod tests {
             ("services/specs/", Some("service")),
             ("deployments/", Some("deployment.apps")),
             ("example.com/widgets/", Some("widgets.example.com")),
-            (
-                "example.com/widgets/shop/",
-                Some("widgets.example.com -n shop"),
-            ),
+            ("example.com/widgets/shop/", Some("widgets.example.com -n shop")),
             ("example.com/", None),
             ("apiregistration.k8s.io/", None),
             ("ranges/serviceips", None),

@@ -32,11 +32,7 @@ impl KeyResource {
             (None, Some(plural)) => format!("{plural}.{first}"),
             (None, None) => first.to_owned(),
         };
-        Self {
-            name,
-            built_in,
-            is_custom: built_in.is_none() && custom.is_some(),
-        }
+        Self { name, built_in, is_custom: built_in.is_none() && custom.is_some() }
     }
 
     /// Whether it is a built-in or custom resource. False for the API server's own records, such as allocated ports, and for

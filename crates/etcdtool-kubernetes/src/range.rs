@@ -34,19 +34,12 @@ pub struct ObjectRange {
 
 impl ObjectRange {
     pub fn all() -> Self {
-        Self {
-            key: "/".to_owned(),
-            ..Self::default()
-        }
+        Self { key: "/".to_owned(), ..Self::default() }
     }
 
     /// The object with this key.
     pub fn single(key: &str) -> Self {
-        Self {
-            key: key.to_owned(),
-            is_single: true,
-            ..Self::default()
-        }
+        Self { key: key.to_owned(), is_single: true, ..Self::default() }
     }
 
     /// Whether the range is limited to one namespace.
@@ -56,18 +49,12 @@ impl ObjectRange {
 
     /// Every object of a namespace.
     pub fn namespace(name: &str) -> Self {
-        Self {
-            namespace: Some(name.to_owned()),
-            ..Self::all()
-        }
+        Self { namespace: Some(name.to_owned()), ..Self::all() }
     }
 
     /// Every object of a kind.
     pub fn of(resource: &Resource) -> Self {
-        Self {
-            key: resource.key(None, None),
-            ..Self::default()
-        }
+        Self { key: resource.key(None, None), ..Self::default() }
     }
 
     /// Every object of a built-in kind.
@@ -81,9 +68,7 @@ impl ObjectRange {
         let mut parts = key.rsplit(|byte| *byte == b'/');
         let mut is_next = |expected: &Option<String>| {
             let part = parts.next();
-            expected
-                .as_ref()
-                .is_none_or(|expected| part == Some(expected.as_bytes()))
+            expected.as_ref().is_none_or(|expected| part == Some(expected.as_bytes()))
         };
         is_next(&self.name) && is_next(&self.namespace)
     }

@@ -155,13 +155,8 @@ impl ObjectReader {
 
     /// The number of keys in the range at a revision, ignoring the range's filter.
     pub(super) async fn count(&self, range: &ObjectRange, revision: i64) -> Result<u64> {
-        let request = GetRequest {
-            revision,
-            ..GetRequest::of(self.key_range(range))
-        };
-        Ok(count_keys(self.source.clone(), request, self.timeout)
-            .await?
-            .keys)
+        let request = GetRequest { revision, ..GetRequest::of(self.key_range(range)) };
+        Ok(count_keys(self.source.clone(), request, self.timeout).await?.keys)
     }
 
     /// Whether no key has the prefix.
@@ -208,10 +203,7 @@ impl ObjectReader {
         range: &ObjectRange,
         mut handle: impl FnMut(&str, &Pair<'_>) -> Result<()>,
     ) -> Result<()> {
-        self.scan(self.key_range(range), |pair| {
-            handle(&self.key_of(&pair), &pair)
-        })
-        .await
+        self.scan(self.key_range(range), |pair| handle(&self.key_of(&pair), &pair)).await
     }
 
     /// The names of the objects whose keys begin with `start`, which is below the prefix. Values are not read.
@@ -245,11 +237,7 @@ impl ObjectReader {
 
     pub fn key_range(&self, range: &ObjectRange) -> KeyRange {
         let key = self.full_key(&range.key);
-        if range.is_single {
-            KeyRange::single(key)
-        } else {
-            KeyRange::prefix(key)
-        }
+        if range.is_single { KeyRange::single(key) } else { KeyRange::prefix(key) }
     }
 
     /// The key below the prefix.
@@ -263,11 +251,7 @@ impl ObjectReader {
         range: KeyRange,
         mut handle: impl FnMut(Pair<'_>) -> Result<()>,
     ) -> Result<()> {
-        let mode = if range.is_single() {
-            ReadMode::SingleCall
-        } else {
-            ReadMode::Pages
-        };
+        let mode = if range.is_single() { ReadMode::SingleCall } else { ReadMode::Pages };
         let request = GetRequest {
             serializable: self.serializable,
             revision: self.revision,

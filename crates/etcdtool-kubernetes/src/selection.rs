@@ -32,16 +32,12 @@ impl Selection {
     pub fn parse(words: &[String]) -> Result<Self> {
         let with_slash = words.iter().filter(|word| word.contains('/')).count();
         let words = if with_slash == 0 {
-            let (kinds, names) = words
-                .split_first()
-                .map_or((None, words), |(kinds, names)| (Some(kinds), names));
+            let (kinds, names) =
+                words.split_first().map_or((None, words), |(kinds, names)| (Some(kinds), names));
             let kinds = kinds.into_iter().flat_map(|kinds| kinds.split(','));
             let of_kind = |kind: &str| match names {
                 [] => vec![(kind.to_owned(), None)],
-                names => names
-                    .iter()
-                    .map(|name| (kind.to_owned(), Some(name.clone())))
-                    .collect(),
+                names => names.iter().map(|name| (kind.to_owned(), Some(name.clone()))).collect(),
             };
             kinds.flat_map(of_kind).collect()
         } else if with_slash == words.len() {
@@ -55,15 +51,10 @@ impl Selection {
             return Err(Error::usage(message)
                 .hint("use KIND/NAME for each object, or one KIND followed by names"));
         };
-        let selection = Self {
-            words,
-            ..Self::default()
-        };
+        let selection = Self { words, ..Self::default() };
         let is_empty = |(kind, name): &(String, Option<String>)| {
             kind.is_empty()
-                || name
-                    .as_ref()
-                    .is_some_and(|name| name.is_empty() || name.contains('/'))
+                || name.as_ref().is_some_and(|name| name.is_empty() || name.contains('/'))
         };
         if selection.words.iter().any(is_empty) {
             return Err(
@@ -161,13 +152,7 @@ async fn definitions(reader: &ObjectReader) -> Result<Vec<Resource>> {
     let mut found = Vec::new();
     reader
         .each(&range, |object| {
-            found.extend(
-                object
-                    .content
-                    .ok()
-                    .as_ref()
-                    .and_then(Resource::of_definition),
-            );
+            found.extend(object.content.ok().as_ref().and_then(Resource::of_definition));
             Ok(())
         })
         .await?;
@@ -184,9 +169,7 @@ mod tests {
             let words: Vec<_> = line.split_whitespace().map(str::to_owned).collect();
             let parsed = Selection::parse(&words).map_err(|_| ())?;
             let words = parsed.words.into_iter();
-            Ok(words
-                .map(|(kind, name)| kind + ":" + &name.unwrap_or_default())
-                .collect::<Vec<_>>())
+            Ok(words.map(|(kind, name)| kind + ":" + &name.unwrap_or_default()).collect::<Vec<_>>())
         };
         for (line, expected) in [
             ("", &[][..]),

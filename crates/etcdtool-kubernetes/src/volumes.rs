@@ -51,10 +51,7 @@ impl Volume {
 
 impl Reserved {
     pub(super) fn free_command(&self) -> String {
-        free_command(
-            text(&self.0, "/metadata/name"),
-            text(&self.0, "/spec/claimRef/uid"),
-        )
+        free_command(text(&self.0, "/metadata/name"), text(&self.0, "/spec/claimRef/uid"))
     }
 
     /// The manifest that frees the volume. `None` while it is still bound, because it is then about to change.
@@ -75,18 +72,11 @@ pub(super) struct UsedClaims {
 impl UsedClaims {
     pub(super) fn add(&mut self, manifest: &Manifest) {
         let (name, json) = (manifest.name(), manifest.json());
-        let pods = [
-            "/spec",
-            "/spec/template/spec",
-            "/spec/jobTemplate/spec/template/spec",
-        ];
-        let volumes = pods
-            .iter()
-            .flat_map(|pod| list(json, &format!("{pod}/volumes")));
+        let pods = ["/spec", "/spec/template/spec", "/spec/jobTemplate/spec/template/spec"];
+        let volumes = pods.iter().flat_map(|pod| list(json, &format!("{pod}/volumes")));
         let claims = volumes.map(|volume| text(volume, "/persistentVolumeClaim/claimName"));
         for claim in claims.filter(|claim| !claim.is_empty()) {
-            self.named
-                .insert((name.namespace.clone(), claim.to_owned()));
+            self.named.insert((name.namespace.clone(), claim.to_owned()));
         }
         for template in list(json, "/spec/volumeClaimTemplates") {
             let stem = format!("{}-{}", text(template, "/metadata/name"), name.name);
@@ -149,19 +139,13 @@ pub(super) async fn ending_volumes(
     let range = ObjectRange::of_kind("persistentvolumes");
     let read = cluster.each(&range, |volume| {
         let json = volume.content.as_ref().unwrap_or(&Value::Null);
-        let (namespace, name) = (
-            text(json, "/spec/claimRef/namespace"),
-            text(json, "/spec/claimRef/name"),
-        );
+        let (namespace, name) =
+            (text(json, "/spec/claimRef/namespace"), text(json, "/spec/claimRef/name"));
         let related = [
             format!("/namespaces/{namespace}"),
             format!("/persistentvolumeclaims/{namespace}/{name}"),
         ];
-        if related
-            .iter()
-            .chain([&volume.key])
-            .any(|it| keys.contains(it.as_str()))
-        {
+        if related.iter().chain([&volume.key]).any(|it| keys.contains(it.as_str())) {
             let uid = text(json, "/spec/claimRef/uid").to_owned();
             volumes.push((volume, related, uid));
         }
@@ -170,29 +154,23 @@ pub(super) async fn ending_volumes(
     read.await?;
     let related = BTreeSet::from_iter(volumes.iter().flat_map(|it| it.1.clone()));
     let (related, mut found) = (Vec::from_iter(related), BTreeMap::new());
-    let read = cluster.each_of(&related, |_, object| {
-        drop(found.insert(object.key.clone(), object))
-    });
+    let read =
+        cluster.each_of(&related, |_, object| drop(found.insert(object.key.clone(), object)));
     read.await?;
-    let ending = volumes
-        .into_iter()
-        .map(|(volume, [namespace, claim], uid)| {
-            let is_bound = |it: &&StoredObject| {
-                it.content
-                    .as_ref()
-                    .ok()
-                    .is_none_or(|json| text(json, "/metadata/uid") == uid)
-            };
-            let bound = found.get(&claim).filter(is_bound);
-            let all = [bound.and(found.get(&namespace)), bound, Some(&volume)];
-            let terminating = all.into_iter().flatten().find(|it| is_terminating(it));
-            EndingVolume {
-                terminating: terminating.cloned(),
-                is_released: bound.is_none() && !uid.is_empty(),
-                volume,
-                claim,
-            }
-        });
+    let ending = volumes.into_iter().map(|(volume, [namespace, claim], uid)| {
+        let is_bound = |it: &&StoredObject| {
+            it.content.as_ref().ok().is_none_or(|json| text(json, "/metadata/uid") == uid)
+        };
+        let bound = found.get(&claim).filter(is_bound);
+        let all = [bound.and(found.get(&namespace)), bound, Some(&volume)];
+        let terminating = all.into_iter().flatten().find(|it| is_terminating(it));
+        EndingVolume {
+            terminating: terminating.cloned(),
+            is_released: bound.is_none() && !uid.is_empty(),
+            volume,
+            claim,
+        }
+    });
     Ok(ending
         .filter(|it| it.is_released || it.terminating.is_some() || doomed.contains(&it.claim))
         .collect())

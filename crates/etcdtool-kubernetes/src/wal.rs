@@ -48,13 +48,10 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
         Ok(())
     })?;
     // Clocks differ, so choose the cut that leaves the fewest times on the wrong side.
-    let balances = times
-        .iter()
-        .enumerate()
-        .scan(0_i64, |balance, (position, (_, time))| {
-            *balance += if *time < at { 1 } else { -1 };
-            Some((*balance, Reverse(position)))
-        });
+    let balances = times.iter().enumerate().scan(0_i64, |balance, (position, (_, time))| {
+        *balance += if *time < at { 1 } else { -1 };
+        Some((*balance, Reverse(position)))
+    });
     let best = balances.max().filter(|(balance, _)| *balance > 0);
     let later = best.and_then(|(_, position)| times.get(position.0..));
     let Some([(index, time), later @ ..]) = later else {
@@ -118,10 +115,8 @@ pub fn before_deletion(
         Ok(())
     })?;
     start.map(|start| start.saturating_sub(1)).ok_or_else(|| {
-        let message = format!(
-            "the write-ahead log has no deletion of the {named} below {}",
-            reader.prefix()
-        );
+        let message =
+            format!("the write-ahead log has no deletion of the {named} below {}", reader.prefix());
         Error::new(Kind::NotFound, message).hint(find_entry_hint())
     })
 }
@@ -157,11 +152,7 @@ pub fn is_usually_derived(name: &ObjectName) -> bool {
 }
 
 fn decode(reader: &ObjectReader, key: &[u8], value: &[u8]) -> StoredObject {
-    reader.object(&Pair {
-        key,
-        value,
-        ..Pair::default()
-    })
+    reader.object(&Pair { key, value, ..Pair::default() })
 }
 
 /// The selected objects, each with the log entry at which it is read.
@@ -183,15 +174,8 @@ impl LoggedObjects {
         is_entry_chosen: bool,
         is_certain_only: bool,
     ) -> Self {
-        let ranges = parts
-            .iter()
-            .map(|(part, index)| (part.range.clone(), *index));
-        Self {
-            reader,
-            ranges: ranges.collect(),
-            is_entry_chosen,
-            is_certain_only,
-        }
+        let ranges = parts.iter().map(|(part, index)| (part.range.clone(), *index));
+        Self { reader, ranges: ranges.collect(), is_entry_chosen, is_certain_only }
     }
 
     /// Adds the objects of the selected namespaces, and if wanted those of the selected definitions.
@@ -199,19 +183,13 @@ impl LoggedObjects {
     pub fn with_contents(mut self, with_resources: bool) -> Self {
         const DEFINITIONS: &str = "/apiextensions.k8s.io/customresourcedefinitions/";
         for (range, index) in self.ranges.clone() {
-            let definition = range
-                .key
-                .strip_prefix(DEFINITIONS)
-                .filter(|_| with_resources);
+            let definition = range.key.strip_prefix(DEFINITIONS).filter(|_| with_resources);
             let contents = match (range.key.strip_prefix("/namespaces/"), definition) {
                 (Some(""), _) | (_, Some("")) => Some(ObjectRange::all()),
                 (Some(namespace), _) => Some(ObjectRange::namespace(namespace)),
-                (_, name) => name
-                    .and_then(|it| it.split_once('.'))
-                    .map(|(plural, group)| ObjectRange {
-                        key: format!("/{group}/{plural}/"),
-                        ..ObjectRange::default()
-                    }),
+                (_, name) => name.and_then(|it| it.split_once('.')).map(|(plural, group)| {
+                    ObjectRange { key: format!("/{group}/{plural}/"), ..ObjectRange::default() }
+                }),
             };
             self.ranges.extend(contents.map(|it| (it, index)));
         }
@@ -263,10 +241,7 @@ impl LoggedObjects {
         let without_content = (name.kind != "serviceaccount")
             .then(|| json!({"kind": name.kind, "metadata": metadata}));
         let content = object.content.ok().or(without_content);
-        let is_named = self
-            .ranges
-            .iter()
-            .any(|(it, _)| it.is_single && it.key == object.key);
+        let is_named = self.ranges.iter().any(|(it, _)| it.is_single && it.key == object.key);
         (is_named || !content.as_ref().is_some_and(LeftOut::is_derived)).then_some(name)
     }
 
@@ -296,10 +271,7 @@ impl KeyRules for LoggedObjects {
             return undecided.chosen;
         };
         // An update keeps the UID, so a creation with a different UID must have been rejected.
-        let likely = undecided
-            .candidates
-            .first()
-            .and_then(|it| it.value.as_ref());
+        let likely = undecided.candidates.first().and_then(|it| it.value.as_ref());
         let uids = likely.and_then(|likely| self.uid(key, likely).zip(self.uid(key, later)));
         let chosen = match uids {
             Some((likely, later)) if likely != later => Chosen::Lacking,

@@ -34,11 +34,7 @@ pub fn naming(command: Suggestion, object: &ObjectName) -> Suggestion {
 /// The command that sets the reclaim policy of a volume.
 pub(crate) fn policy_command(volume: &str, policy: &str) -> String {
     let patch = serde_json::json!({"spec": {"persistentVolumeReclaimPolicy": policy}});
-    format!(
-        "kubectl patch pv {} -p {}",
-        word(volume),
-        word(&patch.to_string())
-    )
+    format!("kubectl patch pv {} -p {}", word(volume), word(&patch.to_string()))
 }
 
 /// A command that runs only after these volumes have got the reclaim policy Retain.
@@ -46,9 +42,7 @@ pub(crate) fn after_retain<'a>(
     volumes: impl IntoIterator<Item = &'a str>,
     command: &str,
 ) -> String {
-    let first = volumes
-        .into_iter()
-        .map(|it| policy_command(it, "Retain") + " && ");
+    let first = volumes.into_iter().map(|it| policy_command(it, "Retain") + " && ");
     first.collect::<String>() + command
 }
 

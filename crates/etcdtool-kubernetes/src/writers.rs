@@ -39,10 +39,7 @@ impl Writers {
 
     /// Counts an object's writes, unless they were already counted from the history.
     pub fn add_object(&mut self, object: &StoredObject) {
-        if self
-            .revisions
-            .is_none_or(|(first, _)| object.revision < first)
-        {
+        if self.revisions.is_none_or(|(first, _)| object.revision < first) {
             self.add_oldest(object);
         }
     }

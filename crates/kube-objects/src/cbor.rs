@@ -72,10 +72,7 @@ fn has_next(
 fn half(input: &mut Decoder<'_>) -> Result<f64, minicbor::decode::Error> {
     let start = input.position() + 1;
     input.skip()?;
-    let bits = input
-        .input()
-        .get(start..)
-        .and_then(|rest| rest.first_chunk());
+    let bits = input.input().get(start..).and_then(|rest| rest.first_chunk());
     let bits = bits.map_or(0, |bytes| u16::from_be_bytes(*bytes));
     let (exponent, fraction) = (i32::from(bits >> 10 & 31), f64::from(bits & 1023));
     let number = match exponent {
@@ -111,12 +108,9 @@ mod tests {
 
     #[test]
     fn damage_is_an_error() {
-        for damaged in [
-            &b"\xa1"[..],
-            b"\xff",
-            b"\x9b\xff\xff\xff\xff\xff\xff\xff\xff",
-            &[0x81; 100_000],
-        ] {
+        for damaged in
+            [&b"\xa1"[..], b"\xff", b"\x9b\xff\xff\xff\xff\xff\xff\xff\xff", &[0x81; 100_000]]
+        {
             assert!(decode(damaged).is_err(), "{damaged:?}");
         }
     }

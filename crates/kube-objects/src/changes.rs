@@ -5,14 +5,8 @@ use std::collections::HashSet;
 use serde_json::{Map, Value, json};
 
 /// Bookkeeping fields of `metadata` that the API server maintains. They are ignored when comparing versions.
-const IGNORED: &[&str] = &[
-    "creationTimestamp",
-    "generation",
-    "managedFields",
-    "resourceVersion",
-    "selfLink",
-    "uid",
-];
+const IGNORED: &[&str] =
+    &["creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid"];
 /// kubectl's copy of the whole object.
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// Fields that identify the items of a list.
@@ -35,9 +29,7 @@ pub struct FieldChange {
 /// Compares two versions of an object. The data and the annotations of secrets are hidden.
 #[must_use]
 pub fn changes(old: &Value, new: &Value, with_status: bool) -> Vec<FieldChange> {
-    let is_secret = [old, new]
-        .iter()
-        .any(|it| it.get("kind").is_some_and(|kind| kind == "Secret"));
+    let is_secret = [old, new].iter().any(|it| it.get("kind").is_some_and(|kind| kind == "Secret"));
     let [old, new] = [old, new].map(|object| {
         let mut object = object.clone();
         if let Some(fields) = object.as_object_mut() {
@@ -58,11 +50,9 @@ pub fn changes(old: &Value, new: &Value, with_status: bool) -> Vec<FieldChange> 
     let mut changes = Vec::new();
     compare(&old, &new, String::new(), &mut changes);
     if is_secret {
-        let secrets = changes.iter_mut().filter(|change| {
-            SECRET_FIELDS
-                .iter()
-                .any(|field| overlap(field, &change.field))
-        });
+        let secrets = changes
+            .iter_mut()
+            .filter(|change| SECRET_FIELDS.iter().any(|field| overlap(field, &change.field)));
         for change in secrets {
             for value in [&mut change.old, &mut change.new].into_iter().flatten() {
                 *value = HIDDEN.into();
@@ -109,11 +99,7 @@ fn compare_maps(
 }
 
 fn change(field: String, old: Option<&Value>, new: Option<&Value>) -> FieldChange {
-    FieldChange {
-        field,
-        old: old.cloned(),
-        new: new.cloned(),
-    }
+    FieldChange { field, old: old.cloned(), new: new.cloned() }
 }
 
 pub(crate) fn field(path: &str, name: &str) -> String {
@@ -145,9 +131,7 @@ fn by_name(items: &[Value]) -> Option<Vec<(String, Value)>> {
         _ => None,
     };
     ITEM_NAMES.iter().find_map(|name| {
-        let named = items
-            .iter()
-            .map(|item| Some((text(item.get(name)?)?, item.clone())));
+        let named = items.iter().map(|item| Some((text(item.get(name)?)?, item.clone())));
         let named: Vec<_> = named.collect::<Option<_>>()?;
         let names: HashSet<_> = named.iter().map(|(name, _)| name).collect();
         (names.len() == items.len()).then_some(named)
@@ -183,32 +167,20 @@ mod tests {
         };
         let old = object("a:1", "x", json!({LAST_APPLIED: "{}"}));
         let new = object("a:2", "y", json!({}));
-        assert_eq!(
-            lines(&old, &new, false),
-            [r#"spec.containers[web].image: "a:1" -> "a:2""#]
-        );
+        assert_eq!(lines(&old, &new, false), [r#"spec.containers[web].image: "a:1" -> "a:2""#]);
         assert_eq!(lines(&old, &new, true)[1], r#"status.phase: "x" -> "y""#);
         let new = object("a:1", "x", json!({"a.b/c": "1"}));
-        assert_eq!(
-            lines(&old, &new, false),
-            [r#"metadata.annotations: none -> {"a.b/c":"1"}"#]
-        );
+        assert_eq!(lines(&old, &new, false), [r#"metadata.annotations: none -> {"a.b/c":"1"}"#]);
     }
 
     #[test]
     fn values_of_secrets_are_hidden() {
         let secret = |data| json!({"kind": "Secret", "data": data});
-        let changed = lines(
-            &secret(json!({"a": "1"})),
-            &secret(json!({"a": "2", "b.c": "3"})),
-            false,
-        );
+        let changed =
+            lines(&secret(json!({"a": "1"})), &secret(json!({"a": "2", "b.c": "3"})), false);
         assert_eq!(
             changed,
-            [
-                r#"data.a: "(hidden)" -> "(hidden)""#,
-                r#"data[b.c]: none -> "(hidden)""#
-            ]
+            [r#"data.a: "(hidden)" -> "(hidden)""#, r#"data[b.c]: none -> "(hidden)""#]
         );
     }
 }

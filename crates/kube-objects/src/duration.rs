@@ -4,11 +4,7 @@
 pub(crate) fn format(nanos: i64) -> String {
     let sign = if nanos < 0 { "-" } else { "" };
     let nanos = nanos.unsigned_abs();
-    let small = [
-        (1_000, 1, "ns"),
-        (1_000_000, 1_000, "µs"),
-        (1_000_000_000, 1_000_000, "ms"),
-    ];
+    let small = [(1_000, 1, "ns"), (1_000_000, 1_000, "µs"), (1_000_000_000, 1_000_000, "ms")];
     if nanos == 0 {
         return "0s".to_owned();
     }

@@ -38,9 +38,7 @@ impl<'a> Envelope<'a> {
     /// other names with colons.
     #[must_use]
     pub fn of(value: &'a [u8]) -> Option<Self> {
-        let mut parts = value
-            .strip_prefix(b"k8s:enc:")?
-            .splitn(3, |byte| *byte == b':');
+        let mut parts = value.strip_prefix(b"k8s:enc:")?.splitn(3, |byte| *byte == b':');
         let mut text = || str::from_utf8(parts.next()?).ok();
         let (provider, version) = (text()?, text()?);
         let rest = parts.next()?;
@@ -53,12 +51,7 @@ impl<'a> Envelope<'a> {
         let has_hour = colon >= 3 && has_form(colon - 3, b"T00");
         let time = TIME_ENDS.iter().find(|it| has_hour && has_form(colon, it));
         let end = colon + time.map_or(0, |time| time.len() - 1);
-        Some(Self {
-            provider,
-            key: str::from_utf8(rest.get(..end)?).ok()?,
-            version,
-            rest,
-        })
+        Some(Self { provider, key: str::from_utf8(rest.get(..end)?).ok()?, version, rest })
     }
 
     /// The ID of the key of a KMS v2 plugin. A rotation changes it, and keeps the name of the plugin.
@@ -86,10 +79,7 @@ impl<'a> Envelope<'a> {
 
 impl From<Envelope<'_>> for Error {
     fn from(envelope: Envelope<'_>) -> Self {
-        Self::Encrypted {
-            provider: envelope.provider.to_owned(),
-            key: envelope.key.to_owned(),
-        }
+        Self::Encrypted { provider: envelope.provider.to_owned(), key: envelope.key.to_owned() }
     }
 }
 
@@ -115,16 +105,9 @@ impl Key {
             _ => [16, 24, 32].contains(&secret.len()),
         };
         if !is_valid {
-            return Err(format!(
-                "the secret of the key {name} has {} bytes",
-                secret.len()
-            ));
+            return Err(format!("the secret of the key {name} has {} bytes", secret.len()));
         }
-        Ok(Self {
-            provider,
-            name,
-            secret: secret.into(),
-        })
+        Ok(Self { provider, name, secret: secret.into() })
     }
 
     pub(crate) fn decrypt(&self, etcd_key: &[u8], data: &[u8]) -> Option<Vec<u8>> {
@@ -259,10 +242,7 @@ mod tests {
         for (rest, name) in [
             ("key1:15:00Z:data", "key1"),
             ("k-2026-03-01T10:15:00Z:da:ta", "k-2026-03-01T10:15:00Z"),
-            (
-                "k-2026-03-01T10:15:00-05:00:",
-                "k-2026-03-01T10:15:00-05:00",
-            ),
+            ("k-2026-03-01T10:15:00-05:00:", "k-2026-03-01T10:15:00-05:00"),
             ("k-2026-03-01T10:15:data", "k-2026-03-01T10"),
             (":data", ""),
         ] {
@@ -299,10 +279,7 @@ mod tests {
             AesGcm<C, U12>: KeyInit + Aead + AeadCore<NonceSize = U12>,
         {
             let secret = vec![7; length];
-            let payload = Payload {
-                msg: b"{}",
-                aad: b"/a",
-            };
+            let payload = Payload { msg: b"{}", aad: b"/a" };
             let cipher = AesGcm::<C, U12>::new_from_slice(&secret).unwrap();
             let data = cipher.encrypt(&[1; 12].into(), payload).unwrap();
             let secret = base64_simd::STANDARD.encode_to_string(secret);

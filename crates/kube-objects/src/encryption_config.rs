@@ -99,10 +99,7 @@ impl EncryptionKeys {
         value: &[u8],
         random: &[u8; 24],
     ) -> Option<Vec<u8>> {
-        match self
-            .all()
-            .find(|it| decrypt([*it], etcd_key, old).is_ok())?
-        {
+        match self.all().find(|it| decrypt([*it], etcd_key, old).is_ok())? {
             Provider::Key(key) => key.encrypt(etcd_key, value, random),
             Provider::Identity | Provider::Kms { .. } => None,
         }
@@ -217,10 +214,7 @@ impl Entry {
         }
         let resources = list(entry, "resources").into_iter().flatten();
         let resources = resources.filter_map(Value::as_str).map(str::to_owned);
-        Ok(Self {
-            resources: resources.collect(),
-            providers,
-        })
+        Ok(Self { resources: resources.collect(), providers })
     }
 }
 

@@ -20,17 +20,9 @@ pub struct Manager {
 /// The programs that have written an object, by the time of their last write.
 #[must_use]
 pub fn managers(object: &Value) -> Vec<Manager> {
-    let entries = object
-        .pointer("/metadata/managedFields")
-        .and_then(Value::as_array);
+    let entries = object.pointer("/metadata/managedFields").and_then(Value::as_array);
     let managers = entries.into_iter().flatten().map(|entry| {
-        let text = |name| {
-            entry
-                .get(name)
-                .and_then(Value::as_str)
-                .unwrap_or_default()
-                .to_owned()
-        };
+        let text = |name| entry.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
         let mut fields = Vec::new();
         if let Some(Value::Object(owned)) = entry.get("fieldsV1") {
             add_owned(owned, "", &mut fields);
@@ -60,10 +52,7 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
     };
     // Fall back to field ownership, because an entry does not change if a program rewrites the same fields within one second.
     let owns_all = |manager: &Manager| {
-        let mut changed = changes
-            .iter()
-            .filter(|change| change.new.is_some())
-            .peekable();
+        let mut changed = changes.iter().filter(|change| change.new.is_some()).peekable();
         let owns = |change: &FieldChange| {
             let mut fields = manager.fields.iter();
             fields.any(|field| overlap(field, &change.field))
@@ -71,12 +60,7 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
         changed.peek().is_some() && changed.all(owns)
     };
     let index = managers.iter().rposition(has_written);
-    let guess = || {
-        managers
-            .iter()
-            .rposition(owns_all)
-            .filter(|_| !is_rescue(old, new))
-    };
+    let guess = || managers.iter().rposition(owns_all).filter(|_| !is_rescue(old, new));
     let index = index.or_else(guess)?;
     Some(managers.swap_remove(index))
 }
@@ -84,10 +68,7 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
 /// Whether the write cancels a deletion or sets the policy Retain. Direct edits in etcd do that without updating any manager's
 /// entry.
 fn is_rescue(old: &Value, new: &Value) -> bool {
-    let (mark, policy) = (
-        "/metadata/deletionTimestamp",
-        "/spec/persistentVolumeReclaimPolicy",
-    );
+    let (mark, policy) = ("/metadata/deletionTimestamp", "/spec/persistentVolumeReclaimPolicy");
     let is_retained = |object: &Value| object.pointer(policy).is_some_and(|it| it == "Retain");
     old.pointer(mark).is_some() && new.pointer(mark).is_none()
         || is_retained(new) && !is_retained(old)
@@ -125,10 +106,7 @@ fn add_owned(owned: &Map<String, Value>, path: &str, fields: &mut Vec<String>) {
 pub fn kept_fields(applied: &Value, current: &Value, managed: &[Value]) -> Vec<String> {
     if managed.is_empty() {
         let all = changes(applied, current, false).into_iter();
-        return all
-            .filter(|it| it.old.is_none())
-            .map(|it| it.field)
-            .collect();
+        return all.filter(|it| it.old.is_none()).map(|it| it.field).collect();
     }
     let mut kept = BTreeSet::new();
     for owned in managed.iter().filter_map(|it| it.get("fieldsV1")) {
@@ -207,14 +185,8 @@ mod tests {
         };
         let (early, late) = (Some("2026-01-01T00:00:00Z"), Some("2026-01-01T00:00:01Z"));
         let applied = version(3, &[(apply, early, &["image", "replicas"])]);
-        let scaled = version(
-            2,
-            &[(apply, early, &["image"]), (scale, None, &["replicas"])],
-        );
-        let again = version(
-            1,
-            &[(apply, early, &["image"]), (scale, None, &["replicas"])],
-        );
+        let scaled = version(2, &[(apply, early, &["image"]), (scale, None, &["replicas"])]);
+        let again = version(1, &[(apply, early, &["image"]), (scale, None, &["replicas"])]);
         let reapplied = version(3, &[(apply, late, &["image", "replicas"])]);
         let at_once = version(4, &[(apply, late, &["image", "replicas"])]);
         for (old, new, name, time) in [
@@ -235,23 +207,13 @@ mod tests {
         let ports = json!({"f:spec": {"f:ports": {r#"k:{"port":80,"protocol":"TCP"}"#: {".": {}, "f:port": {}}}}});
         let fields = json!([
             entry("late", "2026-02-01T00:00:00Z", ports),
-            entry(
-                "early",
-                "2026-01-01T00:00:00Z",
-                json!({"f:data": {".": {}, "f:a.b": {}}})
-            ),
+            entry("early", "2026-01-01T00:00:00Z", json!({"f:data": {".": {}, "f:a.b": {}}})),
         ]);
         let found = managers(&json!({"metadata": {"managedFields": fields}}));
-        let found: Vec<_> = found
-            .iter()
-            .map(|it| (&*it.name, it.fields.join(" ")))
-            .collect();
+        let found: Vec<_> = found.iter().map(|it| (&*it.name, it.fields.join(" "))).collect();
         assert_eq!(
             found,
-            [
-                ("early", "data[a.b]".to_owned()),
-                ("late", "spec.ports[80].port".to_owned())
-            ]
+            [("early", "data[a.b]".to_owned()), ("late", "spec.ports[80].port".to_owned())]
         );
     }
 }

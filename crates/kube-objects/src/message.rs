@@ -211,11 +211,7 @@ fn time(bytes: &[u8], with_micros: bool) -> Result<Value, Error> {
         .map_err(|_| Error::Damaged("a time is out of range"))?;
     let (year, month, day) = (at.year(), u8::from(at.month()), at.day());
     let (hour, minute, second) = at.to_hms();
-    let fraction = if with_micros {
-        format!(".{:06}", nanos / 1000)
-    } else {
-        String::new()
-    };
+    let fraction = if with_micros { format!(".{:06}", nanos / 1000) } else { String::new() };
     let text =
         format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}{fraction}Z");
     Ok(text.into())

@@ -97,10 +97,7 @@ impl Resource {
         let (group, names) = (text(spec.get("group")?)?, spec.get("names")?);
         let plural = text(names.get("plural")?)?;
         let short_names = names.get("shortNames").and_then(Value::as_array);
-        let other_names = short_names
-            .into_iter()
-            .flatten()
-            .chain(names.get("singular"));
+        let other_names = short_names.into_iter().flatten().chain(names.get("singular"));
         Some(Self {
             singular: text(names.get("kind")?)?.to_lowercase(),
             is_namespaced: spec.get("scope")? == "Namespaced",
@@ -144,9 +141,7 @@ impl Resource {
 fn after_version(text: &str) -> Option<&str> {
     let (version, group) = text.split_once('.').unwrap_or((text, ""));
     let number = version.strip_prefix('v')?;
-    number
-        .starts_with(|c: char| c.is_ascii_digit())
-        .then_some(group)
+    number.starts_with(|c: char| c.is_ascii_digit()).then_some(group)
 }
 
 /// The identity of an object.
@@ -184,10 +179,7 @@ impl ObjectName {
     /// resource is its plural.
     #[must_use]
     pub fn of_key(key: &str) -> Self {
-        let (path, name) = key
-            .trim_start_matches('/')
-            .rsplit_once('/')
-            .unwrap_or(("", key));
+        let (path, name) = key.trim_start_matches('/').rsplit_once('/').unwrap_or(("", key));
         let name = name.to_owned();
         for resource in Resource::built_in() {
             let namespace = match path.strip_prefix(resource.path.as_str()) {
@@ -197,11 +189,7 @@ impl ObjectName {
             };
             let dot = if resource.group.is_empty() { "" } else { "." };
             let kind = format!("{}{dot}{}", resource.singular, resource.group);
-            return Self {
-                kind,
-                namespace,
-                name,
-            };
+            return Self { kind, namespace, name };
         }
         let mut parts = path.split('/');
         let first = parts.next().unwrap_or_default();
@@ -221,11 +209,8 @@ pub fn metadata_time(object: &Value, field: &str) -> Option<i64> {
     let text = object.get("metadata")?.get(field)?.as_str()?;
     let mut numbers = text.split(['-', 'T', ':', 'Z']).map(str::parse::<u16>);
     let mut number = || numbers.next()?.ok();
-    let (year, month, day) = (
-        number()?,
-        u8::try_from(number()?).ok()?,
-        u8::try_from(number()?).ok()?,
-    );
+    let (year, month, day) =
+        (number()?, u8::try_from(number()?).ok()?, u8::try_from(number()?).ok()?);
     let date = time::Date::from_calendar_date(year.into(), month.try_into().ok()?, day).ok()?;
     let time = [number()?, number()?, number()?].map(i64::from);
     let [hours, minutes, seconds] = time;
@@ -276,15 +261,9 @@ mod tests {
         let spec = json!({"group": "example.com", "scope": "Namespaced", "names": names});
         let widget = Resource::of_definition(&json!({"spec": spec})).unwrap();
         assert!(
-            [
-                "wd",
-                "widget",
-                "gizmo",
-                "widgets.example.com",
-                "widgets.v1beta1.example.com"
-            ]
-            .iter()
-            .all(|it| widget.is_named(it))
+            ["wd", "widget", "gizmo", "widgets.example.com", "widgets.v1beta1.example.com"]
+                .iter()
+                .all(|it| widget.is_named(it))
         );
         assert_eq!(widget.key(Some("shop"), None), "/example.com/widgets/shop/");
     }
@@ -304,31 +283,13 @@ mod tests {
             ("/routes/shop/a", "routes", Some("shop"), "a"),
             ("/minions/n1", "node", None, "n1"),
             ("/services/specs/shop/web", "service", Some("shop"), "web"),
-            (
-                "/deployments/shop/web",
-                "deployment.apps",
-                Some("shop"),
-                "web",
-            ),
-            (
-                "/example.com/widgets/shop/left",
-                "widgets.example.com",
-                Some("shop"),
-                "left",
-            ),
-            (
-                "/example.com/gadgets/all",
-                "gadgets.example.com",
-                None,
-                "all",
-            ),
+            ("/deployments/shop/web", "deployment.apps", Some("shop"), "web"),
+            ("/example.com/widgets/shop/left", "widgets.example.com", Some("shop"), "left"),
+            ("/example.com/gadgets/all", "gadgets.example.com", None, "all"),
         ] {
             let found = ObjectName::of_key(key);
             let expected = (kind, namespace, name);
-            assert_eq!(
-                (&*found.kind, found.namespace.as_deref(), &*found.name),
-                expected
-            );
+            assert_eq!((&*found.kind, found.namespace.as_deref(), &*found.name), expected);
         }
     }
 }

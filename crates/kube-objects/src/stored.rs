@@ -44,14 +44,9 @@ pub fn decode_parts(value: &[u8], revision: i64, pointers: &[&str]) -> Result<Ob
         } else {
             serde_json::from_slice(value).map_err(|_| Error::NotAnObject)?
         };
-        Object {
-            json,
-            unknown_fields: 0,
-        }
+        Object { json, unknown_fields: 0 }
     };
-    let has_kind = ["apiVersion", "kind"]
-        .iter()
-        .all(|name| object.json.get(name).is_some());
+    let has_kind = ["apiVersion", "kind"].iter().all(|name| object.json.get(name).is_some());
     if !has_kind {
         return Err(Error::NotAnObject);
     }
@@ -94,8 +89,5 @@ fn protobuf(message: &[u8], pointers: &[&str]) -> Result<Object, Error> {
             decoder.message(type_name, raw)?
         }
     });
-    Ok(Object {
-        json: json.into(),
-        unknown_fields: decoder.unknown_fields,
-    })
+    Ok(Object { json: json.into(), unknown_fields: decoder.unknown_fields })
 }

@@ -11,9 +11,8 @@ fn split_digits(text: &str) -> (&str, &str) {
 /// Whether the text is a quantity such as `250m`, `1.5Gi` or `1e3`. A digit is required: Kubernetes reads most quantities without
 /// one as 0, but never writes them.
 pub(crate) fn is_quantity(text: &str) -> bool {
-    const SUFFIXES: &[&str] = &[
-        "", "n", "u", "m", "k", "M", "G", "T", "P", "E", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei",
-    ];
+    const SUFFIXES: &[&str] =
+        &["", "n", "u", "m", "k", "M", "G", "T", "P", "E", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
     let (whole, rest) = split_digits(text.strip_prefix(['+', '-']).unwrap_or(text));
     let (fraction, suffix) = rest.strip_prefix('.').map_or(("", rest), split_digits);
     let has_digit = !whole.is_empty() || !fraction.is_empty();

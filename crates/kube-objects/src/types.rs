@@ -61,10 +61,7 @@ impl Types {
             let mut words = line.split(' ');
             Some((words.next()?, words.filter_map(Field::parse).collect()))
         });
-        Self {
-            kinds,
-            messages: messages.collect(),
-        }
+        Self { kinds, messages: messages.collect() }
     }
 
     pub(crate) fn message_of(&self, kind: &str) -> Option<&'static str> {

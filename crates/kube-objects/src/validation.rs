@@ -13,27 +13,15 @@ const OTHER_TYPE: Error = Error::Damaged("a field has another type");
 
 /// The kinds of `types/json-only.txt`, with their messages.
 const JSON_ONLY: &[(&str, &str)] = &[
-    (
-        "apiextensions.k8s.io/v1/CustomResourceDefinition",
-        "ext.Definition",
-    ),
-    (
-        "apiextensions.k8s.io/v1beta1/CustomResourceDefinition",
-        "ext.Definition",
-    ),
+    ("apiextensions.k8s.io/v1/CustomResourceDefinition", "ext.Definition"),
+    ("apiextensions.k8s.io/v1beta1/CustomResourceDefinition", "ext.Definition"),
     ("apiregistration.k8s.io/v1/APIService", "ext.APIService"),
-    (
-        "apiregistration.k8s.io/v1beta1/APIService",
-        "ext.APIService",
-    ),
+    ("apiregistration.k8s.io/v1beta1/APIService", "ext.APIService"),
 ];
 
 /// The annotations that the API server converts to integer fields when it reads an object of this kind.
 const INTEGER_ANNOTATIONS: &[(&str, &str)] = &[
-    (
-        "apps/v1/DaemonSet",
-        "deprecated.daemonset.template.generation",
-    ),
+    ("apps/v1/DaemonSet", "deprecated.daemonset.template.generation"),
     ("apps/v1/Deployment", "deprecated.deployment.rollback.to"),
 ];
 

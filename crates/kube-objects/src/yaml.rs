@@ -90,11 +90,7 @@ fn number(value: &Number, text: &mut String) {
         (Some(_), Some(float)) if (1e-6..1e21).contains(&float.abs()) => write!(text, "{float}"),
         (Some((digits, exponent)), _) => {
             let dot = if digits.contains('.') { "" } else { ".0" };
-            let sign = if exponent.starts_with(['+', '-']) {
-                ""
-            } else {
-                "+"
-            };
+            let sign = if exponent.starts_with(['+', '-']) { "" } else { "+" };
             write!(text, "{digits}{dot}e{sign}{exponent}")
         }
         (None, _) => write!(text, "{json}"),
@@ -107,9 +103,7 @@ fn is_literal(value: &str) -> bool {
         && !value.starts_with([' ', '\t', '\n'])
         && !value.ends_with(' ')
         && !value.contains(" \n")
-        && value
-            .chars()
-            .all(|c| matches!(c, '\n' | '\t') || is_printable(c))
+        && value.chars().all(|c| matches!(c, '\n' | '\t') || is_printable(c))
 }
 
 fn literal(value: &str, indent: usize, text: &mut String) {
@@ -151,17 +145,14 @@ fn scalar(value: &str, text: &mut String) {
 
 /// Whether the text can be written without quotes. The rules are strict, because extra quotes do no harm.
 fn is_plain(value: &str) -> bool {
-    const OTHER_VALUES: &[&str] = &[
-        "y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf",
-    ];
+    const OTHER_VALUES: &[&str] =
+        &["y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf"];
     let is_inner = |c: char| c.is_ascii_alphanumeric() || "-_./:() @+,=".contains(c);
     value.starts_with(|c: char| c.is_ascii_alphabetic() || c == '/')
         && value.chars().all(is_inner)
         && !value.ends_with([' ', ':'])
         && !value.contains(": ")
-        && !OTHER_VALUES
-            .iter()
-            .any(|other| value.eq_ignore_ascii_case(other))
+        && !OTHER_VALUES.iter().any(|other| value.eq_ignore_ascii_case(other))
 }
 
 /// The characters that YAML allows without an escape, except line breaks and invisible marks.

@@ -34,12 +34,9 @@ pub(super) async fn names(
     let connection = cx.connection();
     Ok(match wanted {
         Candidates::Contexts | Candidates::Namespaces | Candidates::Objects => Vec::new(),
-        Candidates::Keys => distinct(
-            next_level(&connection, typed)
-                .await?
-                .iter()
-                .map(Vec::as_slice),
-        ),
+        Candidates::Keys => {
+            distinct(next_level(&connection, typed).await?.iter().map(Vec::as_slice))
+        }
         Candidates::Locks => {
             let found = keys(&connection, &KeyRange::prefix(typed), MAX_LOCK_KEYS).await?;
             // Offer nothing if the list is truncated, because an unread lock name may share the prefix.
@@ -73,20 +70,13 @@ pub(super) async fn names(
 fn member(member: &PbMember, by_name: bool) -> CompletionCandidate {
     let id = format!("{:x}", member.id);
     let role = if member.is_learner { " (learner)" } else { "" };
-    let (value, help) = if by_name {
-        (member.name.clone(), id)
-    } else {
-        (id, member.name.clone())
-    };
+    let (value, help) = if by_name { (member.name.clone(), id) } else { (id, member.name.clone()) };
     CompletionCandidate::new(value).help(Some((help + role).into()))
 }
 
 /// Returns the keys and directories one level below the typed text, in key order. Skips over the contents of each directory.
 async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>> {
-    let levels = Levels {
-        prefix: typed.into(),
-        separator: b"/".into(),
-    };
+    let levels = Levels { prefix: typed.into(), separator: b"/".into() };
     let mut rest = KeyRange::prefix(typed);
     let mut names: Vec<Vec<u8>> = Vec::new();
     loop {
@@ -127,12 +117,8 @@ fn common_prefix<'k>(one: &[u8], other: &'k [u8]) -> &'k [u8] {
 
 /// The first keys of a range, from any member.
 async fn keys(connection: &Connection, range: &KeyRange, limit: i64) -> Result<GetResponse> {
-    let request = GetRequest {
-        limit,
-        keys_only: true,
-        serializable: true,
-        ..GetRequest::of(range.clone())
-    };
+    let request =
+        GetRequest { limit, keys_only: true, serializable: true, ..GetRequest::of(range.clone()) };
     let mut kv = connection.with_command_timeout().kv().await?;
     Ok(kv.get(range.key(), Some(request.options())).await?)
 }

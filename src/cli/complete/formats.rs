@@ -23,7 +23,5 @@ pub(super) fn with_formats(argument: Arg, command: &str) -> Arg {
     let formats = OutputChoice::value_variants().iter().filter(is_accepted);
     let formats = formats.filter_map(|format| Some(format.to_possible_value()?.hide(false)));
     let formats = Vec::from_iter(formats);
-    argument.add(ArgValueCandidates::new(move || {
-        possible_value_candidates(formats.clone())
-    }))
+    argument.add(ArgValueCandidates::new(move || possible_value_candidates(formats.clone())))
 }

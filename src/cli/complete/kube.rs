@@ -57,9 +57,7 @@ impl ObjectLine {
     /// The built-in kinds, which need no cluster.
     pub(super) fn built_in_kinds(&self, typed: &str) -> Vec<CompletionCandidate> {
         let kinds = Resource::built_in().filter(|_| self.kind(typed).is_none());
-        kinds
-            .map(|it| CompletionCandidate::new(it.plural.as_str()))
-            .collect()
+        kinds.map(|it| CompletionCandidate::new(it.plural.as_str())).collect()
     }
 
     /// The names of objects, or the kinds of custom resources.

@@ -42,11 +42,7 @@ pub(super) fn complete(
     let index = words.len();
     // After one dash, the engine would offer short flags instead of long ones.
     let is_dash = current == "-";
-    words.push(if is_dash {
-        "--".into()
-    } else {
-        current.clone()
-    });
+    words.push(if is_dash { "--".into() } else { current.clone() });
     let folder = std::env::current_dir().ok();
     let found = complete_word(&mut grammar, words, index, folder.as_deref());
     let mut found = found.unwrap_or_default();

@@ -45,11 +45,7 @@ impl UnfinishedLine {
         if wanted == Candidates::Objects {
             found.extend(self.object_line().built_in_kinds(typed));
         }
-        found.retain(|it| {
-            it.get_value()
-                .as_encoded_bytes()
-                .starts_with(typed.as_bytes())
-        });
+        found.retain(|it| it.get_value().as_encoded_bytes().starts_with(typed.as_bytes()));
         found
     }
 

@@ -10,9 +10,7 @@ use crate::cli::{Parsed, parse};
 
 fn read(command: &str) -> Parsed {
     let words = words::split(command).unwrap();
-    let words = words
-        .into_iter()
-        .map(|word| String::from_utf8(word).unwrap());
+    let words = words.into_iter().map(|word| String::from_utf8(word).unwrap());
     parse(words.map(OsString::from).collect(), Mode::Native, false)
 }
 
@@ -70,16 +68,12 @@ fn each_command_in_a_help_text_can_be_run() {
     for code in code() {
         for command in code.split("`etcdtool ").skip(1) {
             let parts = command.split('`').next().unwrap().split(['{', '}']);
-            let parts = parts
-                .enumerate()
-                .map(|(place, part)| if place % 2 == 0 { part } else { "1" });
+            let parts =
+                parts.enumerate().map(|(place, part)| if place % 2 == 0 { part } else { "1" });
             check_grammar(&String::from_iter(parts));
             count += 1;
         }
-        assert!(
-            !code.contains(concat!("'etcd", "tool ")),
-            "commands in hints stand in backquotes"
-        );
+        assert!(!code.contains(concat!("'etcd", "tool ")), "commands in hints stand in backquotes");
     }
     assert!(count > 50, "{count}");
 }
@@ -145,10 +139,7 @@ fn suggestions_repeat_the_flags_of_the_cluster_and_no_secret() {
         suggestion.render(&cli.options.settings.connection_flags(false))
     };
     assert_eq!(
-        render(
-            "--config c.toml --context a get a",
-            Suggestion::on_config("config view")
-        ),
+        render("--config c.toml --context a get a", Suggestion::on_config("config view")),
         "etcdtool --config c.toml config view"
     );
     let hidden = "--key-passphrase-file '(hidden: the content of a file instead of its name?)' ";

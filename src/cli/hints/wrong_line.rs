@@ -96,12 +96,7 @@ impl<'a> Typed<'a> {
         }
         flags.retain(|it| !it.is_hide_set() && !it.is_positional());
         let path = names.join(" ");
-        Self {
-            program,
-            command,
-            path,
-            flags,
-        }
+        Self { program, command, path, flags }
     }
 
     fn advice(&self, word: &str) -> Option<String> {
@@ -128,9 +123,7 @@ impl<'a> Typed<'a> {
             return similar.or_else(|| self.flag_of_others(flag));
         }
         let similar = similar.map(|it| it + " if not, ").unwrap_or_default();
-        Some(format!(
-            "{similar}write -- before a value that looks like a flag"
-        ))
+        Some(format!("{similar}write -- before a value that looks like a flag"))
     }
 
     /// The hint for an extra argument, which may be the value of a flag that was left out.
@@ -154,11 +147,10 @@ impl<'a> Typed<'a> {
             Some(did_you_mean(listed(&all, "or")?))
         };
         let hint = self.advice(name).or_else(synonym).or_else(similar);
-        hint.or_else(elsewhere)
-            .unwrap_or_else(|| match self.path.as_str() {
-                "" => "`etcdtool --help` lists the commands".to_owned(),
-                path => format!("the commands of {path} are: {}", own.join(", ")),
-            })
+        hint.or_else(elsewhere).unwrap_or_else(|| match self.path.as_str() {
+            "" => "`etcdtool --help` lists the commands".to_owned(),
+            path => format!("the commands of {path} are: {}", own.join(", ")),
+        })
     }
 
     /// Finds the command with the most similar name. At the top level, subcommands count too, so `member-list` finds `member
@@ -259,9 +251,7 @@ fn commands(program: &Grammar) -> Vec<(String, &Grammar)> {
 
 /// Joins the command names for a hint. Returns `None` if there are none, or more than `MAX_COMMANDS`.
 fn listed(commands: &[(String, &Grammar)], conjunction: &str) -> Option<String> {
-    let names = commands
-        .iter()
-        .map(|(path, _)| format!("`etcdtool {path}`"));
+    let names = commands.iter().map(|(path, _)| format!("`etcdtool {path}`"));
     let names = Vec::from_iter(names);
     match names.as_slice() {
         [name] => Some(name.clone()),

@@ -21,10 +21,7 @@ pub(super) async fn read_definitions(auth: &mut AuthClient) -> Result<Definition
     });
     let roles = stream::iter(requests).buffered(CONCURRENT);
     let roles: Vec<_> = roles.try_collect().await?;
-    Ok(Definitions {
-        roles: roles.into_iter().flatten().collect(),
-        users: users.collect(),
-    })
+    Ok(Definitions { roles: roles.into_iter().flatten().collect(), users: users.collect() })
 }
 
 /// Reads a role's effective permissions. Returns `None` if the role does not exist.

@@ -36,8 +36,7 @@ pub(super) async fn enable(cx: &Context) -> Result<DoneTextOutput> {
             return Err(Error::new(Kind::ConditionNotMet, error).hint(hint));
         }
         missing.grant_role(&mut auth).await?;
-        cx.reporter()
-            .status("granted the role root to the user root");
+        cx.reporter().status("granted the role root to the user root");
     }
     let response = auth.auth_enable().await?;
     let done = DoneOutput::new(response.0.header, "Authentication Enabled");
@@ -92,11 +91,7 @@ impl MissingRoot {
 pub(super) async fn check_deletion(name: &str, cx: &Context) -> Result<()> {
     if name == ROOT && auth::has_authentication(&cx.connection()).await? {
         let reason = "invalid auth management";
-        return Err(etcdtool_client::refusal(
-            "deleting root would fail",
-            None,
-            reason,
-        ));
+        return Err(etcdtool_client::refusal("deleting root would fail", None, reason));
     }
     Ok(())
 }

@@ -27,9 +27,7 @@ pub struct ForgetArgs {}
 pub(super) fn run(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<AuthForgetOutput>()?;
     let folders = cx.environment().token_folders().into_iter().map(forget);
-    printer.print(&AuthForgetOutput {
-        folders: folders.collect::<Result<_>>()?,
-    })?;
+    printer.print(&AuthForgetOutput { folders: folders.collect::<Result<_>>()? })?;
     Ok(Outcome::DONE)
 }
 

@@ -74,10 +74,7 @@ async fn connect(cx: &Context) -> Result<AuthClient> {
 
 /// The details for a table on a terminal; `None` if the user may not read them, or if reading them is slow.
 async fn if_quick<T>(details: impl Future<Output = Result<T>>) -> Option<T> {
-    Deadline::after(DETAILS_TIMEOUT)
-        .limit(Box::pin(details))
-        .await?
-        .ok()
+    Deadline::after(DETAILS_TIMEOUT).limit(Box::pin(details)).await?.ok()
 }
 
 /// Turns the "not found" error for a user or role into `None`.
@@ -94,10 +91,7 @@ async fn with_roles(users: &[String], auth: &AuthClient) -> Result<Vec<(String, 
         let found = if_found(auth.clone().user_get(user.as_str()).await)?;
         Ok::<_, Error>(found.map(|found| (user.clone(), found.0.roles)))
     });
-    let found: Vec<_> = stream::iter(requests)
-        .buffered(CONCURRENT)
-        .try_collect()
-        .await?;
+    let found: Vec<_> = stream::iter(requests).buffered(CONCURRENT).try_collect().await?;
     Ok(found.into_iter().flatten().collect())
 }
 

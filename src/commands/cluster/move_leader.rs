@@ -58,15 +58,8 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
         }
         Some(hand_over(leader, target, cx).await?)
     };
-    let named = |it: &MemberStatus| Leader {
-        id: Id(it.member.id),
-        name: it.member.name.clone(),
-    };
-    Ok(MoveLeaderOutput::new(
-        named(leader),
-        named(target),
-        response,
-    ))
+    let named = |it: &MemberStatus| Leader { id: Id(it.member.id), name: it.member.name.clone() };
+    Ok(MoveLeaderOutput::new(named(leader), named(target), response))
 }
 
 /// The healthy follower with the longest log.
@@ -93,10 +86,7 @@ fn blocker(it: &MemberStatus) -> Option<String> {
 }
 
 fn no_leader(survey: &Survey) -> Error {
-    let hidden = survey
-        .members
-        .first()
-        .filter(|_| survey.behind_proxy.is_some());
+    let hidden = survey.members.first().filter(|_| survey.behind_proxy.is_some());
     if let Some(Err(error)) = hidden.map(MemberStatus::endpoint) {
         return error;
     }
@@ -118,8 +108,7 @@ async fn hand_over(
     cx: &Context,
 ) -> Result<PbMoveLeaderResponse> {
     let connect = |endpoint: &Endpoint| {
-        cx.connector()
-            .connection_to([endpoint.clone()], cx.connector().deadline())
+        cx.connector().connection_to([endpoint.clone()], cx.connector().deadline())
     };
     let old = leader.endpoint().map_err(|error| {
         let message = "only the leader accepts the request, and it does not respond";
@@ -133,16 +122,11 @@ async fn hand_over(
         }
         Ok(response)
     };
-    cx.connector()
-        .deadline()
-        .limit(leads)
-        .await
-        .unwrap_or_else(|| {
-            let name = naming::name(&target.member);
-            let message =
-                format!("the leader accepted the request, but {name} is not the leader yet");
-            Err(Error::new(Kind::ConditionNotMet, message))
-        })
+    cx.connector().deadline().limit(leads).await.unwrap_or_else(|| {
+        let name = naming::name(&target.member);
+        let message = format!("the leader accepted the request, but {name} is not the leader yet");
+        Err(Error::new(Kind::ConditionNotMet, message))
+    })
 }
 
 pub(crate) async fn move_leader(
@@ -178,12 +162,7 @@ pub struct Leader {
 impl MoveLeaderOutput {
     /// `response` is `None` if the member was already the leader.
     pub fn new(from: Leader, to: Leader, response: Option<PbMoveLeaderResponse>) -> Self {
-        Self {
-            moved: response.is_some(),
-            from,
-            to,
-            response: response.unwrap_or_default(),
-        }
+        Self { moved: response.is_some(), from, to, response: response.unwrap_or_default() }
     }
 }
 

@@ -71,11 +71,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     // Rates do not matter here, so no time is spent on sampling.
     let backups = args.backups.as_ref();
     let backups = backups.map(|it| Location::new(it, &cx.storage()));
-    let scope = Scope {
-        sample: Duration::ZERO,
-        backups: backups.transpose()?,
-        ..Scope::default()
-    };
+    let scope = Scope { sample: Duration::ZERO, backups: backups.transpose()?, ..Scope::default() };
     let seen = collect(&scope, cx.connector()).await?;
     if seen.is_kine {
         return Err(kv::missing_in_kine("checking the upgrade", None));
@@ -266,11 +262,7 @@ impl Output for UpgradeCheckOutput {
         }
         let verdict = if self.allowed { "allowed" } else { "refused" };
         let cells = ["", &self.headline(), "", ""].map(Cell::from);
-        table.row(
-            [Cell::verdict(verdict, self.allowed)]
-                .into_iter()
-                .chain(cells),
-        );
+        table.row([Cell::verdict(verdict, self.allowed)].into_iter().chain(cells));
         table
     }
 }

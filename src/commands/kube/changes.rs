@@ -43,12 +43,7 @@ impl ChangedField {
             }
             (old, new) => (old.clone(), new.clone()),
         };
-        format!(
-            "{}: {} -> {}",
-            self.field,
-            shown(old.as_ref()),
-            shown(new.as_ref())
-        )
+        format!("{}: {} -> {}", self.field, shown(old.as_ref()), shown(new.as_ref()))
     }
 }
 
@@ -56,22 +51,14 @@ fn differing_lines(old: &str, new: &str) -> (String, String) {
     let (mut old, mut new): (Vec<_>, Vec<_>) =
         (old.split('\n').collect(), new.split('\n').collect());
     let is_equal = |(old, new): &(&&str, &&str)| old == new;
-    let ends = old
-        .iter()
-        .rev()
-        .zip(new.iter().rev())
-        .take_while(is_equal)
-        .count();
+    let ends = old.iter().rev().zip(new.iter().rev()).take_while(is_equal).count();
     // Keep at least one line, so that a removed line is not shown as an empty string.
     let ends = ends.min(old.len() - 1).min(new.len() - 1);
     old.truncate(old.len() - ends);
     new.truncate(new.len() - ends);
     let starts = old.iter().zip(&new).take_while(is_equal).count();
     let starts = starts.min(old.len() - 1).min(new.len() - 1);
-    (
-        old.split_off(starts).join("\n"),
-        new.split_off(starts).join("\n"),
-    )
+    (old.split_off(starts).join("\n"), new.split_off(starts).join("\n"))
 }
 
 fn shown(value: Option<&Value>) -> String {
@@ -113,11 +100,7 @@ pub struct ObjectNames {
 
 impl From<ObjectName> for ObjectNames {
     fn from(name: ObjectName) -> Self {
-        Self {
-            kind: name.kind,
-            namespace: name.namespace,
-            name: name.name,
-        }
+        Self { kind: name.kind, namespace: name.namespace, name: name.name }
     }
 }
 
@@ -164,9 +147,7 @@ impl Output for KubeDiffOutput {
         };
         out.in_tone(tone, |out| write!(out, "{sign} {}", self.object))?;
         out.write_all(b"\n")?;
-        self.lines()
-            .iter()
-            .try_for_each(|line| writeln!(out, "    {line}"))
+        self.lines().iter().try_for_each(|line| writeln!(out, "    {line}"))
     }
 
     fn table(&self) -> Table {
@@ -229,11 +210,8 @@ impl LoggedChange {
 
     /// A row with the fields that a field manager wrote last.
     pub fn set(object: ObjectNames, manager: Manager) -> Self {
-        let fields = manager.fields.into_iter().map(|field| ChangedField {
-            field,
-            old: None,
-            new: None,
-        });
+        let fields =
+            manager.fields.into_iter().map(|field| ChangedField { field, old: None, new: None });
         Self {
             object,
             change: Logged::Set,
@@ -249,16 +227,10 @@ impl LoggedChange {
     /// The rows for an object's oldest known version. If that version is a WAL write, `entry` is its index and there is at least
     /// one row.
     pub fn first(object: &ObjectNames, managers: Vec<Manager>, entry: Option<i64>) -> Vec<Self> {
-        let set = |manager| Self {
-            revision: entry,
-            ..Self::set(object.clone(), manager)
-        };
+        let set = |manager| Self { revision: entry, ..Self::set(object.clone(), manager) };
         let mut changes = Vec::from_iter(managers.into_iter().map(set));
         if changes.is_empty() && entry.is_some() {
-            changes.push(Self {
-                change: Logged::Set,
-                ..Self::deletion(object.clone(), entry)
-            });
+            changes.push(Self { change: Logged::Set, ..Self::deletion(object.clone(), entry) });
         }
         changes
     }
@@ -276,10 +248,8 @@ impl LoggedChange {
             }
             Logged::Set => {
                 let names = self.fields.iter().map(|field| field.field.as_str());
-                let mut text = format!(
-                    "set {}",
-                    names.take(MAX_FIELDS).collect::<Vec<_>>().join(", ")
-                );
+                let mut text =
+                    format!("set {}", names.take(MAX_FIELDS).collect::<Vec<_>>().join(", "));
                 if let more @ 1.. = self.fields.len().saturating_sub(MAX_FIELDS) {
                     text += &format!(" and {more} more");
                 }
@@ -309,11 +279,7 @@ pub struct KubeLogOutput {
 
 impl KubeLogOutput {
     pub fn new(has_objects: bool, has_indexes: bool) -> Self {
-        Self {
-            changes: Vec::new(),
-            has_objects,
-            has_indexes,
-        }
+        Self { changes: Vec::new(), has_objects, has_indexes }
     }
 }
 
@@ -328,11 +294,7 @@ impl List for KubeLogOutput {
     fn plain(&self, item: &LoggedChange, out: &mut Text<'_>) -> io::Result<()> {
         let time = item.time.as_deref().unwrap_or("-");
         let manager = item.manager.as_deref().unwrap_or("-");
-        let object = if self.has_objects {
-            format!("{}  ", item.object)
-        } else {
-            String::new()
-        };
+        let object = if self.has_objects { format!("{}  ", item.object) } else { String::new() };
         let mut lines = item.lines().into_iter();
         lines.try_for_each(|line| writeln!(out, "{time:20}  {manager}  {object}{line}"))
     }
@@ -377,14 +339,8 @@ mod tests {
             change.line()
         };
         assert_eq!(line(json!("blue"), json!("green")), "a: blue -> green");
-        assert_eq!(
-            line(json!(null), json!({"b": 1})),
-            r#"a: (none) -> {"b":1}"#
-        );
-        assert_eq!(
-            line(json!("x\ny: 1\nz\n"), json!("x\ny: 2\nz\n")),
-            "a: y: 1 -> y: 2"
-        );
+        assert_eq!(line(json!(null), json!({"b": 1})), r#"a: (none) -> {"b":1}"#);
+        assert_eq!(line(json!("x\ny: 1\nz\n"), json!("x\ny: 2\nz\n")), "a: y: 1 -> y: 2");
         assert_eq!(line(json!("x\ny"), json!("x")), r#"a: "x\ny" -> x"#);
         assert!(line(json!("x".repeat(900)), json!("")).ends_with("xxx... -> \"\""));
     }

@@ -72,14 +72,7 @@ impl KubeDiffArgs {
             let keys = connect(own.connection.clone(), cx).await?;
             let reader = self.reader.open_context(keys.clone(), &own, cx).await?;
             let (prefix, revision) = (Vec::new(), 0);
-            (
-                DiffSource {
-                    keys,
-                    prefix,
-                    revision,
-                },
-                reader,
-            )
+            (DiffSource { keys, prefix, revision }, reader)
         } else {
             let keys = source.open(Vec::new(), cx).await?;
             let mut explained = cx.settings().explained.iter();
@@ -95,9 +88,7 @@ impl KubeDiffArgs {
                 .filter(|it| it.etcd_prefix.is_some() || it.encryption_config.is_some())
             {
                 Some(settings) => {
-                    self.reader
-                        .open_context(keys.keys.clone(), &settings, cx)
-                        .await?
+                    self.reader.open_context(keys.keys.clone(), &settings, cx).await?
                 }
                 None => self.reader.open(keys.keys.clone(), false, cx).await?,
             };
@@ -147,9 +138,7 @@ pub(super) async fn run(
         Box::pin(args.open(&args.old, &args.new_source(), cx)).await?,
         Box::pin(args.open(&args.new_source(), &args.old, cx)).await?,
     );
-    let excluded = ["events", "leases", "masterleases"]
-        .iter()
-        .filter(|_| !args.all);
+    let excluded = ["events", "leases", "masterleases"].iter().filter(|_| !args.all);
     let excluded = excluded.map(|name| format!("{}/{name}/", new_reader.prefix()).into_bytes());
     let options = DiffOptions {
         are_members: false,
@@ -159,15 +148,10 @@ pub(super) async fn run(
     let range = args.namespace.as_deref().map(ObjectRange::namespace);
     let ranges = [&old, &new].map(|source| (&source.keys, source.request(false)));
     let progress = reading::progress("comparing", ranges, cx).await?;
-    let mut diff = KeyDiff::start(&old, &new, &options)
-        .await?
-        .with_progress(progress);
+    let mut diff = KeyDiff::start(&old, &new, &options).await?.with_progress(progress);
     let (mut differ, mut undecoded) = (0_u64, 0_u64);
     while let Some(difference) = diff.next().await? {
-        if range
-            .as_ref()
-            .is_some_and(|range| !range.may_contain(difference.key()))
-        {
+        if range.as_ref().is_some_and(|range| !range.may_contain(difference.key())) {
             continue;
         }
         let KeyDifference { old, new } = difference;

@@ -84,18 +84,13 @@ impl KubeDuArgs {
 
 pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput> {
     let source = cx.access().file_or_cluster(args.source.file());
-    let mut reader = args
-        .reader
-        .open(source, args.source.is_serializable(), cx)
-        .await?;
+    let mut reader = args.reader.open(source, args.source.is_serializable(), cx).await?;
     let mut writers = None;
     if args.by == Group::Manager {
         // Only warn on failure: reading the history needs a quorum, while reading the objects does not.
         let read = Writers::read(&reader).await.unwrap_or_else(|error| {
             let reason = error.reason();
-            cx.reporter().warn(&format!(
-                "the managers of most writes are unknown: {reason}"
-            ));
+            cx.reporter().warn(&format!("the managers of most writes are unknown: {reason}"));
             Writers::default()
         });
         reader = reader.at(read.revision());
@@ -112,15 +107,11 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
         }
         Ok(())
     };
-    reader
-        .each_in_parts(&ObjectRange::all(), args.by.fields(), count)
-        .await?;
+    reader.each_in_parts(&ObjectRange::all(), args.by.fields(), count).await?;
     for (manager, writes) in writers.unwrap_or_default().writes {
         groups.entry(manager).or_default().writes = writes;
     }
-    let groups = groups
-        .into_iter()
-        .map(|(name, group)| UsedByObjects { name, ..group });
+    let groups = groups.into_iter().map(|(name, group)| UsedByObjects { name, ..group });
     let mut groups: Vec<_> = groups.collect();
     groups.sort_by(|one, other| {
         (Reverse(one.bytes), &one.name).cmp(&(Reverse(other.bytes), &other.name))
@@ -131,12 +122,8 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
 /// The Helm release that an object belongs to, or whose history it stores.
 fn release(object: &Value) -> Option<String> {
     let annotation = object.pointer("/metadata/annotations/meta.helm.sh~1release-name");
-    let is_history = object
-        .get("type")
-        .is_some_and(|it| it == "helm.sh/release.v1");
-    let label = object
-        .pointer("/metadata/labels/name")
-        .filter(|_| is_history);
+    let is_history = object.get("type").is_some_and(|it| it == "helm.sh/release.v1");
+    let label = object.pointer("/metadata/labels/name").filter(|_| is_history);
     annotation.or(label)?.as_str().map(str::to_owned)
 }
 
@@ -166,17 +153,8 @@ impl Output for KubeDuOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.groups.iter().try_for_each(|group| {
-            let UsedByObjects {
-                name,
-                objects,
-                bytes,
-                writes,
-            } = group;
-            writeln!(
-                out,
-                "{objects:>9} {:>9} {writes:>9} {name}",
-                readable_size(*bytes)
-            )
+            let UsedByObjects { name, objects, bytes, writes } = group;
+            writeln!(out, "{objects:>9} {:>9} {writes:>9} {name}", readable_size(*bytes))
         })
     }
 

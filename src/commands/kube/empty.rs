@@ -19,7 +19,5 @@ pub(super) fn report(selected: &[Selected], cx: &Context) {
 /// The error for an empty selection, for commands that need an object.
 pub(super) fn not_found(message: impl Into<String>, selected: &[Selected]) -> Error {
     let error = Error::new(Kind::NotFound, message);
-    namespace_hint(selected)
-        .into_iter()
-        .fold(error, Error::hint)
+    namespace_hint(selected).into_iter().fold(error, Error::hint)
 }

@@ -106,10 +106,7 @@ impl Current<'_> {
 
 pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeEncryptionOutput> {
     let source = cx.access().file_or_cluster(args.source.file());
-    let reader = args
-        .reader
-        .open(source, args.source.is_serializable(), cx)
-        .await?;
+    let reader = args.reader.open(source, args.source.is_serializable(), cx).await?;
     let config = configuration(&reader, cx).unwrap_or_else(|error| {
         let message = format!("{}: {}", error.message(), error.reason());
         cx.reporter().warn(&message);
@@ -189,9 +186,8 @@ fn report(groups: &BTreeMap<GroupName, Group>, rewrite: Option<&str>, cx: &Conte
         reporter.status(&printable(line.as_bytes()));
     }
     if let Some(command) = rewrite {
-        reporter.status_verbatim(&format!(
-            "to encrypt all of them with the current key: {command}"
-        ));
+        reporter
+            .status_verbatim(&format!("to encrypt all of them with the current key: {command}"));
     }
     if groups.keys().any(|(_, key, _)| key.is_some()) {
         reporter.status(HISTORY);
@@ -265,11 +261,9 @@ impl Output for KubeEncryptionOutput {
             let objects = counted(kind.objects, "object", "objects");
             let key = kind.key_with_id();
             match &kind.provider {
-                Some(provider) => writeln!(
-                    out,
-                    "{}: {objects} with the {provider} key {key}",
-                    kind.kind
-                )?,
+                Some(provider) => {
+                    writeln!(out, "{}: {objects} with the {provider} key {key}", kind.kind)?
+                }
                 None => writeln!(out, "{}: {objects} not encrypted", kind.kind)?,
             }
         }

@@ -62,9 +62,7 @@ pub(super) async fn run(
     let (when, all) = (args.source.when.get(), KeyRange::prefix(""));
     let state = when.open(&all, Purpose::Show, &cx.access()).await?;
     let serializable = args.source.is_serializable();
-    let reader = args
-        .reader
-        .open_for(wanted.as_deref(), state.keys, serializable, cx);
+    let reader = args.reader.open_for(wanted.as_deref(), state.keys, serializable, cx);
     let reader = reader.await?.at(state.revision);
     let selected = selection.resolve(&reader).await?;
     let mut show = if selection.is_single() {
@@ -75,11 +73,7 @@ pub(super) async fn run(
     let mut problems = Problems::new(cx.reporter());
     let needs_content = show.has_content() || args.filter.has_labels();
     // Without the content, decode only the creation time, which the AGE column needs.
-    let fields = if show.has_content() {
-        [""]
-    } else {
-        ["/metadata/creationTimestamp"]
-    };
+    let fields = if show.has_content() { [""] } else { ["/metadata/creationTimestamp"] };
     let (mut found, mut missing) = (0, Vec::new());
     for part in &selected {
         let objects = reader.each_in_parts(&part.range, &fields, |mut object| {
@@ -116,11 +110,7 @@ pub(super) async fn run(
 
 /// Removes `managedFields`, as kubectl does, because it can be longer than the rest of the object.
 fn remove_managed_fields(object: &mut StoredObject) {
-    let metadata = object
-        .content
-        .as_mut()
-        .ok()
-        .and_then(|it| it.get_mut("metadata"));
+    let metadata = object.content.as_mut().ok().and_then(|it| it.get_mut("metadata"));
     if let Some(metadata) = metadata.and_then(Value::as_object_mut) {
         metadata.remove("managedFields");
     }

@@ -11,9 +11,7 @@ pub(in crate::commands) fn warn(cx: &Context) {
         return;
     };
     let mut settings = cx.settings().explained.iter();
-    let context = settings
-        .find(|it| it.setting == "context")
-        .and_then(|it| it.value.as_ref());
+    let context = settings.find(|it| it.setting == "context").and_then(|it| it.value.as_ref());
     let context = context.map(|name| format!(" (etcdtool's context {name})"));
     let warning = format!(
         "before you run kubectl, check that kubectl's current context selects the cluster whose etcd is behind {}{}",

@@ -115,12 +115,7 @@ static NAMES: KubeGetOutput = KubeGetOutput::new(true);
 
 impl KubeGetOutput {
     const fn new(names_only: bool) -> Self {
-        Self {
-            api_version: "v1",
-            kind: "List",
-            items: Vec::new(),
-            names_only,
-        }
+        Self { api_version: "v1", kind: "List", items: Vec::new(), names_only }
     }
 }
 
@@ -138,10 +133,9 @@ impl<'a> ShowObjects<'a> {
     /// Prints objects with their full content, as YAML by default.
     pub fn documents(printer: &'a mut Printer) -> Result<Self> {
         match printer.format() {
-            Format::Ours(OutputChoice::Auto | OutputChoice::Plain) => Ok(Self(Form::Documents {
-                printer,
-                has_begun: false,
-            })),
+            Format::Ours(OutputChoice::Auto | OutputChoice::Plain) => {
+                Ok(Self(Form::Documents { printer, has_begun: false }))
+            }
             _ => Self::list(printer),
         }
     }
@@ -149,10 +143,7 @@ impl<'a> ShowObjects<'a> {
     /// Prints a list of objects: by default a table on a terminal, and names in a pipe.
     pub fn list(printer: &'a mut Printer) -> Result<Self> {
         if printer.format() == Format::Ours(OutputChoice::Yaml) {
-            return Ok(Self(Form::Documents {
-                printer,
-                has_begun: false,
-            }));
+            return Ok(Self(Form::Documents { printer, has_begun: false }));
         }
         let (mut show, output) = if printer.format() == Format::Ours(OutputChoice::Name) {
             (printer.plain_list()?, &NAMES)

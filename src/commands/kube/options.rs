@@ -106,11 +106,7 @@ impl ReaderOptions {
             Err(error) => error,
         };
         let cluster = KeySource::Cluster(cx.endless_connection());
-        let resolve = async {
-            selection
-                .resolve(&self.open(cluster, false, cx).await?)
-                .await
-        };
+        let resolve = async { selection.resolve(&self.open(cluster, false, cx).await?).await };
         Box::pin(resolve).await.map_err(|_| error)
     }
 
@@ -123,11 +119,7 @@ impl ReaderOptions {
         cx: &Context,
     ) -> Result<ObjectReader> {
         let settings = cx.settings();
-        let prefix = self
-            .prefix
-            .etcd_prefix
-            .as_deref()
-            .or(settings.etcd_prefix.as_deref());
+        let prefix = self.prefix.etcd_prefix.as_deref().or(settings.etcd_prefix.as_deref());
         let (key_ring, timeout) = (self.key_ring(settings, cx)?, cx.command_timeout());
         let reader = ObjectReader::open(source, serializable, timeout, prefix, wanted, key_ring);
         Ok(reader.await?.with_progress(cx.reporter()))
@@ -145,24 +137,16 @@ impl ReaderOptions {
         let is_variable = |it: &Explained| {
             it.setting == "etcd-prefix" && matches!(it.origin, Origin::Variable(_))
         };
-        let of_variable = current
-            .etcd_prefix
-            .as_ref()
-            .filter(|_| current.explained.iter().any(is_variable));
-        let prefix = self
-            .prefix
-            .etcd_prefix
-            .as_ref()
-            .or(own.etcd_prefix.as_ref())
-            .or(of_variable);
+        let of_variable =
+            current.etcd_prefix.as_ref().filter(|_| current.explained.iter().any(is_variable));
+        let prefix = self.prefix.etcd_prefix.as_ref().or(own.etcd_prefix.as_ref()).or(of_variable);
         let has_own_keys = self.encryption_config.is_none() && own.encryption_config.is_some();
         let key_ring = match has_own_keys.then(|| self.key_ring(own, cx)) {
             Some(Ok(key_ring)) => key_ring,
             // Only warn, because equal values can be compared without decrypting them.
             Some(Err(error)) => {
-                cx.reporter().warn(&format!(
-                    "the encryption keys of the context cannot be used: {error}"
-                ));
+                cx.reporter()
+                    .warn(&format!("the encryption keys of the context cannot be used: {error}"));
                 self.key_ring(current, cx)?
             }
             None => self.key_ring(current, cx)?,
@@ -174,10 +158,7 @@ impl ReaderOptions {
     }
 
     fn key_ring(&self, settings: &Settings, cx: &Context) -> Result<KeyRing> {
-        let config = self
-            .encryption_config
-            .as_ref()
-            .or(settings.encryption_config.as_ref());
+        let config = self.encryption_config.as_ref().or(settings.encryption_config.as_ref());
         let tunnel = settings.connection.tunnel.as_ref();
         KeyRing::open(config.map(PathBuf::as_path), tunnel, cx.reporter())
     }

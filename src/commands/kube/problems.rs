@@ -49,8 +49,7 @@ impl<'a> Problems<'a> {
             self.encrypted += u64::from(matches!(error, DecodeError::Encrypted { .. }));
             if self.unreadable <= self.max_reported {
                 let reason = error.to_string();
-                self.reasons
-                    .push(format!("{name}: {}", printable(reason.as_bytes())));
+                self.reasons.push(format!("{name}: {}", printable(reason.as_bytes())));
             }
         } else if object.unknown_fields > 0 {
             self.incomplete += 1;

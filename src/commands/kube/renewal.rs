@@ -21,9 +21,7 @@ const PROGRAMS: &[&str] = &["kube-controller-manager", "kube-scheduler"];
 const MAX_LISTED: usize = 5;
 
 /// Retries without a limit of its own, so that only the `--wait` timeout ends the wait.
-const RETRY_POLICY: RetryPolicy = RetryPolicy::Native {
-    give_up_after: None,
-};
+const RETRY_POLICY: RetryPolicy = RetryPolicy::Native { give_up_after: None };
 
 /// The holder of a lease.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -95,8 +93,7 @@ pub(super) async fn wait(
         cx,
     };
     let leases = counted(waiting.holders.len() as u64, "lease", "leases");
-    cx.reporter()
-        .status(&format!("waiting for the control plane to renew {leases}"));
+    cx.reporter().status(&format!("waiting for the control plane to renew {leases}"));
     while !waiting.holders.is_empty() {
         match limit.limit(waiting.follow(revision)).await {
             Some(followed) => revision = followed?,
@@ -112,14 +109,8 @@ async fn read(
     retry_policy: Option<RetryPolicy>,
     cx: &Context,
 ) -> Result<(i64, HashMap<Holder, i64>)> {
-    let request = GetRequest {
-        keys_only: true,
-        ..GetRequest::of(KeyRange::prefix(prefix))
-    };
-    let options = ScanOptions {
-        retry_policy,
-        ..ScanOptions::new(cx.command_timeout())
-    };
+    let request = GetRequest { keys_only: true, ..GetRequest::of(KeyRange::prefix(prefix)) };
+    let options = ScanOptions { retry_policy, ..ScanOptions::new(cx.command_timeout()) };
     let mut scan = Scan::start(cx.endless_connection(), request, options).await?;
     let mut leases = HashMap::new();
     while let Some(chunk) = scan.next().await? {
@@ -191,12 +182,7 @@ impl Waiting<'_> {
     }
 
     fn listed(&self) -> String {
-        let names: Vec<_> = self
-            .holders
-            .iter()
-            .take(MAX_LISTED)
-            .map(Holder::to_string)
-            .collect();
+        let names: Vec<_> = self.holders.iter().take(MAX_LISTED).map(Holder::to_string).collect();
         let names = names.join(", ");
         match self.holders.len().saturating_sub(MAX_LISTED) {
             0 => names,

@@ -55,18 +55,12 @@ pub async fn run(args: &CompactionArgs, cx: &Context, printer: &mut Printer) -> 
         Some(revision) => revision,
         None => revision_to_keep(&connection, args.keep.unwrap_or(0)).await?,
     };
-    let guard = GuardOptions {
-        yes: args.yes,
-        dry_run: false,
-    };
+    let guard = GuardOptions { yes: args.yes, dry_run: false };
     if cx.must_ask(guard) && has_history_before(revision, &connection).await? {
         cx.agree(&format!("Drop the history before revision {revision}?"))?;
         connection = cx.connection_after_prompt();
     }
-    let request = CompactRequest {
-        revision,
-        physical: args.physical,
-    };
+    let request = CompactRequest { revision, physical: args.physical };
     // With --latest or --keep, an earlier run may already have compacted this revision, so that is not a failure.
     let is_relative = given.is_none();
     let compacted = if is_relative && revision <= 1 {
@@ -77,10 +71,7 @@ pub async fn run(args: &CompactionArgs, cx: &Context, printer: &mut Printer) -> 
             done => done.map(|()| true)?,
         }
     };
-    printer.print(&CompactionOutput {
-        revision,
-        compacted,
-    })?;
+    printer.print(&CompactionOutput { revision, compacted })?;
     Ok(Outcome::DONE)
 }
 

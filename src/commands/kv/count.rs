@@ -87,14 +87,9 @@ pub async fn run(args: &CountArgs, cx: &Context, printer: &mut Printer) -> Resul
         source = source.with_connection(cx.connection());
     }
     let scan = Scan::start(source, request.clone(), options).await?;
-    let mut scan = scan
-        .filtered(&args.filter.patterns(), 0)
-        .with_progress(cx.reporter());
+    let mut scan = scan.filtered(&args.filter.patterns(), 0).with_progress(cx.reporter());
     while scan.next().await?.is_some() {}
-    printer.print(&CountOutput {
-        header: *scan.header(),
-        count: scan.count(),
-    })?;
+    printer.print(&CountOutput { header: *scan.header(), count: scan.count() })?;
     if scan.count() == 0 {
         missing::mention_prefix(state.keys, &request, cx).await;
     }
@@ -118,10 +113,7 @@ pub struct CountDocument {
 
 impl View for CountOutput {
     fn view(&self) -> CountDocument {
-        CountDocument {
-            header: (&Some(self.header)).into(),
-            count: self.count,
-        }
+        CountDocument { header: (&Some(self.header)).into(), count: self.count }
     }
 }
 

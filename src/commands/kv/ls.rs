@@ -80,16 +80,8 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with them.
     let with_values = args.has_sizes() || printer.shows_fields();
     let (source, request) = args.levels.open(with_values, cx).await?;
-    let names = if args.null {
-        None
-    } else {
-        args.levels.names(&source, printer, cx).await
-    };
-    let style = ListStyle {
-        long: args.long,
-        null: args.null,
-        names,
-    };
+    let names = if args.null { None } else { args.levels.names(&source, printer, cx).await };
+    let style = ListStyle { long: args.long, null: args.null, names };
     let is_for_person =
         printer.is_table_on_terminal() || args.long && printer.is_auto_on_terminal();
     let has_sizes = args.has_sizes() || is_for_person;
@@ -101,9 +93,7 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     let timeout = cx.command_timeout();
     if args.recursive {
         let scan = Scan::start(source, request, ScanOptions::new(timeout)).await?;
-        let scan = scan
-            .filtered(&args.filter.patterns(), 0)
-            .with_progress(cx.reporter());
+        let scan = scan.filtered(&args.filter.patterns(), 0).with_progress(cx.reporter());
         all(has_sizes, scan, show).await?;
     } else {
         let store = Store::open(source, request, timeout).await?;
@@ -227,12 +217,8 @@ impl Row for Listed {
     }
 
     fn heading(style: ListStyle) -> Option<String> {
-        let heading = || {
-            format!(
-                "{:>10} {:>7} {:>16} {:>10} KEY",
-                "MODIFIED", "VERSION", "LEASE", "SIZE"
-            )
-        };
+        let heading =
+            || format!("{:>10} {:>7} {:>16} {:>10} KEY", "MODIFIED", "VERSION", "LEASE", "SIZE");
         (style.long && !style.null).then(heading)
     }
 

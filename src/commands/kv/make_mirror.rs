@@ -50,12 +50,7 @@ pub struct MakeMirrorArgs {
     #[arg(long, value_name = "N", value_parser = integer::parse_unsigned, default_value_t = 128)]
     max_txn_ops: u64,
     /// Prefix at the destination, instead of --prefix
-    #[arg(
-        long,
-        value_name = "PREFIX",
-        default_value = "",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "PREFIX", default_value = "", hide_default_value = true)]
     dest_prefix: OsString,
     /// Strip --prefix at the destination
     #[arg(long)]
@@ -97,9 +92,7 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
     let show = printer.stream::<MirrorOutput>()?;
     let (flags, environment) = (&args.destination_options, cx.environment());
     flags.warn_of_visible_password(cx.reporter());
-    let settings = cx
-        .settings()
-        .destination(&args.destination, flags, environment)?;
+    let settings = cx.settings().destination(&args.destination, flags, environment)?;
     let destination = connect(settings, cx).await?;
     let options = args.options(false, RetryPolicy::BRIEFLY)?;
     destination.confirm("mirroring").await?;
@@ -108,8 +101,7 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
     if rewrite.overlaps() && is_same_cluster(&source, &destination, rewrite).await? {
         return Err(loop_error());
     }
-    cx.reporter()
-        .status(&format!("mirroring to {}", args.destination));
+    cx.reporter().status(&format!("mirroring to {}", args.destination));
     let stats = SharedStats::default();
     let mirror = MakeMirror {
         source: &source,

@@ -194,15 +194,12 @@ fn ask(preview: &RenamePreview, offers_batches: bool, cx: &Context) -> Result<()
         return Ok(());
     }
     let some = preview.first_keys.iter().map(Vec::as_slice);
-    cx.reporter()
-        .some_keys(some, usize::try_from(all).unwrap_or(usize::MAX));
+    cx.reporter().some_keys(some, usize::try_from(all).unwrap_or(usize::MAX));
     let keys = counted(all, "key", "keys");
     if !offers_batches {
         return cx.agree(&format!("Rename {keys}?"));
     }
-    cx.reporter().line(&format!(
-        "The keys do not fit into one transaction.\n{HINT}."
-    ));
+    cx.reporter().line(&format!("The keys do not fit into one transaction.\n{HINT}."));
     cx.agree(&format!("Rename {keys} with --batched?"))
 }
 

@@ -55,10 +55,7 @@ pub async fn run(args: &TreeArgs, cx: &Context, printer: &mut Printer) -> Result
     let store = Store::open(source, request, cx.command_timeout()).await?;
     show.begin(*store.header())?;
     let mut cursor = Cursor::new(store);
-    draw(&mut cursor, &levels, args.depth, |node| {
-        show.row(node.clone())
-    })
-    .await?;
+    draw(&mut cursor, &levels, args.depth, |node| show.row(node.clone())).await?;
     show.end()?;
     Ok(Outcome::DONE)
 }
@@ -89,20 +86,10 @@ enum Kind {
 fn label(node: &Node) -> String {
     let own = printable(node.name.get(node.known..).unwrap_or_default());
     let Some((has_next, parents)) = node.followed.split_last() else {
-        return if own.is_empty() {
-            ".".to_owned()
-        } else {
-            own.into_owned()
-        };
+        return if own.is_empty() { ".".to_owned() } else { own.into_owned() };
     };
-    let parents = parents
-        .iter()
-        .map(|has_next| if *has_next { "│   " } else { "    " });
-    let branch = if *has_next {
-        "├── "
-    } else {
-        "└── "
-    };
+    let parents = parents.iter().map(|has_next| if *has_next { "│   " } else { "    " });
+    let branch = if *has_next { "├── " } else { "└── " };
     let own = if own.is_empty() { "\"\"" } else { &own };
     parents.chain([branch, own]).collect()
 }
@@ -113,11 +100,7 @@ impl Row for Node {
     fn view(&self) -> TreeDocument<'_> {
         TreeDocument {
             depth: self.followed.len(),
-            kind: if self.is_directory {
-                Kind::Directory
-            } else {
-                Kind::Key
-            },
+            kind: if self.is_directory { Kind::Directory } else { Kind::Key },
             key: (&self.name).into(),
             keys: self.keys,
         }

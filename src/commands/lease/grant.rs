@@ -52,9 +52,7 @@ pub async fn run(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
     let lease = lost_response::recover(cx, &connection, granted, find_applied).await?;
     if lease.ttl != ttl {
         let least = lease.ttl;
-        cx.reporter().status(&format!(
-            "the cluster set the TTL to its minimum of {least}s"
-        ));
+        cx.reporter().status(&format!("the cluster set the TTL to its minimum of {least}s"));
     }
     Ok(lease.into())
 }

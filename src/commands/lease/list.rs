@@ -53,9 +53,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     let is_wanted = |lease: &Lease| !args.empty || lease.keys == Some(0);
     if only_ids && args.empty {
         let (all, connection) = (std::mem::take(&mut response.leases), &connection);
-        let requests = all
-            .into_iter()
-            .map(async |it| (get(connection, it.id).await, it));
+        let requests = all.into_iter().map(async |it| (get(connection, it.id).await, it));
         let mut answers = pin!(stream::iter(requests).buffered(CONCURRENT));
         while let Some((answer, listed)) = answers.next().await {
             if answer?.as_ref().is_some_and(is_wanted) {
@@ -69,9 +67,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     let mut denied: usize = 0;
     if !only_ids {
         let ids = leases.response.leases.iter().map(|lease| lease.id);
-        let progress = cx
-            .reporter()
-            .progress("reading", Some(ids.len() as u64), Unit::Items);
+        let progress = cx.reporter().progress("reading", Some(ids.len() as u64), Unit::Items);
         let requests = ids.map(|id| get(&connection, id));
         let mut answers = pin!(stream::iter(requests).buffered(CONCURRENT));
         while let Some(answer) = answers.next().await {

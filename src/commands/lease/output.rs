@@ -33,11 +33,7 @@ pub struct LeaseGrantOutput {
 
 impl From<PbLeaseGrantResponse> for LeaseGrantOutput {
     fn from(lease: PbLeaseGrantResponse) -> Self {
-        Self {
-            header: lease.header.into(),
-            id: LeaseId(lease.id),
-            ttl: lease.ttl,
-        }
+        Self { header: lease.header.into(), id: LeaseId(lease.id), ttl: lease.ttl }
     }
 }
 
@@ -78,11 +74,7 @@ pub struct LeaseKeepAliveOutput {
 
 impl From<PbLeaseKeepAliveResponse> for LeaseKeepAliveOutput {
     fn from(lease: PbLeaseKeepAliveResponse) -> Self {
-        Self {
-            header: lease.header.into(),
-            id: LeaseId(lease.id),
-            ttl: lease.ttl,
-        }
+        Self { header: lease.header.into(), id: LeaseId(lease.id), ttl: lease.ttl }
     }
 }
 
@@ -121,10 +113,7 @@ pub struct LeaseRevokeOutput {
 
 impl LeaseRevokeOutput {
     pub fn new(id: i64, response: &PbLeaseRevokeResponse) -> Self {
-        Self {
-            header: response.header.into(),
-            id: LeaseId(id),
-        }
+        Self { header: response.header.into(), id: LeaseId(id) }
     }
 }
 
@@ -179,12 +168,7 @@ impl Output for LeaseTimetoliveOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let Self {
-            id,
-            granted_ttl,
-            ttl,
-            ..
-        } = self;
+        let Self { id, granted_ttl, ttl, .. } = self;
         if (*granted_ttl, *ttl) == (0, -1) {
             return writeln!(out, "lease {id} already expired");
         }
@@ -194,10 +178,7 @@ impl Output for LeaseTimetoliveOutput {
             let mut keys = self.keys.iter().flatten();
             return keys.try_for_each(|key| writeln!(out, "  {}", printable(key.bytes())));
         }
-        write!(
-            out,
-            "lease {id} granted with TTL({granted_ttl}s), remaining({ttl}s)"
-        )?;
+        write!(out, "lease {id} granted with TTL({granted_ttl}s), remaining({ttl}s)")?;
         if let Some(keys) = &self.keys {
             let keys = Vec::from_iter(keys.iter().map(Key::bytes));
             out.write_all(b", attached keys([")?;
@@ -248,12 +229,7 @@ pub struct LeaseListOutput {
 
 impl From<PbLeaseLeasesResponse> for LeaseListOutput {
     fn from(response: PbLeaseLeasesResponse) -> Self {
-        Self {
-            header: response.header.into(),
-            leases: Vec::new(),
-            response,
-            has_key_names: false,
-        }
+        Self { header: response.header.into(), leases: Vec::new(), response, has_key_names: false }
     }
 }
 
@@ -301,10 +277,7 @@ impl Lease {
             Some(count) if !has_names => return count.to_string(),
             Some(count) => count,
         };
-        let names = self
-            .first_keys
-            .iter()
-            .map(|key| printable(key).into_owned());
+        let names = self.first_keys.iter().map(|key| printable(key).into_owned());
         let more = count.saturating_sub(self.first_keys.len());
         let more = (more > 0).then(|| format!("… and {more} more (-o wide shows all)"));
         Vec::from_iter(names.chain(more)).join("\n")
@@ -322,12 +295,7 @@ impl List for LeaseListOutput {
     }
 
     fn plain(&self, lease: &Lease, out: &mut Text<'_>) -> io::Result<()> {
-        let Lease {
-            id,
-            ttl,
-            granted_ttl,
-            ..
-        } = lease;
+        let Lease { id, ttl, granted_ttl, .. } = lease;
         let keys = lease.describe_keys(false);
         writeln!(
             out,

@@ -72,8 +72,7 @@ async fn dry_run(id: i64, cx: &Context) -> Result<LeaseTimetoliveOutput> {
         return Err(no_such_lease(id));
     }
     let keys = counted(lease.keys.len(), "key", "keys");
-    cx.reporter()
-        .status(&format!("the lease would be revoked, and {keys} deleted"));
+    cx.reporter().status(&format!("the lease would be revoked, and {keys} deleted"));
     Ok(LeaseTimetoliveOutput::new(lease, true))
 }
 

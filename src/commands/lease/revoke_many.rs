@@ -44,17 +44,12 @@ pub(super) async fn run(
         // Confirm now, because a prompt must not come between checking a lease and revoking it.
         connection.confirm("revoking the leases").await?;
     }
-    let progress = cx
-        .reporter()
-        .progress("revoking", Some(ids.len() as u64), Unit::Items);
+    let progress = cx.reporter().progress("revoking", Some(ids.len() as u64), Unit::Items);
     let has_failed = Cell::new(false);
     let revoke = async |id: i64| {
         let result = check_and_revoke(id, with_keys, guard.dry_run, &connection, cx).await;
         // Continue after a missing permission, which affects only one lease. Stop after other errors, because they would repeat.
-        if result
-            .as_ref()
-            .is_err_and(|error| !error.is(ServerError::PermissionDenied))
-        {
+        if result.as_ref().is_err_and(|error| !error.is(ServerError::PermissionDenied)) {
             has_failed.set(true);
         }
         progress.advance(1);
@@ -71,20 +66,9 @@ pub(super) async fn run(
             if is_unknown || failure.is_none() {
                 failure = Some(error);
             }
-            (
-                if is_unknown {
-                    Revocation::Unknown
-                } else {
-                    Revocation::Failed
-                },
-                None,
-            )
+            (if is_unknown { Revocation::Unknown } else { Revocation::Failed }, None)
         });
-        leases.push(RevokedLease {
-            id: LeaseId(id),
-            result,
-            keys,
-        });
+        leases.push(RevokedLease { id: LeaseId(id), result, keys });
     }
     let untried = ids.iter().skip(leases.len()).map(|id| RevokedLease {
         id: LeaseId(*id),
@@ -92,10 +76,7 @@ pub(super) async fn run(
         keys: None,
     });
     leases.extend(untried);
-    let kept = leases
-        .iter()
-        .filter(|it| it.result == Revocation::Kept)
-        .count();
+    let kept = leases.iter().filter(|it| it.result == Revocation::Kept).count();
     let has_revoked = leases.iter().any(|it| it.result == Revocation::Revoked);
     let shown = printer.print(&LeaseRevokeManyOutput { leases });
     if let Some(error) = failure {
@@ -111,10 +92,7 @@ pub(super) async fn run(
         return Err(Error::new(kind, message).because(&error).hint(hint));
     }
     if kept > 0 {
-        let message = format!(
-            "not revoked: {} keys",
-            counted(kept, "lease has", "leases have")
-        );
+        let message = format!("not revoked: {} keys", counted(kept, "lease has", "leases have"));
         return Err(Error::new(Kind::ConditionNotMet, message)
             .hint("use --with-keys to delete the keys too"));
     }
@@ -187,9 +165,7 @@ pub(super) async fn revoke_lease(
     let revoked = lease::revoke_lease(connection, id).await;
     let find_applied = async |reading: &Connection| {
         let lease = lease::time_to_live(reading, id, false).await?;
-        Ok((lease.ttl < 0).then_some(PbLeaseRevokeResponse {
-            header: lease.header,
-        }))
+        Ok((lease.ttl < 0).then_some(PbLeaseRevokeResponse { header: lease.header }))
     };
     lost_response::recover(cx, connection, revoked, find_applied).await
 }

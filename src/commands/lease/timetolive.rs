@@ -71,10 +71,9 @@ async fn lease_of(key: &[u8], connection: &Connection) -> Result<i64> {
     let found = connection.kv().await?.get(key, None).await?.0;
     let key = printable(key);
     let message = match found.kvs.first().map(|kv| kv.lease) {
-        None => format!(
-            "'{key}' is neither a lease ID in hex nor an existing key{}",
-            hex_form(&key)
-        ),
+        None => {
+            format!("'{key}' is neither a lease ID in hex nor an existing key{}", hex_form(&key))
+        }
         Some(0) => format!("the key '{key}' has no lease: it does not expire"),
         Some(lease) => return Ok(lease),
     };

@@ -57,9 +57,7 @@ fn bind(args: &BoundToParentArgs) -> io::Result<()> {
     if getppid().is_some_and(|now| now.as_raw_pid().cast_unsigned() == args.parent) {
         return Ok(());
     }
-    Err(io::Error::other(
-        "the process that started this one has ended",
-    ))
+    Err(io::Error::other("the process that started this one has ended"))
 }
 
 /// Does nothing, because only Linux has a parent death signal.

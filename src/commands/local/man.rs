@@ -52,10 +52,7 @@ fn write_pages(
         write_pages(subcommand, examples, dir)?;
     }
     let name = command.get_display_name().unwrap_or(command.get_name());
-    fs::write(
-        dir.join(format!("{name}.1")),
-        page(command, &examples(command))?,
-    )
+    fs::write(dir.join(format!("{name}.1")), page(command, &examples(command))?)
 }
 
 fn page(command: &Command, examples: &str) -> io::Result<Vec<u8>> {
@@ -86,10 +83,7 @@ fn page(command: &Command, examples: &str) -> io::Result<Vec<u8>> {
     if !is_root {
         let mut others = Roff::new();
         others.control("SH", ["SEE ALSO"]);
-        others.text([
-            bold("etcdtool"),
-            roman("(1) has the connection and output options"),
-        ]);
+        others.text([bold("etcdtool"), roman("(1) has the connection and output options")]);
         others.to_writer(&mut page)?;
     }
     Ok(page)

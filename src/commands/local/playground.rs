@@ -52,8 +52,7 @@ pub async fn run(args: &PlaygroundArgs, cx: &Context, printer: &mut Printer) -> 
     let outcome = if args.command.is_empty() {
         if !args.spec.tls && !args.spec.auth {
             let note = "every user of this machine can read and change its data";
-            cx.reporter()
-                .status(&format!("note: {note}; --tls or --auth prevents that"));
+            cx.reporter().status(&format!("note: {note}; --tls or --auth prevents that"));
         }
         run_until_signal(&mut cluster, &mut signals, cx, printer).await
     } else {
@@ -101,12 +100,7 @@ pub(in crate::commands) fn connection_without_user(
     )?;
     let connection = Arc::new(settings.connection);
     let endpoints = connection.endpoints.clone();
-    Ok(Connection::new(
-        endpoints,
-        connection,
-        deadline,
-        reporter.clone(),
-    ))
+    Ok(Connection::new(endpoints, connection, deadline, reporter.clone()))
 }
 
 async fn run_until_signal(
@@ -182,13 +176,7 @@ impl From<&Cluster> for PlaygroundOutput {
 
 impl Output for PlaygroundOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        for StartedMember {
-            name,
-            client_url,
-            pid,
-            ..
-        } in &self.members
-        {
+        for StartedMember { name, client_url, pid, .. } in &self.members {
             writeln!(out, "# {name} at {client_url}, process {pid}")?;
         }
         for (name, value) in &self.environment {

@@ -67,11 +67,7 @@ pub struct ServerVersion {
 
 impl VersionOutput {
     pub fn with_server(server: Option<ServerVersion>) -> Self {
-        Self {
-            version: env!("CARGO_PKG_VERSION"),
-            etcdctl: ETCDCTL_VERSION,
-            server,
-        }
+        Self { version: env!("CARGO_PKG_VERSION"), etcdctl: ETCDCTL_VERSION, server }
     }
 }
 
@@ -92,11 +88,7 @@ impl Output for VersionOutput {
     fn table(&self) -> Table {
         let server = self.server.as_ref();
         let server = server.map_or("unknown", |server| &server.version);
-        let programs = [
-            ("etcdtool", self.version),
-            ("etcdctl", self.etcdctl),
-            ("server", server),
-        ];
+        let programs = [("etcdtool", self.version), ("etcdctl", self.etcdctl), ("server", server)];
         table!(programs, |(program, version)| { "PROGRAM" => program, "VERSION" => version })
     }
 

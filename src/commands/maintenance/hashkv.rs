@@ -93,12 +93,7 @@ impl Output for HashkvOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let Self {
-            file,
-            hash,
-            hash_revision,
-            ..
-        } = self;
+        let Self { file, hash, hash_revision, .. } = self;
         writeln!(out, "{file}, {hash}, {hash_revision}")
     }
 

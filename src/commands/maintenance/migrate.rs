@@ -43,13 +43,7 @@ fn version(text: &str) -> std::result::Result<StorageVersion, String> {
     let known = StorageVersion::FIRST..=StorageVersion::LAST;
     let version = StorageVersion::parse(text).filter(|_| text.matches('.').count() == 1);
     let version = version.filter(|version| known.contains(version));
-    version.ok_or_else(|| {
-        format!(
-            "expected a version from {} to {}",
-            known.start(),
-            known.end()
-        )
-    })
+    version.ok_or_else(|| format!("expected a version from {} to {}", known.start(), known.end()))
 }
 
 impl MigrateArgs {

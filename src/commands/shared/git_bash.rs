@@ -30,11 +30,7 @@ mod tests {
     #[test]
     fn only_converted_paths_get_a_warning() {
         for key in ["C:/Program Files/Git/a", "A:/"] {
-            assert!(
-                warning(key.as_bytes())
-                    .unwrap()
-                    .contains("MSYS_NO_PATHCONV")
-            );
+            assert!(warning(key.as_bytes()).unwrap().contains("MSYS_NO_PATHCONV"));
         }
         for key in ["/a", "a:/b", r"C:\a", "app:/a", ""] {
             assert_eq!(warning(key.as_bytes()), None, "{key}");

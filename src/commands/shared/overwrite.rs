@@ -78,10 +78,7 @@ impl OverwriteOptions {
     }
 
     fn guard(self) -> GuardOptions {
-        GuardOptions {
-            yes: self.yes,
-            dry_run: false,
-        }
+        GuardOptions { yes: self.yes, dry_run: false }
     }
 
     fn confirm_replacing(self, replaced: &[String], cx: &Context) -> Result<()> {
@@ -89,9 +86,7 @@ impl OverwriteOptions {
         match replaced {
             [] => Ok(()),
             files if cx.must_ask(self.guard()) => {
-                files
-                    .iter()
-                    .for_each(|file| reporter.verbatim(&format!("  {file}")));
+                files.iter().for_each(|file| reporter.verbatim(&format!("  {file}")));
                 cx.agree(if files.len() == 1 {
                     "Replace this file?"
                 } else {
@@ -99,9 +94,7 @@ impl OverwriteOptions {
                 })
             }
             files => {
-                files
-                    .iter()
-                    .for_each(|file| reporter.status(&format!("replacing {file}")));
+                files.iter().for_each(|file| reporter.status(&format!("replacing {file}")));
                 Ok(())
             }
         }
@@ -122,21 +115,15 @@ impl OverwriteOptions {
 
     /// With `--no-overwrite`, makes the draft fail instead of replacing an existing file.
     pub fn protect(self, draft: Draft) -> Draft {
-        if self.no_overwrite {
-            draft.without_replacing()
-        } else {
-            draft
-        }
+        if self.no_overwrite { draft.without_replacing() } else { draft }
     }
 }
 
 /// Refuses to replace the command's own source, or a member's database, without which etcd does not start.
 fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
     if Address::new(file).is_object() && !file.parent().is_some_and(Path::exists) {
-        let message = format!(
-            "{} is in an object store, and this command writes only files",
-            file.display()
-        );
+        let message =
+            format!("{} is in an object store, and this command writes only files", file.display());
         return Err(Error::usage(message).hint(message!(
             "write to a local file and upload it, or use `{}` to upload snapshots",
             Suggestion::on_cluster("backup create")

@@ -59,13 +59,7 @@ impl Screen {
             print_panic(panic);
         }));
         let terminal = Terminal::new(CrosstermBackend::new(io::stdout())).map_err(failed)?;
-        let mut screen = Self {
-            terminal,
-            keyboard: None,
-            signals,
-            jobs,
-            has_mouse: false,
-        };
+        let mut screen = Self { terminal, keyboard: None, signals, jobs, has_mouse: false };
         screen.resume()?;
         Ok(screen)
     }

@@ -30,12 +30,7 @@ pub(super) struct Burst {
 
 impl Burst {
     pub(super) fn new(quiet: Duration) -> Self {
-        Self {
-            quiet,
-            messages: Vec::new(),
-            size: 0,
-            times: None,
-        }
+        Self { quiet, messages: Vec::new(), size: 0, times: None }
     }
 
     pub(super) fn is_empty(&self) -> bool {

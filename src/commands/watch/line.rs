@@ -49,10 +49,7 @@ pub(super) fn read(line: &[u8], cx: &Context) -> Result<Line> {
 }
 
 fn read_watch(words: &[Vec<u8>], cx: &Context) -> Result<Line> {
-    let mut words = words
-        .iter()
-        .map(|word| os_string(word))
-        .collect::<Result<Vec<_>>>()?;
+    let mut words = words.iter().map(|word| os_string(word)).collect::<Result<Vec<_>>>()?;
     let separator = words.iter().position(|word| word == "--");
     if separator.is_some_and(|index| index + 1 == words.len()) {
         return Err(line::nothing_after_separator());

@@ -118,12 +118,7 @@ pub(crate) struct OneWatchArgs {
     #[arg(long, value_name = "REVISION", value_parser = integer::parse, default_value_t = 0, hide_default_value = true)]
     rev: i64,
     /// Show only events of this TYPE
-    #[arg(
-        long,
-        value_name = "TYPE",
-        ignore_case = true,
-        conflicts_with = "interactive"
-    )]
+    #[arg(long, value_name = "TYPE", ignore_case = true, conflicts_with = "interactive")]
     only: Option<EventKind>,
     /// Show the previous value
     #[arg(long)]
@@ -162,9 +157,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
     range::check_variables(cx)?;
     process::check_command(&watch.command)?;
-    let retry_policy = RetryPolicy::Native {
-        give_up_after: args.give_up_after,
-    };
+    let retry_policy = RetryPolicy::Native { give_up_after: args.give_up_after };
     if watch.interactive {
         let watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
         return interactive::run(watches, &watch.command, cx).await;
@@ -208,12 +201,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         let mut tracked = Vec::new();
         for (cursor, mut request) in cursors.into_iter().zip(std::mem::take(&mut requests)) {
             let connection = cx.endless_connection();
-            let start = Box::pin(Tracker::start(
-                cursor,
-                args.resync,
-                &mut request,
-                &connection,
-            ));
+            let start = Box::pin(Tracker::start(cursor, args.resync, &mut request, &connection));
             let tracker = deadline.limit(start).await;
             let tracker = tracker.ok_or_else(|| not_established(&deadline))??;
             tracked.push((tracker, request));

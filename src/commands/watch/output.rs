@@ -28,11 +28,7 @@ pub struct WatchOutput {
 
 impl WatchOutput {
     pub fn seen(response: WatchResponse) -> Self {
-        Self {
-            response,
-            synthetic: false,
-            gap: None,
-        }
+        Self { response, synthetic: false, gap: None }
     }
 }
 
@@ -210,8 +206,7 @@ impl Output for WatchOutput {
             let revision = self.revision();
             return out.line(&Line::Progress { revision });
         }
-        self.event_views()
-            .try_for_each(|event| out.list_item(&event))
+        self.event_views().try_for_each(|event| out.list_item(&event))
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
@@ -241,23 +236,12 @@ impl Output for WatchOutput {
 }
 
 fn describe_gap(gap: Gap) -> String {
-    let missing = format!(
-        "revisions {} to {} are missing",
-        gap.from_revision, gap.to_revision
-    );
-    if gap.deletes_known {
-        missing
-    } else {
-        missing + ", but deleted keys are not known"
-    }
+    let missing = format!("revisions {} to {} are missing", gap.from_revision, gap.to_revision);
+    if gap.deletes_known { missing } else { missing + ", but deleted keys are not known" }
 }
 
 fn tone(event: &Event) -> Tone {
-    if event.r#type == DELETE {
-        Tone::Bad
-    } else {
-        Tone::Good
-    }
+    if event.r#type == DELETE { Tone::Bad } else { Tone::Good }
 }
 
 /// The type of an event as etcdctl writes it; the number of an unknown type.

@@ -48,9 +48,9 @@ pub(super) fn outermost(prefixes: Vec<KeyRange>) -> Vec<KeyRange> {
 pub(crate) fn range_of(words: &[OsString], is_prefix: bool) -> Result<KeyRange> {
     match words {
         [] => Err(Error::usage("bad number of arguments").hint("--prefix '' watches every key")),
-        [_, _] if is_prefix => Err(Error::usage(
-            "`range_end` and `--prefix` are mutually exclusive",
-        )),
+        [_, _] if is_prefix => {
+            Err(Error::usage("`range_end` and `--prefix` are mutually exclusive"))
+        }
         [key, end] => Ok(KeyRange::between(bytes_of(key), bytes_of(end))),
         [key, ..] if is_prefix => Ok(KeyRange::prefix(bytes_of(key))),
         [key, ..] => Ok(KeyRange::single(bytes_of(key))),

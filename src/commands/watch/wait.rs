@@ -38,9 +38,7 @@ member fails, the command continues at another one. After the timeout the key is
 exit code 5 if the condition does not hold, 3 if the cluster does not respond.";
 
 /// Keep retrying unreachable members; only `--timeout` ends the wait.
-const RETRY_POLICY: RetryPolicy = RetryPolicy::Native {
-    give_up_after: None,
-};
+const RETRY_POLICY: RetryPolicy = RetryPolicy::Native { give_up_after: None };
 
 /// The minimum timeout for each read, even if `--timeout` is shorter.
 const MIN_READ_TIMEOUT: Duration = Duration::from_secs(1);
@@ -151,9 +149,7 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     // With --absent, a forgotten --prefix ends the wait at once, so a script gets the note, too.
     if found.count == 0 && (args.absent || cx.reporter().is_human_readable()) {
         let (source, request) = (cx.endless_connection().into(), GetRequest::of(args.range()));
-        limit
-            .limit(Box::pin(mention_prefix(source, &request, cx)))
-            .await;
+        limit.limit(Box::pin(mention_prefix(source, &request, cx))).await;
     }
     while !args.is_met(&found) {
         if limit.left().is_some_and(|left| left.is_zero()) {
@@ -173,15 +169,8 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
 }
 
 async fn read(args: &WaitArgs, options: ScanOptions, cx: &Context) -> Result<WaitOutput> {
-    let request = GetRequest {
-        count_only: args.prefix,
-        ..GetRequest::of(args.range())
-    };
-    let mode = if args.prefix {
-        ReadMode::SingleCall
-    } else {
-        options.mode
-    };
+    let request = GetRequest { count_only: args.prefix, ..GetRequest::of(args.range()) };
+    let mode = if args.prefix { ReadMode::SingleCall } else { options.mode };
     let mut scan = Scan::start(cx.endless_connection(), request, options.with_mode(mode)).await?;
     let response = scan.gather().await?;
     Ok(WaitOutput {
@@ -221,10 +210,7 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
         }
         // Apply all events of a revision before checking, because a transaction's changes are atomic.
         let revision = |event: &Event| event.kv.as_ref().map(|kv| kv.mod_revision);
-        for events in response
-            .events
-            .chunk_by(|one, other| revision(one) == revision(other))
-        {
+        for events in response.events.chunk_by(|one, other| revision(one) == revision(other)) {
             found.header = response.header.into();
             events.iter().for_each(|event| found.apply(event));
             if args.is_met(found) {

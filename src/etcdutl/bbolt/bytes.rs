@@ -37,12 +37,7 @@ impl ByteFormat {
             Self::Bytes => bytes.to_vec(),
             Self::Redacted => {
                 let start = format!("<redacted len:{} sha256:", bytes.len());
-                [
-                    start.as_bytes(),
-                    to_hex(&Sha256::digest(bytes)).as_bytes(),
-                    b">",
-                ]
-                .concat()
+                [start.as_bytes(), to_hex(&Sha256::digest(bytes)).as_bytes(), b">"].concat()
             }
         }
     }

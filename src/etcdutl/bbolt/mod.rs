@@ -182,12 +182,7 @@ impl BboltCommand {
                     Ok(format.encode(key))
                 }))
             }
-            Self::Get {
-                path,
-                parse_format,
-                format,
-                ..
-            } => {
+            Self::Get { path, parse_format, format, .. } => {
                 let (key, path) = path.split_last().ok_or_else(|| Error::usage("no key"))?;
                 let key = parse_format.decode(key)?;
                 let path: Vec<_> = path.iter().map(|it| it.to_string_lossy().into()).collect();

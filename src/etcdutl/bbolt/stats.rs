@@ -56,14 +56,7 @@ impl Stats {
     }
 
     fn text(&self, page_size: u64) -> String {
-        let Self {
-            buckets,
-            branches,
-            leaves,
-            inline,
-            keys,
-            depth,
-        } = self;
+        let Self { buckets, branches, leaves, inline, keys, depth } = self;
         let allocated = |pages: &Pages| (pages.number + pages.overflow) * page_size;
         let (of_branches, of_leaves) = (allocated(branches), allocated(leaves));
         format!(
@@ -128,11 +121,8 @@ pub(super) fn inspect(database: &Database<'_>) -> Result<String, Damage> {
             buckets: Vec::new(),
         })
     });
-    let root = Structure {
-        name: "root".to_owned(),
-        keys: 0,
-        buckets: buckets.collect::<Result<_, _>>()?,
-    };
+    let root =
+        Structure { name: "root".to_owned(), keys: 0, buckets: buckets.collect::<Result<_, _>>()? };
     let mut json = Vec::new();
     let format = PrettyFormatter::with_indent(b"    ");
     // Serializing cannot fail, because it writes to memory and all names are strings.

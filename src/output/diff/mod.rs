@@ -77,11 +77,8 @@ impl DiffKind {
 
 impl<'a> StateView<'a> {
     fn new(kv: &'a PbKeyValue, with_value: bool) -> Self {
-        let (value, value_base64) = if with_value {
-            text_or_base64(&kv.value)
-        } else {
-            (None, None)
-        };
+        let (value, value_base64) =
+            if with_value { text_or_base64(&kv.value) } else { (None, None) };
         Self {
             create_revision: kv.create_revision,
             mod_revision: kv.mod_revision,
@@ -129,11 +126,7 @@ pub(crate) fn write_difference(
         out.key(difference.key())
     })?;
     out.write_all(b"\n")?;
-    if with_values {
-        write_values(difference, out)
-    } else {
-        Ok(())
-    }
+    if with_values { write_values(difference, out) } else { Ok(()) }
 }
 
 impl View for DiffOutput {

@@ -47,9 +47,7 @@ pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io
         // Do not convert JSON to YAML, because `write_lines` indents it.
         let is_json = kv.value.starts_with(b"{");
         let object = (!is_json).then(|| object_as_yaml(&kv.value, kv.mod_revision));
-        object
-            .flatten()
-            .map_or_else(|| kv.value.clone(), String::into_bytes)
+        object.flatten().map_or_else(|| kv.value.clone(), String::into_bytes)
     };
     match (String::from_utf8(value(old)), String::from_utf8(value(new))) {
         (Ok(old), Ok(new)) => write_lines(&old, &new, out),
@@ -96,11 +94,7 @@ fn write_lines(old: &str, new: &str, out: &mut Text<'_>) -> io::Result<()> {
     let mut unified = diff.unified_diff();
     for hunk in unified.context_radius(CONTEXT).iter_hunks() {
         // The header is needed only if lines are left out before the hunk.
-        if hunk
-            .ops()
-            .first()
-            .is_some_and(|op| op.old_range().start > 0)
-        {
+        if hunk.ops().first().is_some_and(|op| op.old_range().start > 0) {
             out.write_all(INDENT)?;
             writeln!(out, "{}", hunk.header())?;
         }
@@ -156,9 +150,7 @@ impl<'a> Json<'a> {
             _ if depth > MAX_DEPTH => return None,
             b'{' => {
                 let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text).ok()?;
-                let fields = fields
-                    .into_iter()
-                    .map(|(name, raw)| Some((name, nested(raw)?)));
+                let fields = fields.into_iter().map(|(name, raw)| Some((name, nested(raw)?)));
                 Self::Object(fields.collect::<Option<_>>()?)
             }
             b'[' => {

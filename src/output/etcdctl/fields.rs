@@ -19,19 +19,11 @@ pub(crate) fn quoted(out: &mut Text<'_>, name: &str, value: &[u8]) -> io::Result
 
 /// The ID of a member or cluster.
 pub(crate) fn id(out: &mut Text<'_>, name: &str, id: u64) -> io::Result<()> {
-    if out.hex {
-        writeln!(out, "\"{name}\" : {id:x}")
-    } else {
-        bare(out, name, id)
-    }
+    if out.hex { writeln!(out, "\"{name}\" : {id:x}") } else { bare(out, name, id) }
 }
 
 pub(crate) fn lease(out: &mut Text<'_>, name: &str, lease: i64) -> io::Result<()> {
-    if out.hex {
-        bare(out, name, hex_id(lease))
-    } else {
-        bare(out, name, lease)
-    }
+    if out.hex { bare(out, name, hex_id(lease)) } else { bare(out, name, lease) }
 }
 
 /// The response header; without its revision if that is 0.

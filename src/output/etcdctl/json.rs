@@ -82,11 +82,7 @@ pub(crate) fn field<S: SerializeStruct>(
     value: &impl GoValue,
     hex: bool,
 ) -> Result<(), S::Error> {
-    if value.is_empty(hex) {
-        Ok(())
-    } else {
-        object.serialize_field(name, &Go { value, hex })
-    }
+    if value.is_empty(hex) { Ok(()) } else { object.serialize_field(name, &Go { value, hex }) }
 }
 
 /// Connects `GoValue` to serde.
@@ -215,10 +211,7 @@ impl Formatter for GoFormatter {
         fragment: &str,
     ) -> io::Result<()> {
         // Fast path: most strings are field names, which need no escaping.
-        if !fragment
-            .bytes()
-            .any(|it| matches!(it, b'<' | b'>' | b'&' | 0x80..))
-        {
+        if !fragment.bytes().any(|it| matches!(it, b'<' | b'>' | b'&' | 0x80..)) {
             return out.write_all(fragment.as_bytes());
         }
         let is_special = |c| matches!(c, '<' | '>' | '&' | '\u{2028}' | '\u{2029}');

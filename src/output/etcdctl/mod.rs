@@ -14,32 +14,19 @@ use self::json::GoValue;
 use super::Text;
 use crate::settings::options::WriteOut;
 
-pub(crate) const ALL: &[WriteOut] = &[
-    WriteOut::Simple,
-    WriteOut::Fields,
-    WriteOut::Json,
-    WriteOut::Protobuf,
-    WriteOut::Table,
-];
+pub(crate) const ALL: &[WriteOut] =
+    &[WriteOut::Simple, WriteOut::Fields, WriteOut::Json, WriteOut::Protobuf, WriteOut::Table];
 
 /// The formats for single messages; etcdctl has tables for lists only.
-pub(crate) const NO_TABLE: &[WriteOut] = &[
-    WriteOut::Simple,
-    WriteOut::Fields,
-    WriteOut::Json,
-    WriteOut::Protobuf,
-];
+pub(crate) const NO_TABLE: &[WriteOut] =
+    &[WriteOut::Simple, WriteOut::Fields, WriteOut::Json, WriteOut::Protobuf];
 
 pub(crate) const SIMPLE_JSON_PROTOBUF: &[WriteOut] =
     &[WriteOut::Simple, WriteOut::Json, WriteOut::Protobuf];
 
 /// The formats for outputs that combine several protobuf messages.
-pub(crate) const NO_PROTOBUF: &[WriteOut] = &[
-    WriteOut::Simple,
-    WriteOut::Fields,
-    WriteOut::Json,
-    WriteOut::Table,
-];
+pub(crate) const NO_PROTOBUF: &[WriteOut] =
+    &[WriteOut::Simple, WriteOut::Fields, WriteOut::Json, WriteOut::Table];
 
 /// Writes a response in `format`: its bytes for `protobuf`, else JSON.
 pub(crate) fn response<M: Message + GoValue>(

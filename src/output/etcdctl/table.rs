@@ -59,12 +59,7 @@ fn line(
     for (cell, columns) in cells.iter().zip(widths) {
         let spare = columns.saturating_sub(width(cell));
         let left = left_of(spare);
-        write!(
-            out,
-            "│ {}{cell}{} ",
-            " ".repeat(left),
-            " ".repeat(spare - left)
-        )?;
+        write!(out, "│ {}{cell}{} ", " ".repeat(left), " ".repeat(spare - left))?;
     }
     writeln!(out, "│")
 }
@@ -78,13 +73,7 @@ mod tests {
     fn blanks_around_a_cell_do_not_widen_its_column() {
         let mut out = Sink::new(Box::new(io::sink()), false);
         let rows = vec![vec![" NOSPACE ".to_owned()]];
-        write(
-            WriteOut::Table,
-            &mut Text::new(&mut out, false),
-            &["a"],
-            rows,
-        )
-        .unwrap();
+        write(WriteOut::Table, &mut Text::new(&mut out, false), &["a"], rows).unwrap();
         let shown = String::from_utf8_lossy(out.buffer());
         assert!(shown.contains("│ NOSPACE │"), "{shown}");
     }

@@ -77,11 +77,7 @@ impl Bordered {
     }
 
     pub(super) fn end(&self, out: &mut Sink) -> io::Result<()> {
-        if self.bottom.is_empty() {
-            Ok(())
-        } else {
-            out.drawn(&self.bottom)
-        }
+        if self.bottom.is_empty() { Ok(()) } else { out.drawn(&self.bottom) }
     }
 
     /// A much faster version of [`Bordered::row`] for single-line rows. Returns `None` for other rows.
@@ -182,10 +178,7 @@ mod tests {
 
     fn shown(table: &Table, terminal: usize) -> String {
         let mut out = Sink::new(Box::new(io::sink()), false);
-        let style = TableStyle {
-            columns: Some(terminal),
-            ..TableStyle::default()
-        };
+        let style = TableStyle { columns: Some(terminal), ..TableStyle::default() };
         table.clone().write(&mut out, style).unwrap();
         String::from_utf8(out.buffer().to_vec()).unwrap()
     }
@@ -202,41 +195,19 @@ mod tests {
                 assert_eq!(is_shown, !hidden.contains(&heading), "{terminal}: {shown}");
             }
         }
-        assert_eq!(
-            shown(&table, 45),
-            format!("NAME: m1\n  URL: {url}\n  TERM: 7\n")
-        );
+        assert_eq!(shown(&table, 45), format!("NAME: m1\n  URL: {url}\n  TERM: 7\n"));
     }
 
     #[test]
     fn rows_of_one_line_look_like_other_rows() {
         let long = "a long text ".repeat(9);
-        let texts = [
-            "",
-            " a ",
-            "a\tb",
-            "Müller",
-            "日本語",
-            "👩‍💻",
-            "e\u{301}",
-            "a\nb",
-            &long,
-        ];
+        let texts = ["", " a ", "a\tb", "Müller", "日本語", "👩‍💻", "e\u{301}", "a\nb", &long];
         let cells = |text| [Tone::Plain, Tone::Bad].map(|tone| Cell::new(text, tone));
         let mut first = Table::new(&["KEY", "VALUE"]);
         first.row(cells("first row"));
-        for (color, terminal) in [
-            (false, None),
-            (true, None),
-            (true, Some(40)),
-            (true, Some(9)),
-        ] {
+        for (color, terminal) in [(false, None), (true, None), (true, Some(40)), (true, Some(9))] {
             let mut out = Sink::new(Box::new(io::sink()), false);
-            let style = TableStyle {
-                color,
-                columns: terminal,
-                is_wide: false,
-            };
+            let style = TableStyle { color, columns: terminal, is_wide: false };
             let drawing = Bordered::begin(&mut first, style, &mut out).unwrap();
             for text in texts {
                 let row = cells(text);

@@ -60,10 +60,7 @@ impl Cell {
     }
 
     fn of_kind(text: impl ToString, kind: Kind) -> Self {
-        Self {
-            kind,
-            ..Self::from(text)
-        }
+        Self { kind, ..Self::from(text) }
     }
 
     /// A cell that is never hidden, and never wraps: the first half of a command could be another valid command.
@@ -93,19 +90,13 @@ impl Cell {
 
     /// A value that is never cut. Use it for an overwritten value, which a second run with `-o wide` could not show.
     pub fn whole_value(value: &[u8]) -> Self {
-        Self {
-            kind: Kind::WholeValue,
-            ..Self::value(value)
-        }
+        Self { kind: Kind::WholeValue, ..Self::value(value) }
     }
 
     /// An error, or an empty text if there is none. A terminal has the error below the table, and in the cell only the text of
     /// [`Cell::on_terminal`].
     pub fn error(text: impl ToString) -> Self {
-        Self {
-            tone: Tone::Bad,
-            ..Self::of_kind(text, Kind::Error)
-        }
+        Self { tone: Tone::Bad, ..Self::of_kind(text, Kind::Error) }
     }
 
     /// An empty cell in which a dash would suggest that something is missing.
@@ -122,10 +113,7 @@ impl Cell {
     #[must_use]
     pub fn on_terminal(self, text: impl Into<String>) -> Self {
         let terminal_text = Some(printable_lines(text));
-        Self {
-            terminal_text,
-            ..self
-        }
+        Self { terminal_text, ..self }
     }
 
     fn on_terminal_if_changed(self, text: Cow<'_, str>) -> Self {
@@ -138,10 +126,7 @@ impl Cell {
     /// Sets whether the text is printed below the row if a narrow terminal hides its column.
     #[must_use]
     pub fn essential(self, is_essential: bool) -> Self {
-        Self {
-            is_essential,
-            ..self
-        }
+        Self { is_essential, ..self }
     }
 
     /// `yes` or `no` on a terminal, `true` or `false` in a pipe.

@@ -28,12 +28,7 @@ pub(super) struct LongTable {
 
 impl LongTable {
     pub(super) fn new(table: Table, style: TableStyle) -> Self {
-        Self {
-            table,
-            bytes: 0,
-            style,
-            drawing: None,
-        }
+        Self { table, bytes: 0, style, drawing: None }
     }
 
     pub(super) fn add(&mut self, mut rows: Table, out: &mut Sink) -> io::Result<()> {

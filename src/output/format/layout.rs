@@ -33,18 +33,11 @@ impl Column {
         let (mut width, mut needed) = (0, 0);
         for line in cells.flat_map(str::lines) {
             let whole = line.width();
-            let longest_word = unbreakable(line)
-                .iter()
-                .map(|it| it.trim_end().width())
-                .max();
+            let longest_word = unbreakable(line).iter().map(|it| it.trim_end().width()).max();
             needed = needed.max(whole);
             width = width.max(longest_word.unwrap_or(0).max(whole.min(MIN_TEXT)));
         }
-        Self {
-            index,
-            width,
-            needed,
-        }
+        Self { index, width, needed }
     }
 
     /// Widens the column so that no line of these texts wraps.
@@ -100,10 +93,8 @@ pub(super) fn fit(
 
 /// Distributes `room` among the columns that would wrap, each up to the width it needs.
 pub(super) fn widen<'a>(columns: impl IntoIterator<Item = &'a mut Column>, mut room: usize) {
-    let mut wrapped: Vec<_> = columns
-        .into_iter()
-        .filter(|column| column.width < column.needed)
-        .collect();
+    let mut wrapped: Vec<_> =
+        columns.into_iter().filter(|column| column.width < column.needed).collect();
     wrapped.sort_by_key(|column| column.needed - column.width);
     let mut left = wrapped.len();
     for column in wrapped {
@@ -120,9 +111,7 @@ mod tests {
 
     fn columns(cells: &[&str]) -> Vec<Column> {
         let cells = cells.iter().enumerate();
-        cells
-            .map(|(index, cell)| Column::new(index, [*cell].into_iter()))
-            .collect()
+        cells.map(|(index, cell)| Column::new(index, [*cell].into_iter())).collect()
     }
 
     fn widths(columns: Option<Vec<Column>>) -> Option<Vec<(usize, usize)>> {
@@ -145,23 +134,14 @@ mod tests {
         let text = "the member is up but has no leader at the moment";
         let url = "https://a-rather-long-host-name.example.com:2379";
         let columns = columns(&[text, url, "10 MB of 2 GB"]);
-        assert_eq!(
-            columns.iter().map(|c| c.width).collect::<Vec<_>>(),
-            [24, 48, 13]
-        );
-        assert_eq!(
-            widths(fit(columns, [], 100)),
-            Some(vec![(0, 29), (1, 48), (2, 13)])
-        );
+        assert_eq!(columns.iter().map(|c| c.width).collect::<Vec<_>>(), [24, 48, 13]);
+        assert_eq!(widths(fit(columns, [], 100)), Some(vec![(0, 29), (1, 48), (2, 13)]));
     }
 
     #[test]
     fn room_is_distributed_among_columns_that_wrap() {
         let long = "word ".repeat(20);
         let columns = columns(&[&long, "a text of thirty characters...", &long]);
-        assert_eq!(
-            widths(fit(columns, [], 120)),
-            Some(vec![(0, 40), (1, 30), (2, 40)])
-        );
+        assert_eq!(widths(fit(columns, [], 120)), Some(vec![(0, 40), (1, 30), (2, 40)]));
     }
 }

@@ -72,13 +72,7 @@ impl Printer {
             Format::Ours(choice) => Format::Ours(decided(choice, L::AUTO, self.is_terminal)),
             format => format,
         };
-        Ok(ShowList {
-            output: self,
-            format,
-            items: 0,
-            table: None,
-            list: PhantomData,
-        })
+        Ok(ShowList { output: self, format, items: 0, table: None, list: PhantomData })
     }
 }
 
@@ -135,9 +129,7 @@ impl<L: List> ShowList<'_, L> {
         let is_first = self.items == 0;
         self.items += 1;
         if let Some(table) = &mut self.table {
-            return table
-                .add(list.table([item]), &mut self.output.out)
-                .map_err(as_cut_off);
+            return table.add(list.table([item]), &mut self.output.out).map_err(as_cut_off);
         }
         let (hex, is_terminal) = (self.output.hex, self.output.is_terminal);
         let (decodes, color) = (self.output.decodes(), self.output.color && is_terminal);
@@ -175,10 +167,7 @@ impl<L: List> ShowList<'_, L> {
         let is_empty = self.items == 0;
         if let Some(table) = self.table {
             let out = &mut self.output.out;
-            return table
-                .end(out)
-                .and_then(|()| out.flush())
-                .map_err(as_cut_off);
+            return table.end(out).and_then(|()| out.flush()).map_err(as_cut_off);
         }
         let out = &mut self.output.out;
         let written = match self.format {

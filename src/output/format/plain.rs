@@ -23,12 +23,7 @@ pub struct Text<'a> {
 
 impl<'a> Text<'a> {
     pub(crate) fn new(out: &'a mut Sink, hex: bool) -> Self {
-        Self {
-            out,
-            hex,
-            color: false,
-            decodes: false,
-        }
+        Self { out, hex, color: false, decodes: false }
     }
 
     /// Turns colours on or off.
@@ -89,11 +84,7 @@ impl<'a> Text<'a> {
     }
 
     fn table_style(&self) -> TableStyle {
-        TableStyle {
-            color: self.color,
-            columns: terminal_columns(),
-            is_wide: false,
-        }
+        TableStyle { color: self.color, columns: terminal_columns(), is_wide: false }
     }
 
     /// The width of the terminal; unlimited if it is unknown.
@@ -112,11 +103,7 @@ impl<'a> Text<'a> {
 
     /// Writes the line with the names of columns.
     pub fn heading(&mut self, names: &str) -> io::Result<()> {
-        let tone = if self.is_human_readable() {
-            Tone::Heading
-        } else {
-            Tone::Plain
-        };
+        let tone = if self.is_human_readable() { Tone::Heading } else { Tone::Plain };
         self.in_tone(tone, |out| write!(out, "{names}"))?;
         writeln!(self)
     }
@@ -137,11 +124,7 @@ impl<'a> Text<'a> {
 
     /// Returns the member's name on a terminal, if it has one. Otherwise returns `id`, which scripts parse.
     pub fn member(&self, name: &str, id: String) -> String {
-        if self.out.escapes_controls() && !name.is_empty() {
-            name.to_owned()
-        } else {
-            id
-        }
+        if self.out.escapes_controls() && !name.is_empty() { name.to_owned() } else { id }
     }
 
     /// Writes a key like [`Text::bytes`], but on a terminal in one line.
@@ -158,9 +141,7 @@ impl<'a> Text<'a> {
         if !self.hex {
             return self.write_all(bytes);
         }
-        bytes
-            .iter()
-            .try_for_each(|byte| write!(self.out, "\\x{byte:02x}"))
+        bytes.iter().try_for_each(|byte| write!(self.out, "\\x{byte:02x}"))
     }
 }
 

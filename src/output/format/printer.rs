@@ -44,11 +44,7 @@ impl Printer {
         let is_wide = format == Format::Ours(OutputChoice::Wide);
         Self {
             out: Sink::new(out, is_terminal),
-            format: if is_wide {
-                Format::Ours(OutputChoice::Table)
-            } else {
-                format
-            },
+            format: if is_wide { Format::Ours(OutputChoice::Table) } else { format },
             is_wide,
             hex,
             color,
@@ -70,20 +66,14 @@ impl Printer {
     /// an environment variable applies to all commands.
     #[must_use]
     pub fn or(self, fallback: OutputChoice) -> Self {
-        Self {
-            fallback: Some(fallback),
-            ..self
-        }
+        Self { fallback: Some(fallback), ..self }
     }
 
     /// Runs a command even if its output does not support the format, as etcdctl does. Scripts ignore the error and rely on the
     /// change.
     #[must_use]
     pub fn checking_late(self) -> Self {
-        Self {
-            checks_late: true,
-            ..self
-        }
+        Self { checks_late: true, ..self }
     }
 
     pub fn format(&self) -> Format {
@@ -166,11 +156,7 @@ impl Printer {
     }
 
     pub(super) fn table_style(&self) -> TableStyle {
-        TableStyle {
-            color: self.color,
-            columns: self.columns(),
-            is_wide: self.is_wide,
-        }
+        TableStyle { color: self.color, columns: self.columns(), is_wide: self.is_wide }
     }
 
     /// Prints a remark on the output as a dim line on stderr.
@@ -259,12 +245,7 @@ impl Printer {
     /// Prepares to print a short series of outputs, whose table follows at the end. Fails if the command lacks the format.
     pub fn series<O: Output>(&mut self) -> Result<Show<'_, O>> {
         self.require::<O>()?;
-        Ok(Show {
-            output: self,
-            written: 0,
-            table: None,
-            answers: PhantomData,
-        })
+        Ok(Show { output: self, written: 0, table: None, answers: PhantomData })
     }
 
     /// Refuses a format requested with `-o` or `-w`, for output that has only one format. `text` names that output in the error.
@@ -295,9 +276,7 @@ impl Printer {
     pub fn table(&mut self, table: Table) -> Result<()> {
         let style = self.table_style();
         let written = table.write(&mut self.out, style);
-        written
-            .and_then(|()| self.out.flush())
-            .map_err(as_unwritten)
+        written.and_then(|()| self.out.flush()).map_err(as_unwritten)
     }
 
     /// Like [`Printer::text`], for a part of the output.
@@ -335,9 +314,7 @@ impl Printer {
     fn refusal(&self, formats: &[WriteOut]) -> Result<()> {
         let format = match self.format {
             Format::Ours(OutputChoice::Metrics) => {
-                return Err(Error::usage(
-                    "only 'health' and 'backup status' have -o metrics",
-                ));
+                return Err(Error::usage("only 'health' and 'backup status' have -o metrics"));
             }
             Format::Ours(OutputChoice::Name) => {
                 return Err(Error::usage("only 'kube get' has -o name"));
@@ -358,10 +335,7 @@ impl Printer {
         Err(if known.is_empty() {
             error.hint("etcdctl has no such command: use -o")
         } else {
-            error.hint(format!(
-                "etcdctl has {} here; -o wide shows everything",
-                known.join(", ")
-            ))
+            error.hint(format!("etcdctl has {} here; -o wide shows everything", known.join(", ")))
         })
     }
 }
@@ -381,9 +355,7 @@ fn write_error(error: io::Error, message: &str) -> Error {
     match error.kind() {
         io::ErrorKind::BrokenPipe => Error::already_reported(Kind::ClosedPipe),
         // etcdctl ignores write errors, so the drop-in still exits with code 0.
-        _ => Error::failed(message)
-            .local_cause(error.to_string())
-            .etcdctl_code(exit::OK),
+        _ => Error::failed(message).local_cause(error.to_string()).etcdctl_code(exit::OK),
     }
 }
 

@@ -21,10 +21,7 @@ pub struct Style {
 
 /// Whether this output format makes errors JSON objects.
 pub fn wants_structure(format: Format) -> bool {
-    matches!(
-        format,
-        Format::Ours(OutputChoice::Json | OutputChoice::Jsonl | OutputChoice::Yaml)
-    )
+    matches!(format, Format::Ours(OutputChoice::Json | OutputChoice::Jsonl | OutputChoice::Yaml))
 }
 
 impl Style {
@@ -108,12 +105,7 @@ fn text(error: &Error, color: bool, reporter: &Reporter) -> String {
         text += &entry("  ", "cause:", Tone::Heading, &cause.to_string());
     }
     if let Some(advice) = error.hint_message() {
-        text += &entry(
-            "  ",
-            "hint:",
-            Tone::Heading,
-            &advice.render(reporter.connection_flags()),
-        );
+        text += &entry("  ", "hint:", Tone::Heading, &advice.render(reporter.connection_flags()));
     }
     text
 }

@@ -107,18 +107,12 @@ impl Table {
 
     /// Adds a row with a cell for each column.
     pub fn row(&mut self, cells: impl IntoIterator<Item = Cell>) {
-        self.rows.push(Row {
-            cells: cells.into_iter().collect(),
-            is_only_on_terminal: false,
-        });
+        self.rows.push(Row { cells: cells.into_iter().collect(), is_only_on_terminal: false });
     }
 
     /// Adds a row that is left out in a pipe.
     pub fn row_on_terminal(&mut self, cells: impl IntoIterator<Item = Cell>) {
-        self.rows.push(Row {
-            cells: cells.into_iter().collect(),
-            is_only_on_terminal: true,
-        });
+        self.rows.push(Row { cells: cells.into_iter().collect(), is_only_on_terminal: true });
     }
 
     /// Adds the rows of a table with the same columns.
@@ -143,9 +137,7 @@ impl Table {
 
     /// The indexes of the columns with these headings.
     pub(super) fn indexes_of(&self, headings: &[&str]) -> impl Iterator<Item = usize> {
-        headings
-            .iter()
-            .filter_map(|name| self.header.iter().position(|heading| heading == name))
+        headings.iter().filter_map(|name| self.header.iter().position(|heading| heading == name))
     }
 
     /// The headings on a terminal.

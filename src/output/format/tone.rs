@@ -86,9 +86,6 @@ mod tests {
             assert_eq!(tone.paint("a"), painted);
         }
         let of_environment = colored::control::ShouldColorize::from_env();
-        assert_eq!(
-            SHOULD_COLORIZE.should_colorize(),
-            of_environment.should_colorize()
-        );
+        assert_eq!(SHOULD_COLORIZE.should_colorize(), of_environment.should_colorize());
     }
 }

@@ -45,10 +45,7 @@ pub fn edit<T>(path: &Path, change: impl Fn(&ConfigFile, &mut Editor) -> Result<
             return Ok(answer);
         }
     }
-    Err(Error::failed(format!(
-        "{} keeps changing: nothing was written",
-        path.display()
-    )))
+    Err(Error::failed(format!("{} keeps changing: nothing was written", path.display())))
 }
 
 fn make_folder(folder: &Path) -> std::io::Result<()> {

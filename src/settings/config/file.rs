@@ -36,11 +36,7 @@ impl ConfigFile {
 
     /// A placeholder for a file that does not exist.
     pub fn empty(path: &Path) -> Self {
-        Self {
-            path: path.to_owned(),
-            text: String::new(),
-            config: Config::default(),
-        }
+        Self { path: path.to_owned(), text: String::new(), config: Config::default() }
     }
 
     /// The context of that name.
@@ -51,10 +47,8 @@ impl ConfigFile {
         }
         let names: Vec<_> = contexts.iter().map(|it| it.name.as_str()).collect();
         let (file, all) = (self.path.display(), names.join(", "));
-        let error = Error::usage(format!(
-            "there is no context '{}' in {file}",
-            name.escape_debug()
-        ));
+        let error =
+            Error::usage(format!("there is no context '{}' in {file}", name.escape_debug()));
         Err(match nearest(name, names.iter().copied()) {
             Some(near) => error.hint(format!("did you mean {near}? the contexts are {all}")),
             None if names.is_empty() => {
@@ -73,9 +67,7 @@ pub fn set_context(name: &str) -> Message {
     let name = if is_usable { name } else { "dev" };
     message!(
         "`{}` creates one",
-        Suggestion::on_config("config set")
-            .arg(name)
-            .words("endpoints=127.0.0.1:2379")
+        Suggestion::on_config("config set").arg(name).words("endpoints=127.0.0.1:2379")
     )
 }
 
@@ -134,9 +126,7 @@ fn check_owner(path: &Path, file: &File) -> Result<()> {
         let message = format!("the config file {shown} is not used");
         Error::usage(message).cause(Stage::Settings, None, reason)
     };
-    let metadata = file
-        .metadata()
-        .map_err(|error| refused(&error.to_string()))?;
+    let metadata = file.metadata().map_err(|error| refused(&error.to_string()))?;
     if metadata.is_dir() {
         return Err(refused("it is a directory"));
     }

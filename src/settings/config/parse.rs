@@ -113,42 +113,29 @@ pub fn parse(text: &str) -> Result<Config, Mistake> {
             },
             CONTEXTS => {
                 let expected = format!("{name}: expected tables, as in [{CONTEXTS}.NAME]");
-                let contexts = item
-                    .as_table_like()
-                    .ok_or_else(|| mistake(line, expected.clone()))?;
+                let contexts =
+                    item.as_table_like().ok_or_else(|| mistake(line, expected.clone()))?;
                 for (name, item) in contexts.iter() {
                     let line = line_of(contexts, name);
                     check_name(name).map_err(|reason| mistake(line, reason))?;
-                    let table = item
-                        .as_table_like()
-                        .ok_or_else(|| mistake(line, expected.clone()))?;
-                    let entries = table
-                        .iter()
-                        .map(|(name, item)| entry(name, item, line_of(table, name)));
+                    let table =
+                        item.as_table_like().ok_or_else(|| mistake(line, expected.clone()))?;
+                    let entries =
+                        table.iter().map(|(name, item)| entry(name, item, line_of(table, name)));
                     let settings = entries.collect::<Result<Vec<_>, _>>()?;
                     check_together(&settings)?;
                     let name = name.to_owned();
-                    config.contexts.push(NamedContext {
-                        name,
-                        line,
-                        settings,
-                    });
+                    config.contexts.push(NamedContext { name, line, settings });
                 }
             }
             _ => {
-                let reason = format!(
-                    "there is no key '{}' outside of contexts",
-                    name.escape_debug()
-                );
+                let reason =
+                    format!("there is no key '{}' outside of contexts", name.escape_debug());
                 let hint = match nearest(name, [CURRENT_CONTEXT, CONTEXTS]) {
                     Some(near) => format!("did you mean {near}?"),
                     None => format!("the keys are {CURRENT_CONTEXT} and [{CONTEXTS}.NAME]"),
                 };
-                return Err(Mistake {
-                    line,
-                    reason,
-                    hint: Some(hint),
-                });
+                return Err(Mistake { line, reason, hint: Some(hint) });
             }
         }
     }
@@ -156,11 +143,7 @@ pub fn parse(text: &str) -> Result<Config, Mistake> {
 }
 
 fn mistake(line: usize, reason: impl Into<String>) -> Mistake {
-    Mistake {
-        line,
-        reason: reason.into(),
-        hint: None,
-    }
+    Mistake { line, reason: reason.into(), hint: None }
 }
 
 /// Settings that are not allowed in a context, each with a hint on what to use instead.
@@ -173,14 +156,8 @@ const INSTEAD: &[(&str, &str)] = &[
         "key-passphrase",
         "passphrases cannot be stored in the config file: set key-passphrase-file or key-passphrase-command",
     ),
-    (
-        "auth-jwt-token",
-        "tokens cannot be stored in the config file: set auth-jwt-token-file",
-    ),
-    (
-        "password-stdin",
-        "pass --password-stdin on the command line",
-    ),
+    ("auth-jwt-token", "tokens cannot be stored in the config file: set auth-jwt-token-file"),
+    ("password-stdin", "pass --password-stdin on the command line"),
 ];
 
 /// Looks up a context key by name. The error holds a reason and a hint.
@@ -190,10 +167,7 @@ pub fn key(name: &str) -> Result<&'static Setting, (String, String)> {
         return Ok(key);
     }
     if let Some((_, instead)) = INSTEAD.iter().find(|(known, _)| *known == name) {
-        return Err((
-            format!("'{name}' is not a key of a context"),
-            (*instead).to_owned(),
-        ));
+        return Err((format!("'{name}' is not a key of a context"), (*instead).to_owned()));
     }
     // Normalize first, because environment variables and Go programs use underscores or capitals.
     let spelled = name.replace('_', "-").to_lowercase();
@@ -208,20 +182,12 @@ pub fn key(name: &str) -> Result<&'static Setting, (String, String)> {
 }
 
 fn entry(name: &str, item: &Item, line: usize) -> Result<Entry, Mistake> {
-    let setting = key(name).map_err(|(reason, hint)| Mistake {
-        line,
-        reason,
-        hint: Some(hint),
-    })?;
+    let setting = key(name).map_err(|(reason, hint)| Mistake { line, reason, hint: Some(hint) })?;
     let items = from_toml(setting, item)
         .ok_or_else(|| format!("expected {}", in_toml(setting.kind)))
         .and_then(|items| check(setting, items))
         .map_err(|reason| mistake(line, format!("{name}: {reason}")))?;
-    Ok(Entry {
-        key: setting.name,
-        items,
-        line,
-    })
+    Ok(Entry { key: setting.name, items, line })
 }
 
 /// Describes the expected TOML syntax, for error messages.
@@ -276,9 +242,7 @@ fn check(setting: &Setting, items: Vec<String>) -> Result<Vec<String>, String> {
     }
     // Skip the check for commands, because a program's argument may be empty.
     if !matches!(setting.kind, Kind::Command) {
-        items
-            .iter()
-            .try_for_each(|item| setting.check_in_file(item))?;
+        items.iter().try_for_each(|item| setting.check_in_file(item))?;
     }
     Ok(items)
 }

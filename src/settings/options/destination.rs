@@ -43,14 +43,9 @@ impl DestinationOptions {
             (self.dest_cert.is_some(), "--dest-cert"),
             (self.dest_key.is_some(), "--dest-key"),
             (self.dest_cacert.is_some(), "--dest-cacert"),
-            (
-                self.dest_insecure_transport.is_some(),
-                "--dest-insecure-transport",
-            ),
+            (self.dest_insecure_transport.is_some(), "--dest-insecure-transport"),
         ];
-        flags
-            .into_iter()
-            .find_map(|(is_given, flag)| is_given.then_some(flag))
+        flags.into_iter().find_map(|(is_given, flag)| is_given.then_some(flag))
     }
 
     pub fn warn_of_visible_password(&self, reporter: &Reporter) {
@@ -77,11 +72,7 @@ impl DestinationOptions {
         if let Some(is_insecure) = self.dest_insecure_transport {
             command = command.arg(format!("--dest-insecure-transport={is_insecure}"));
         }
-        match self
-            .dest_user
-            .as_ref()
-            .and_then(|it| it.expose_secret().split(':').next())
-        {
+        match self.dest_user.as_ref().and_then(|it| it.expose_secret().split(':').next()) {
             Some(name) => command.words("--dest-user").arg(name),
             None => command,
         }
@@ -110,9 +101,6 @@ mod tests {
             ..DestinationOptions::default()
         };
         let command = options.add_to(Suggestion::on_cluster("copy"));
-        assert_eq!(
-            command.quoted_arguments(),
-            "copy --dest-cacert ca.pem --dest-user ann"
-        );
+        assert_eq!(command.quoted_arguments(), "copy --dest-cacert ca.pem --dest-user ann");
     }
 }

@@ -49,10 +49,6 @@ impl FilterOptions {
     }
 
     pub fn patterns(&self) -> KeyFilter {
-        KeyFilter {
-            key: self.glob.clone(),
-            value: self.grep.clone(),
-            skips_leased: false,
-        }
+        KeyFilter { key: self.glob.clone(), value: self.grep.clone(), skips_leased: false }
     }
 }

@@ -12,15 +12,8 @@ pub fn member_id(text: &str) -> Result<u64, String> {
     let digits = !text.is_empty() && text.chars().all(|digit| digit.is_ascii_hexdigit());
     let id = u64::from_str_radix(text, 16).ok().filter(|_| digits);
     id.ok_or_else(|| {
-        let why = if digits {
-            "value out of range"
-        } else {
-            "invalid syntax"
-        };
-        format!(
-            "strconv.ParseUint: parsing {}: {why}",
-            quote(text.as_bytes())
-        )
+        let why = if digits { "value out of range" } else { "invalid syntax" };
+        format!("strconv.ParseUint: parsing {}: {why}", quote(text.as_bytes()))
     })
 }
 

@@ -28,12 +28,7 @@ pub struct KeyRangeOptions {
 impl KeyRangeOptions {
     /// The keys that the flags ask for.
     pub fn range(&self) -> KeyRange {
-        range(
-            &self.key,
-            self.range_end.as_ref(),
-            self.prefix,
-            self.from_key,
-        )
+        range(&self.key, self.range_end.as_ref(), self.prefix, self.from_key)
     }
 }
 

@@ -57,9 +57,7 @@ pub fn os_string(bytes: &[u8]) -> etcdtool_client::base::error::Result<OsString>
 /// Converts bytes to a command-line argument, which must be Unicode on this system.
 #[cfg(not(unix))]
 pub fn os_string(bytes: &[u8]) -> etcdtool_client::base::error::Result<OsString> {
-    String::from_utf8(bytes.to_vec())
-        .map(OsString::from)
-        .map_err(|_| {
-            etcdtool_client::base::error::Error::usage("arguments on this system must be Unicode")
-        })
+    String::from_utf8(bytes.to_vec()).map(OsString::from).map_err(|_| {
+        etcdtool_client::base::error::Error::usage("arguments on this system must be Unicode")
+    })
 }

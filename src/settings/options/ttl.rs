@@ -37,10 +37,7 @@ impl Ttl {
     /// The TTL in seconds. Fails if it is less than 1.
     pub fn seconds(&self) -> Result<i64> {
         if self.seconds <= 0 {
-            let message = format!(
-                "a TTL of {} is too short: the minimum is 1 second",
-                self.text
-            );
+            let message = format!("a TTL of {} is too short: the minimum is 1 second", self.text);
             return Err(Error::usage(message));
         }
         Ok(self.seconds)
@@ -59,23 +56,14 @@ mod tests {
 
     #[test]
     fn seconds_and_durations_are_ttls() {
-        for (text, seconds) in [
-            ("60", 60),
-            ("1m30s", 90),
-            ("1500ms", 2),
-            ("2h", 7200),
-            ("1ns", 1),
-        ] {
-            let ttl: Ttl = text
-                .parse()
-                .unwrap_or_else(|error| panic!("{text}: {error}"));
+        for (text, seconds) in [("60", 60), ("1m30s", 90), ("1500ms", 2), ("2h", 7200), ("1ns", 1)]
+        {
+            let ttl: Ttl = text.parse().unwrap_or_else(|error| panic!("{text}: {error}"));
             assert_eq!(ttl.seconds().ok(), Some(seconds), "{text}");
             assert_eq!(ttl.as_etcdctl_reads_it().is_ok(), text == "60", "{text}");
         }
         for text in ["0", "-5", "0s"] {
-            let ttl: Ttl = text
-                .parse()
-                .unwrap_or_else(|error| panic!("{text}: {error}"));
+            let ttl: Ttl = text.parse().unwrap_or_else(|error| panic!("{text}: {error}"));
             assert!(ttl.seconds().is_err(), "{text}");
         }
         for text in ["", "x", "5x", "99999999999999999999"] {

@@ -92,10 +92,9 @@ impl WhenOptions {
         // Treat a negative revision as the current one, as etcdctl does.
         let revision = self.rev.map(|revision| revision.max(0));
         self.time.given().or(match (self.from.clone(), revision) {
-            (Some(address), revision) => Some(When::Snapshot {
-                address,
-                revision: revision.unwrap_or(0),
-            }),
+            (Some(address), revision) => {
+                Some(When::Snapshot { address, revision: revision.unwrap_or(0) })
+            }
             (None, revision) => revision.map(|revision| self.time.revision(revision)),
         })
     }
@@ -168,10 +167,7 @@ impl LogOptions {
         };
         let (path, wal_dir) = (data_dir.as_written(), self.wal_dir.as_deref());
         let log = WriteAheadLog::open(LogPaths { path, wal_dir }, None, storage.reporter())?;
-        let base = self
-            .base
-            .as_ref()
-            .map(|base| Snapshot::new(base, storage).without_log());
+        let base = self.base.as_ref().map(|base| Snapshot::new(base, storage).without_log());
         LoggedHistory::open(log, base.as_ref()).map(Some)
     }
 }

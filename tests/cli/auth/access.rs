@@ -26,17 +26,8 @@ const SETUP: &str = "
     user add root:pw
     user grant-role root root";
 
-const KEYS: [&str; 9] = [
-    "d",
-    "k",
-    "k --prefix",
-    "b e",
-    "b f",
-    "b h",
-    "p/a --prefix",
-    "y --from-key",
-    "'' --from-key",
-];
+const KEYS: [&str; 9] =
+    ["d", "k", "k --prefix", "b e", "b f", "b h", "p/a --prefix", "y --from-key", "'' --from-key"];
 
 fn with_users(version: &Version) -> Cluster {
     let cluster = Cluster::start(version, 1, &[]);
@@ -68,30 +59,19 @@ fn answers_are_those_of_the_server() {
                 let mut allowed = USERS.to_vec();
                 allowed.retain(|user| is_allowed(&cluster, user, access, keys));
                 let listed = ask("root", &format!("auth who-can {access} {keys}")).expect(0);
-                assert_eq!(
-                    Vec::from_iter(listed.stdout_text().lines()),
-                    allowed,
-                    "{listed}"
-                );
+                assert_eq!(Vec::from_iter(listed.stdout_text().lines()), allowed, "{listed}");
                 let code = if allowed.contains(&"two") { 0 } else { 5 };
                 ask("two", &format!("auth can-i {access} {keys}")).expect(code);
             }
         }
-        let yes = ask("root", "auth can-i write b f --as two -o json")
-            .expect(0)
-            .json();
+        let yes = ask("root", "auth can-i write b f --as two -o json").expect(0).json();
         check("auth-can-i", &yes);
         assert_eq!(yes["roles"], json!(["first", "second"]));
         let no = ask("root", "auth can-i readwrite k --as one").expect(5);
         assert_eq!(no.stdout_text(), "no\n");
-        let partly = ask("root", "auth who-can write b f -o json")
-            .expect(0)
-            .json();
+        let partly = ask("root", "auth who-can write b f -o json").expect(0).json();
         check("auth-who-can", &partly);
-        assert_eq!(
-            partly["partial_users"],
-            json!([{"user": "one", "roles": ["first"]}])
-        );
+        assert_eq!(partly["partial_users"], json!([{"user": "one", "roles": ["first"]}]));
         ask("root", "auth can-i write k --as nobody").expect(4);
         ask("one", "auth can-i write k --as two").expect(7);
         ask("one", "auth who-can write k").expect(7);
@@ -104,16 +84,8 @@ fn everything_is_allowed_without_authentication() {
     let cluster = with_users(&newest());
     for (line, printed, warning) in [
         ("can-i write k", "yes\n", "authentication is off"),
-        (
-            "can-i write z --as one",
-            "yes\n",
-            "once it is on, one may not",
-        ),
-        (
-            "who-can write z",
-            "root\ntwo\n",
-            "the list applies once it is on",
-        ),
+        ("can-i write z --as one", "yes\n", "once it is on, one may not"),
+        ("who-can write z", "root\ntwo\n", "the list applies once it is on"),
     ] {
         let answer = run(&cluster, &format!("auth {line}")).expect(0);
         assert_eq!(answer.stdout_text(), printed);

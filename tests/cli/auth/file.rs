@@ -62,9 +62,7 @@ impl Setup {
         let program = tool(&self.cluster, words(line)).env("PASSWORD", "pw");
         let program = program.in_folder(self.folder.path());
         match self.user {
-            Some(user) => program
-                .env("ETCDTOOL_USER", user)
-                .env("ETCDTOOL_PASSWORD", "pw"),
+            Some(user) => program.env("ETCDTOOL_USER", user).env("ETCDTOOL_PASSWORD", "pw"),
             None => program,
         }
     }
@@ -205,11 +203,7 @@ users:
         );
         let document = setup.run("auth export -o json").expect(0).json();
         crate::schema::check("auth-export", &document);
-        assert!(
-            setup
-                .stdout("auth export -o table")
-                .contains("read all keys")
-        );
+        assert!(setup.stdout("auth export -o table").contains("read all keys"));
         setup.run("snapshot save backup.db").expect(0);
         assert_eq!(setup.stdout("auth export auth.json"), "");
         let windows = format!("\u{feff}{}", exported.replace('\n', "\r\n"));
@@ -335,9 +329,7 @@ fn export_and_apply_work_with_a_dead_member() {
         // Without a follower no election is needed, during which a write could get no response.
         let status = setup.run("endpoint status -o json").expect(0).json();
         let members = status["endpoints"].as_array().unwrap();
-        let follower = members
-            .iter()
-            .position(|it| it["status"]["is_leader"] == false);
+        let follower = members.iter().position(|it| it["status"]["is_leader"] == false);
         signal(setup.cluster.pids[follower.unwrap()], Signal::KILL);
         let file = format!("{SHOP}  bob: {{password_hash: '{HASH}'}}");
         setup.apply(file, "").expect(0);

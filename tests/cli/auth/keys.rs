@@ -75,11 +75,7 @@ fn readable_keys_are_those_of_the_roles() {
             put(&cluster, key, "1");
         }
         let keys = |user: &str, line: &str| {
-            let found = as_user(
-                &cluster,
-                user,
-                &format!("get {line} --readable --keys-only"),
-            );
+            let found = as_user(&cluster, user, &format!("get {line} --readable --keys-only"));
             found.run().expect(0).stdout_text().replace('\n', " ")
         };
         assert_eq!(keys("alice:pw", ""), "own/a own/c single ");
@@ -89,27 +85,14 @@ fn readable_keys_are_those_of_the_roles() {
         assert_eq!(all, "other\nown/a\nown/c\nsingle\nwritten\n");
         let document = as_user(&cluster, "alice:pw", "get --readable -o json").run();
         let document = document.expect(0).json();
-        assert_eq!(
-            (
-                &document["count"],
-                document["kvs"].as_array().unwrap().len()
-            ),
-            (&3.into(), 3)
-        );
-        let denied = as_user(&cluster, "bob:pw", "get --readable")
-            .run()
-            .expect(7);
-        assert!(
-            denied.stderr_text().contains("'bob' may not read any"),
-            "{denied}"
-        );
+        assert_eq!((&document["count"], document["kvs"].as_array().unwrap().len()), (&3.into(), 3));
+        let denied = as_user(&cluster, "bob:pw", "get --readable").run().expect(7);
+        assert!(denied.stderr_text().contains("'bob' may not read any"), "{denied}");
     }
     // Without authentication, everything is readable.
     let cluster = Cluster::start(&newest(), 1, &[]);
     put(&cluster, "a", "1");
-    let all = as_user(&cluster, "alice:pw", "get --readable")
-        .run()
-        .expect(0);
+    let all = as_user(&cluster, "alice:pw", "get --readable").run().expect(0);
     assert_eq!(all.stdout_text(), "a\n1\n");
     let words = words("get");
     crate::support::tool(&cluster, words).run().expect(2);

@@ -60,13 +60,8 @@ fn permissions_accept_binary_keys() {
     let table = run(server, "role get bytes -o table").expect(0);
     assert!(table.stdout_text().contains(r"\xff\x80"), "{table}");
     let revoke = ["role", "revoke-permission", "bytes"].map(OsStr::new);
-    let revoked = tool(server, revoke.into_iter().chain([key]))
-        .run()
-        .expect(0);
-    assert_eq!(
-        revoked.stdout,
-        b"Permission of key \xff\x80 is revoked from role bytes\n"
-    );
+    let revoked = tool(server, revoke.into_iter().chain([key])).run().expect(0);
+    assert_eq!(revoked.stdout, b"Permission of key \xff\x80 is revoked from role bytes\n");
 }
 
 #[test]
@@ -78,11 +73,7 @@ fn root_role_has_all_permissions() {
         assert_eq!(role["permissions"], all);
         for line in ["grant-permission root read k", "revoke-permission root k"] {
             let done = run(server, &format!("role {line}")).expect(0);
-            assert!(
-                done.stderr_text()
-                    .contains("root always has all permissions"),
-                "{done}"
-            );
+            assert!(done.stderr_text().contains("root always has all permissions"), "{done}");
         }
         run(server, "role delete root").expect(0);
     });
@@ -147,10 +138,7 @@ fn role_contradictions_are_usage_errors() {
     ] {
         run(server, line).expect(2);
     }
-    assert_eq!(
-        run(server, "role get strict").stdout_text(),
-        "Role strict\nKV Read:\nKV Write:\n"
-    );
+    assert_eq!(run(server, "role get strict").stdout_text(), "Role strict\nKV Read:\nKV Write:\n");
     // The drop-in accepts it like etcdctl.
     let grant = words("role grant-permission strict read '' z");
     drop_in(server, grant).run().expect(0);
@@ -202,11 +190,9 @@ fn every_way_to_grant_warns_of_likely_mistakes() {
     warns(&format!("{grant} a/"), "use a/ --prefix");
     warns(&format!("{grant} it's/*"), r"use 'it'\''s/' --prefix");
     warns(&format!("{grant} a b*"), "not a wildcard");
-    for (prefix, warning) in [
-        ("a/*", "not a wildcard"),
-        ("a/*/b/", "not a wildcard"),
-        ("shop", "use shop/"),
-    ] {
+    for (prefix, warning) in
+        [("a/*", "not a wildcard"), ("a/*/b/", "not a wildcard"), ("shop", "use shop/")]
+    {
         warns(&format!("{grant} {prefix} --prefix"), warning);
         let add = format!("user add other --no-password --dry-run --write {prefix}");
         warns(&add, warning);

@@ -23,12 +23,7 @@ fn user_add_grant_revoke_and_delete() {
         let got = run(server, "user get ann -o json").expect(0).json();
         assert_eq!(got["roles"], serde_json::json!([]));
         assert!(got["permissions"].is_null());
-        assert!(
-            run(server, "user list")
-                .stdout_text()
-                .lines()
-                .any(|name| name == "ann")
-        );
+        assert!(run(server, "user list").stdout_text().lines().any(|name| name == "ann"));
         run(server, "user delete ann").expect(0);
         run(server, "user get ann").expect(4);
     });
@@ -53,17 +48,11 @@ fn missing_user_or_role_exits_with_4() {
             "role revoke-permission unknown a",
         ] {
             let missing = run(server, line).expect(4);
-            assert!(
-                missing.stderr_text().contains("server refusal at"),
-                "{missing}"
-            );
+            assert!(missing.stderr_text().contains("server refusal at"), "{missing}");
         }
         let passwd = tool(server, words("user passwd unknown --new-password-stdin"));
         passwd.stdin("pw").run().expect(4);
-        for line in [
-            "user revoke-role known given",
-            "role revoke-permission given a",
-        ] {
+        for line in ["user revoke-role known given", "role revoke-permission given a"] {
             run(server, line).expect(4);
         }
     });
@@ -423,10 +412,7 @@ fn user_delete_asks_for_confirmation() {
     let dry = run(server, "role delete dooms --dry-run").expect(0);
     assert_eq!(dry.stdout_text(), "doomed\n");
     assert_eq!(answer("role delete dooms", "y").1, 0);
-    assert_eq!(
-        run(server, "user get doomed").stdout_text(),
-        "User: doomed\nRoles:\n"
-    );
+    assert_eq!(run(server, "user get doomed").stdout_text(), "User: doomed\nRoles:\n");
     assert_eq!(answer("user delete doomed", "yes").1, 0);
     run(server, "user get doomed").expect(4);
 

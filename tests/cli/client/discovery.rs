@@ -24,26 +24,14 @@ fn discover(names: &NameServer, line: &str) -> Program {
 fn endpoints_come_from_srv_records() {
     SERVERS.each(|server| {
         let names = NameServer::start(&[
-            (
-                "_etcd-client._tcp.plain.test",
-                vec![srv(0, 0, port(server), "localhost")],
-            ),
-            (
-                "_etcd-client-blue._tcp.named.test",
-                vec![srv(0, 0, port(server), "localhost")],
-            ),
+            ("_etcd-client._tcp.plain.test", vec![srv(0, 0, port(server), "localhost")]),
+            ("_etcd-client-blue._tcp.named.test", vec![srv(0, 0, port(server), "localhost")]),
         ]);
         let succeeds = |program: Program| drop(program.run().expect(0));
         succeeds(discover(&names, "get k --discovery-srv plain.test"));
         succeeds(discover(&names, "get k -d plain.test."));
-        succeeds(discover(
-            &names,
-            "get k -d named.test --discovery-srv-name blue",
-        ));
-        succeeds(discover(
-            &names,
-            "get k -d plain.test --endpoints 127.0.0.1:1",
-        ));
+        succeeds(discover(&names, "get k -d named.test --discovery-srv-name blue"));
+        succeeds(discover(&names, "get k -d plain.test --endpoints 127.0.0.1:1"));
         succeeds(discover(&names, "endpoint health -d plain.test"));
         let variable = offline_line("get k").env("ETCDTOOL_DISCOVERY_SRV", "plain.test");
         succeeds(variable.env("ETCDTOOL_DNS_SERVER", names.address()));
@@ -61,16 +49,10 @@ fn context_of_a_second_cluster_is_discovered() {
     let names = NameServer::start(&[("_etcd-client._tcp.far.test", records)]);
     let home = folder("discovery-context");
     std::fs::create_dir(home.join("etcdtool")).unwrap();
-    let text = format!(
-        "[contexts.far]\ndiscovery-srv = 'far.test'\ndns-server = '{}'\n",
-        names.address()
-    );
+    let text =
+        format!("[contexts.far]\ndiscovery-srv = 'far.test'\ndns-server = '{}'\n", names.address());
     std::fs::write(home.join("etcdtool/config.toml"), text).unwrap();
-    for line in [
-        "put far/a 1",
-        "copy far/ near/ --to far",
-        "diff @far --prefix far/",
-    ] {
+    for line in ["put far/a 1", "copy far/ near/ --to far", "diff @far --prefix far/"] {
         let program = tool(server, words(line)).env("XDG_CONFIG_HOME", &home);
         program.run().expect(0);
     }
@@ -89,19 +71,10 @@ fn srv_records_are_used_by_priority_and_weight() {
         ],
     )]);
     discover(&names, "get k -d two.test").run().expect(0);
-    let all = discover(&names, "endpoint health -d two.test -o json")
-        .run()
-        .expect(6);
+    let all = discover(&names, "endpoint health -d two.test -o json").run().expect(6);
     let shown = all.stdout_text();
-    let place = |port: u16| {
-        shown
-            .find(&format!("http://localhost:{port}\""))
-            .expect(shown)
-    };
-    assert!(
-        place(2) < place(port(server)) && place(port(server)) < place(1),
-        "{shown}"
-    );
+    let place = |port: u16| shown.find(&format!("http://localhost:{port}\"")).expect(shown);
+    assert!(place(2) < place(port(server)) && place(port(server)) < place(1), "{shown}");
     // etcdctl keeps the dot at the end of the name.
     let line = format!(
         "endpoint health -d two.test --dns-server {} --command-timeout 1s",
@@ -116,10 +89,8 @@ fn srv_records_are_used_by_priority_and_weight() {
 fn insecure_discovery_false_checks_the_domain_in_certificates() {
     let folder = folder("discovery-tls");
     let authority = Authority::new(&folder.join("authority"), "authority");
-    let certificate_files = authority.sign(
-        "server",
-        &certificate(&[NAMES, &["secure.test"]].concat(), ""),
-    );
+    let certificate_files =
+        authority.sign("server", &certificate(&[NAMES, &["secure.test"]].concat(), ""));
     let flags = [
         format!("--cert-file={}", certificate_files.cert.display()),
         format!("--key-file={}", certificate_files.key.display()),
@@ -128,53 +99,28 @@ fn insecure_discovery_false_checks_the_domain_in_certificates() {
     let port = |address: &str| address.rsplit_once(':').unwrap().1.parse::<u16>().unwrap();
     let (tls, plain) = (port(&server.tls), port(&server.plain));
     let names = NameServer::start(&[
-        (
-            "_etcd-client-ssl._tcp.secure.test",
-            vec![srv(0, 0, tls, "localhost")],
-        ),
-        (
-            "_etcd-client._tcp.secure.test",
-            vec![srv(0, 0, plain, "localhost")],
-        ),
-        (
-            "_etcd-client-ssl._tcp.other.test",
-            vec![srv(0, 0, tls, "localhost")],
-        ),
-        (
-            "_etcd-client._tcp.open.test",
-            vec![srv(0, 0, plain, "localhost")],
-        ),
+        ("_etcd-client-ssl._tcp.secure.test", vec![srv(0, 0, tls, "localhost")]),
+        ("_etcd-client._tcp.secure.test", vec![srv(0, 0, plain, "localhost")]),
+        ("_etcd-client-ssl._tcp.other.test", vec![srv(0, 0, tls, "localhost")]),
+        ("_etcd-client._tcp.open.test", vec![srv(0, 0, plain, "localhost")]),
     ]);
     let ca = authority.flag();
     let ignored = format!("ignoring discovered insecure endpoint \"http://localhost:{plain}\"\n");
-    let secure = discover(
-        &names,
-        &format!("get k -d secure.test --insecure-discovery=false {ca}"),
-    );
+    let secure = discover(&names, &format!("get k -d secure.test --insecure-discovery=false {ca}"));
     assert_eq!(secure.run().expect(0).stderr_text(), ignored);
     // The certificate has to be valid for the domain, not only for the host in the record.
-    let other = discover(
-        &names,
-        &format!("get k -d other.test --insecure-discovery=false {ca}"),
-    );
+    let other = discover(&names, &format!("get k -d other.test --insecure-discovery=false {ca}"));
     let error = stderr_of(other, 3);
     let cause = "the server's certificate is not for other.test";
     assert!(error.contains(cause), "{error}");
     let wanted =
         format!("get k -d other.test --insecure-discovery=false {ca} --tls-server-name localhost");
     discover(&names, &wanted).run().expect(0);
-    discover(&names, &format!("get k -d other.test {ca}"))
-        .run()
-        .expect(0);
-    discover(&names, &format!("get k -d secure.test {ca}"))
-        .run()
-        .expect(0);
+    discover(&names, &format!("get k -d other.test {ca}")).run().expect(0);
+    discover(&names, &format!("get k -d secure.test {ca}")).run().expect(0);
     let open = discover(&names, "get k -d open.test --insecure-discovery=false");
     let error = stderr_of(open, 3);
-    assert!(
-        error.contains("without TLS") && error.contains("--insecure-discovery"),
-        "{error}"
-    );
+    assert!(error.contains("without TLS") && error.contains("--insecure-discovery"), "{error}");
     // etcdctl then uses --endpoints.
     let line = format!(
         "get k -d open.test --insecure-discovery=false --dns-server {} --endpoints http://{}",
@@ -202,17 +148,10 @@ fn discovery_errors_name_the_record_and_the_reason() {
         assert!(error.contains(words), "{error}");
     }
     let error = stderr_of(discover(&names, "get k -d empty.test"), 3);
-    assert!(
-        error.contains("_etcd-client._tcp.empty.test: there is no SRV record"),
-        "{error}"
-    );
+    assert!(error.contains("_etcd-client._tcp.empty.test: there is no SRV record"), "{error}");
     let line = format!("get k -d nowhere.test --dns-server {}", names.address());
     let drop_in = tool_as("etcdctl", words(&line)).run().expect(1);
-    assert!(
-        drop_in
-            .stderr_text()
-            .starts_with("Error: dns lookup errors: lookup _etcd-client-ssl")
-    );
+    assert!(drop_in.stderr_text().starts_with("Error: dns lookup errors: lookup _etcd-client-ssl"));
     // A name server that does not respond.
     let silent = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
     let line = format!(
@@ -224,18 +163,12 @@ fn discovery_errors_name_the_record_and_the_reason() {
     for (line, words) in [
         ("get k -d a..b", "a..b"),
         ("get k -d a.test --dns-server here", "--dns-server"),
-        (
-            "get k -d a.test --insecure-discovery=maybe",
-            "--insecure-discovery",
-        ),
+        ("get k -d a.test --insecure-discovery=maybe", "--insecure-discovery"),
     ] {
         assert!(stderr_of(offline_line(line), 2).contains(words), "{line}");
     }
     // A command without a cluster resolves no names.
-    offline_line(&format!(
-        "version -d nowhere.test --dns-server {}",
-        names.address()
-    ))
-    .run()
-    .expect(0);
+    offline_line(&format!("version -d nowhere.test --dns-server {}", names.address()))
+        .run()
+        .expect(0);
 }

@@ -81,24 +81,17 @@ fn https_proxy_is_used_like_by_etcdctl() {
     let line = || words("get k --endpoints etcd.invalid:2379 -w json");
     let expected = run_through(&proxy, offline_etcdctl(&server.version, line())).expect(0);
     let requests = proxy.take_requests();
-    assert_eq!(
-        requests,
-        ["CONNECT etcd.invalid:2379 HTTP/1.1 Basic dXNlcjpzZWNyZXQh"]
-    );
-    for actual in [
-        tool_as("etcdctl", line()),
-        offline_line("get k --endpoints etcd.invalid:2379 -w json"),
-    ] {
+    assert_eq!(requests, ["CONNECT etcd.invalid:2379 HTTP/1.1 Basic dXNlcjpzZWNyZXQh"]);
+    for actual in
+        [tool_as("etcdctl", line()), offline_line("get k --endpoints etcd.invalid:2379 -w json")]
+    {
         let actual = run_through(&proxy, actual).expect(0);
         assert_eq!(actual.stdout, expected.stdout, "{actual}");
         assert_eq!(proxy.take_requests(), requests);
     }
     let lower = offline_line(&format!("member list --endpoints {ENDPOINT}"));
     lower.env("https_proxy", &proxy.address).run().expect(0);
-    assert_eq!(
-        proxy.take_requests(),
-        ["CONNECT etcd.invalid:2379 HTTP/1.1"]
-    );
+    assert_eq!(proxy.take_requests(), ["CONNECT etcd.invalid:2379 HTTP/1.1"]);
 }
 
 #[test]
@@ -132,32 +125,22 @@ fn ping_reports_its_steps_up_to_the_proxy() {
     assert!(steps.len() >= 2, "{report}");
     let details = ["127.0.0.1", &proxy.address];
     for ((step, name), detail) in steps.iter().zip(["dns", "connect"]).zip(details) {
-        assert_eq!(
-            (&step["step"], &step["detail"]),
-            (&name.into(), &detail.into())
-        );
+        assert_eq!((&step["step"], &step["detail"]), (&name.into(), &detail.into()));
     }
 }
 
 #[test]
 fn proxy_password_is_never_printed() {
     let proxy = HttpProxy::to(SERVERS.newest());
-    let explained = run_through(
-        &proxy,
-        offline_line("config explain -o plain").env("NO_PROXY", "a.invalid,*"),
-    );
+    let explained =
+        run_through(&proxy, offline_line("config explain -o plain").env("NO_PROXY", "a.invalid,*"));
     let explained = explained.expect(0);
     let text = explained.stdout_text();
     let expected = [&proxy.address, "HTTPS_PROXY", "a.invalid"];
-    assert!(
-        expected.iter().all(|expected| text.contains(*expected)),
-        "{explained}"
-    );
-    let verbose = run_through(
-        &proxy,
-        offline_line(&format!("get k --endpoints {ENDPOINT} --debug")),
-    )
-    .expect(0);
+    assert!(expected.iter().all(|expected| text.contains(*expected)), "{explained}");
+    let verbose =
+        run_through(&proxy, offline_line(&format!("get k --endpoints {ENDPOINT} --debug")))
+            .expect(0);
     for shown in [&explained, &verbose] {
         assert!(!format!("{shown}").contains("secret"), "{shown}");
     }

@@ -49,16 +49,8 @@ fn password_is_read_from_every_source() {
     works(secured.run("get k --user root:{password}"));
     works(secured.run("get k --user root --password {password}"));
     works(secured.run(&format!("get k --user root --password-file {path}")));
-    works(
-        secured
-            .run("get k --user root --password-stdin")
-            .stdin(secured.password.as_str()),
-    );
-    works(
-        secured
-            .run("get k")
-            .env("ETCDTOOL_USER", format!("root:{}", secured.password)),
-    );
+    works(secured.run("get k --user root --password-stdin").stdin(secured.password.as_str()));
+    works(secured.run("get k").env("ETCDTOOL_USER", format!("root:{}", secured.password)));
     let root = |line: &str| secured.run(line).env("ETCDTOOL_USER", "root");
     works(root("get k").env("ETCDTOOL_PASSWORD", &secured.password));
     works(root("get k").env("ETCDTOOL_PASSWORD_FILE", path.to_string()));
@@ -187,13 +179,8 @@ fn secrets_in_public_files_cause_a_warning() {
 fn password_stdin_leaves_the_remaining_input_to_the_command() {
     let secured = SecuredCluster::start(&newest());
     let put = secured.run("put k --user root --password-stdin");
-    put.stdin(format!("{}\nthe\nvalue", secured.password))
-        .run()
-        .expect(0);
-    let got = secured
-        .run("get k --print-value-only --user root:{password}")
-        .run()
-        .expect(0);
+    put.stdin(format!("{}\nthe\nvalue", secured.password)).run().expect(0);
+    let got = secured.run("get k --print-value-only --user root:{password}").run().expect(0);
     assert_eq!(got.stdout_text(), "the\nvalue\n");
 }
 
@@ -210,11 +197,9 @@ fn ignores_stray_token(version: &Version) -> bool {
 fn credentials_are_ignored_while_authentication_is_off() {
     SERVERS.each(|server| {
         let endpoints = server.endpoint_list();
-        for line in [
-            "get k --user root:x",
-            "get k --user root --password x",
-            "put k v --user unknown:x",
-        ] {
+        for line in
+            ["get k --user root:x", "get k --user root --password x", "put k v --user unknown:x"]
+        {
             let native = offline_line(line).env("ETCDTOOL_ENDPOINTS", &endpoints);
             native.run().expect(0);
             let drop_in = tool_as("etcdctl", words(line)).env("ETCDCTL_ENDPOINTS", &endpoints);
@@ -234,39 +219,15 @@ fn credentials_are_ignored_while_authentication_is_off() {
 fn invalid_credential_sources_are_usage_errors() {
     let empty = file("empty-password", "");
     for (line, words) in [
-        (
-            "get k --user a --password-file /no/such/file",
-            "cannot read /no/such/file",
-        ),
-        (
-            "get k --auth-jwt-token-file /no/such/file",
-            "cannot read /no/such/file",
-        ),
-        (
-            "get k --user a --password x --password-file y",
-            "choose one",
-        ),
+        ("get k --user a --password-file /no/such/file", "cannot read /no/such/file"),
+        ("get k --auth-jwt-token-file /no/such/file", "cannot read /no/such/file"),
+        ("get k --user a --password x --password-file y", "choose one"),
         ("--password x get k --user a --password-stdin", "choose one"),
-        (
-            "get k --user a --password-file x --password-stdin",
-            "choose one",
-        ),
-        (
-            "get k --auth-jwt-token x --auth-jwt-token-file y",
-            "choose one",
-        ),
-        (
-            "get k --password-stdin",
-            "--password-stdin has no effect without --user",
-        ),
-        (
-            "get k --user a --password-stdin=maybe",
-            "expected true or false",
-        ),
-        (
-            "get k --user a",
-            "--password-file, --password-stdin or ETCDTOOL_PASSWORD",
-        ),
+        ("get k --user a --password-file x --password-stdin", "choose one"),
+        ("get k --auth-jwt-token x --auth-jwt-token-file y", "choose one"),
+        ("get k --password-stdin", "--password-stdin has no effect without --user"),
+        ("get k --user a --password-stdin=maybe", "expected true or false"),
+        ("get k --user a", "--password-file, --password-stdin or ETCDTOOL_PASSWORD"),
         ("get k --user a --password-stdin", "is empty"),
     ] {
         let stderr = stderr_of(offline_line(line), 2);
@@ -292,11 +253,7 @@ fn secrets_on_the_command_line_cause_a_warning() {
         ("get k --auth-jwt-token hunter2", "--auth-jwt-token"),
     ] {
         let warned = at(line).run().expect(if is_refused(line) { 7 } else { 0 });
-        let kind = if line.contains("token") {
-            "token"
-        } else {
-            "password"
-        };
+        let kind = if line.contains("token") { "token" } else { "password" };
         let words = format!("warning: a {kind} given as {how} is visible in the process list\n");
         // Another line follows: authentication is off.
         let first = warned.stderr_text().split_inclusive('\n').next();
@@ -304,17 +261,11 @@ fn secrets_on_the_command_line_cause_a_warning() {
         if is_refused(line) {
             continue;
         }
-        assert_eq!(
-            at(&format!("{line} --quiet")).run().expect(0).stderr_text(),
-            ""
-        );
+        assert_eq!(at(&format!("{line} --quiet")).run().expect(0).stderr_text(), "");
         let drop_in = tool_as("etcdctl", words_of(line, &server.endpoint_list()));
         assert_eq!(drop_in.run().expect(0).stderr_text(), "");
     }
-    for (name, value) in [
-        ("ETCDTOOL_PASSWORD", "hunter2"),
-        ("ETCDTOOL_AUTH_JWT_TOKEN", "x"),
-    ] {
+    for (name, value) in [("ETCDTOOL_PASSWORD", "hunter2"), ("ETCDTOOL_AUTH_JWT_TOKEN", "x")] {
         let silent = at("get k").env("ETCDTOOL_USER", "root").env(name, value);
         let silent = silent.env("ETCDTOOL_PASSWORD", "hunter2");
         let silent = silent.run().expect(if is_refused(name) { 7 } else { 0 });
@@ -354,11 +305,7 @@ fn token(folder: &Path, user: &str) -> String {
     let seconds = std::time::UNIX_EPOCH.elapsed().unwrap().as_secs() + 600;
     let part = |json: &str| URL_SAFE_NO_PAD.encode(json);
     let claims = format!(r#"{{"username":"{user}","revision":{REVISION},"exp":{seconds}}}"#);
-    let signed = format!(
-        "{}.{}",
-        part(r#"{"alg":"RS256","typ":"JWT"}"#),
-        part(&claims)
-    );
+    let signed = format!("{}.{}", part(r#"{"alg":"RS256","typ":"JWT"}"#), part(&claims));
     std::fs::write(folder.join("signed"), &signed).unwrap();
     openssl(folder, "dgst -sha256 -sign jwt.pem -out signature signed");
     let signature = std::fs::read(folder.join("signature")).unwrap();
@@ -375,34 +322,15 @@ fn jwt_replaces_user_and_password() {
         let run =
             |line: &str| offline_line(line).env("ETCDTOOL_ENDPOINTS", cluster.endpoint_list());
         let good = token(&folder, "root");
-        run(&format!("put k v --auth-jwt-token {good}"))
-            .run()
-            .expect(0);
+        run(&format!("put k v --auth-jwt-token {good}")).run().expect(0);
         std::fs::write(folder.join("token"), format!("{good}\n")).unwrap();
-        run(&format!("get k --auth-jwt-token-file {path}/token"))
-            .run()
-            .expect(0);
-        run("get k")
-            .env("ETCDTOOL_AUTH_JWT_TOKEN", &good)
-            .run()
-            .expect(0);
-        run("get k")
-            .env("ETCDTOOL_AUTH_JWT_TOKEN_FILE", folder.join("token"))
-            .run()
-            .expect(0);
-        run("get k")
-            .env("ETCDCTL_AUTH_JWT_TOKEN", &good)
-            .run()
-            .expect(0);
+        run(&format!("get k --auth-jwt-token-file {path}/token")).run().expect(0);
+        run("get k").env("ETCDTOOL_AUTH_JWT_TOKEN", &good).run().expect(0);
+        run("get k").env("ETCDTOOL_AUTH_JWT_TOKEN_FILE", folder.join("token")).run().expect(0);
+        run("get k").env("ETCDCTL_AUTH_JWT_TOKEN", &good).run().expect(0);
         let file_wins = run("get k").env("ETCDTOOL_AUTH_JWT_TOKEN_FILE", folder.join("token"));
-        file_wins
-            .env("ETCDCTL_AUTH_JWT_TOKEN", "wrong")
-            .run()
-            .expect(0);
-        let refused = run(&format!(
-            "get k --auth-jwt-token {}x -o json",
-            &good[..good.len() - 4]
-        ));
+        file_wins.env("ETCDCTL_AUTH_JWT_TOKEN", "wrong").run().expect(0);
+        let refused = run(&format!("get k --auth-jwt-token {}x -o json", &good[..good.len() - 4]));
         let stderr = stderr_of(refused, 7);
         assert!(!stderr.contains(&good[..40]), "{stderr}");
     }
@@ -430,16 +358,11 @@ fn log_in_reads_the_password_file_again() {
     let mut member = Member::start(&newest(), &[]);
     secure(&member);
     let path = file("renewed-password", "first\n");
-    let line = format!(
-        "watch k --rev 1 -o jsonl --user root --password-file {}",
-        path.display()
-    );
+    let line = format!("watch k --rev 1 -o jsonl --user root --password-file {}", path.display());
     let mut watch = Running::start(member.tool(words(&line)));
     watch.line();
     std::fs::write(&path, "second\n").unwrap();
-    let change = member.tool(words(
-        "user passwd root --new-password-stdin --user root:first",
-    ));
+    let change = member.tool(words("user passwd root --new-password-stdin --user root:first"));
     change.stdin("second").run().expect(0);
     watch_continues(&mut member, &mut watch, "--user root:second");
     // The file is ahead of the cluster, or incomplete.
@@ -466,10 +389,7 @@ fn new_connection_reads_the_token_file_again() {
     member.restart();
     watch.wait_for_stderr("invalid auth token");
     std::fs::write(&path, renewed).unwrap();
-    member
-        .tool(words(&format!("put k 2 {flag}")))
-        .run()
-        .expect(0);
+    member.tool(words(&format!("put k 2 {flag}"))).run().expect(0);
     assert!(watch.line().contains(r#""key":"k""#));
 }
 
@@ -497,10 +417,7 @@ fn client_certificate_common_name_is_the_user() {
             "put k v",
             "auth enable",
         ] {
-            let done = tool_as(
-                "etcdctl",
-                words(&format!("{line} --endpoints {}", server.plain)),
-            );
+            let done = tool_as("etcdctl", words(&format!("{line} --endpoints {}", server.plain)));
             done.run().expect(0);
         }
         let run_as = |name: &str, line: &str| {
@@ -522,22 +439,14 @@ fn client_certificate_common_name_is_the_user() {
                 "guest",
                 "'guest' (the client certificate's common name; without a role) may not read 'k'",
             ),
-            (
-                "stranger",
-                "there is no user 'stranger' (the client certificate's common name)",
-            ),
+            ("stranger", "there is no user 'stranger' (the client certificate's common name)"),
         ] {
             let stderr = stderr_of(get_as(name, ""), 7);
             assert!(stderr.contains(words), "{stderr}");
         }
         run_as("guest", "ping").run().expect(0);
         let missing = run_as("stranger", "ping -o plain").run().expect(7);
-        assert!(
-            missing
-                .stdout_text()
-                .contains("there is no user 'stranger'"),
-            "{missing}"
-        );
+        assert!(missing.stdout_text().contains("there is no user 'stranger'"), "{missing}");
         get_as("", "").run().expect(7);
         // A user with a password wins over the certificate.
         get_as("guest", "--user root:pw").run().expect(0);

@@ -27,10 +27,7 @@ fn first_version(rpc: &Rpc) -> Option<String> {
 
 /// Whether the version is `since`, as in `3.5`, or a later one.
 fn is_at_least(version: &Version, since: &str) -> bool {
-    let numbers: Vec<u32> = since
-        .split('.')
-        .map(|number| number.parse().unwrap())
-        .collect();
+    let numbers: Vec<u32> = since.split('.').map(|number| number.parse().unwrap()).collect();
     version.at_least(&numbers)
 }
 
@@ -40,15 +37,10 @@ async fn error_if_unknown(server: &Cluster, rpc: Rpc, timeout: Duration) -> Opti
     let call = connection.call::<Empty, Empty>(rpc, Empty {});
     let answer = tokio::time::timeout(timeout, call).await;
     let error = answer.ok()?.err()?.to_string();
-    [
-        "needs etcd",
-        "needs a newer etcd",
-        "unknown method",
-        "unknown service",
-    ]
-    .iter()
-    .any(|message| error.contains(message))
-    .then_some(error)
+    ["needs etcd", "needs a newer etcd", "unknown method", "unknown service"]
+        .iter()
+        .any(|message| error.contains(message))
+        .then_some(error)
 }
 
 #[test]
@@ -83,18 +75,11 @@ fn check(version: &Version) {
 
 /// The RPCs that etcd 3.4 lacks, and commands that need them.
 const ADDED_LATER: &[(&str, &[&str])] = &[
-    (
-        "/etcdserverpb.KV/RangeStream",
-        &["get late --stream", "get late --prefix --stream -o json"],
-    ),
+    ("/etcdserverpb.KV/RangeStream", &["get late --stream", "get late --prefix --stream -o json"]),
     ("/etcdserverpb.Auth/AuthStatus", &["auth status"]),
     (
         "/etcdserverpb.Maintenance/Downgrade",
-        &[
-            "downgrade validate 3.4",
-            "downgrade enable 3.4",
-            "downgrade cancel",
-        ],
+        &["downgrade validate 3.4", "downgrade enable 3.4", "downgrade cancel"],
     ),
 ];
 
@@ -132,10 +117,7 @@ fn definition() -> Vec<String> {
     let metadata = cargo(line.split(' ').chain(host));
     let metadata: serde_json::Value = serde_json::from_str(&metadata).unwrap();
     let packages = metadata["packages"].as_array().unwrap();
-    let client = packages
-        .iter()
-        .find(|package| package["name"] == "etcd-client")
-        .unwrap();
+    let client = packages.iter().find(|package| package["name"] == "etcd-client").unwrap();
     let manifest = Path::new(client["manifest_path"].as_str().unwrap());
     let proto = manifest.with_file_name("proto/etcd");
     [
@@ -151,8 +133,7 @@ fn definition() -> Vec<String> {
 /// The word after `before` if the line begins with it.
 fn word_after<'a>(line: &'a str, before: &str) -> Option<&'a str> {
     let rest = line.trim_start().strip_prefix(before)?;
-    rest.split(|c: char| !c.is_alphanumeric() && c != '_')
-        .next()
+    rest.split(|c: char| !c.is_alphanumeric() && c != '_').next()
 }
 
 /// The HTTP/2 paths of all RPCs in etcd's definition.
@@ -199,9 +180,7 @@ fn newer_fields() -> BTreeSet<(String, String)> {
 }
 
 fn is_at_least_3_5(version: &str) -> bool {
-    let minor = version
-        .strip_prefix("3.")
-        .and_then(|minor| minor.parse().ok());
+    let minor = version.strip_prefix("3.").and_then(|minor| minor.parse().ok());
     minor.is_some_and(|minor: u32| minor >= 5)
 }
 

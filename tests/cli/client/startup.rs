@@ -83,9 +83,7 @@ fn wait_for_server_waits_until_the_server_listens() {
 #[test]
 fn wait_for_server_reports_a_missing_leader() {
     let cluster = Cluster::start(&newest(), 3, &[]);
-    cluster.pids[1..]
-        .iter()
-        .for_each(|pid| signal(*pid, Signal::KILL));
+    cluster.pids[1..].iter().for_each(|pid| signal(*pid, Signal::KILL));
     wait_for("the member to miss its leader", || {
         let line = "get k --wait-for-server=300ms --command-timeout=300ms";
         let late = offline_line(line).env("ETCDTOOL_ENDPOINTS", &cluster.endpoints[0]);

@@ -14,10 +14,7 @@ const TOKEN_EXPIRY: std::time::Duration = std::time::Duration::from_secs(5);
 
 /// Eight different endpoints for three members.
 fn eight_endpoints(cluster: &Cluster) -> String {
-    let ports = cluster
-        .endpoints
-        .iter()
-        .map(|url| &url["http://127.0.0.1:".len()..]);
+    let ports = cluster.endpoints.iter().map(|url| &url["http://127.0.0.1:".len()..]);
     let ways = ports.flat_map(|port| {
         ["http://127.0.0.1:", "http://localhost:", "127.0.0.1:"].map(|way| format!("{way}{port}"))
     });
@@ -37,10 +34,7 @@ fn eight_endpoints_need_one_log_in() {
     let endpoints = eight_endpoints(&cluster);
     let log_ins = |line| {
         let before = successful_calls(&cluster, LOG_IN);
-        let asked = tool(
-            &cluster,
-            ["endpoint", line, "--endpoints", &endpoints, "-o", "jsonl"],
-        );
+        let asked = tool(&cluster, ["endpoint", line, "--endpoints", &endpoints, "-o", "jsonl"]);
         // With the default timeouts a busy member would cause a fail-over to another one.
         let asked = asked.env("ETCDTOOL_COMMAND_TIMEOUT", "60s");
         let asked = asked.env("ETCDTOOL_DIAL_TIMEOUT", "60s");
@@ -68,15 +62,10 @@ fn concurrent_calls_with_an_expired_token_need_one_log_in() {
         let connections = connections(&cluster, 4);
         // Two calls on each connection.
         let calls = || {
-            join_all(
-                connections
-                    .iter()
-                    .chain(&connections)
-                    .map(async |connection| {
-                        let mut kv = connection.kv().await.unwrap();
-                        kv.get("k", None).await.unwrap();
-                    }),
-            )
+            join_all(connections.iter().chain(&connections).map(async |connection| {
+                let mut kv = connection.kv().await.unwrap();
+                kv.get("k", None).await.unwrap();
+            }))
         };
         block_on(async {
             let before = successful_calls(&cluster, LOG_IN);
@@ -97,11 +86,7 @@ fn member_without_answer_to_the_log_in_does_not_block_others() {
     let cluster = Cluster::start(&newest(), 1, &["--auth"]);
     let good = &cluster.endpoints[0];
     let pass = |_: &mut [u8], before| {
-        if before == 0 {
-            Action::Forward
-        } else {
-            Action::Hold
-        }
+        if before == 0 { Action::Forward } else { Action::Hold }
     };
     let silent = Proxy::filtering(good, pass).endpoint();
     // The program starts with a random endpoint.

@@ -108,13 +108,7 @@ fn cached_token_saves_the_next_log_in() {
     for version in versions() {
         let cluster = CachedCluster::new("next", &version, &[]);
         let before = cluster.log_ins();
-        for line in [
-            "put k v",
-            "get k",
-            "get k -w json",
-            "member list",
-            "watch k --rev 1 -q",
-        ] {
+        for line in ["put k v", "get k", "get k -w json", "member list", "watch k --rev 1 -q"] {
             cluster.run_silently(line);
             assert_eq!(cluster.log_ins() - before, 1, "{line}");
         }
@@ -125,17 +119,11 @@ fn cached_token_saves_the_next_log_in() {
         let bytes = fs::read(&file).unwrap();
         let password = &cluster.cluster.environment["ETCDTOOL_PASSWORD"];
         for secret in [token.expose_secret(), password] {
-            let holds = |bytes: &[u8]| {
-                bytes
-                    .windows(secret.len())
-                    .any(|part| part == secret.as_bytes())
-            };
+            let holds =
+                |bytes: &[u8]| bytes.windows(secret.len()).any(|part| part == secret.as_bytes());
             assert!(!holds(&bytes) && !holds(file.as_os_str().as_encoded_bytes()));
             let finished = cluster.run("get k -vv --debug -o json").expect(0);
-            assert!(
-                !holds(&finished.stdout) && !holds(&finished.stderr),
-                "{finished}"
-            );
+            assert!(!holds(&finished.stdout) && !holds(&finished.stderr), "{finished}");
         }
     }
 }
@@ -147,36 +135,19 @@ fn wrong_password_never_uses_the_cached_token() {
         cluster.run("user add guest:old").expect(0);
         cluster.as_guest("get k", "old").run().expect(7);
         // The server checks the token for some of these calls only.
-        for line in [
-            "get k",
-            "put k v",
-            "member list",
-            "endpoint status",
-            "watch k",
-        ] {
+        for line in ["get k", "put k v", "member list", "endpoint status", "watch k"] {
             let refused = cluster.as_guest(line, "wrong").run().expect(7);
             let expected = format!("{}{}", refused.stdout_text(), refused.stderr_text());
-            assert!(
-                expected.contains("authentication failed, invalid user"),
-                "{refused}"
-            );
+            assert!(expected.contains("authentication failed, invalid user"), "{refused}");
         }
         let passwd = cluster.program("user passwd guest --interactive=false");
         passwd.stdin("new\n").run().expect(0);
         let before = cluster.log_ins();
         let refused = cluster.as_guest("get k", "old").run().expect(7);
-        assert!(
-            refused
-                .stderr_text()
-                .contains("authentication failed, invalid user"),
-            "{refused}"
-        );
+        assert!(refused.stderr_text().contains("authentication failed, invalid user"), "{refused}");
         for _ in 0..2 {
             let denied = cluster.as_guest("get k", "new").run().expect(7);
-            assert!(
-                denied.stderr_text().contains("permission denied"),
-                "{denied}"
-            );
+            assert!(denied.stderr_text().contains("permission denied"), "{denied}");
         }
         assert_eq!(cluster.log_ins() - before, 1);
     }
@@ -233,11 +204,7 @@ fn unknown_cached_token_is_replaced() {
     let cluster = CachedCluster::new("unheard", &newest(), &[]);
     // The number is a raft index. A member waits for an index that it has not reached, which a new cluster at the same endpoint
     // would do for a long time.
-    for token in [
-        "abcdefghijklmnop.1",
-        "abcdefghijklmnop.999999999",
-        "nonsense",
-    ] {
+    for token in ["abcdefghijklmnop.1", "abcdefghijklmnop.999999999", "nonsense"] {
         cluster.file().write(&token.into()).unwrap();
         let before = cluster.log_ins();
         cluster.run("put k v").expect(0);

@@ -71,11 +71,7 @@ fn failed_step(pinged: &Finished) -> String {
     let mut steps = document["endpoints"][0]["steps"].as_array().unwrap().iter();
     let step = steps.find(|step| step["result"] == "failed").unwrap();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
-    format!(
-        "{}: {}",
-        text(&step["step"]),
-        text(&step["error"]["message"])
-    )
+    format!("{}: {}", text(&step["step"]), text(&step["error"]["message"]))
 }
 
 /// Checks that each of the three members responds under its advertised address, and takes a snapshot.

@@ -26,62 +26,35 @@ fn downgrade_is_validated_enabled_and_cancelled() {
     SERVERS.each_version(|server| {
         let below = minor_below(server);
         let status = run(server, "downgrade status").expect(0);
-        let is_offered = status
-            .stdout_text()
-            .contains(&format!("downgrade enable {below}`"));
+        let is_offered = status.stdout_text().contains(&format!("downgrade enable {below}`"));
         assert_eq!(is_offered, server.version.at_least(&[3, 6]), "{status}");
         if !server.version.at_least(&[3, 5]) {
-            for line in [
-                "validate 3.3",
-                "enable 3.3",
-                "enable 3.3 --dry-run",
-                "cancel",
-            ] {
+            for line in ["validate 3.3", "enable 3.3", "enable 3.3 --dry-run", "cancel"] {
                 let refused = run(server, &format!("downgrade {line}")).expect(1);
-                assert!(
-                    refused.stderr_text().contains("needs etcd 3.5"),
-                    "{refused}"
-                );
+                assert!(refused.stderr_text().contains("needs etcd 3.5"), "{refused}");
             }
             return;
         }
         let valid = run(server, &format!("downgrade validate {below}")).expect(0);
-        assert!(
-            valid
-                .stdout_text()
-                .starts_with("Downgrade validate success, cluster version 3.")
-        );
+        assert!(valid.stdout_text().starts_with("Downgrade validate success, cluster version 3."));
         let own = format!("): {}", server.version);
         assert!(valid.stderr_text().contains(&own), "{valid}");
         let wrong = run(server, "downgrade validate 3.0").expect(1);
-        assert!(
-            wrong.stderr_text().contains("one minor version at a time"),
-            "{wrong}"
-        );
+        assert!(wrong.stderr_text().contains("one minor version at a time"), "{wrong}");
         let malformed = run(server, "downgrade enable x").expect(1);
-        assert!(
-            malformed
-                .stderr_text()
-                .contains("hint: use a version such as 3.6"),
-            "{malformed}"
-        );
+        assert!(malformed.stderr_text().contains("hint: use a version such as 3.6"), "{malformed}");
         if !server.version.at_least(&[3, 6]) {
             // After that, no member would start again.
             let refused = run(server, &format!("downgrade enable {below}")).expect(5);
             let reason = "cannot be downgraded: its members would not start";
             assert!(refused.stderr_text().contains(reason), "{refused}");
             let none = run(server, "downgrade cancel").expect(5);
-            assert!(
-                none.stderr_text().contains("no inflight downgrade"),
-                "{none}"
-            );
+            assert!(none.stderr_text().contains("no inflight downgrade"), "{none}");
             return;
         }
         run(server, &format!("downgrade enable {below} --dry-run")).expect(0);
         assert!(target(server).is_null());
-        let enabled = run(server, &format!("downgrade enable {below}.0 -o json"))
-            .expect(0)
-            .json();
+        let enabled = run(server, &format!("downgrade enable {below}.0 -o json")).expect(0).json();
         assert_eq!(enabled["action"], "enable");
         assert_eq!(enabled["members"][0]["version"], server.version.to_string());
         assert_eq!(target(server), format!("{below}.0"));
@@ -94,22 +67,11 @@ fn downgrade_is_validated_enabled_and_cancelled() {
         let advice = format!("To go on, install etcd {below} for m1");
         assert!(upgrade.stdout_text().contains(&advice), "{upgrade}");
         let table = run(server, "endpoint status -o table").expect(0);
-        assert!(
-            table.stdout_text().contains(&format!(" to {below}.0 ")),
-            "{table}"
-        );
+        assert!(table.stdout_text().contains(&format!(" to {below}.0 ")), "{table}");
         let again = run(server, &format!("downgrade enable {below}")).expect(5);
-        assert!(
-            again.stderr_text().contains("is already enabled"),
-            "{again}"
-        );
+        assert!(again.stderr_text().contains("is already enabled"), "{again}");
         let cancelled = run(server, "downgrade cancel").expect(0);
-        assert!(
-            cancelled
-                .stdout_text()
-                .starts_with("Downgrade cancel success, "),
-            "{cancelled}"
-        );
+        assert!(cancelled.stdout_text().starts_with("Downgrade cancel success, "), "{cancelled}");
         assert!(target(server).is_null());
     });
 }
@@ -184,23 +146,14 @@ fn downgrade_status_leads_through_a_downgrade() {
         assert_eq!(next["phase"], "replacing");
         assert_eq!(next["target_version"], "3.6");
         let place = usize::from(next["next_member"] == "m2");
-        let statuses = members
-            .tool(words("endpoint status -o json"))
-            .run()
-            .expect(0)
-            .json();
+        let statuses = members.tool(words("endpoint status -o json")).run().expect(0).json();
         let leads = statuses["endpoints"][place]["status"]["is_leader"] == true;
-        assert!(
-            !leads || !restarted.is_empty(),
-            "the leader is the last one"
-        );
+        assert!(!leads || !restarted.is_empty(), "the leader is the last one");
         restarted.push(place);
         members.stop(place);
         members.start_one(place, &installed(&[3, 6]), &[]);
         wait_for("the member", || status(&members).code == 0);
     }
     assert_ne!(restarted[0], restarted[1]);
-    wait_for("the end", || {
-        status(&members).expect(0).json()["phase"] == "none"
-    });
+    wait_for("the end", || status(&members).expect(0).json()["phase"] == "none");
 }

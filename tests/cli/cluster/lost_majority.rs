@@ -47,10 +47,7 @@ impl Site {
     }
 
     fn path(&self) -> String {
-        let programs = [
-            env!("CARGO_BIN_EXE_etcdtool").into(),
-            self.version.program("etcd"),
-        ];
+        let programs = [env!("CARGO_BIN_EXE_etcdtool").into(), self.version.program("etcd")];
         let folders = programs.map(|it: PathBuf| it.parent().unwrap().display().to_string());
         format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap())
     }
@@ -63,18 +60,13 @@ impl Site {
 
     fn at(&self, place: usize, line: &str) -> Finished {
         let endpoint = &self.members.client_urls[place];
-        offline(words(line))
-            .env("ETCDTOOL_ENDPOINTS", endpoint)
-            .run()
+        offline(words(line)).env("ETCDTOOL_ENDPOINTS", endpoint).run()
     }
 
     /// Runs the first `count` commands of an output.
     fn carry_out(&mut self, printed: &Finished, count: usize) {
         let lines = printed.stdout_text().lines();
-        for line in lines
-            .filter(|it| !it.is_empty() && !it.starts_with('#'))
-            .take(count)
-        {
+        for line in lines.filter(|it| !it.is_empty() && !it.starts_with('#')).take(count) {
             if !line.starts_with("etcd ") {
                 self.sh(line).expect(0);
                 continue;
@@ -96,13 +88,8 @@ impl Site {
 
     fn keys(&self, place: usize, prefix: &str) -> BTreeSet<String> {
         self.wait_for_voter(place);
-        let keys = self
-            .at(place, &format!("get {prefix} --prefix --keys-only"))
-            .expect(0);
-        keys.stdout_text()
-            .split_whitespace()
-            .map(str::to_owned)
-            .collect()
+        let keys = self.at(place, &format!("get {prefix} --prefix --keys-only")).expect(0);
+        keys.stdout_text().split_whitespace().map(str::to_owned).collect()
     }
 
     fn leader(&self) -> usize {
@@ -132,10 +119,7 @@ async fn write_chain(url: &str, client: usize, confirmed: &AtomicUsize) -> Optio
         let is_next = Compare::mod_revision(head.as_str(), CompareOp::Equal, revision);
         let keys = [head.clone(), format!("chain/{client}/{number}/end")];
         let puts = keys.map(|key| TxnOp::put(key, "v", None));
-        let response = etcd
-            .txn(Txn::new().when([is_next]).and_then(puts))
-            .await
-            .ok()?;
+        let response = etcd.txn(Txn::new().when([is_next]).and_then(puts)).await.ok()?;
         assert!(response.succeeded());
         revision = response.header()?.revision();
         confirmed.fetch_add(1, Ordering::Relaxed);
@@ -151,8 +135,7 @@ fn keys_in_log(data_dir: &Path) -> BTreeSet<String> {
     let file = fs::File::open(data_dir.join(first)).unwrap();
     std::io::copy(&mut std::io::Read::take(file, 8 << 20), &mut log).unwrap();
     let keys = key.find_iter(&log);
-    keys.map(|it| String::from_utf8_lossy(it.as_bytes()).into_owned())
-        .collect()
+    keys.map(|it| String::from_utf8_lossy(it.as_bytes()).into_owned()).collect()
 }
 
 fn lose_majority(version: &Version, size: usize, rng: &mut Rng) {
@@ -175,9 +158,7 @@ fn lose_majority(version: &Version, size: usize, rng: &mut Rng) {
     for place in lost {
         fs::remove_dir_all(site.data_dir(*place)).unwrap();
     }
-    let logged = survivors
-        .iter()
-        .flat_map(|place| keys_in_log(&site.data_dir(*place)));
+    let logged = survivors.iter().flat_map(|place| keys_in_log(&site.data_dir(*place)));
     let logged = BTreeSet::from_iter(logged);
 
     for name in survivors.iter().map(|place| format!("m{}", place + 1)) {
@@ -188,10 +169,7 @@ fn lose_majority(version: &Version, size: usize, rng: &mut Rng) {
     let compared = site.sh(compare).expect(0).json();
     let mut reports = compared["survivors"].as_array().unwrap().iter();
     let best = reports.find(|it| it["id"] == compared["best"]).unwrap();
-    let place = best["name"].as_str().unwrap()[1..]
-        .parse::<usize>()
-        .unwrap()
-        - 1;
+    let place = best["name"].as_str().unwrap()[1..].parse::<usize>().unwrap() - 1;
     let recover = format!("etcdtool member recover m{} --in-place", place + 1);
     let printed = site.sh(&recover).expect(0);
     site.carry_out(&printed, usize::MAX);
@@ -199,10 +177,7 @@ fn lose_majority(version: &Version, size: usize, rng: &mut Rng) {
     let listed = site.at(place, "member list -o json").expect(0).json();
     let members = listed["members"].as_array().unwrap();
     assert_eq!(members.len(), size, "{listed}");
-    assert!(
-        members.iter().all(|it| it["is_learner"] == false),
-        "{listed}"
-    );
+    assert!(members.iter().all(|it| it["is_learner"] == false), "{listed}");
     assert_ne!(listed["header"]["cluster_id"], best["cluster_id"]);
     assert!(logged.len() >= 20);
     for place in 0..size {
@@ -211,15 +186,10 @@ fn lose_majority(version: &Version, size: usize, rng: &mut Rng) {
     // A client that has seen more than the survivor has.
     let seen = confirmed.load(Ordering::Relaxed) + 10;
     let (etcdctl, endpoint) = (version.program("etcdctl"), &urls[place]);
-    let watch = format!(
-        "timeout 60 {} --endpoints {endpoint} watch k --rev {seen}",
-        etcdctl.display()
-    );
+    let watch =
+        format!("timeout 60 {} --endpoints {endpoint} watch k --rev {seen}", etcdctl.display());
     let watched = site.sh(&watch);
-    assert!(
-        watched.code != 0 && watched.stderr_text().contains("compacted"),
-        "{watched}"
-    );
+    assert!(watched.code != 0 && watched.stderr_text().contains("compacted"), "{watched}");
 }
 
 #[test]
@@ -229,11 +199,7 @@ fn cluster_continues_from_its_best_survivor() {
     for version in versions() {
         for seed in first..first + repeats(2, 8) as u64 {
             println!("on etcd {version} with RECOVER_SEED={seed}");
-            lose_majority(
-                &version,
-                [3, 5][seed as usize % 2],
-                &mut Rng::with_seed(seed),
-            );
+            lose_majority(&version, [3, 5][seed as usize % 2], &mut Rng::with_seed(seed));
         }
     }
 }
@@ -243,45 +209,23 @@ fn recovery_keeps_the_writes_that_only_the_log_has() {
     let mut site = Site::start(&newest(), 1);
     site.at(0, "put größe/1 v").expect(0);
     let running = site.sh("etcdtool member recover m1 --in-place").expect(5);
-    assert!(
-        running.stderr_text().contains("etcd is running"),
-        "{running}"
-    );
+    assert!(running.stderr_text().contains("etcd is running"), "{running}");
     site.members.kill(0);
     let parent = site.sh("etcdtool member recover .").expect(2);
-    assert!(
-        parent.stderr_text().contains("/m1: specify the directory"),
-        "{parent}"
-    );
-    let without_etcd = site
-        .sh("etcdtool member recover m1 --etcd ./missing")
-        .expect(1);
-    assert!(
-        without_etcd.stderr_text().contains("--etcd PATH"),
-        "{without_etcd}"
-    );
-    let printed = site
-        .sh("etcdtool member recover m1 --data-dir new")
-        .expect(0);
-    assert!(
-        printed
-            .stdout_text()
-            .contains("only in the write-ahead log: 1 write\n"),
-        "{printed}"
-    );
+    assert!(parent.stderr_text().contains("/m1: specify the directory"), "{parent}");
+    let without_etcd = site.sh("etcdtool member recover m1 --etcd ./missing").expect(1);
+    assert!(without_etcd.stderr_text().contains("--etcd PATH"), "{without_etcd}");
+    let printed = site.sh("etcdtool member recover m1 --data-dir new").expect(0);
+    assert!(printed.stdout_text().contains("only in the write-ahead log: 1 write\n"), "{printed}");
     assert_eq!(site.data_dir(0).read_dir().unwrap().count(), 1);
     site.carry_out(&printed, 2);
     assert_eq!(site.keys(0, "größe/"), ["größe/1".to_owned()].into());
     // The first recovery has a quorum now.
-    let second = site
-        .sh("etcdtool member recover m1 --data-dir second --force")
-        .expect(5);
+    let second = site.sh("etcdtool member recover m1 --data-dir second --force").expect(5);
     assert!(second.stderr_text().contains("has a quorum"), "{second}");
     let ignoring = "etcdtool member recover m1 --dry-run --ignore-endpoints";
-    site.sh(&format!("{ignoring} {}", site.members.peer_urls[0]))
-        .expect(5);
-    site.sh(&format!("{ignoring} {}", site.members.client_urls[0]))
-        .expect(0);
+    site.sh(&format!("{ignoring} {}", site.members.peer_urls[0])).expect(5);
+    site.sh(&format!("{ignoring} {}", site.members.client_urls[0])).expect(0);
 }
 
 #[test]
@@ -291,13 +235,7 @@ fn members_that_the_database_lists_are_asked_for_a_quorum() {
     let follower = (site.leader() + 1) % 3;
     site.members.kill(follower);
     let data_dir = site.data_dir(follower);
-    let refused = offline([
-        "member",
-        "recover",
-        "--in-place",
-        data_dir.to_str().unwrap(),
-    ])
-    .run();
+    let refused = offline(["member", "recover", "--in-place", data_dir.to_str().unwrap()]).run();
     assert!(refused.expect(5).stderr_text().contains("has a quorum"));
 }
 
@@ -309,20 +247,12 @@ fn write_without_an_outcome_is_listed_and_can_be_dropped() {
         let leader = site.leader();
         site.at(leader, "put chain/0/0/end v").expect(0);
         site.members.kill(1 - leader);
-        assert_ne!(
-            site.at(leader, "put chain/0/1/end secret --command-timeout 1s")
-                .code,
-            0
-        );
-        wait_for("the entry", || {
-            keys_in_log(&site.data_dir(leader)).len() == 2
-        });
+        assert_ne!(site.at(leader, "put chain/0/1/end secret --command-timeout 1s").code, 0);
+        wait_for("the entry", || keys_in_log(&site.data_dir(leader)).len() == 2);
         site.members.kill(leader);
         let [best, other] = [leader, 1 - leader].map(|place| format!("m{}", place + 1));
         let worse = site
-            .sh(&format!(
-                "etcdtool member recover {other} {best} --in-place --force"
-            ))
+            .sh(&format!("etcdtool member recover {other} {best} --in-place --force"))
             .expect(5);
         assert!(
             ["is a better survivor", "are a quorum"]
@@ -333,29 +263,14 @@ fn write_without_an_outcome_is_listed_and_can_be_dropped() {
         let recover = format!("etcdtool member recover {best}");
         let shown = site.sh(&format!("{recover} --dry-run")).expect(0);
         let shown = shown.stdout_text();
-        assert!(
-            shown.contains(": put chain/0/1/end\n") && !shown.contains("secret"),
-            "{shown}"
-        );
-        let kept = site
-            .sh(&format!("{recover} --data-dir all -o json"))
-            .expect(0)
-            .json();
+        assert!(shown.contains(": put chain/0/1/end\n") && !shown.contains("secret"), "{shown}");
+        let kept = site.sh(&format!("{recover} --data-dir all -o json")).expect(0).json();
         assert_eq!(kept["recovered"]["keys"], 2);
-        let index = kept["survivors"][0]["uncommitted"]
-            .as_array()
-            .unwrap()
-            .last()
-            .unwrap();
+        let index = kept["survivors"][0]["uncommitted"].as_array().unwrap().last().unwrap();
         let index = index["index"].as_u64().unwrap() - 1;
-        let printed = site
-            .sh(&format!("{recover} --in-place --until-index {index}"))
-            .expect(0);
+        let printed = site.sh(&format!("{recover} --in-place --until-index {index}")).expect(0);
         site.carry_out(&printed, 2);
-        assert_eq!(
-            site.keys(leader, "chain/"),
-            ["chain/0/0/end".to_owned()].into()
-        );
+        assert_eq!(site.keys(leader, "chain/"), ["chain/0/0/end".to_owned()].into());
     }
 }
 
@@ -366,17 +281,10 @@ fn learner_can_be_the_survivor() {
         let mut members = Members::planned(2);
         let [voter, learner] = [0, 1].map(|place| members.peer_urls[place].clone());
         members.start_one(0, &version, &[&format!("--initial-cluster=m1={voter}")]);
-        let mut site = Site {
-            started: Vec::new(),
-            members,
-            version: version.clone(),
-        };
-        site.at(0, "put chain/0/0/end v --wait-for-server 1m")
-            .expect(0);
-        site.at(0, &format!("member add m2 --learner --peer-urls {learner}"))
-            .expect(0);
-        site.members
-            .start_one(1, &version, &["--initial-cluster-state=existing"]);
+        let mut site = Site { started: Vec::new(), members, version: version.clone() };
+        site.at(0, "put chain/0/0/end v --wait-for-server 1m").expect(0);
+        site.at(0, &format!("member add m2 --learner --peer-urls {learner}")).expect(0);
+        site.members.start_one(1, &version, &["--initial-cluster-state=existing"]);
         wait_for("the learner to save its name", || {
             let database = fs::read(site.members.database(1)).unwrap_or_default();
             memchr::memmem::find(&database, br#""name":"m2""#).is_some()
@@ -401,16 +309,11 @@ fn members_are_known_on_each_release() {
         let mut members = Members::planned(2);
         let [first, added] = [0, 1].map(|place| members.peer_urls[place].clone());
         members.start_one(0, version, &[&format!("--initial-cluster=m1={first}")]);
-        let mut site = Site {
-            started: Vec::new(),
-            members,
-            version: version.clone(),
-        };
+        let mut site = Site { started: Vec::new(), members, version: version.clone() };
         site.at(0, "put k v --wait-for-server 1m").expect(0);
         let add = format!("member add m2 --learner --peer-urls {added}");
         site.at(0, &add).expect(0);
-        site.members
-            .start_one(1, version, &["--initial-cluster-state=existing"]);
+        site.members.start_one(1, version, &["--initial-cluster-state=existing"]);
         site.at(0, "member promote m2 --wait=1m").expect(0);
         site.wait_for_voter(1);
         site.at(1, "put k v").expect(0);

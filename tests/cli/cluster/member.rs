@@ -172,11 +172,7 @@ fn serializable_member_list_is_the_same() {
         let all = run(&server, "member list").expect(0);
         let one = run(&server, "member list --consistency s").expect(0);
         assert_eq!(sorted(all.stdout_text()), sorted(one.stdout_text()));
-        assert!(
-            all.stdout_text()
-                .contains(", started, m1, http://127.0.0.1:"),
-            "{all}"
-        );
+        assert!(all.stdout_text().contains(", started, m1, http://127.0.0.1:"), "{all}");
         run(&server, "member list --consistency x").expect(2);
     }
 }
@@ -187,9 +183,5 @@ fn member_list_is_a_table_only_on_a_terminal() {
     let mut terminal = Terminal::start(tool(&server, words("member list")));
     terminal.wait_for("CLIENT URLS");
     assert_eq!(terminal.end().1, 0);
-    assert!(
-        run(&server, "member list")
-            .stdout_text()
-            .contains(", started, m1, ")
-    );
+    assert!(run(&server, "member list").stdout_text().contains(", started, m1, "));
 }

@@ -24,24 +24,11 @@ fn move_leader_to_every_member(version: &Version) {
     let cluster = Cluster::start(version, 3, &[]);
     let before = leader(&cluster);
     let moved = run(&cluster, "move-leader").expect(0);
-    assert!(
-        moved
-            .stdout_text()
-            .starts_with("Leadership transferred from "),
-        "{moved}"
-    );
+    assert!(moved.stdout_text().starts_with("Leadership transferred from "), "{moved}");
     let after = leader(&cluster);
     assert_ne!(before, after);
-    assert!(
-        moved
-            .stderr_text()
-            .starts_with(&format!("leader: {before} (")),
-        "{moved}"
-    );
-    assert!(
-        moved.stderr_text().contains(&format!("→ {after} (")),
-        "{moved}"
-    );
+    assert!(moved.stderr_text().starts_with(&format!("leader: {before} (")), "{moved}");
+    assert!(moved.stderr_text().contains(&format!("→ {after} (")), "{moved}");
     // Through the leader's endpoint and those of the followers.
     for (endpoint, target) in cluster.endpoints.iter().zip(["m1", "m2", "m3"]) {
         let line = format!("move-leader {target} --endpoints {endpoint} -o json");
@@ -56,10 +43,7 @@ fn move_leader_to_every_member(version: &Version) {
     run(&cluster, &format!("move-leader {id}")).expect(0);
     assert_eq!(leader(&cluster), "m1");
     let already = run(&cluster, &format!("move-leader {id}")).expect(0);
-    assert_eq!(
-        already.stdout_text(),
-        format!("Leadership is at {id} already\n")
-    );
+    assert_eq!(already.stdout_text(), format!("Leadership is at {id} already\n"));
 }
 
 #[test]
@@ -77,12 +61,7 @@ fn move_leader_refuses_learners_and_dead_members() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     wait_for("a learner", || {
         let url = free_url();
-        run(
-            &cluster,
-            &format!("member add m4 --peer-urls {url} --learner"),
-        )
-        .code
-            == 0
+        run(&cluster, &format!("member add m4 --peer-urls {url} --learner")).code == 0
     });
     let listed = run(&cluster, "member list -o json").json();
     let members = listed["members"].as_array().unwrap();
@@ -90,16 +69,12 @@ fn move_leader_refuses_learners_and_dead_members() {
     let learner = learner.unwrap()["id"].as_str().unwrap();
     let refused = run(&cluster, &format!("move-leader {learner}")).expect(5);
     assert!(
-        refused
-            .stderr_text()
-            .contains("cannot become the leader: it is a learner"),
+        refused.stderr_text().contains("cannot become the leader: it is a learner"),
         "{refused}"
     );
     run(&cluster, "move-leader m1").expect(0);
     signal(cluster.pids[2], Signal::KILL);
-    wait_for("m3 to be gone", || {
-        run(&cluster, "move-leader m3").code == 5
-    });
+    wait_for("m3 to be gone", || run(&cluster, "move-leader m3").code == 5);
     run(&cluster, "move-leader").expect(0);
     assert_eq!(leader(&cluster), "m2");
     run(&cluster, "move-leader --endpoints 127.0.0.1:1").expect(3);
@@ -111,10 +86,7 @@ fn move_leader_refuses_learners_and_dead_members() {
 fn move_leader_refuses_a_single_member() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let alone = run(&cluster, "move-leader").expect(5);
-    assert!(
-        alone.stderr_text().contains("no other voter is healthy"),
-        "{alone}"
-    );
+    assert!(alone.stderr_text().contains("no other voter is healthy"), "{alone}");
     run(&cluster, "move-leader m1").expect(0);
 }
 
@@ -123,12 +95,7 @@ fn move_leader_in_every_format() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let mut transcript = Transcript::default();
     run(&cluster, "move-leader m1").expect(0);
-    for (target, format) in [
-        ("m2", "plain"),
-        ("m1", "json"),
-        ("m2", "jsonl"),
-        ("m1", "yaml"),
-    ] {
+    for (target, format) in [("m2", "plain"), ("m1", "json"), ("m2", "jsonl"), ("m1", "yaml")] {
         transcript.run(&cluster, &format!("move-leader {target} -o {format}"));
     }
     insta::assert_snapshot!(transcript.text(), @r#"

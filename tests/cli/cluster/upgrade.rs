@@ -34,9 +34,7 @@ fn upgrade_by_the_printed_steps_keeps_the_data() {
         |members: &Members| members.tool(words("upgrade check --to 3.7 -o json")).run();
     let mut restarted = 0;
     loop {
-        wait_for("the member to have rejoined", || {
-            check_upgrade(&members).code == 0
-        });
+        wait_for("the member to have rejoined", || check_upgrade(&members).code == 0);
         let checked = check_upgrade(&members).json();
         check("upgrade-check", &checked);
         let steps = checked["steps"].as_array().unwrap().iter();
@@ -54,27 +52,18 @@ fn upgrade_by_the_printed_steps_keeps_the_data() {
     assert_eq!(restarted, 3);
     let read = members.tool(["get", "k", "--raw"]).run().expect(0);
     assert_eq!(read.stdout_text(), "kept");
-    members
-        .tool(["health", "--sample", "0", "--fail-on", "critical"])
-        .run()
-        .expect(0);
+    members.tool(["health", "--sample", "0", "--fail-on", "critical"]).run().expect(0);
 }
 
 #[test]
 fn members_of_an_earlier_patch_do_not_have_the_target() {
     let cluster = Cluster::start(&installed(&[3, 7]), 1, &[]);
     let later = run(&cluster, "upgrade check --to 3.7.999").expect(0);
-    for text in [
-        "to 3.7.999: the upgrade can start",
-        "m1, install etcd 3.7.999 or later",
-    ] {
+    for text in ["to 3.7.999: the upgrade can start", "m1, install etcd 3.7.999 or later"] {
         assert!(later.stdout_text().contains(text), "{later}");
     }
     let reached = run(&cluster, "upgrade check --to 3.7.0").expect(0);
-    assert!(
-        reached.stdout_text().starts_with("all members have"),
-        "{reached}"
-    );
+    assert!(reached.stdout_text().starts_with("all members have"), "{reached}");
 }
 
 #[test]
@@ -84,28 +73,16 @@ fn upgrade_is_refused_with_the_reason() {
     let check = |flags: &str| run(&cluster, &format!("upgrade check -o json {flags}"));
     let earlier = earlier_patch(&cluster);
     let url = earlier.url();
-    let through = format!(
-        "--endpoints {url} --endpoint-map {}={url}",
-        cluster.endpoints[0]
-    );
-    expect_refusal(
-        check(&through),
-        "and the upgrade to 3.6 needs 3.5.32 or later",
-    );
+    let through = format!("--endpoints {url} --endpoint-map {}={url}", cluster.endpoints[0]);
+    expect_refusal(check(&through), "and the upgrade to 3.6 needs 3.5.32 or later");
     expect_refusal(check("--to 3.7"), "upgrade from 3.5 to 3.6 first");
     expect_refusal(check("--to v3.4.1"), "so that 3.4 is a downgrade");
-    expect_refusal(
-        check("--endpoints 127.0.0.1:1"),
-        "the members cannot be listed",
-    );
+    expect_refusal(check("--endpoints 127.0.0.1:1"), "the members cannot be listed");
     check("--to three").expect(2);
     check("--flags-from /no/such/file").expect(2);
 
     let cluster = Cluster::start(&installed(&[3, 4]), 1, &["--auth"]);
-    expect_refusal(
-        run(&cluster, "upgrade check -o json"),
-        "authentication is on",
-    );
+    expect_refusal(run(&cluster, "upgrade check -o json"), "authentication is on");
 
     let flag = "--etcd-arg=--experimental-warning-apply-duration=1s";
     let cluster = Cluster::start(&installed(&[3, 6, 11]), 1, &[flag]);
@@ -113,10 +90,7 @@ fn upgrade_is_refused_with_the_reason() {
     expect_refusal(run(&cluster, "upgrade check -o json"), reason);
     let learner = "member add m2 --peer-urls http://127.0.0.1:1 --learner";
     run(&cluster, learner).expect(0);
-    expect_refusal(
-        run(&cluster, "upgrade check -o json"),
-        " has not started yet",
-    );
+    expect_refusal(run(&cluster, "upgrade check -o json"), " has not started yet");
 }
 
 #[test]
@@ -166,9 +140,7 @@ fn data_of_the_v2_api_prevents_an_upgrade_to_3_6() {
         members.stop(0);
         members.start_one(0, &old, flags);
         for number in ["1", "2", "3"] {
-            wait_for("a write", || {
-                members.tool(["put", "k", number]).run().code == 0
-            });
+            wait_for("a write", || members.tool(["put", "k", number]).run().code == 0);
         }
     };
 
@@ -189,14 +161,10 @@ fn data_of_the_v2_api_prevents_an_upgrade_to_3_6() {
     request_v2(&members.client_urls[0], "DELETE", "old", "");
     restart(&mut members, &["--snapshot-count=1"]);
     restart(&mut members, &[]);
-    wait_for("an upgrade that is allowed", || {
-        check_upgrade(&members).code == 0
-    });
+    wait_for("an upgrade that is allowed", || check_upgrade(&members).code == 0);
     members.stop(0);
     members.start_one(0, &new, &[]);
-    wait_for("the new version", || {
-        members.tool(["get", "k", "--raw"]).run().stdout == b"3"
-    });
+    wait_for("the new version", || members.tool(["get", "k", "--raw"]).run().stdout == b"3");
 }
 
 #[test]
@@ -212,9 +180,7 @@ fn log_entries_of_3_5_prevent_an_upgrade_to_3_7() {
         members.stop(0);
         members.start_one(0, version, flags);
         for number in ["1", "2"] {
-            wait_for("a write", || {
-                members.tool(["put", "k", number]).run().code == 0
-            });
+            wait_for("a write", || members.tool(["put", "k", number]).run().code == 0);
         }
     };
     restart(&mut members, &old, &[]);
@@ -228,16 +194,8 @@ fn log_entries_of_3_5_prevent_an_upgrade_to_3_7() {
     assert!(checked.stdout_text().contains(unknown), "{checked}");
     let reason = "m1 has log entries of etcd 3.5, with which etcd 3.7 would not start";
     expect_refusal(check_upgrade(&members), reason);
-    expect_refusal(
-        members
-            .tool(words("upgrade check --to 3.7.3 -o json"))
-            .run(),
-        "use --to 3.7.4",
-    );
-    let skipped = members
-        .tool(words("upgrade check --to 3.7.4"))
-        .run()
-        .expect(0);
+    expect_refusal(members.tool(words("upgrade check --to 3.7.3 -o json")).run(), "use --to 3.7.4");
+    let skipped = members.tool(words("upgrade check --to 3.7.4")).run().expect(0);
     assert!(skipped.stdout_text().contains("--to 3.7.4`"), "{skipped}");
     let step = "install etcd 3.7.4 or later";
     assert!(skipped.stdout_text().contains(step), "{skipped}");
@@ -249,9 +207,7 @@ fn log_entries_of_3_5_prevent_an_upgrade_to_3_7() {
         checked.code == 0 && !checked.stdout_text().contains(unknown)
     });
     restart(&mut members, &old, &[]);
-    wait_for("an upgrade that is allowed", || {
-        check_upgrade(&members).code == 0
-    });
+    wait_for("an upgrade that is allowed", || check_upgrade(&members).code == 0);
     restart(&mut members, &new, &[]);
     assert_eq!(check_upgrade(&members).expect(0).json()["from"], "3.7");
 }
@@ -295,22 +251,13 @@ fn removed_flags_are_found_in_files() {
     for (text, warning) in [
         ("", "has no etcd settings"),
         ("ExecStart=etcd --name m1 {{ flags }}", "is a template"),
-        (
-            "envFrom:\n- configMapRef: {name: etcd}",
-            "from the ConfigMap etcd",
-        ),
-        (
-            "EnvironmentFile=/etc/default/etcd",
-            "from /etc/default/etcd",
-        ),
+        ("envFrom:\n- configMapRef: {name: etcd}", "from the ConfigMap etcd"),
+        ("EnvironmentFile=/etc/default/etcd", "from /etc/default/etcd"),
     ] {
         let warned = check(text).expect(0);
         assert!(warned.stderr_text().contains(warning), "{warned}");
     }
     let variable = "Environment=ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=true";
     let ignored = check(variable).expect(0);
-    assert!(
-        ignored.stdout_text().contains("which etcd 3.7 ignores"),
-        "{ignored}"
-    );
+    assert!(ignored.stdout_text().contains("which etcd 3.7 ignores"), "{ignored}");
 }

@@ -36,11 +36,7 @@ fn servers_with_the_same_ids_are_not_one_healthy_member() {
     assert!(!health.stderr_text().contains(SEPARATE), "{health}");
     for line in ["space", "top -i 100ms -c 2 --no-writes"] {
         let warned = run_on_both(line).expect(0);
-        assert_eq!(
-            warned.stderr_text().matches(SEPARATE).count(),
-            1,
-            "{warned}"
-        );
+        assert_eq!(warned.stderr_text().matches(SEPARATE).count(), 1, "{warned}");
     }
     run_on_both("endpoint hashkv --compare --cluster").expect(6);
     let done = run_on_both("defrag -o jsonl").expect(0);
@@ -76,10 +72,7 @@ fn copies_without_metrics_are_found_by_their_data_and_revisions() {
 fn addresses_of_one_busy_server_are_no_copies() {
     let server = copy(&[]);
     let own = &server.client_urls[0];
-    let (name, forward) = (
-        own.replace("127.0.0.1", "localhost"),
-        Proxy::balancing(&[own]),
-    );
+    let (name, forward) = (own.replace("127.0.0.1", "localhost"), Proxy::balancing(&[own]));
     let all = format!("--endpoints {own},{name},{}", forward.url());
     let _writer = Running::start(server.tool(words("bench put --clients 1 --duration 60s")));
     for _ in 0..3 {
@@ -94,10 +87,9 @@ fn addresses_of_one_busy_server_are_no_copies() {
 fn endpoint_without_a_status_is_named() {
     let (server, closed) = (copy(&[]), free_url());
     let both = format!("--endpoints {},{closed}", server.client_urls[0]);
-    for line in [
-        "health --sample 0 --deep --fail-on critical",
-        "endpoint hashkv --compare --cluster",
-    ] {
+    for line in
+        ["health --sample 0 --deep --fail-on critical", "endpoint hashkv --compare --cluster"]
+    {
         let checked = run(&server, &format!("{line} {both}")).expect(0);
         let warning = format!("warning: {closed} has not returned its status: ");
         assert!(checked.stderr_text().contains(&warning), "{checked}");
@@ -108,9 +100,7 @@ fn endpoint_without_a_status_is_named() {
 fn data_is_unknown_if_a_slow_endpoint_of_a_member_returns_no_hash() {
     let server = copy(&[]);
     let own = &server.client_urls[0];
-    let hash = run(&server, "endpoint hashkv --compare -o json")
-        .expect(0)
-        .json();
+    let hash = run(&server, "endpoint hashkv --compare -o json").expect(0).json();
     let mut hash = hash["endpoints"][0]["hash"]["hash"].as_u64().unwrap();
     // The hash as a varint of protobuf.
     let mut encoded = Vec::new();
@@ -125,11 +115,7 @@ fn data_is_unknown_if_a_slow_endpoint_of_a_member_returns_no_hash() {
             // The survey waits for half of the timeout.
             std::thread::sleep(Duration::from_millis(1100));
         }
-        if has(&encoded) {
-            Action::Hold
-        } else {
-            Action::Forward
-        }
+        if has(&encoded) { Action::Hold } else { Action::Forward }
     });
     let both = format!("--endpoints {own},{} --command-timeout 2s", slow.url());
     let deep = run(&server, &format!("health --sample 0 --deep -o json {both}")).expect(6);

@@ -15,10 +15,7 @@ const DEFRAGMENTATIONS: &str = "etcd_disk_backend_defrag_duration_seconds_count"
 fn member_with_other_data_is_found_through_a_balancer() {
     let version = newest();
     let mut members = Members::start(&version, 3, &[]);
-    members
-        .tool(["put", "k", "AAAAAAAAAAAAAAAA"])
-        .run()
-        .expect(0);
+    members.tool(["put", "k", "AAAAAAAAAAAAAAAA"]).run().expect(0);
     members.tool(["endpoint", "health"]).run().expect(0);
     members.stop(2);
     let mut bytes = fs::read(members.database(2)).unwrap();
@@ -28,9 +25,7 @@ fn member_with_other_data_is_found_through_a_balancer() {
     fs::write(members.database(2), bytes).unwrap();
     let balancer = Proxy::balancing(&members.client_urls).url();
     members.start_one(2, &version, &["--advertise-client-urls", &balancer]);
-    wait_for("m3", || {
-        members.tool(["endpoint", "health"]).run().code == 0
-    });
+    wait_for("m3", || members.tool(["endpoint", "health"]).run().code == 0);
     for _ in 0..6 {
         let deep = offline_line(&format!("health --deep --sample 0 --endpoints {balancer}"));
         let deep = deep.run().expect(6);
@@ -38,10 +33,7 @@ fn member_with_other_data_is_found_through_a_balancer() {
     }
     let compare = format!("endpoint hashkv --compare --endpoints {balancer}");
     let compared = offline_line(&compare).run().expect(6);
-    assert!(
-        compared.stderr_text().contains("first in the keys k"),
-        "{compared}"
-    );
+    assert!(compared.stderr_text().contains("first in the keys k"), "{compared}");
 }
 
 #[test]
@@ -52,51 +44,27 @@ fn member_that_has_founded_another_cluster_is_no_voter() {
     members.kill(2);
     fs::remove_dir_all(members.folder().join("m3")).unwrap();
     let peer_url = members.peer_urls[2].clone();
-    members.start_one(
-        2,
-        &version,
-        &["--initial-cluster", &format!("m3={peer_url}")],
-    );
+    members.start_one(2, &version, &["--initial-cluster", &format!("m3={peer_url}")]);
     let run = |line: &str, place: usize| {
-        offline_line(&format!(
-            "{line} --endpoints {}",
-            members.client_urls[place]
-        ))
-        .run()
+        offline_line(&format!("{line} --endpoints {}", members.client_urls[place])).run()
     };
-    wait_for("both clusters", || {
-        [0, 1, 2].map(|it| run("put k v", it).code) == [0; 3]
-    });
-    for line in [
-        "health --sample 0",
-        "endpoint health --cluster",
-        "ping --cluster",
-    ] {
+    wait_for("both clusters", || [0, 1, 2].map(|it| run("put k v", it).code) == [0; 3]);
+    for line in ["health --sample 0", "endpoint health --cluster", "ping --cluster"] {
         let failed = run(line, 0).expect(6);
         assert!(failed.stdout_text().contains("another cluster"), "{failed}");
     }
     run("member remove m2 --dry-run", 0).expect(5);
-    run(
-        &format!("member replace m3 --peer-urls {peer_url} --dry-run"),
-        0,
-    )
-    .expect(0);
+    run(&format!("member replace m3 --peer-urls {peer_url} --dry-run"), 0).expect(0);
 }
 
 #[test]
 fn member_is_not_compared_with_itself() {
     let mut site = Site::start(Layout::OneAddress, &newest());
     let first = site.members.client_urls[0].clone();
-    site.flags = format!(
-        "--endpoints {first},{}",
-        first.replace("127.0.0.1", "localhost")
-    );
+    site.flags = format!("--endpoints {first},{}", first.replace("127.0.0.1", "localhost"));
     for line in ["endpoint hashkv --compare", "endpoint health --cluster"] {
         let failed = site.run(line).expect(6);
-        assert!(
-            failed.stdout_text().contains("not reached from here"),
-            "{failed}"
-        );
+        assert!(failed.stdout_text().contains("not reached from here"), "{failed}");
     }
 }
 
@@ -111,38 +79,18 @@ fn follower_behind_a_port_forward_shows_only_the_leader() {
         assert!(plan.stdout_text().contains(line), "{plan}");
     }
     let top = site.run("top -i 200ms -c 2 --no-writes").expect(0);
-    assert_eq!(
-        top.stderr_text().matches("--endpoint-map").count(),
-        2,
-        "{top}"
-    );
+    assert_eq!(top.stderr_text().matches("--endpoint-map").count(), 2, "{top}");
     // Each warning has the flag for both members.
     let has_both = |line: &&str| line.contains("=HOST:PORT,") && line.ends_with("=HOST:PORT");
-    assert_eq!(
-        top.stderr_text().lines().filter(has_both).count(),
-        2,
-        "{top}"
-    );
+    assert_eq!(top.stderr_text().lines().filter(has_both).count(), 2, "{top}");
     // m3 may be down.
     let refused = site.run("member remove m2").expect(5);
-    assert!(
-        refused.stderr_text().contains("could lose its quorum"),
-        "{refused}"
-    );
-    let replace = format!(
-        "member replace m2 --dry-run --peer-urls {}",
-        site.members.peer_urls[1]
-    );
+    assert!(refused.stderr_text().contains("could lose its quorum"), "{refused}");
+    let replace = format!("member replace m2 --dry-run --peer-urls {}", site.members.peer_urls[1]);
     site.run(&replace).expect(5);
-    let replace = format!(
-        "member replace m3 --peer-urls {}",
-        site.members.peer_urls[2]
-    );
+    let replace = format!("member replace m3 --peer-urls {}", site.members.peer_urls[2]);
     let refused = site.run(&format!("{replace} --dry-run")).expect(5);
-    assert!(
-        refused.stdout_text().contains("it may still run"),
-        "{refused}"
-    );
+    assert!(refused.stdout_text().contains("it may still run"), "{refused}");
 }
 
 #[test]
@@ -150,10 +98,7 @@ fn frozen_member_behind_a_port_forward_is_down() {
     let site = Site::start(Layout::PortForward, &newest());
     signal(site.members.pid(2), Signal::STOP);
     let health = site.run("health --sample 0").expect(6);
-    assert!(
-        health.stdout_text().contains("m3 does not respond"),
-        "{health}"
-    );
+    assert!(health.stdout_text().contains("m3 does not respond"), "{health}");
     site.run("member remove m2 --dry-run").expect(5);
 }
 
@@ -168,14 +113,8 @@ fn proxy_that_chooses_a_member_for_each_request_defragments_none() {
         member() != member()
     });
     let refused = site.run("defrag").expect(3);
-    assert!(
-        refused.stderr_text().contains("for each request"),
-        "{refused}"
-    );
-    assert_eq!(
-        [0, 1, 2].map(|it| site.metric(it, DEFRAGMENTATIONS)),
-        [0.0; 3]
-    );
+    assert!(refused.stderr_text().contains("for each request"), "{refused}");
+    assert_eq!([0, 1, 2].map(|it| site.metric(it, DEFRAGMENTATIONS)), [0.0; 3]);
 }
 
 #[test]
@@ -184,10 +123,7 @@ fn learner_among_the_endpoints_is_skipped_and_has_no_failures() {
     let site = Site::start(Layout::Learner, &newest());
     let done = site.run("defrag").expect(0);
     assert!(done.stderr_text().contains("skipping m4"), "{done}");
-    assert_eq!(
-        [0, 1, 2].map(|it| site.metric(it, DEFRAGMENTATIONS)),
-        [1.0; 3]
-    );
+    assert_eq!([0, 1, 2].map(|it| site.metric(it, DEFRAGMENTATIONS)), [1.0; 3]);
     let put = format!("put k v --endpoints {}", site.members.client_urls[3]);
     let refusals = || (0..40).for_each(|_| assert_ne!(offline_line(&put).run().code, 0));
     let health = || site.run("health --sample 3s -o json");
@@ -218,10 +154,7 @@ fn frozen_member_behind_a_balancer_is_passed() {
         site.run("put k v").expect(0);
     }
     let health = site.run("health --sample 0 --fail-on critical").expect(0);
-    assert!(
-        health.stdout_text().contains("2 of 3 voters respond"),
-        "{health}"
-    );
+    assert!(health.stdout_text().contains("2 of 3 voters respond"), "{health}");
 }
 
 /// A member that starts exchanges heartbeats before it serves clients.
@@ -229,9 +162,7 @@ fn frozen_member_behind_a_balancer_is_passed() {
 #[ignore = "slow: deployment"]
 fn member_that_accepts_a_connection_and_is_silent_is_not_healthy() {
     let members = Members::start(&newest(), 3, &[]);
-    let [first, _, third] = &members.client_urls[..] else {
-        unreachable!()
-    };
+    let [first, _, third] = &members.client_urls[..] else { unreachable!() };
     let silent = Proxy::filtering(third, |_, _| Action::Hold).url();
     // The second limit ends before that of the connection.
     for flags in ["", " --command-timeout 3s"] {

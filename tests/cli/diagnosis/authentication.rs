@@ -33,18 +33,9 @@ fn authentication_errors() {
         assert_eq!(reads.stdout_text(), "open/a\n1\n");
 
         row("no-user", |flags| at("", &format!("get open/a {flags}")));
-        row("wrong-password", |flags| {
-            at("--user reader:x", &format!("get open/a {flags}"))
-        });
-        row("unknown-user", |flags| {
-            at("--user stranger:x", &format!("get open/a {flags}"))
-        });
-        row("bad-token", |flags| {
-            at(
-                "--auth-jwt-token nonsense.1",
-                &format!("get open/a {flags}"),
-            )
-        });
+        row("wrong-password", |flags| at("--user reader:x", &format!("get open/a {flags}")));
+        row("unknown-user", |flags| at("--user stranger:x", &format!("get open/a {flags}")));
+        row("bad-token", |flags| at("--auth-jwt-token nonsense.1", &format!("get open/a {flags}")));
 
         for (name, line) in [
             ("write-denied", "put open/a 2"),
@@ -55,13 +46,9 @@ fn authentication_errors() {
             ("watch-denied", "watch closed/a"),
             ("watch-denied", "watch closed/a --rev 1"),
         ] {
-            row(name, |flags| {
-                at("--user reader:r", &format!("{line} {flags}"))
-            });
+            row(name, |flags| at("--user reader:r", &format!("{line} {flags}")));
         }
-        row("user-without-role", |flags| {
-            at("--user guest:g", &format!("get open/a {flags}"))
-        });
+        row("user-without-role", |flags| at("--user guest:g", &format!("get open/a {flags}")));
     }
 }
 

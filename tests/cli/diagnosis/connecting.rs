@@ -35,10 +35,7 @@ fn name_resolution_and_connect_errors() {
         ("no-socket", "unix:///no/such"),
         ("packets-lost", &hole.url()),
         ("ipv6-without-brackets", "::1:2379"),
-        (
-            "short-timeout",
-            &format!("{} --command-timeout 300ms", hole.url()),
-        ),
+        ("short-timeout", &format!("{} --command-timeout 300ms", hole.url())),
     ]);
 }
 
@@ -47,9 +44,7 @@ fn name_resolution_and_connect_errors() {
 fn no_route_error() {
     let isolated = ["unshare", "-rn"];
     require_namespaces(&isolated);
-    row("no-route", |flags| {
-        get("192.0.2.1:2379", flags).started_by(&isolated)
-    });
+    row("no-route", |flags| get("192.0.2.1:2379", flags).started_by(&isolated));
 }
 
 #[test]
@@ -91,10 +86,9 @@ fn errors_of_servers_that_accept_but_do_not_respond() {
 
 #[test]
 fn errors_of_servers_that_are_not_etcd() {
-    for words in [
-        &b"HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"[..],
-        b"SSH-2.0-OpenSSH_9.9\r\n",
-    ] {
+    for words in
+        [&b"HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"[..], b"SSH-2.0-OpenSSH_9.9\r\n"]
+    {
         let other = greeting(words);
         row("not-etcd", |flags| get(&other, flags));
         row("no-tls", |flags| get(&format!("https://{other}"), flags));

@@ -35,9 +35,7 @@ fn no_leader_errors_without_a_majority() {
             lines.extend(["member list", "move-leader"]);
         }
         in_parallel(&lines, |line| {
-            row("no-leader", |flags| {
-                at(first, &format!("{line} --command-timeout 2s {flags}"))
-            });
+            row("no-leader", |flags| at(first, &format!("{line} --command-timeout 2s {flags}")));
         });
     }
 }
@@ -66,10 +64,7 @@ fn one_and_others(cluster: &Cluster, leads: bool) -> (String, Vec<i32>) {
     let is_leader = |index: usize| status["endpoints"][index]["status"]["is_leader"] == true;
     let one = (0..3).find(|&index| is_leader(index) == leads).unwrap();
     let others = (0..3).filter(|&index| index != one);
-    (
-        cluster.endpoints[one].clone(),
-        others.map(|index| cluster.pids[index]).collect(),
-    )
+    (cluster.endpoints[one].clone(), others.map(|index| cluster.pids[index]).collect())
 }
 
 /// The proxy forwards only the first bytes of a connection.
@@ -81,10 +76,7 @@ fn silent_member_error() {
         _ => Action::Hold,
     });
     row("member-not-responding", |flags| {
-        at(
-            &silent.endpoint(),
-            &format!("get k --command-timeout 1s {flags}"),
-        )
+        at(&silent.endpoint(), &format!("get k --command-timeout 1s {flags}"))
     });
 }
 

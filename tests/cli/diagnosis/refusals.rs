@@ -14,9 +14,7 @@ fn message_size_errors() {
             tool(server, words(&line)).stdin(vec![b'x'; 2_000_000])
         };
         row("too-large", put);
-        row("above-client-limit", |flags| {
-            put(&format!("--max-request-bytes 1000 {flags}"))
-        });
+        row("above-client-limit", |flags| put(&format!("--max-request-bytes 1000 {flags}")));
         let operations: String = (0..200).map(|n| format!("put many/{n} v\n")).collect();
         row("too-many-operations", |flags| {
             let txn = format!("txn {flags}");
@@ -24,10 +22,7 @@ fn message_size_errors() {
         });
         run(server, "put long 1234567890").expect(0);
         row("response-too-large", |flags| {
-            tool(
-                server,
-                words(&format!("get long --max-recv-bytes 5 {flags}")),
-            )
+            tool(server, words(&format!("get long --max-recv-bytes 5 {flags}")))
         });
     });
 }
@@ -42,15 +37,9 @@ fn missing_revision_and_lease_errors() {
         }
         run(&server, "compact 3").expect(0);
         row("compacted", |flags| ask(&format!("get k --rev 2 {flags}")));
-        row("watch-compacted", |flags| {
-            ask(&format!("watch k --rev 2 {flags}"))
-        });
-        row("future-revision", |flags| {
-            ask(&format!("get k --rev 999 {flags}"))
-        });
-        row("lease-not-found", |flags| {
-            ask(&format!("put k v --lease 1234 {flags}"))
-        });
+        row("watch-compacted", |flags| ask(&format!("watch k --rev 2 {flags}")));
+        row("future-revision", |flags| ask(&format!("get k --rev 999 {flags}")));
+        row("lease-not-found", |flags| ask(&format!("put k v --lease 1234 {flags}")));
     }
 }
 
@@ -87,8 +76,6 @@ fn too_many_requests_error() {
         ],
     );
     row("too-many-requests", |flags| {
-        offline_line(&format!(
-            "get k --command-timeout 1s --endpoints {overloaded} {flags}"
-        ))
+        offline_line(&format!("get k --command-timeout 1s --endpoints {overloaded} {flags}"))
     });
 }

@@ -82,9 +82,7 @@ pub(super) fn on() -> Vec<Case> {
         line("snapshot save {folder}/denied.db --user alice:no").anonymous(),
         line("auth disable").anonymous(),
         line("get open/a --password pw").anonymous(),
-        line("user add dave --user root")
-            .anonymous()
-            .stdin("a\na\nwrong\n"),
+        line("user add dave --user root").anonymous().stdin("a\na\nwrong\n"),
         line("user passwd alice --interactive=false").stdin("new"),
         as_user("alice:pw", "get open/a"),
         as_user("alice:new", "get open/a"),
@@ -98,37 +96,23 @@ pub(super) fn on() -> Vec<Case> {
 }
 
 fn as_user(user: &'static str, text: &'static str) -> Case {
-    line(text)
-        .env("ETCDCTL_USER", user)
-        .env("ETCDCTL_PASSWORD", "")
+    line(text).env("ETCDCTL_USER", user).env("ETCDCTL_PASSWORD", "")
 }
 
 /// Interactive commands.
 pub(super) fn typed_cases() -> Vec<Dialogue> {
     let again = " again for confirmation: ";
     vec![
-        typed("user add t1")
-            .on("Password of t1: ", "pw")
-            .on(again, "pw"),
-        typed("user add t2")
-            .on("Password of t2: ", "pw")
-            .on(again, "px"),
+        typed("user add t1").on("Password of t1: ", "pw").on(again, "pw"),
+        typed("user add t2").on("Password of t2: ", "pw").on(again, "px"),
         typed("user add t3").on("Password of t3: ", ""),
         typed("user add t4").press("Password of t4: ", super::interactive::END_OF_INPUT),
         typed("user add t5").press("Password of t5: ", INTERRUPT),
-        typed("user add t6")
-            .on("Password of t6: ", "pw")
-            .press(again, INTERRUPT),
+        typed("user add t6").on("Password of t6: ", "pw").press(again, INTERRUPT),
         typed("user add t7 --interactive=false").on("", "pw"),
-        typed("user passwd t1")
-            .on("Password of t1: ", "new")
-            .on(again, "new"),
-        typed("user passwd nope")
-            .on("Password of nope: ", "new")
-            .on(again, "new"),
-        typed("user passwd t1 -w json")
-            .on("Password of t1: ", "new")
-            .on(again, "old"),
+        typed("user passwd t1").on("Password of t1: ", "new").on(again, "new"),
+        typed("user passwd nope").on("Password of nope: ", "new").on(again, "new"),
+        typed("user passwd t1 -w json").on("Password of t1: ", "new").on(again, "old"),
         typed("user add t8 --user t1")
             .on("Password of t8: ", "pw")
             .on(again, "pw")

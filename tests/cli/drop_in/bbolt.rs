@@ -99,19 +99,16 @@ fn bbolt_is_replaced() {
         let is_equal = (theirs.code, &theirs.stdout) == (ours.code, &ours.stdout);
         (!is_equal).then(|| format!("{theirs}\n{ours}"))
     });
-    let unexpected = LINES
-        .iter()
-        .zip(differences)
-        .filter_map(|(line, difference)| {
-            let exception = EXCEPTIONS.iter().find(|(known, _)| known == line);
-            match (difference, exception) {
-                (Some(difference), None) => Some(difference),
-                (None, Some((_, reason))) => Some(format!(
-                    "{line} is equal in spite of its exception: {reason}"
-                )),
-                _ => None,
+    let unexpected = LINES.iter().zip(differences).filter_map(|(line, difference)| {
+        let exception = EXCEPTIONS.iter().find(|(known, _)| known == line);
+        match (difference, exception) {
+            (Some(difference), None) => Some(difference),
+            (None, Some((_, reason))) => {
+                Some(format!("{line} is equal in spite of its exception: {reason}"))
             }
-        });
+            _ => None,
+        }
+    });
     let unexpected: Vec<_> = unexpected.collect();
     assert!(unexpected.is_empty(), "{}", unexpected.join("\n"));
 }
@@ -125,10 +122,7 @@ fn bbolt_commands_wait_for_a_locked_database() {
         tool_as("etcdutl", ["bbolt", "info", path, "--timeout", timeout])
     };
     let refused = info("1ms").run().expect(1);
-    assert!(
-        refused.stderr_text().contains("etcd is running"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("etcd is running"), "{refused}");
     let mut waiting = info("0").command().stderr(Stdio::piped()).spawn().unwrap();
     assert!(waiting.try_wait().unwrap().is_none());
     file.as_file().unlock().unwrap();

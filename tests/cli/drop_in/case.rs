@@ -7,15 +7,8 @@ use std::os::unix::ffi::OsStringExt;
 const LONG: usize = 60;
 
 /// All formats, and an invalid one.
-pub(super) const FORMATS: [&str; 7] = [
-    "",
-    "-w simple",
-    "-w table",
-    "-w fields",
-    "-w json",
-    "-w protobuf",
-    "-w nope",
-];
+pub(super) const FORMATS: [&str; 7] =
+    ["", "-w simple", "-w table", "-w fields", "-w json", "-w protobuf", "-w nope"];
 
 #[derive(Clone, Debug)]
 pub(super) struct Case {
@@ -128,10 +121,7 @@ impl Case {
 
     /// The command line with its variables and short input, as in `EXCEPTIONS`.
     pub(super) fn name(&self) -> String {
-        let variables = self
-            .env
-            .iter()
-            .map(|(name, value)| format!("{name}={value} "));
+        let variables = self.env.iter().map(|(name, value)| format!("{name}={value} "));
         let mut name = format!("{}{}", variables.collect::<String>(), self.line);
         if (1..LONG).contains(&self.stdin.len()) {
             name += &format!(" <<< {}", self.stdin.escape_ascii());

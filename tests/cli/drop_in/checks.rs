@@ -34,13 +34,7 @@ pub(super) fn cases() -> Vec<Case> {
     // The drop-in has no quotes in this message.
     cases.push(line("check datascale --prefix=a").own_message());
     cases.push(line("check data --prefix a --load xLarge").own_message());
-    for text in [
-        "check",
-        "check nope",
-        "check -h",
-        "check perf -h",
-        "help check data",
-    ] {
+    for text in ["check", "check nope", "check -h", "check perf -h", "help check data"] {
         cases.push(line(text).help());
     }
     cases

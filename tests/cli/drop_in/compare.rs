@@ -74,9 +74,8 @@ impl Target<'_> {
     fn fill(&self, text: &str) -> String {
         let url = self.cluster.endpoints.first().unwrap();
         let names = self.names.lock().unwrap();
-        let text = names.iter().fold(text.to_owned(), |text, (name, value)| {
-            text.replace(name, value)
-        });
+        let text =
+            names.iter().fold(text.to_owned(), |text, (name, value)| text.replace(name, value));
         text.replace("{all}", &self.cluster.endpoint_list())
             .replace("{url}", url)
             .replace("{address}", url.trim_start_matches("http://"))
@@ -102,9 +101,7 @@ impl Target<'_> {
     /// The password of root with authentication.
     fn password(&self) -> &str {
         let environment = &self.cluster.environment;
-        environment
-            .get("ETCDTOOL_PASSWORD")
-            .map_or("secret", String::as_str)
+        environment.get("ETCDTOOL_PASSWORD").map_or("secret", String::as_str)
     }
 
     pub(super) fn program(&self, case: &Case, ours: bool) -> Program {
@@ -147,11 +144,7 @@ impl Target<'_> {
             stdout = normalize::without_times(&String::from_utf8_lossy(&stdout)).into_bytes();
             stderr = normalize::without_times(&stderr);
         }
-        Outcome {
-            stdout,
-            stderr,
-            ..outcome
-        }
+        Outcome { stdout, stderr, ..outcome }
     }
 }
 

@@ -39,11 +39,7 @@ pub(super) fn cases() -> Vec<Case> {
         "endpoint status --endpoints={url} -w json",
     ] {
         let case = line(alone).without_endpoints().timed();
-        cases.push(if alone.contains("{url}") {
-            case.settling()
-        } else {
-            case
-        });
+        cases.push(if alone.contains("{url}") { case.settling() } else { case });
     }
     for words in [
         "--cluster endpoint status",

@@ -111,28 +111,16 @@ const LINES: &[&str] = &[
 const EXCEPTIONS: &[(&str, &str)] = &[
     ("snapshot status cut.db", "etcdutl panics"),
     ("hashkv cut.db", "etcdutl panics"),
-    (
-        "snapshot status changed.db",
-        "etcdutl does not verify the checksum",
-    ),
+    ("snapshot status changed.db", "etcdutl does not verify the checksum"),
     ("hashkv snap.db --rev -5", "no revision is negative"),
     ("help bogus", "the command does not exist"),
     (
         "snapshot restore snap.db --initial-advertise-peer-urls http://127.0.0.1:2380",
         "etcdutl does not resolve localhost",
     ),
-    (
-        "snapshot restore data/member/snap/db",
-        "etcdutl leaves a part of the directory",
-    ),
-    (
-        "snapshot restore cut.db",
-        "etcdutl leaves a part of the directory",
-    ),
-    (
-        "snapshot restore changed.db",
-        "etcdutl leaves a part of the directory",
-    ),
+    ("snapshot restore data/member/snap/db", "etcdutl leaves a part of the directory"),
+    ("snapshot restore cut.db", "etcdutl leaves a part of the directory"),
+    ("snapshot restore changed.db", "etcdutl leaves a part of the directory"),
 ];
 
 /// Lines with the same result, whose error has other words.
@@ -151,25 +139,14 @@ impl Files {
     fn new(version: &Version) -> Self {
         let files = Self(tempfile::tempdir().unwrap());
         let cluster = Cluster::start(version, 1, &[]);
-        for line in [
-            "put a 1",
-            "put a 2",
-            "put b 1",
-            "del b",
-            "put c changed",
-            "compaction 5",
-        ] {
+        for line in ["put a 1", "put a 2", "put b 1", "del b", "put c changed", "compaction 5"] {
             run(&cluster, line).expect(0);
         }
         let snapshot = files.path("snap.db");
-        tool(&cluster, ["snapshot", "save", snapshot.to_str().unwrap()])
-            .run()
-            .expect(0);
+        tool(&cluster, ["snapshot", "save", snapshot.to_str().unwrap()]).run().expect(0);
         // A raised revision adds a record without a key.
         let line = "snapshot restore snap.db --data-dir data --bump-revision 9 --mark-compacted";
-        files
-            .run(Program::new(version.program("etcdutl"), words(line)))
-            .expect(0);
+        files.run(Program::new(version.program("etcdutl"), words(line))).expect(0);
         // Reserved space, which would only be copied.
         let log = files.path("data/member/wal/0000000000000000-0000000000000000.wal");
         let records = std::fs::read(&log).unwrap();
@@ -196,11 +173,7 @@ impl Files {
     fn copy(&self) -> Self {
         let copy = Self(tempfile::tempdir().unwrap());
         let all = self.path(".");
-        let copied = Command::new("cp")
-            .arg("-a")
-            .arg(all)
-            .arg(copy.0.path())
-            .status();
+        let copied = Command::new("cp").arg("-a").arg(all).arg(copy.0.path()).status();
         assert!(copied.unwrap().success());
         copy
     }
@@ -225,13 +198,7 @@ impl Files {
 
     /// What a database contains, whatever the order of its pages.
     fn status(&self, version: &Version, database: &Path) -> Value {
-        let line = [
-            "snapshot",
-            "status",
-            database.to_str().unwrap(),
-            "-w",
-            "json",
-        ];
+        let line = ["snapshot", "status", database.to_str().unwrap(), "-w", "json"];
         let status = self.run(Program::new(version.program("etcdutl"), line));
         let mut status = status.expect(0).json();
         status["totalSize"].take();
@@ -247,9 +214,7 @@ fn messages(finished: &Finished) -> Vec<String> {
         match line.split('\t').collect::<Vec<_>>()[..] {
             [_, _, "bbolt", ..] => {}
             [_, level, _, message, ref fields @ ..] => {
-                let fields = fields
-                    .first()
-                    .map(|text| serde_json::from_str(text).unwrap());
+                let fields = fields.first().map(|text| serde_json::from_str(text).unwrap());
                 let mut fields: BTreeMap<String, Value> = fields.unwrap_or_default();
                 fields.retain(|name, _| {
                     let measured = ["took", "initial-memory-map-size"];
@@ -280,11 +245,7 @@ fn difference(version: &Version, files: &Files, line: &str) -> Option<String> {
         return Some(format!("{expected}\n{found}"));
     }
     // The original changes the file that it hashes.
-    let theirs = if line.starts_with("ha") {
-        files
-    } else {
-        &theirs
-    };
+    let theirs = if line.starts_with("ha") { files } else { &theirs };
     let (expected, found) = (theirs.contents(), ours.contents());
     let is_equal = |name: &&PathBuf| {
         let (Some(expected), Some(found)) = (expected.get(*name), found.get(*name)) else {
@@ -298,10 +259,7 @@ fn difference(version: &Version, files: &Files, line: &str) -> Option<String> {
             || is("wal") && Log::new(expected).next() == Log::new(found).next()
             || is("snap") && RaftSnapshot::parse(expected) == RaftSnapshot::parse(found)
     };
-    let name = expected
-        .keys()
-        .chain(found.keys())
-        .find(|name| !is_equal(name))?;
+    let name = expected.keys().chain(found.keys()).find(|name| !is_equal(name))?;
     Some(format!("$ {line}\nthe file {} differs", name.display()))
 }
 
@@ -317,9 +275,7 @@ fn etcdutl_is_replaced() {
         match (difference, exception) {
             (Some(difference), None) => failures.push(difference),
             (None, Some((_, reason))) => {
-                failures.push(format!(
-                    "{line} is equal in spite of its exception: {reason}"
-                ));
+                failures.push(format!("{line} is equal in spite of its exception: {reason}"));
             }
             _ => {}
         }
@@ -389,11 +345,7 @@ fn locked_database_is_waited_for() {
     };
     let refused = defragment("1ms").run().expect(1);
     assert!(refused.stderr_text().contains("is in use"), "{refused}");
-    let mut waiting = defragment("0")
-        .command()
-        .stderr(Stdio::piped())
-        .spawn()
-        .unwrap();
+    let mut waiting = defragment("0").command().stderr(Stdio::piped()).spawn().unwrap();
     assert!(waiting.try_wait().unwrap().is_none());
     drop(locked);
     let ended = waiting.wait_with_output().unwrap();

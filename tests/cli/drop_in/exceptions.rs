@@ -5,9 +5,7 @@ use super::case::Case;
 /// The reason for a difference in this case; `None` if there must be none.
 pub(super) fn reason(case: &Case) -> Option<&'static str> {
     let name = case.name();
-    let found = EXCEPTIONS
-        .iter()
-        .find(|(_, lines)| lines.contains(&name.as_str()));
+    let found = EXCEPTIONS.iter().find(|(_, lines)| lines.contains(&name.as_str()));
     found.map(|(reason, _)| *reason)
 }
 
@@ -15,10 +13,7 @@ pub(super) fn reason(case: &Case) -> Option<&'static str> {
 pub(super) const EXCEPTIONS: &[(&str, &[&str])] = &[
     (
         "etcdctl prints nothing, or a part of the output, in a format that it does not support",
-        &[
-            "lease keep-alive 1234 -w table",
-            "user get u1 --detail -w table",
-        ],
+        &["lease keep-alive 1234 -w table", "user get u1 --detail -w table"],
     ),
     (
         "the drop-in also accepts etcdtool's own flags",
@@ -44,17 +39,10 @@ pub(super) const EXCEPTIONS: &[(&str, &[&str])] = &[
         "lock warns on stderr if its command does not get a flag that follows it",
         &["lock l/1 echo a --ttl 3 b"],
     ),
-    (
-        "`--` as first argument is an error; etcdctl prints help",
-        &["-- get a"],
-    ),
+    ("`--` as first argument is an error; etcdctl prints help", &["-- get a"]),
     (
         "help takes precedence over errors, and has its own text",
-        &[
-            "get --help --nope",
-            "get --help=false a",
-            "member nope -w json",
-        ],
+        &["get --help --nope", "get --help=false a", "member nope -w json"],
     ),
     (
         "gRPC's Go library has other error messages",
@@ -65,10 +53,7 @@ pub(super) const EXCEPTIONS: &[(&str, &[&str])] = &[
             "ETCDCTL_MAX_RECV_BYTES=10 get a",
         ],
     ),
-    (
-        "etcdctl's error names the value of another flag",
-        &["member list --consistency=x"],
-    ),
+    ("etcdctl's error names the value of another flag", &["member list --consistency=x"]),
     (
         "the error for a too large value has its own text",
         &["put big", "put big --max-request-bytes=1000"],
@@ -110,17 +95,8 @@ pub(super) const EXCEPTIONS: &[(&str, &[&str])] = &[
     ),
     (
         "the error for a missing program has its own text, on stderr",
-        &[
-            "watch w/3 --rev=25 -- /nowhere/at/all",
-            "watch w/3 --rev=25 -- nowhere-at-all",
-        ],
+        &["watch w/3 --rev=25 -- /nowhere/at/all", "watch w/3 --rev=25 -- nowhere-at-all"],
     ),
-    (
-        "transactions are parsed after the last prompt",
-        &[r"txn -i <<< \nfoo\n\n\n"],
-    ),
-    (
-        "a negative number is an argument, and the server refuses it",
-        &["compaction -1"],
-    ),
+    ("transactions are parsed after the last prompt", &[r"txn -i <<< \nfoo\n\n\n"]),
+    ("a negative number is an argument, and the server refuses it", &["compaction -1"]),
 ];

@@ -9,10 +9,7 @@ use crate::support::{Program, Version};
 /// Commands and flags of older versions that etcdctl 3.7 and the drop-in do not have.
 const GONE_IN_3_7: &[(&str, &str)] = &[
     ("migrate", "removed in 3.5"),
-    (
-        "completion bash --no-descriptions",
-        "a flag of cobra's own completion",
-    ),
+    ("completion bash --no-descriptions", "a flag of cobra's own completion"),
     ("completion fish --no-descriptions", "the same"),
     ("completion powershell --no-descriptions", "the same"),
     ("completion zsh --no-descriptions", "the same"),
@@ -62,9 +59,7 @@ pub(super) fn missing(version: &Version) -> Vec<String> {
 /// Removes what 3.7 does not have, and adds wrong entries of `GONE_IN_3_7`.
 pub(super) fn unexpected(version: &Version, mut missing: Vec<String>) -> Vec<String> {
     if version.at_least(&[3, 7]) {
-        let wrong = GONE_IN_3_7
-            .iter()
-            .filter(|(name, _)| covers(name, &missing));
+        let wrong = GONE_IN_3_7.iter().filter(|(name, _)| covers(name, &missing));
         let wrong: Vec<_> = wrong
             .map(|(name, reason)| format!("{name} is in GONE_IN_3_7 ({reason}), but 3.7 has it"))
             .collect();
@@ -90,8 +85,7 @@ fn descend<'a>(command: &'a Command, path: &[String]) -> Option<&'a Command> {
         [first, _] if first == "completion" => &path[..1],
         path => path,
     };
-    path.iter()
-        .try_fold(command, |command, name| command.find_subcommand(name))
+    path.iter().try_fold(command, |command, name| command.find_subcommand(name))
 }
 
 fn missing_flag(command: &Command, flag: &Flag) -> Option<String> {
@@ -123,10 +117,8 @@ fn missing_flag(command: &Command, flag: &Flag) -> Option<String> {
 
 /// Whether the next argument is the value of the flag. A switch has a value only after `=`.
 fn takes_value(argument: &Arg) -> bool {
-    let switch = matches!(
-        argument.get_action(),
-        ArgAction::SetTrue | ArgAction::Count | ArgAction::Help
-    );
+    let switch =
+        matches!(argument.get_action(), ArgAction::SetTrue | ArgAction::Count | ArgAction::Help);
     !switch && !argument.is_require_equals_set()
 }
 
@@ -143,9 +135,7 @@ impl Real<'_> {
         let words: Vec<_> = path.iter().map(String::as_str).collect();
         let help = self.stdout(&[&words[..], &["--help"]].concat());
         let usage = format!("\tetcdctl {} ", path.join(" "));
-        let text = help
-            .replace("\n  etcdctl", "\n\tetcdctl")
-            .replace('\n', " \n");
+        let text = help.replace("\n  etcdctl", "\n\tetcdctl").replace('\n', " \n");
         if !path.is_empty() && !text.contains(&usage) {
             // An argument, not a command.
             return Vec::new();
@@ -191,11 +181,7 @@ fn flag(line: &str) -> Option<Flag> {
     let end = words.find(|c: char| !(c.is_ascii_alphanumeric() || c == '-'));
     let (long, rest) = words.split_at(end.unwrap_or(words.len()));
     let is_typed = rest.starts_with(' ') && !rest.starts_with("  ");
-    Some(Flag {
-        long: long.to_owned(),
-        short,
-        takes_value: rest.starts_with('=') || is_typed,
-    })
+    Some(Flag { long: long.to_owned(), short, takes_value: rest.starts_with('=') || is_typed })
 }
 
 /// The flags of each command, in the form of `src/cli/etcdctl_flags.txt`.

@@ -345,9 +345,7 @@ fn variables() -> Vec<Case> {
         line("--endpoints={address},{url} get a").without_endpoints(),
         line("get a --endpoints=").without_endpoints(),
         line("get a --endpoints=:{port}").without_endpoints(),
-        line("endpoint health --endpoints=:{port}")
-            .without_endpoints()
-            .timed(),
+        line("endpoint health --endpoints=:{port}").without_endpoints().timed(),
         none("get a --endpoints='a:1 b:1' --command-timeout=300ms"),
         none("put a b --endpoints='a:1 b:1' --command-timeout=300ms"),
         none("endpoint status --endpoints='a:1 b:1' --command-timeout=300ms").help(),

@@ -110,10 +110,7 @@ impl Dialogue {
         screen += &rest;
         let screen = normalize::messages(&screen.replace("\r\n", "\n"));
         let screen = normalize::without_ids(screen.as_bytes(), target);
-        Screen {
-            screen: String::from_utf8_lossy(&screen).into_owned(),
-            code,
-        }
+        Screen { screen: String::from_utf8_lossy(&screen).into_owned(), code }
     }
 }
 
@@ -123,12 +120,7 @@ pub(super) fn cases() -> Vec<Dialogue> {
         typed("get a --user=root").on("Password: ", "secret"),
         typed("get b --user=root").press("Password: ", INTERRUPT),
         typed("put typed").on("", "a line").press("", END_OF_INPUT),
-        typed("txn")
-            .on("", "ver(\"a\") > \"0\"")
-            .on("", "")
-            .on("", "get a")
-            .on("", "")
-            .on("", ""),
+        typed("txn").on("", "ver(\"a\") > \"0\"").on("", "").on("", "get a").on("", "").on("", ""),
         typed("txn -i")
             .on("compares:\r\n", "ver(\"a\") > \"0\"")
             .on("", "")
@@ -139,9 +131,7 @@ pub(super) fn cases() -> Vec<Dialogue> {
         typed("txn -i").press("compares:\r\n", INTERRUPT),
         typed("txn -i").press("compares:\r\n", END_OF_INPUT),
         typed("watch w/1 --rev=25").press("eins\r\n", INTERRUPT),
-        typed("watch -i")
-            .on("", "watch w/1 --rev=25")
-            .press("eins\r\n", INTERRUPT),
+        typed("watch -i").on("", "watch w/1 --rev=25").press("eins\r\n", INTERRUPT),
         typed("watch -i")
             .on("", "")
             .on("progress supported)\r\n", "look w/1")

@@ -17,17 +17,9 @@ const FORMATS: [&str; 9] = [
 pub(super) fn cases() -> Vec<Case> {
     let mut cases = grants();
     cases.extend(in_every_format("lease list {format}", Case::fresh));
-    cases.extend(in_every_format(
-        "lease timetolive {fresh} {format}",
-        Case::settling,
-    ));
-    cases.extend(in_every_format(
-        "lease timetolive {fresh} --keys {format}",
-        Case::settling,
-    ));
-    cases.extend(in_every_format("lease timetolive 1234 {format}", |case| {
-        case
-    }));
+    cases.extend(in_every_format("lease timetolive {fresh} {format}", Case::settling));
+    cases.extend(in_every_format("lease timetolive {fresh} --keys {format}", Case::settling));
+    cases.extend(in_every_format("lease timetolive 1234 {format}", |case| case));
     cases.extend(lines(&[
         "lease revoke {fresh}",
         "lease revoke {fresh} -w simple",
@@ -38,13 +30,8 @@ pub(super) fn cases() -> Vec<Case> {
         "lease revoke 1234 -w table",
         "lease revoke 1234 -w protobuf",
     ]));
-    cases.extend(in_every_format(
-        "lease keep-alive --once {fresh} {format}",
-        |case| case,
-    ));
-    cases.extend(in_every_format("lease keep-alive 1234 {format}", |case| {
-        case
-    }));
+    cases.extend(in_every_format("lease keep-alive --once {fresh} {format}", |case| case));
+    cases.extend(in_every_format("lease keep-alive 1234 {format}", |case| case));
     cases.extend(keep_alives());
     cases.extend(mistakes());
     // After all lists, since these leases expire, and not at the same moment on both clusters.
@@ -143,15 +130,9 @@ fn mistakes() -> Vec<Case> {
     cases.push(line("lease").help());
     cases.push(line("lease nope").help());
     cases.push(line("lease list extra words").fresh());
-    let unreachable = [
-        "lease grant 60",
-        "lease revoke 1234",
-        "lease keep-alive 1234",
-    ];
-    cases.extend(unreachable.map(|text| {
-        line(text)
-            .env("ETCDCTL_ENDPOINTS", "127.0.0.1:1")
-            .own_message()
-    }));
+    let unreachable = ["lease grant 60", "lease revoke 1234", "lease keep-alive 1234"];
+    cases.extend(
+        unreachable.map(|text| line(text).env("ETCDCTL_ENDPOINTS", "127.0.0.1:1").own_message()),
+    );
     cases
 }

@@ -38,9 +38,7 @@ pub(super) fn cases() -> Vec<Case> {
         "defrag --cluster --user=root:wrong",
     ]);
     for case in &mut cases {
-        case.timed = ["health", "defrag"]
-            .iter()
-            .any(|word| case.line.contains(word));
+        case.timed = ["health", "defrag"].iter().any(|word| case.line.contains(word));
         // A member changes the size of its database by itself.
         case.settling = case.line.contains("endpoint status");
     }

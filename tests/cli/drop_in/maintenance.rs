@@ -150,13 +150,7 @@ pub(super) fn writes() -> Vec<Case> {
     cases.extend(lines(&["put small x", "alarm disarm -w table"]));
     cases.extend(full());
     cases.extend(lines(&["alarm list", "alarm disarm", "alarm list"]));
-    for format in [
-        "",
-        "-w fields",
-        "-w json",
-        "--hex -w fields",
-        "--hex -w json",
-    ] {
+    for format in ["", "-w fields", "-w json", "--hex -w fields", "--hex -w json"] {
         cases.extend(full());
         cases.push(named(format!("alarm disarm {format}")));
     }

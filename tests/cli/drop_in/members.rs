@@ -12,16 +12,8 @@ use super::compare::{Outcome, Target, difference_of};
 use super::protobuf;
 use crate::support::{both, etcdctl, run, signal, wait_for};
 
-const FORMATS: [&str; 8] = [
-    "",
-    "-w simple",
-    "-w json",
-    "-w json --hex",
-    "-w protobuf",
-    "-w fields",
-    "-w table",
-    "--hex",
-];
+const FORMATS: [&str; 8] =
+    ["", "-w simple", "-w json", "-w json --hex", "-w protobuf", "-w fields", "-w table", "--hex"];
 
 /// The order matters: the cases change the members.
 pub(super) fn cases() -> Vec<Case> {
@@ -176,9 +168,7 @@ fn downgrades() -> Vec<Case> {
     // Each of them takes some seconds.
     for format in ["", "-w json", "-w fields"] {
         cases.push(named(format!("downgrade enable 3.6 {format}")));
-        cases.push(named(format!(
-            "downgrade cancel {format} --dial-timeout=2s"
-        )));
+        cases.push(named(format!("downgrade cancel {format} --dial-timeout=2s")));
     }
     cases.push(
         line("downgrade validate 3.6 --endpoints=127.0.0.1:1 --command-timeout=500ms")
@@ -215,9 +205,7 @@ pub(super) fn settle(target: &Target<'_>) {
     read_members(target);
     let id = target.names.lock().unwrap()["{new}"].clone();
     let remove = ["member", "remove", &id];
-    etcdctl(target.version, target.cluster, remove)
-        .run()
-        .expect(0);
+    etcdctl(target.version, target.cluster, remove).run().expect(0);
     run(target.cluster, "move-leader m1").expect(0);
 }
 
@@ -239,10 +227,8 @@ pub(super) fn seed(target: &Target<'_>, case: &Case) {
 
 /// The difference of a case, and of the members afterwards.
 pub(super) fn difference(theirs: &Target<'_>, ours: &Target<'_>, case: &Case) -> Option<String> {
-    let ((left, before), (right, after)) = both(
-        || outcome(theirs, case, false),
-        || outcome(ours, case, true),
-    );
+    let ((left, before), (right, after)) =
+        both(|| outcome(theirs, case, false), || outcome(ours, case, true));
     let difference = difference_of(theirs.version, case, &left, &right);
     difference.or_else(|| {
         let differs = before != after;
@@ -291,10 +277,7 @@ fn read_members(target: &Target<'_>) -> Members {
     let cluster = listed.json()["header"]["cluster_id"].as_u64().unwrap();
     ids.insert(cluster, "CLUSTER".to_owned());
     for member in listed.json()["members"].as_array().unwrap() {
-        let (id, url) = (
-            member["ID"].as_u64().unwrap(),
-            member["peerURLs"][0].as_str().unwrap(),
-        );
+        let (id, url) = (member["ID"].as_u64().unwrap(), member["peerURLs"][0].as_str().unwrap());
         match member["name"].as_str() {
             Some(name) => {
                 let number = name.trim_start_matches('m');
@@ -317,22 +300,12 @@ fn read_members(target: &Target<'_>) -> Members {
     // A dead member costs the timeout.
     let status = ["endpoint", "status", "-w", "json", "--command-timeout=1s"];
     let statuses = ask(&status).json();
-    let statuses: Vec<&Value> = statuses
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|it| &it["Status"])
-        .collect();
-    let latest = statuses
-        .iter()
-        .max_by_key(|status| status["raftTerm"].as_u64());
+    let statuses: Vec<&Value> =
+        statuses.as_array().unwrap().iter().map(|it| &it["Status"]).collect();
+    let latest = statuses.iter().max_by_key(|status| status["raftTerm"].as_u64());
     let latest = latest.unwrap();
-    let state = format!(
-        "{} led by {} {}",
-        listed.stdout_text(),
-        latest["leader"],
-        latest["downgradeInfo"]
-    );
+    let state =
+        format!("{} led by {} {}", listed.stdout_text(), latest["leader"], latest["downgradeInfo"]);
     Members { ports, state }
 }
 
@@ -382,10 +355,7 @@ fn sort_members(line: &str) -> String {
         let (list, after) = rest.rsplit_once(end)?;
         let mut items: Vec<_> = list.split(separator).collect();
         items.sort_unstable();
-        Some(format!(
-            "{before}{start}{}{end}{after}",
-            items.join(separator)
-        ))
+        Some(format!("{before}{start}{}{end}{after}", items.join(separator)))
     };
     sorted("\"members\":[{", "},{", "}]")
         .or_else(|| sorted("ETCD_INITIAL_CLUSTER=\"", ",", "\""))

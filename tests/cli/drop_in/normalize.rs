@@ -19,10 +19,7 @@ pub(super) fn messages(stderr: &str) -> String {
             };
             let variable = field("environment-variable").map(|name| format!(": {name}"));
             let message = field("msg").unwrap();
-            messages.push_str(&format!(
-                "Error: {message}{}\n",
-                variable.unwrap_or_default()
-            ));
+            messages.push_str(&format!("Error: {message}{}\n", variable.unwrap_or_default()));
             break;
         }
         // etcdctl runs `stty` also without a terminal.
@@ -62,9 +59,7 @@ fn flush(word: &mut String, out: &mut String) {
     word.truncate(end);
     let time = word.starts_with(|c: char| c.is_ascii_digit())
         && word.ends_with('s')
-        && word
-            .chars()
-            .all(|c| c.is_ascii_digit() || ".µmnhs".contains(c));
+        && word.chars().all(|c| c.is_ascii_digit() || ".µmnhs".contains(c));
     out.push_str(if time { "TIME" } else { word });
     out.push_str(if dot { "." } else { "" });
     word.clear();
@@ -103,11 +98,7 @@ pub(super) fn without_fresh_ids(stdout: &[u8]) -> Vec<u8> {
     let words = text.split_inclusive(|c: char| !c.is_ascii_alphanumeric());
     let words = words.map(|word| {
         let id = word.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
-        if is_id(id) {
-            word.replace(id, "FRESH")
-        } else {
-            word.to_owned()
-        }
+        if is_id(id) { word.replace(id, "FRESH") } else { word.to_owned() }
     });
     words.collect::<String>().into_bytes()
 }
@@ -204,9 +195,7 @@ fn without_header_ids(mut header: &[u8]) -> Vec<u8> {
 
 fn varint(bytes: &[u8]) -> (u64, &[u8]) {
     let end = bytes.iter().position(|byte| byte & 0x80 == 0).unwrap();
-    let value = bytes[..=end]
-        .iter()
-        .rev()
-        .fold(0, |value, byte| value << 7 | u64::from(byte & 0x7f));
+    let value =
+        bytes[..=end].iter().rev().fold(0, |value, byte| value << 7 | u64::from(byte & 0x7f));
     (value, &bytes[end + 1..])
 }

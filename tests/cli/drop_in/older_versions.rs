@@ -165,23 +165,11 @@ const CHANGES: &[Change] = &[
 /// Parts of cases that have another effect than in 3.7, and the reason. After them the state would differ.
 const OTHER_EFFECTS: &[(&[u32], &str, &str)] = &[
     (&[3, 6], "--range", "del has no such flag"),
-    (
-        &[3, 6],
-        "put t2 'v 2'",
-        "quoted text in a transaction ends at a space",
-    ),
-    (
-        &[3, 6],
-        "put t1 '' ",
-        "empty quotes are one quote in a transaction",
-    ),
+    (&[3, 6], "put t2 'v 2'", "quoted text in a transaction ends at a space"),
+    (&[3, 6], "put t1 '' ", "empty quotes are one quote in a transaction"),
     (&[3, 6], "put '' v", "the same"),
     (&[3, 6], "put g '<g>'", "single quotes are not removed"),
-    (
-        &[3, 6],
-        "watch '",
-        "single quotes are not removed in an interactive watch",
-    ),
+    (&[3, 6], "watch '", "single quotes are not removed in an interactive watch"),
     (&[3, 6], "sh -c '", "the same"),
 ];
 
@@ -192,9 +180,7 @@ pub(super) fn reason(
     theirs: &Outcome,
     ours: &Outcome,
 ) -> Option<&'static str> {
-    let mut later = CHANGES
-        .iter()
-        .filter(|change| !version.at_least(change.since));
+    let mut later = CHANGES.iter().filter(|change| !version.at_least(change.since));
     let change = later.find(|change| (change.is)(case, theirs, ours));
     change.map(|change| change.before)
 }
@@ -204,12 +190,8 @@ pub(super) fn other_effect(version: &Version, case: &Case) -> Option<&'static st
     let holds = |words: &str| {
         case.line.split(' ').any(|word| word == words) || text(&case.stdin).contains(words)
     };
-    let mut later = OTHER_EFFECTS
-        .iter()
-        .filter(|(by, ..)| !version.at_least(by));
-    later
-        .find(|(_, words, _)| holds(words))
-        .map(|(.., why)| *why)
+    let mut later = OTHER_EFFECTS.iter().filter(|(by, ..)| !version.at_least(by));
+    later.find(|(_, words, _)| holds(words)).map(|(.., why)| *why)
 }
 
 fn text(bytes: &[u8]) -> String {

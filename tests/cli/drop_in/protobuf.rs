@@ -81,10 +81,7 @@ fn fields_between(message: &[u8], mut offset: usize, end: usize) -> Option<Vec<F
             }
             _ => return None,
         };
-        fields.push(Field {
-            number: key >> 3,
-            value,
-        });
+        fields.push(Field { number: key >> 3, value });
     }
     Some(fields)
 }

@@ -195,10 +195,6 @@ fn formats() -> Vec<Case> {
             cases.push(line(Box::leak(words.into_boxed_str())));
         }
     }
-    cases.extend(lines(&[
-        "get a -w table",
-        "get gone -w table",
-        "get a --hex -w protobuf",
-    ]));
+    cases.extend(lines(&["get a -w table", "get gone -w table", "get a --hex -w protobuf"]));
     cases
 }

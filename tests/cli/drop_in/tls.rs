@@ -23,10 +23,7 @@ impl TlsServer {
             format!("--trusted-ca-file={}", authority.file("ca.pem").display()),
             "--client-cert-auth".to_owned(),
         ];
-        Self {
-            server: TlsMember::start(version, &folder, &flags),
-            authority,
-        }
+        Self { server: TlsMember::start(version, &folder, &flags), authority }
     }
 
     /// The cases with the addresses and files of this server.
@@ -61,119 +58,44 @@ type Variables = &'static [(&'static str, &'static str)];
 const LINES: &[(&str, Variables)] = &[
     ("get k --endpoints=https://{tls} --cacert={ca} {mine}", &[]),
     ("get k --endpoints={tls} --cacert={ca} {mine}", &[]),
-    (
-        "get k --endpoints={tls} --insecure-skip-tls-verify {mine}",
-        &[],
-    ),
-    (
-        "get k --endpoints={tls} --insecure-skip-tls-verify=true {mine} --insecure-transport",
-        &[],
-    ),
-    (
-        "get k --endpoints=https://{tls} --cacert={ca} {mine} --insecure-transport=true",
-        &[],
-    ),
-    (
-        "get k --endpoints=https://{tls} --cacert={ca} --insecure-skip-tls-verify {mine}",
-        &[],
-    ),
+    ("get k --endpoints={tls} --insecure-skip-tls-verify {mine}", &[]),
+    ("get k --endpoints={tls} --insecure-skip-tls-verify=true {mine} --insecure-transport", &[]),
+    ("get k --endpoints=https://{tls} --cacert={ca} {mine} --insecure-transport=true", &[]),
+    ("get k --endpoints=https://{tls} --cacert={ca} --insecure-skip-tls-verify {mine}", &[]),
     ("get k --endpoints=http://{plain} --cacert={ca} {mine}", &[]),
     ("get k --endpoints=http://{plain} --cacert={ca}", &[]),
     ("get k --endpoints={plain}", &[]),
     ("get k --endpoints={plain} --insecure-transport", &[]),
-    (
-        "get k --endpoints=http://{plain} --insecure-transport=false",
-        &[],
-    ),
-    (
-        "get k --endpoints=http://{plain} --insecure-skip-tls-verify",
-        &[],
-    ),
+    ("get k --endpoints=http://{plain} --insecure-transport=false", &[]),
+    ("get k --endpoints=http://{plain} --insecure-skip-tls-verify", &[]),
     ("get k --endpoints=unix://{folder}/plain.sock", &[]),
     ("get k --endpoints=unix:{folder}/plain.sock", &[]),
-    (
-        "get k --endpoints=unixs://{folder}/tls.sock --insecure-skip-tls-verify {mine}",
-        &[],
-    ),
-    (
-        "get k --endpoints=unixs:{folder}/tls.sock --insecure-skip-tls-verify {mine}",
-        &[],
-    ),
-    (
-        "get k --endpoints=unix://{folder}/tls.sock --insecure-skip-tls-verify {mine}",
-        &[],
-    ),
-    (
-        "get k --endpoints=unixs://{folder}/tls.sock --cacert={ca} {mine} --command-timeout=1s",
-        &[],
-    ),
+    ("get k --endpoints=unixs://{folder}/tls.sock --insecure-skip-tls-verify {mine}", &[]),
+    ("get k --endpoints=unixs:{folder}/tls.sock --insecure-skip-tls-verify {mine}", &[]),
+    ("get k --endpoints=unix://{folder}/tls.sock --insecure-skip-tls-verify {mine}", &[]),
+    ("get k --endpoints=unixs://{folder}/tls.sock --cacert={ca} {mine} --command-timeout=1s", &[]),
     ("get k --endpoints={tls} --command-timeout=1s", &[]),
-    (
-        "get k --endpoints={tls} --cacert={ca} --command-timeout=1s",
-        &[],
-    ),
+    ("get k --endpoints={tls} --cacert={ca} --command-timeout=1s", &[]),
     ("get k --endpoints={tls} {mine} --command-timeout=1s", &[]),
-    (
-        "get k --endpoints={tls} --cacert={untrusted} {mine} --command-timeout=1s",
-        &[],
-    ),
-    (
-        "get k --endpoints=https://{plain} --cacert={ca} --command-timeout=1s",
-        &[],
-    ),
-    (
-        "get k --endpoints={plain} --cacert={ca} --command-timeout=1s",
-        &[],
-    ),
-    (
-        "get k --endpoints={plain} --insecure-transport=false --command-timeout=1s",
-        &[],
-    ),
-    (
-        "get k --endpoints=http://{tls} --cacert={ca} {mine} --command-timeout=1s",
-        &[],
-    ),
+    ("get k --endpoints={tls} --cacert={untrusted} {mine} --command-timeout=1s", &[]),
+    ("get k --endpoints=https://{plain} --cacert={ca} --command-timeout=1s", &[]),
+    ("get k --endpoints={plain} --cacert={ca} --command-timeout=1s", &[]),
+    ("get k --endpoints={plain} --insecure-transport=false --command-timeout=1s", &[]),
+    ("get k --endpoints=http://{tls} --cacert={ca} {mine} --command-timeout=1s", &[]),
     ("get k --endpoints={tls} --cacert={ca} --cert={client}", &[]),
-    (
-        "get k --endpoints={tls} --cacert={ca} --key={client-key}",
-        &[],
-    ),
-    (
-        "get k --endpoints={tls} --cacert={ca} --cert={client} --key={other-key} --user=a:b",
-        &[],
-    ),
-    (
-        "get k --endpoints={tls} --cacert={ca} --cert={client} --key={other-key}",
-        &[],
-    ),
-    (
-        "get k --endpoints={tls} --cacert={ca} --cert={client} --key={client}",
-        &[],
-    ),
-    (
-        "get k --endpoints={tls} --cacert={ca} --cert={client-key} --key={client-key}",
-        &[],
-    ),
-    (
-        "get k --endpoints=http://{plain} --cert={client} --key={other-key}",
-        &[],
-    ),
+    ("get k --endpoints={tls} --cacert={ca} --key={client-key}", &[]),
+    ("get k --endpoints={tls} --cacert={ca} --cert={client} --key={other-key} --user=a:b", &[]),
+    ("get k --endpoints={tls} --cacert={ca} --cert={client} --key={other-key}", &[]),
+    ("get k --endpoints={tls} --cacert={ca} --cert={client} --key={client}", &[]),
+    ("get k --endpoints={tls} --cacert={ca} --cert={client-key} --key={client-key}", &[]),
+    ("get k --endpoints=http://{plain} --cert={client} --key={other-key}", &[]),
     ("get k --endpoints={tls} --cacert=/no/such/file", &[]),
-    (
-        "get k --endpoints=http://{plain} --cacert=/no/such/file",
-        &[],
-    ),
-    (
-        "get k --endpoints={tls} --cert=/no/such/file --key={client-key}",
-        &[],
-    ),
+    ("get k --endpoints=http://{plain} --cacert=/no/such/file", &[]),
+    ("get k --endpoints={tls} --cert=/no/such/file --key={client-key}", &[]),
     ("get k --endpoints={tls} --cacert=", &[]),
     ("get k --endpoints={tls} --cert=", &[]),
     ("get k --endpoints={tls} --key=", &[]),
-    (
-        "get k --endpoints={tls} --insecure-skip-tls-verify=maybe",
-        &[],
-    ),
+    ("get k --endpoints={tls} --insecure-skip-tls-verify=maybe", &[]),
     ("get k --endpoints={tls} --insecure-transport=maybe", &[]),
     (
         "get k --endpoints={tls}",
@@ -183,29 +105,11 @@ const LINES: &[(&str, Variables)] = &[
             ("ETCDCTL_KEY", "{client-key}"),
         ],
     ),
-    (
-        "get k {mine}",
-        &[("ETCDCTL_ENDPOINTS", "{tls}"), ("ETCDCTL_CACERT", "{ca}")],
-    ),
-    (
-        "get k --endpoints={tls} {mine}",
-        &[("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "true")],
-    ),
-    (
-        "get k --endpoints={tls} --cacert={ca} {mine}",
-        &[("ETCDCTL_CACERT", "{ca}")],
-    ),
-    (
-        "get k --endpoints=http://{plain}",
-        &[("ETCDCTL_INSECURE_TRANSPORT", "false")],
-    ),
-    (
-        "endpoint health --endpoints=https://{tls} --cacert={untrusted} --command-timeout=1s",
-        &[],
-    ),
+    ("get k {mine}", &[("ETCDCTL_ENDPOINTS", "{tls}"), ("ETCDCTL_CACERT", "{ca}")]),
+    ("get k --endpoints={tls} {mine}", &[("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "true")]),
+    ("get k --endpoints={tls} --cacert={ca} {mine}", &[("ETCDCTL_CACERT", "{ca}")]),
+    ("get k --endpoints=http://{plain}", &[("ETCDCTL_INSECURE_TRANSPORT", "false")]),
+    ("endpoint health --endpoints=https://{tls} --cacert={untrusted} --command-timeout=1s", &[]),
     ("put k v --endpoints={tls} --cacert={ca} {mine}", &[]),
-    (
-        "put k v --endpoints={tls} --cacert={ca} --command-timeout=1s",
-        &[],
-    ),
+    ("put k v --endpoints={tls} --cacert={ca} --command-timeout=1s", &[]),
 ];

@@ -98,10 +98,8 @@ const MALFORMED: &[&str] = &[
 const ALL: &str = "ver(\"f\") > \"0\"\n\nput f v --prev-kv\nget f\ndel g --prev-kv\n\nput f first\nput g '<g>'\n\n";
 
 pub(super) fn cases() -> Vec<Case> {
-    let mut cases: Vec<Case> = SCRIPTS
-        .iter()
-        .map(|script| line("txn").stdin(*script).own_message())
-        .collect();
+    let mut cases: Vec<Case> =
+        SCRIPTS.iter().map(|script| line("txn").stdin(*script).own_message()).collect();
     cases.extend(MALFORMED.iter().map(|compare| {
         let typed = format!("{compare}\n\n\n\n");
         line("txn").stdin(typed)

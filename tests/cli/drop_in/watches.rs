@@ -114,9 +114,7 @@ fn variables() -> Vec<Case> {
     let key = |line: Case| line.env("ETCDCTL_WATCH_KEY", "w/1");
     vec![
         key(line("watch --rev=25")).until("w/1\neins\n"),
-        key(line("watch --rev=25"))
-            .env("ETCDCTL_WATCH_RANGE_END", "w/3")
-            .until("DELETE\nw/2\n\n"),
+        key(line("watch --rev=25")).env("ETCDCTL_WATCH_RANGE_END", "w/3").until("DELETE\nw/2\n\n"),
         key(line("watch --rev=25 --prefix")).env("ETCDCTL_WATCH_RANGE_END", "w/3"),
         key(line("watch --rev=27 -- echo seen")).until("seen\n"),
         key(line("watch --rev=25 w/2")),
@@ -125,9 +123,7 @@ fn variables() -> Vec<Case> {
         line("watch w/1 --rev=25").env("ETCDCTL_WATCH_RANGE_END", "w/3"),
         line("watch --rev=25").env("ETCDCTL_WATCH_RANGE_END", "w/3"),
         line("watch --rev=25").env("ETCDCTL_WATCH_KEY", ""),
-        line("watch w/3 --rev=25")
-            .env("ETCDTOOL_WATCH_KEY", "w/1")
-            .until("<drei>\n"),
+        line("watch w/3 --rev=25").env("ETCDTOOL_WATCH_KEY", "w/1").until("<drei>\n"),
         key(line("get a")),
     ]
 }
@@ -146,56 +142,33 @@ fn interactive() -> Vec<Case> {
         typed("watch w/1 --rev=25\n", "w/1\neins\n"),
         typed("watch w/ --prefix --rev 25\n", "w/3\n<drei>\n"),
         typed("watch --rev 25 --prefix w/\n", "w/3\n<drei>\n"),
-        typed(
-            "watch w/1 --rev=27 w/3 --prev-kv\n",
-            "DELETE\nw/2\ntwo\nw/2\n\n",
-        ),
+        typed("watch w/1 --rev=27 w/3 --prev-kv\n", "DELETE\nw/2\ntwo\nw/2\n\n"),
         typed("watch 'w/1' --rev=25\n", "w/1\neins\n"),
         typed("watch \"w\\x2f1\" --rev=25\n", "w/1\neins\n"),
         typed("  watch\tw/1   --rev=25  \r\n", "w/1\neins\n"),
         typed("watch -i w/1 --rev=25\n", "w/1\neins\n"),
         typed("watch '' --prefix --rev=25\n", "a\0b\r\n\n"),
-        typed(
-            "watch w/1 --rev=25 --progress-notify=false --prefix=false\n",
-            "w/1\neins\n",
-        ),
+        typed("watch w/1 --rev=25 --progress-notify=false --prefix=false\n", "w/1\neins\n"),
         typed("watch w/3 --rev=25 -- echo seen\n", "seen\n"),
-        typed(
-            "watch w/3 --rev=25 -- sh -c 'echo $ETCD_WATCH_KEY'\n",
-            "\"w/3\"\n",
-        ),
+        typed("watch w/3 --rev=25 -- sh -c 'echo $ETCD_WATCH_KEY'\n", "\"w/3\"\n"),
         line("watch -i").typed("watch w/3 --rev=25 -- sh -c 'exit 7'\n"),
         // The command does not receive the input.
-        typed(
-            "watch w/3 --rev=25 -- sh -c 'cat; echo seen'\nfoo\n",
-            "seen\n",
-        ),
+        typed("watch w/3 --rev=25 -- sh -c 'cat; echo seen'\nfoo\n", "seen\n"),
         // Only watches that have caught up are notified.
         typed("watch w/3\nprogress\n", "progress notify: "),
-        typed(
-            "watch w/3\nwatch w/1\nprogress\n",
-            "progress notify: 31\nprogress notify: ",
-        ),
+        typed("watch w/3\nwatch w/1\nprogress\n", "progress notify: 31\nprogress notify: "),
         json("watch w/3\nprogress\n", cancelled),
         // Flags of the input are used, not those of the command line.
         line("watch -i --prefix --rev=2 --prev-kv")
             .typed("watch w/1 --rev=25\n")
             .until("w/1\neins\n"),
-        line("watch --interactive w/3 w/4")
-            .typed("watch w/1 --rev=25\n")
-            .until("w/1\neins\n"),
+        line("watch --interactive w/3 w/4").typed("watch w/1 --rev=25\n").until("w/1\neins\n"),
         line("watch w/1 --rev=25 -i=false").until("w/1\neins\n"),
         json("watch w/1 --rev=25\n", cancelled),
         json("watch a --rev=2\n", cancelled),
-        line("watch -i -w fields")
-            .typed("watch w/3 --rev=25\n")
-            .until("\"Lease\" : 0\n"),
-        line("watch -i -w protobuf")
-            .typed("watch w/3 --rev=25\n")
-            .until("<drei>"),
-        line("watch -i --hex")
-            .typed("watch w/3 --rev=25\n")
-            .until("\\x69\\x3e\n"),
+        line("watch -i -w fields").typed("watch w/3 --rev=25\n").until("\"Lease\" : 0\n"),
+        line("watch -i -w protobuf").typed("watch w/3 --rev=25\n").until("<drei>"),
+        line("watch -i --hex").typed("watch w/3 --rev=25\n").until("\\x69\\x3e\n"),
         line("watch -i -w table").typed("watch w/3 --rev=25\n"),
         line("watch -i -w nope").typed("watch w/3 --rev=25\n"),
         key(line("watch -i").typed("watch --rev=25\n")).until("w/1\neins\n"),

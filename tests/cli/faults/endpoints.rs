@@ -43,12 +43,7 @@ impl BlackHole {
         drop(context);
         let address = listener.local_addr().unwrap();
         let queue = std::iter::from_fn(|| TcpStream::connect_timeout(&address, QUEUED_WITHIN).ok());
-        Self {
-            _queue: queue.collect(),
-            address,
-            _listener: listener,
-            _runtime: runtime,
-        }
+        Self { _queue: queue.collect(), address, _listener: listener, _runtime: runtime }
     }
 
     pub(crate) fn url(&self) -> String {

@@ -26,9 +26,7 @@ const INTERVAL: Duration = Duration::from_millis(1250);
 pub(super) fn connect_to_broken(broken: &str, healthy: &str, program: Program) -> Program {
     let healthy = Proxy::slow(healthy, LATE);
     let endpoints = [broken, &healthy.url()].join(",");
-    program
-        .env("ETCDCTL_ENDPOINTS", &endpoints)
-        .without_env("ETCDTOOL_ENDPOINTS")
+    program.env("ETCDCTL_ENDPOINTS", &endpoints).without_env("ETCDTOOL_ENDPOINTS")
 }
 
 #[test]
@@ -46,27 +44,19 @@ fn read_is_also_sent_elsewhere_if_its_member_is_silent() {
     assert_eq!(got.stdout_text(), "greeted\nv\n");
     assert!(took > INTERVAL, "{took:?}");
     let lines = got.stderr_text().lines();
-    let lines: Vec<_> = lines
-        .filter(|line| line.starts_with("etcdtool: "))
-        .collect();
+    let lines: Vec<_> = lines.filter(|line| line.starts_with("etcdtool: ")).collect();
     let at = silent.url();
     assert_eq!(lines[0], format!("etcdtool: connected to {at}"), "{got}");
     let second = format!(
         "etcdtool: reading keys at {at}: no response within 1.25s; also trying another endpoint"
     );
     assert_eq!(lines[1], second, "{got}");
-    assert!(
-        lines[2].starts_with("etcdtool: connected to http://"),
-        "{got}"
-    );
+    assert!(lines[2].starts_with("etcdtool: connected to http://"), "{got}");
     assert_eq!(lines.len(), 3, "{got}");
 
     let line = ["get", "greeted"];
     let got = connect_to_broken(&at, &server.endpoints[0], drop_in(server, line)).run();
-    assert_eq!(
-        got.snapshot(),
-        "code: 0\n--- stdout\ngreeted\nv\n--- stderr\n"
-    );
+    assert_eq!(got.snapshot(), "code: 0\n--- stdout\ngreeted\nv\n--- stderr\n");
 }
 
 /// The bytes that the first endpoint forwards: the first page and a part of the second.
@@ -76,9 +66,8 @@ const FIRST_PAGE: usize = 250_000;
 fn paged_read_continues_at_another_endpoint() {
     SERVERS.each(|server| {
         let name = "n".repeat(150);
-        let lines: String = (0..3_000)
-            .map(|number| format!("paged/{number:04}{name}\nv\n"))
-            .collect();
+        let lines: String =
+            (0..3_000).map(|number| format!("paged/{number:04}{name}\nv\n")).collect();
         let import = tool(server, ["import", "-", "--format", "lines"]);
         import.stdin(lines).run().expect(0);
         for line in ["ls -l paged/", "du paged/", "get paged/ --prefix"] {
@@ -170,10 +159,7 @@ fn write_is_retried_if_the_server_did_not_process_it() {
             tool(server, ["put", &key, "v"]),
         );
         let put = put.run().expect(code);
-        let got = tool(server, ["get", &key, "-o", "json"])
-            .run()
-            .expect(0)
-            .json();
+        let got = tool(server, ["get", &key, "-o", "json"]).run().expect(0).json();
         let written = got["kvs"].as_array().unwrap().len();
         assert_eq!(written, usize::from(code == 0), "{put}");
     }
@@ -185,61 +171,29 @@ fn requests_move_from_a_learner_to_a_voter() {
     let version = newest();
     let cluster = Cluster::start(&version, 1, &[]);
     let peer_url = free_url();
-    let add = [
-        "member",
-        "add",
-        "learner",
-        "--learner",
-        "--peer-urls",
-        &peer_url,
-    ];
+    let add = ["member", "add", "learner", "--learner", "--peer-urls", &peer_url];
     let added = tool(&cluster, add).run().expect(0);
     let learner = NewMember::start(&version, added.stdout_text(), &peer_url);
-    let get_at_learner = [
-        "get",
-        "k",
-        "--consistency=s",
-        "--endpoints",
-        &learner.client_url,
-    ];
-    wait_for("the learner to answer", || {
-        tool(&cluster, get_at_learner).run().code == 0
-    });
-    for line in [
-        &["put", "k", "v", "-v"][..],
-        &["get", "k", "-v"],
-        &["member", "list", "-v"],
-    ] {
-        let done = connect_to_broken(
-            &learner.client_url,
-            &cluster.endpoints[0],
-            tool(&cluster, line),
-        );
+    let get_at_learner = ["get", "k", "--consistency=s", "--endpoints", &learner.client_url];
+    wait_for("the learner to answer", || tool(&cluster, get_at_learner).run().code == 0);
+    for line in [&["put", "k", "v", "-v"][..], &["get", "k", "-v"], &["member", "list", "-v"]] {
+        let done =
+            connect_to_broken(&learner.client_url, &cluster.endpoints[0], tool(&cluster, line));
         let done = done.run().expect(0);
-        assert!(
-            done.stderr_text()
-                .contains("learner; trying another endpoint"),
-            "{done}"
-        );
+        assert!(done.stderr_text().contains("learner; trying another endpoint"), "{done}");
     }
     // Without another endpoint, the error names the learner.
     let put = ["put", "k", "v", "--endpoints", &learner.client_url];
     let (put, _) = run_within(SLACK, tool(&cluster, put));
     let put = put.expect(1);
-    assert!(
-        put.stderr_text().contains("the endpoint is a learner"),
-        "{put}"
-    );
+    assert!(put.stderr_text().contains("the endpoint is a learner"), "{put}");
 }
 
 #[test]
 #[ignore = "slow: faults and timeouts"]
 fn write_waits_for_the_next_leader_and_is_applied_once() {
     let cluster = three_members();
-    let status = tool(&cluster, ["endpoint", "status", "-o", "json"])
-        .run()
-        .expect(0)
-        .json();
+    let status = tool(&cluster, ["endpoint", "status", "-o", "json"]).run().expect(0).json();
     let leads = |row: &serde_json::Value| row["status"]["is_leader"] == true;
     let rows = status["endpoints"].as_array().unwrap();
     let leader = rows.iter().position(leads).unwrap();
@@ -271,10 +225,7 @@ fn connection(endpoints: &[&str], log: Box<dyn std::io::Write + Send>) -> Connec
 #[test]
 fn members_of_another_cluster_are_not_used() {
     let version = newest();
-    let (home, other) = (
-        Cluster::start(&version, 1, &[]),
-        Cluster::start(&version, 1, &[]),
-    );
+    let (home, other) = (Cluster::start(&version, 1, &[]), Cluster::start(&version, 1, &[]));
     tool(&home, ["put", "k", "home"]).run().expect(0);
     tool(&other, ["put", "k", "other"]).run().expect(0);
     let late = Proxy::slow(&other.endpoints[0], LATE);
@@ -288,25 +239,16 @@ fn members_of_another_cluster_are_not_used() {
         let got = kv.get("k", None).await.unwrap_err();
         let got = etcdtool_client::base::error::Error::from(got);
         assert_eq!(got.kind().code(), 3, "{got}");
-        assert!(
-            got.to_string().contains("a member of another cluster ("),
-            "{got}"
-        );
+        assert!(got.to_string().contains("a member of another cluster ("), "{got}");
         let put = kv.put("k", "lost", None).await.unwrap_err();
         let put = etcdtool_client::base::error::Error::from(put);
         assert_eq!(put.kind().code(), 3, "{put}");
-        assert!(
-            put.to_string().contains("a member of another cluster ("),
-            "{put}"
-        );
+        assert!(put.to_string().contains("a member of another cluster ("), "{put}");
     });
     let log = log.text();
     let warnings: Vec<_> = log.lines().collect();
     assert_eq!(warnings.len(), 1, "{log}");
-    assert!(
-        warnings[0].starts_with("warning: http://127.0.0.1:"),
-        "{log}"
-    );
+    assert!(warnings[0].starts_with("warning: http://127.0.0.1:"), "{log}");
     let got = tool(&other, ["get", "k"]).run().expect(0);
     assert_eq!(got.stdout_text(), "k\nother\n");
 }
@@ -314,10 +256,7 @@ fn members_of_another_cluster_are_not_used() {
 #[test]
 fn endpoint_of_another_cluster_is_named() {
     let version = newest();
-    let (home, other) = (
-        Cluster::start(&version, 1, &[]),
-        Cluster::start(&version, 1, &[]),
-    );
+    let (home, other) = (Cluster::start(&version, 1, &[]), Cluster::start(&version, 1, &[]));
     // The command lists the members of the first cluster that responds.
     let late = Proxy::slow(&other.endpoints[0], LATE);
     let endpoints = [home.endpoints[0].clone(), late.url()].join(",");
@@ -331,21 +270,10 @@ fn endpoint_of_another_cluster_is_named() {
 #[ignore = "slow: faults and timeouts"]
 fn verbose_log_has_each_attempt_once() {
     let cluster = three_members();
-    let _frozen: Vec<_> = cluster.pids[1..]
-        .iter()
-        .map(|pid| Frozen::member(*pid))
-        .collect();
+    let _frozen: Vec<_> = cluster.pids[1..].iter().map(|pid| Frozen::member(*pid)).collect();
     let dead = Refusing::new();
     let endpoints = [dead.url(), cluster.endpoints[0].clone()].join(",");
-    let line = [
-        "put",
-        "k",
-        "w",
-        "-v",
-        "--command-timeout=4s",
-        "--endpoints",
-        &endpoints,
-    ];
+    let line = ["put", "k", "w", "-v", "--command-timeout=4s", "--endpoints", &endpoints];
     // The member refuses writes once it has lost its leader.
     let refused = || {
         let put = tool(&cluster, line).run();
@@ -362,10 +290,8 @@ fn verbose_log_has_each_attempt_once() {
     once.sort_unstable();
     once.dedup();
     assert_eq!(once.len(), lines.len(), "{put}");
-    let retry = format!(
-        "etcdtool: writing the key at {}: etcdserver: no leader; ",
-        cluster.endpoints[0]
-    );
+    let retry =
+        format!("etcdtool: writing the key at {}: etcdserver: no leader; ", cluster.endpoints[0]);
     assert!(lines.iter().any(|line| line.starts_with(&retry)), "{put}");
 }
 
@@ -376,10 +302,7 @@ fn changes_of_members_need_endpoints_of_one_cluster() {
     let clusters = [(); 2].map(|()| Cluster::start(&version, 1, &[]));
     let endpoints = clusters.each_ref().map(|it| it.endpoints[0].as_str());
     let endpoints = endpoints.join(",");
-    for line in [
-        "member add m9 --peer-urls http://127.0.0.1:1 --learner",
-        "space reclaim --yes",
-    ] {
+    for line in ["member add m9 --peer-urls http://127.0.0.1:1 --learner", "space reclaim --yes"] {
         let line = words(line).chain(["--endpoints", &endpoints]);
         let refused = tool(&clusters[0], line).run().expect(2);
         let reason = "the endpoints belong to different clusters";

@@ -36,11 +36,7 @@ fn reads_succeed_while_one_member_hangs() {
         reads.push(&["auth", "status"]);
     }
     let members = cluster(DEFAULT);
-    for (name, offset) in [
-        ("the leader", 0),
-        ("a follower", 1),
-        ("the other follower", 2),
-    ] {
+    for (name, offset) in [("the leader", 0), ("a follower", 1), ("the other follower", 2)] {
         members.wait_until_healthy();
         let frozen = members.freeze((members.leader() + offset) % 3);
         println!("{name} is frozen");

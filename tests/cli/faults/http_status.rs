@@ -16,9 +16,7 @@ fn proxy(status: u16) -> String {
             tokio::spawn(async move {
                 let mut calls = h2::server::handshake(client).await?;
                 while let Some(call) = calls.accept().await {
-                    let head = http::Response::builder()
-                        .status(status)
-                        .header("server", "nginx");
+                    let head = http::Response::builder().status(status).header("server", "nginx");
                     let mut page = call?.1.send_response(head.body(()).unwrap(), false)?;
                     page.send_data(Bytes::from_static(b"<html></html>"), true)?;
                 }
@@ -41,10 +39,7 @@ fn status_and_proxy_are_named_and_only_a_failure_may_have_been_applied() {
     ] {
         let failed = offline_line(&format!("{line} --endpoints {}", proxy(status)));
         let failed = failed.run().expect(code);
-        for text in [
-            outcome,
-            &format!("nginx responds with HTTP status {status}"),
-        ] {
+        for text in [outcome, &format!("nginx responds with HTTP status {status}")] {
             assert!(failed.stderr_text().contains(text), "{failed}");
         }
     }

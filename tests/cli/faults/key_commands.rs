@@ -17,11 +17,7 @@ fn earlier_values_come_from_another_member() {
         if chunk.windows(9).any(|part| part == b"precious/") {
             dies.store(true, Ordering::SeqCst);
         }
-        if dies.load(Ordering::SeqCst) {
-            Action::Disconnect
-        } else {
-            Action::Forward
-        }
+        if dies.load(Ordering::SeqCst) { Action::Disconnect } else { Action::Forward }
     });
     // The command connects to the faster one first.
     let slow = Proxy::slow(&cluster.endpoints[1], Duration::from_millis(300));
@@ -40,12 +36,7 @@ fn earlier_values_come_from_another_member() {
         ("wait precious/a --value edited", "precious/a\nedited\n"),
     ] {
         is_dead.store(false, Ordering::SeqCst);
-        let flags = [
-            "--endpoints",
-            &endpoints,
-            "--dial-timeout=10s",
-            "--command-timeout=30s",
-        ];
+        let flags = ["--endpoints", &endpoints, "--dial-timeout=10s", "--command-timeout=30s"];
         let program = offline(words(line).chain(flags));
         let program = program.env("EDITOR", "sh -c 'echo edited > $1' editor");
         let ran = program.run().expect(0);

@@ -20,12 +20,7 @@ fn run_and_kill_member(command: &[&str]) -> (Cluster, Finished) {
     });
     let slow = Proxy::slow(&cluster.endpoints[1], Duration::from_secs(1));
     let endpoints = [dying.url(), slow.url()].join(",");
-    let flags = [
-        "--endpoints",
-        &endpoints,
-        "--dial-timeout=10s",
-        "--command-timeout=30s",
-    ];
+    let flags = ["--endpoints", &endpoints, "--dial-timeout=10s", "--command-timeout=30s"];
     let finished = offline(command.iter().chain(&flags)).run();
     (cluster, finished)
 }
@@ -40,14 +35,8 @@ fn read_is_retried_when_its_member_dies() {
 fn write_is_not_retried_when_its_member_dies() {
     let (cluster, put) = run_and_kill_member(&["put", "k", "again"]);
     let put = put.expect(8);
-    assert!(
-        put.stderr_text()
-            .contains("may or may not have been applied"),
-        "{put}"
-    );
-    let got = get(&cluster.endpoints[1], &["--command-timeout=30s"])
-        .run()
-        .expect(0);
+    assert!(put.stderr_text().contains("may or may not have been applied"), "{put}");
+    let got = get(&cluster.endpoints[1], &["--command-timeout=30s"]).run().expect(0);
     assert_eq!(got.stdout_text(), "k\nv\n");
 }
 

@@ -26,9 +26,7 @@ impl Pair {
         let added = added.expect(0);
         let learner = NewMember::start(version, added.stdout_text(), &peer_url);
         let read = format!("get k --consistency=s --endpoints {}", learner.client_url);
-        wait_for("the learner to answer", || {
-            voter.tool(read.split(' ')).run().code == 0
-        });
+        wait_for("the learner to answer", || voter.tool(read.split(' ')).run().code == 0);
         Self { voter, learner }
     }
 
@@ -110,16 +108,8 @@ fn watch_with_a_learner_survives_a_restart_of_the_voter() {
 #[ignore = "timed: limit of a command"]
 fn streams_with_only_a_learner_exit_with_1() {
     let pair = Pair::start(&newest());
-    pair.voter
-        .tool(["lease", "grant", "600", "--id", "77"])
-        .run()
-        .expect(0);
-    for line in [
-        "watch k",
-        "watch k --rev 1",
-        "lease keep-alive 77",
-        "elect office --listen",
-    ] {
+    pair.voter.tool(["lease", "grant", "600", "--id", "77"]).run().expect(0);
+    for line in ["watch k", "watch k --rev 1", "lease keep-alive 77", "elect office --listen"] {
         let (ended, _) = run_within(SLACK + Duration::from_secs(1), pair.at_learner(line));
         let ended = ended.expect(1);
         let error = "the endpoint is a learner";

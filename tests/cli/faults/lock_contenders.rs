@@ -71,16 +71,10 @@ impl LockContenders {
     pub(super) fn check(&self, members: &Members) -> String {
         let ended = self.ended.lock().unwrap();
         let by = read_keys(members, "held/by/");
-        let count = members
-            .tool(&["get", "held/count", "--raw"])
-            .run()
-            .expect(0);
+        let count = members.tool(&["get", "held/count", "--raw"]).run().expect(0);
         let count: usize = count.stdout_text().parse().unwrap();
         assert_eq!(by.len(), count, "counts are missing");
-        assert!(
-            by.values().all(|counted| counted.version == 1),
-            "counted twice"
-        );
+        assert!(by.values().all(|counted| counted.version == 1), "counted twice");
         let mut results = BTreeMap::new();
         for (name, ended) in ended.iter() {
             for line in ended.stdout_text().lines() {
@@ -119,30 +113,18 @@ impl LockContenders {
             }
             let _ = writeln!(text, "  {name:<10} by exit code: {codes:?}");
         }
-        assert_eq!(
-            overlaps, 0,
-            "two clients held the lock at the same time: {text}"
-        );
+        assert_eq!(overlaps, 0, "two clients held the lock at the same time: {text}");
         text
     }
 
     /// The number of clients that left after another one had entered, and the number of entries.
     fn overlaps(&self, members: &Members) -> (usize, usize) {
-        let (entered, left) = (
-            read_keys(members, "held/enter/"),
-            read_keys(members, "held/leave/"),
-        );
+        let (entered, left) =
+            (read_keys(members, "held/enter/"), read_keys(members, "held/leave/"));
         let key = |path: &str| path.splitn(3, '/').nth(2).unwrap().to_owned();
         let mut by_revision = BTreeMap::new();
-        by_revision.extend(
-            entered
-                .iter()
-                .map(|(path, at)| (at.revision, (key(path), true))),
-        );
-        by_revision.extend(
-            left.iter()
-                .map(|(path, at)| (at.revision, (key(path), false))),
-        );
+        by_revision.extend(entered.iter().map(|(path, at)| (at.revision, (key(path), true))));
+        by_revision.extend(left.iter().map(|(path, at)| (at.revision, (key(path), false))));
         let (mut inside, mut overlaps) = (None, 0);
         for (key, enters) in by_revision.into_values() {
             if enters {
@@ -162,9 +144,7 @@ fn contender(name: &str, members: &Members) -> Program {
         "as etcdctl" => tool_as("etcdctl", line),
         _ => offline(line),
     };
-    members
-        .at(program)
-        .env("TOOL", env!("CARGO_BIN_EXE_etcdtool"))
+    members.at(program).env("TOOL", env!("CARGO_BIN_EXE_etcdtool"))
 }
 
 struct Stored {
@@ -175,14 +155,7 @@ struct Stored {
 
 /// The keys with this prefix.
 fn read_keys(members: &Members, prefix: &str) -> BTreeMap<String, Stored> {
-    let line = [
-        "get",
-        prefix,
-        "--prefix",
-        "-o",
-        "json",
-        "--command-timeout=30s",
-    ];
+    let line = ["get", prefix, "--prefix", "-o", "json", "--command-timeout=30s"];
     let got = members.tool(&line).run().expect(0).json();
     let keys = got["kvs"].as_array().unwrap().iter();
     keys.map(|kv| {

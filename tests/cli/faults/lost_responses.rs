@@ -43,10 +43,7 @@ fn lost_response_to_a_write_of_keys_exits_with_8() {
 #[test]
 fn transaction_without_writes_is_repeated_like_a_read() {
     let server = SERVERS.newest();
-    for stdin in [
-        "\nget lost/read\n\n\n",
-        "ver(\"lost/read\") = \"0\"\n\n\n\n",
-    ] {
+    for stdin in ["\nget lost/read\n\n\n", "ver(\"lost/read\") = \"0\"\n\n\n\n"] {
         let finished = lose_response(server, "txn", stdin, Action::LoseResponse);
         assert!(matches!(finished.code, 0 | 3), "{finished}");
         assert!(!finished.stderr_text().contains("applied"), "{finished}");

@@ -50,9 +50,7 @@ impl Members {
         let numbered = listening.iter().enumerate();
         let peers: Vec<_> = numbered.map(|(index, url)| advertise(index, url)).collect();
         let named = peers.iter().enumerate();
-        let named: Vec<_> = named
-            .map(|(index, url)| format!("m{index}={url}"))
-            .collect();
+        let named: Vec<_> = named.map(|(index, url)| format!("m{index}={url}")).collect();
         let endpoints: Vec<_> = (0..SIZE).map(|_| free_url()).collect();
         let member = |index: usize| {
             let flags = [
@@ -77,12 +75,7 @@ impl Members {
             Mutex::new(Member { arguments, process })
         };
         let all = (0..SIZE).map(member).collect();
-        let members = Self {
-            version: version.clone(),
-            all,
-            endpoints,
-            folder,
-        };
+        let members = Self { version: version.clone(), all, endpoints, folder };
         members.wait_until_healthy();
         members
     }
@@ -137,11 +130,7 @@ impl Members {
             let leads = |row: &serde_json::Value| row["status"]["is_leader"] == true;
             if let Some(row) = rows.as_array().unwrap().iter().find(|row| leads(row)) {
                 let endpoint = row["endpoint"].as_str().unwrap();
-                return self
-                    .endpoints
-                    .iter()
-                    .position(|url| url == endpoint)
-                    .unwrap();
+                return self.endpoints.iter().position(|url| url == endpoint).unwrap();
             }
             assert!(Instant::now() < end, "there is no leader: {status}");
         }

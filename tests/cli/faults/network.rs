@@ -37,29 +37,18 @@ impl Network {
     }
 
     pub(super) fn partition(&self, index: usize, pid: i32) -> Partition {
-        *self.0.lock().unwrap() = Some(Isolated {
-            index,
-            pid,
-            ports: BTreeMap::new(),
-        });
+        *self.0.lock().unwrap() = Some(Isolated { index, pid, ports: BTreeMap::new() });
         Partition(self.clone())
     }
 
     /// Whether a connection from this port to this member is blocked.
     fn is_blocked(&self, index: usize, port: u16) -> bool {
         let mut isolated = self.0.lock().unwrap();
-        let Some(Isolated {
-            index: isolated_index,
-            pid,
-            ports,
-        }) = &mut *isolated
-        else {
+        let Some(Isolated { index: isolated_index, pid, ports }) = &mut *isolated else {
             return false;
         };
         index == *isolated_index
-            || *ports
-                .entry(port)
-                .or_insert_with(|| sockets::is_from(*pid, port))
+            || *ports.entry(port).or_insert_with(|| sockets::is_from(*pid, port))
     }
 }
 

@@ -22,11 +22,7 @@ pub(crate) fn measure(runs: usize) -> Vec<Latencies> {
     let stopped = Cluster::start(&newest(), 1, &[]);
     let (refusing, black_hole) = (Refusing::new(), BlackHole::new());
     let _frozen = Frozen::member(stopped.pids[0]);
-    let (dead, dropping, frozen) = (
-        refusing.url(),
-        black_hole.url(),
-        stopped.endpoints[0].clone(),
-    );
+    let (dead, dropping, frozen) = (refusing.url(), black_hole.url(), stopped.endpoints[0].clone());
     let healthy = &cluster.endpoints;
     let broken_first = [&dead, &dropping, &frozen, &healthy[0]].map(String::clone);
     let kind = |name: &str, every, endpoints: Box<dyn Fn(usize) -> String>| Kind {
@@ -49,11 +45,7 @@ pub(crate) fn measure(runs: usize) -> Vec<Latencies> {
         kind("1 of 3 dead", 1, one_broken(&dead)),
         kind("1 of 3 a black hole", 1, one_broken(&dropping)),
         kind("1 of 3 frozen", 1, one_broken(&frozen)),
-        kind(
-            "3 broken, 1 healthy",
-            5,
-            Box::new(move |run| ordered(&order, run)),
-        ),
+        kind("3 broken, 1 healthy", 5, Box::new(move |run| ordered(&order, run))),
     ];
     kinds.push(Kind {
         name: format!("etcdctl {}, the same", cluster.version),
@@ -72,12 +64,7 @@ pub(crate) const DIAL_TIMEOUT_SECONDS: u64 = 20;
 
 fn ours(run: usize, endpoints: &str) -> Program {
     let dial_timeout = format!("--dial-timeout={DIAL_TIMEOUT_SECONDS}s");
-    let flags = [
-        "--endpoints",
-        endpoints,
-        &dial_timeout,
-        "--command-timeout=60s",
-    ];
+    let flags = ["--endpoints", endpoints, &dial_timeout, "--command-timeout=60s"];
     offline(COMMANDS[run % COMMANDS.len()].iter().chain(&flags))
 }
 

@@ -8,9 +8,8 @@ use crate::support::{Running, newest, offline, words};
 #[ignore = "slow: faults and timeouts"]
 fn conditions_and_leases_are_not_judged_on_outdated_data() {
     let network = Network::default();
-    let members = Members::start(&newest(), members::DEFAULT, |index, url| {
-        network.proxy(index, url)
-    });
+    let members =
+        Members::start(&newest(), members::DEFAULT, |index, url| network.proxy(index, url));
     let leader = members.leader();
     let lagging = (leader + 1) % 3;
     let at = |index: usize, line: &str| {
@@ -25,13 +24,8 @@ fn conditions_and_leases_are_not_judged_on_outdated_data() {
     at(leader, "put owner second --ttl 1h").run().expect(0);
 
     let undecided = owner_is("first", "--command-timeout 1s");
-    assert!(
-        undecided.code != 0 && undecided.stdout.is_empty(),
-        "{undecided}"
-    );
-    let listed = at(lagging, "lease list --command-timeout 1s")
-        .run()
-        .expect(0);
+    assert!(undecided.code != 0 && undecided.stdout.is_empty(), "{undecided}");
+    let listed = at(lagging, "lease list --command-timeout 1s").run().expect(0);
     assert!(listed.stderr_text().contains("may be outdated"), "{listed}");
 
     let (mut import, mut stdin) =
@@ -42,10 +36,7 @@ fn conditions_and_leases_are_not_judged_on_outdated_data() {
     import.wait_for_stderr("still reading keys");
     drop(partition);
     let (code, _, stderr) = import.end();
-    assert!(
-        code == 0 && stderr.contains("removes the lease"),
-        "{stderr}"
-    );
+    assert!(code == 0 && stderr.contains("removes the lease"), "{stderr}");
 
     // The read that makes the conditions current is no part of the output.
     assert_eq!(owner_is("first", "").expect(5).stdout_text(), "FAILURE\n");

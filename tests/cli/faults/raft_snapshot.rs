@@ -21,10 +21,7 @@ fn outdated_term_is_no_restore_and_no_lag() {
     let term = |place| run(place, "get k -o json").json()["header"]["raft_term"].as_u64();
     let jobs = [
         "backup create b --keep-last 1".to_owned(),
-        format!(
-            "mirror {} --prefix app/ --prune --once",
-            copy.endpoint_list()
-        ),
+        format!("mirror {} --prefix app/ --prune --once", copy.endpoint_list()),
         "watch app/ --prefix --cursor cursor --timeout 1s".to_owned(),
     ];
     fs::create_dir(members.folder().join("b")).unwrap();

@@ -65,10 +65,7 @@ fn wait_for_move(watch: &Watch) {
     thread::sleep(SHORT);
     let (count, end) = (watch.line_count(), Instant::now() + PATIENCE);
     while watch.line_count() == count {
-        assert!(
-            Instant::now() < end,
-            "the watch does not leave the silent member"
-        );
+        assert!(Instant::now() < end, "the watch does not leave the silent member");
         thread::sleep(SHORT);
     }
 }
@@ -90,10 +87,7 @@ fn member_of(members: &Members, pid: i32) -> usize {
 fn watches(members: &Members, fault: Fault) -> Vec<Watch> {
     let line = ["watch", "n/", "--prefix", "--rev=1"];
     let ours = [&line[..], &["--quiet"]].concat();
-    let mut watches = vec![
-        Watch::start(members.tool(&ours)),
-        Watch::start(members.tool(&ours)),
-    ];
+    let mut watches = vec![Watch::start(members.tool(&ours)), Watch::start(members.tool(&ours))];
     if fault == Fault::Death {
         watches.push(Watch::start(members.at(tool_as("etcdctl", line))));
     }
@@ -192,10 +186,7 @@ impl Gets {
         let gets = self.0.lock().unwrap();
         let longest = gets.iter().map(|(took, _)| *took).max();
         let longest = longest.unwrap_or_default();
-        format!(
-            "{} reads: {failed} failed, the longest took {longest:.1?}\n",
-            gets.len()
-        )
+        format!("{} reads: {failed} failed, the longest took {longest:.1?}\n", gets.len())
     }
 }
 
@@ -221,9 +212,8 @@ const PARTITION: Duration = Duration::from_secs(4);
 #[ignore = "slow: soak"]
 fn clients_survive_partitions() {
     let (partitions, network) = (repeats(3, 9), Network::default());
-    let members = Members::start(&newest(), members::DEFAULT, |index, url| {
-        network.proxy(index, url)
-    });
+    let members =
+        Members::start(&newest(), members::DEFAULT, |index, url| network.proxy(index, url));
     let gets = Gets::default();
     let text = run_clients(&members, Fault::Partition, partitions, |number, watches| {
         let watch = &watches[number / 3 % watches.len()];
@@ -256,9 +246,7 @@ fn clients_survive_a_rolling_restart() {
     let text = thread::scope(|scope| {
         let _ending = Ending(&end);
         scope.spawn(|| gets.get(&members, is_over));
-        run_clients(&members, Fault::Death, restarts, |number, _| {
-            members.restart(number % 3)
-        })
+        run_clients(&members, Fault::Death, restarts, |number, _| members.restart(number % 3))
     });
     println!("\n{restarts} restarted members\n{}{text}", gets.summary());
     assert_eq!(gets.failures(), Vec::<String>::new());

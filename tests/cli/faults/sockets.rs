@@ -29,9 +29,7 @@ fn sockets(pid: i32) -> Vec<String> {
     let open = read_dir(format!("/proc/{pid}/fd"));
     let links = open.into_iter().flatten().flatten();
     let links = links.filter_map(|entry| read_link(entry.path()).ok());
-    links
-        .filter_map(|link| link.into_os_string().into_string().ok())
-        .collect()
+    links.filter_map(|link| link.into_os_string().into_string().ok()).collect()
 }
 
 /// The ports that a process is connected to.

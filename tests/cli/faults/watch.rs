@@ -35,11 +35,7 @@ impl Watch {
                 let _ = sender.send(line);
             }
         });
-        Self {
-            child,
-            lines,
-            line_count,
-        }
+        Self { child, lines, line_count }
     }
 
     /// Fails the test unless these are the next lines.
@@ -74,10 +70,7 @@ impl Watch {
         let once: BTreeSet<_> = events.iter().collect();
         let lost = keys.iter().filter(|key| !once.contains(key)).count();
         let duplicates = events.len() - once.len();
-        let text = format!(
-            "{} events: {lost} lost, {duplicates} duplicates\n",
-            events.len()
-        );
+        let text = format!("{} events: {lost} lost, {duplicates} duplicates\n", events.len());
         assert_eq!((lost, duplicates), (0, 0), "{text}");
         assert_eq!(events, keys, "not in order");
         self.expect_nothing();

@@ -32,12 +32,7 @@ impl WatchedCluster {
             Proxy::on_first_request(endpoint, move || member.store(index + 1, Ordering::SeqCst))
         };
         let proxies = cluster.endpoints.iter().enumerate().map(proxy).collect();
-        Self {
-            cluster,
-            proxies,
-            member,
-            written: 0,
-        }
+        Self { cluster, proxies, member, written: 0 }
     }
 
     fn watch(&self, program: impl Fn(&Cluster, &[&str]) -> Program) -> Watch {
@@ -45,9 +40,7 @@ impl WatchedCluster {
         let words = ["watch", "n/", "--prefix", "--rev=2"];
         let program = program(&self.cluster, &words);
         Watch::start(
-            program
-                .env("ETCDCTL_ENDPOINTS", urls.join(","))
-                .without_env("ETCDTOOL_ENDPOINTS"),
+            program.env("ETCDCTL_ENDPOINTS", urls.join(",")).without_env("ETCDTOOL_ENDPOINTS"),
         )
     }
 
@@ -66,23 +59,14 @@ impl WatchedCluster {
 
     /// Sends a signal to the member of the watch.
     fn end_member_of_watch(&self, how: Signal) {
-        wait_for("the request of the watch", || {
-            self.member.load(Ordering::SeqCst) > 0
-        });
+        wait_for("the request of the watch", || self.member.load(Ordering::SeqCst) > 0);
         let index = self.member.swap(0, Ordering::SeqCst);
         signal(self.cluster.pids[index - 1], how);
     }
 
     /// The keys in the order of their revisions.
     fn keys(&self) -> Vec<String> {
-        let line = [
-            "get",
-            "n/",
-            "--prefix",
-            "-o",
-            "json",
-            "--command-timeout=30s",
-        ];
+        let line = ["get", "n/", "--prefix", "-o", "json", "--command-timeout=30s"];
         in_order(&tool(&self.cluster, line).run().expect(0).json())
     }
 }
@@ -110,11 +94,7 @@ fn check_watch(
 fn watch_continues_without_gaps_when_its_member_dies() {
     let version = newest();
     let mut watched = WatchedCluster::new(Cluster::start(&version, 5, &[]));
-    check_watch(
-        &mut watched,
-        |cluster, words| tool(cluster, words),
-        &[Signal::KILL, Signal::TERM],
-    );
+    check_watch(&mut watched, |cluster, words| tool(cluster, words), &[Signal::KILL, Signal::TERM]);
 }
 
 #[test]
@@ -122,11 +102,7 @@ fn watch_continues_without_gaps_when_its_member_dies() {
 fn drop_in_watch_continues_without_gaps_when_its_member_dies() {
     for version in versions() {
         let mut watched = WatchedCluster::new(Cluster::start(&version, 3, &[]));
-        check_watch(
-            &mut watched,
-            |cluster, words| drop_in(cluster, words),
-            &[Signal::KILL],
-        );
+        check_watch(&mut watched, |cluster, words| drop_in(cluster, words), &[Signal::KILL]);
     }
 }
 
@@ -141,15 +117,7 @@ fn mirror_misses_no_change_when_its_member_dies() {
     watched.write();
     watched.end_member_of_watch(Signal::KILL);
     watched.write();
-    let line = [
-        "get",
-        "n/",
-        "--prefix",
-        "--print-value-only=false",
-        "--command-timeout=30s",
-    ];
+    let line = ["get", "n/", "--prefix", "--print-value-only=false", "--command-timeout=30s"];
     let keys = |cluster: &Cluster| tool(cluster, line).run().expect(0).stdout;
-    wait_for("the destination to hold all keys", || {
-        keys(&destination) == keys(&watched.cluster)
-    });
+    wait_for("the destination to hold all keys", || keys(&destination) == keys(&watched.cluster));
 }

@@ -37,9 +37,7 @@ impl Writer {
                 return;
             }
             let key = format!("n/{number:05}");
-            let put = members
-                .tool(&["put", &key, "v", "--command-timeout=2s"])
-                .run();
+            let put = members.tool(&["put", &key, "v", "--command-timeout=2s"]).run();
             if put.code == 0 {
                 self.done.fetch_add(1, Ordering::SeqCst);
                 let mut longest = self.longest_pause.lock().unwrap();
@@ -79,15 +77,7 @@ impl Writer {
 
 /// The keys below `n/` in the order of their revisions.
 pub(super) fn stored(members: &Members) -> Vec<String> {
-    let line = [
-        "get",
-        "n/",
-        "--prefix",
-        "--keys-only",
-        "-o",
-        "json",
-        "--command-timeout=30s",
-    ];
+    let line = ["get", "n/", "--prefix", "--keys-only", "-o", "json", "--command-timeout=30s"];
     in_order(&members.tool(&line).run().expect(0).json())
 }
 

@@ -67,19 +67,14 @@ fn bulk_write_adapts_to_server_limits() {
             let mut wanted = BTreeMap::new();
             for number in 0..600 {
                 let (key, value) = (key(number), vec![b'v'; (number % 300) as usize]);
-                bulk.write(Entry::of(&[put(&key, &value)]), number)
-                    .await
-                    .unwrap();
+                bulk.write(Entry::of(&[put(&key, &value)]), number).await.unwrap();
                 wanted.insert(key, value);
             }
             bulk.finish().await.unwrap();
             let mut done: Vec<_> = bulk.results().collect();
             done.sort_by_key(|(number, _)| *number);
             assert!(done.iter().map(|(number, _)| *number).eq(0..600));
-            assert!(
-                done.iter()
-                    .all(|(_, result)| matches!(result, WriteResult::Written(_)))
-            );
+            assert!(done.iter().all(|(_, result)| matches!(result, WriteResult::Written(_))));
             assert!(all_keys(&connection).await == wanted, "{arguments}");
         });
     }
@@ -150,9 +145,7 @@ fn transactions_are_not_nested_if_the_version_is_unknown() {
     let mut server = Cluster::start(&newest(), 1, &["--auth"]);
     let (proxy, requests) = Proxy::replacing(&server.endpoints[0], STATUS, UNKNOWN);
     let endpoint = proxy.endpoint();
-    server
-        .environment
-        .insert("ETCDTOOL_ENDPOINTS".to_owned(), endpoint);
+    server.environment.insert("ETCDTOOL_ENDPOINTS".to_owned(), endpoint);
     let connection = connections(&server, 1).remove(0);
     for _ in 0..2 {
         let refused = block_on(connection.write_atomically(&many_keys())).unwrap_err();
@@ -176,9 +169,7 @@ fn transactions_are_not_nested_beside_an_older_member() {
     let flag = either.display().to_string();
     let mut server = Cluster::start(&version, 2, &["--auth", "--etcd", &flag]);
     let newer = server.endpoints[1].clone();
-    server
-        .environment
-        .insert("ETCDTOOL_ENDPOINTS".to_owned(), newer);
+    server.environment.insert("ETCDTOOL_ENDPOINTS".to_owned(), newer);
     let connection = connections(&server, 1).remove(0);
     let refused = block_on(connection.write_atomically(&many_keys())).unwrap_err();
     assert!(refused.is(ServerError::TooManyOperations), "{refused}");
@@ -281,13 +272,9 @@ fn lost_bulk_write_is_unknown_if_the_member_dies() {
             ..BulkOptions::default()
         };
         let mut bulk = BulkWriter::new(through(&proxy), plan);
-        bulk.write(Entry::of(&[put(b"bulk/lost", b"v")]), ())
-            .await
-            .unwrap();
+        bulk.write(Entry::of(&[put(b"bulk/lost", b"v")]), ()).await.unwrap();
         let killer = tokio::task::spawn_blocking(move || {
-            wait_for("the write", || {
-                block_on(all_keys(&connection(&server, LONG))).len() == 1
-            });
+            wait_for("the write", || block_on(all_keys(&connection(&server, LONG))).len() == 1);
             signal(server.pids[0], Signal::KILL);
             server
         });
@@ -310,10 +297,7 @@ fn failed_bulk_write_returns_the_results_so_far() {
         }
     });
     block_on(async {
-        let plan = BulkOptions {
-            give_up_after: Some(Duration::ZERO),
-            ..BulkOptions::default()
-        };
+        let plan = BulkOptions { give_up_after: Some(Duration::ZERO), ..BulkOptions::default() };
         let mut bulk = BulkWriter::new(through(&proxy), plan);
         for number in 0..504 {
             let key = key(number);
@@ -382,10 +366,7 @@ fn unmet_guard_stops_a_bulk_write() {
 fn bulk_write_keeps_the_rate() {
     let server = Cluster::start(&newest(), 1, &[]);
     block_on(async {
-        let plan = BulkOptions {
-            rate: Some(400),
-            ..BulkOptions::default()
-        };
+        let plan = BulkOptions { rate: Some(400), ..BulkOptions::default() };
         let start = std::time::Instant::now();
         let mut bulk = BulkWriter::new(connection(&server, LONG), plan);
         for number in 0..250 {

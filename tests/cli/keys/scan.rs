@@ -31,10 +31,7 @@ const ROUNDS: usize = 20;
 const KEYS: u32 = 400;
 
 fn request(range: KeyRange, revision: i64) -> GetRequest {
-    GetRequest {
-        revision,
-        ..GetRequest::of(range)
-    }
+    GetRequest { revision, ..GetRequest::of(range) }
 }
 
 /// Puts or deletes a random key.
@@ -92,11 +89,7 @@ async fn scan(
 }
 
 fn options(max_page: usize, is_consistent: bool) -> ScanOptions {
-    ScanOptions {
-        max_page,
-        is_consistent,
-        ..ScanOptions::new(LONG)
-    }
+    ScanOptions { max_page, is_consistent, ..ScanOptions::new(LONG) }
 }
 
 async fn seed(connection: &Connection, random: &mut Rng) {
@@ -128,10 +121,7 @@ fn scan_returns_the_range_at_its_revision() {
                 options.mode = ReadMode::SingleCall;
             }
             let limit = if random.bool() { 0 } else { random.i64(1..500) };
-            let asked = GetRequest {
-                limit,
-                ..request(range.clone(), 0)
-            };
+            let asked = GetRequest { limit, ..request(range.clone(), 0) };
             let mut others = random.fork();
             let scanned = scan(connection, asked.clone(), options, async |revision| {
                 write(connection, &mut others).await;
@@ -139,12 +129,7 @@ fn scan_returns_the_range_at_its_revision() {
             });
             let (revision, kvs) = scanned.await.unwrap();
             let whole = read_whole(connection, &GetRequest { revision, ..asked }).await;
-            assert!(
-                kvs == whole,
-                "{options:?} limit {limit}: {} and {}",
-                kvs.len(),
-                whole.len()
-            );
+            assert!(kvs == whole, "{options:?} limit {limit}: {} and {}", kvs.len(), whole.len());
         }
     });
 }
@@ -158,9 +143,7 @@ fn compaction_ends_a_consistent_scan_only() {
         let mut kv = connection.kv().await.unwrap();
         for number in 0..LARGE {
             let value = vec![0; 1 << 20];
-            kv.put(format!("large/{number:02}"), value, None)
-                .await
-                .unwrap();
+            kv.put(format!("large/{number:02}"), value, None).await.unwrap();
         }
         let range = || request(KeyRange::prefix("large/"), 0);
         let overtake = async |_| {
@@ -171,10 +154,7 @@ fn compaction_ends_a_consistent_scan_only() {
         let kept = scan(connection, range(), options(1, true), overtake).await;
         let kept = kept.unwrap_err();
         assert_eq!(kept.message(), "reading keys failed half-way");
-        assert_eq!(
-            kept.etcdctl_text(),
-            "etcdserver: mvcc: required revision has been compacted"
-        );
+        assert_eq!(kept.etcdctl_text(), "etcdserver: mvcc: required revision has been compacted");
         let relaxed = scan(connection, range(), options(1, false), overtake).await;
         let (_, kvs) = relaxed.unwrap();
         assert!(kvs.is_sorted_by(|a, b| a.key < b.key) && kvs.len() == LARGE);
@@ -201,10 +181,7 @@ fn slow_scan_is_reported_once() {
         assert_eq!(kept.unwrap().1.len(), 2);
         let output = output.text();
         let mut lines: Vec<_> = output.lines().collect();
-        assert!(
-            output.contains("still reading keys: the member is up"),
-            "{output}"
-        );
+        assert!(output.contains("still reading keys: the member is up"), "{output}");
         lines.sort_unstable();
         assert!(lines.windows(2).all(|two| two[0] != two[1]), "{output}");
     });
@@ -219,18 +196,11 @@ fn scan_waits_for_the_cluster_if_its_retry_policy_allows_it() {
     let reporter = Reporter::new(Box::new(output.clone()), "test", false, 1);
     let connection = connection_to(&[&member.url], Deadline::never(), reporter);
     let start = |retry_policy| {
-        let options = ScanOptions {
-            retry_policy,
-            ..ScanOptions::relaxed(&connection)
-        };
+        let options = ScanOptions { retry_policy, ..ScanOptions::relaxed(&connection) };
         let range = request(KeyRange::prefix("k/"), 0);
         Scan::start(connection.clone(), range, options)
     };
-    let give_up_after = |time| {
-        Some(RetryPolicy::Native {
-            give_up_after: time,
-        })
-    };
+    let give_up_after = |time| Some(RetryPolicy::Native { give_up_after: time });
     block_on(async {
         let a_moment = give_up_after(Some(Duration::from_millis(300)));
         for retry_policy in [None, Some(RetryPolicy::NEVER), a_moment] {
@@ -239,10 +209,7 @@ fn scan_waits_for_the_cluster_if_its_retry_policy_allows_it() {
         }
         output.clear();
         let waiting = tokio::spawn(start(give_up_after(None)));
-        while !output
-            .text()
-            .contains("nothing listens there: trying again")
-        {
+        while !output.text().contains("nothing listens there: trying again") {
             assert!(!waiting.is_finished(), "{}", output.text());
             tokio::task::yield_now().await;
         }

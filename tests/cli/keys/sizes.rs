@@ -15,19 +15,14 @@ const LONG: Duration = Duration::from_secs(60);
 fn too_large_values_are_refused_with_a_hint() {
     SERVERS.each(|server| {
         let large = vec![b'x'; 1 << 20];
-        tool(server, ["put", "large"])
-            .stdin(large.clone())
-            .run()
-            .expect(0);
+        tool(server, ["put", "large"]).stdin(large.clone()).run().expect(0);
         assert_eq!(run(server, "get large --raw").expect(0).stdout, large);
         let table = run(server, "get large -o table").expect(0);
         assert!(table.stdout_text().contains(&"x".repeat(1 << 20)));
         // The first exceeds etcd's limit, the second gRPC's.
         for size in [1_600_000, 3_000_000] {
-            let refused = tool(server, ["put", "large/too"])
-                .stdin(vec![b'x'; size])
-                .run()
-                .expect(1);
+            let refused =
+                tool(server, ["put", "large/too"]).stdin(vec![b'x'; size]).run().expect(1);
             let stderr = refused.stderr_text();
             assert!(
                 stderr.contains("too large") || stderr.contains("larger than max"),
@@ -39,9 +34,7 @@ fn too_large_values_are_refused_with_a_hint() {
             );
         }
         assert_eq!(
-            run(server, "get large/too --prefix --count-only")
-                .expect(0)
-                .stdout_text(),
+            run(server, "get large/too --prefix --count-only").expect(0).stdout_text(),
             "0\n"
         );
     });
@@ -51,25 +44,14 @@ fn too_large_values_are_refused_with_a_hint() {
 fn max_request_bytes_and_max_recv_bytes_limit_messages() {
     let server = SERVERS.newest();
     let value = "x".repeat(2000);
-    let unsent = tool(
-        server,
-        ["put", "bound", &value, "--max-request-bytes", "1000"],
-    )
-    .run()
-    .expect(1);
-    assert!(
-        unsent
-            .stderr_text()
-            .contains("larger than --max-request-bytes"),
-        "{unsent}"
-    );
+    let unsent =
+        tool(server, ["put", "bound", &value, "--max-request-bytes", "1000"]).run().expect(1);
+    assert!(unsent.stderr_text().contains("larger than --max-request-bytes"), "{unsent}");
     run(server, "get bound --exit-code").expect(4);
     tool(server, ["put", "bound", &value]).run().expect(0);
     let unread = run(server, "get bound --max-recv-bytes 1000").expect(1);
     assert!(
-        unread
-            .stderr_text()
-            .contains("increase --max-recv-bytes, or read less at once"),
+        unread.stderr_text().contains("increase --max-recv-bytes, or read less at once"),
         "{unread}"
     );
 }
@@ -106,10 +88,7 @@ fn ten_thousand_keys_in_every_format() {
     assert_eq!(document["kvs"].as_array().unwrap().len(), 10_000);
     let yaml = run(server, "get many/ --prefix -o yaml").expect(0);
     assert_eq!(yaml.stdout_text().matches("- key: many/").count(), 10_000);
-    assert_eq!(
-        run(server, "del many/ --prefix").expect(0).stdout_text(),
-        "10000\n"
-    );
+    assert_eq!(run(server, "del many/ --prefix").expect(0).stdout_text(), "10000\n");
 }
 
 /// The size in MiB of a range that must not be held in memory at once.
@@ -142,11 +121,8 @@ fn large_range_is_read_in_little_memory() {
         .into_iter()
         .take(commands)
         {
-            let program = if as_etcdctl {
-                drop_in(server, words(line))
-            } else {
-                tool(server, words(line))
-            };
+            let program =
+                if as_etcdctl { drop_in(server, words(line)) } else { tool(server, words(line)) };
             let peak = measure_memory(&shown, program);
             let size = shown.metadata().unwrap().len();
             println!("{}: {line}: {} KiB", server.version, peak >> 10);
@@ -211,10 +187,7 @@ fn many_long_names_are_listed_in_little_memory() {
         "get names/ --prefix --keys-only",
     ] {
         let most = held(line);
-        assert!(
-            most < few + NAMES_MEMORY,
-            "{line}: {most} B, {few} B without keys"
-        );
+        assert!(most < few + NAMES_MEMORY, "{line}: {most} B, {few} B without keys");
     }
 }
 
@@ -234,8 +207,5 @@ fn large_values_are_copied_in_little_memory() {
     let most = held("copy from/ to/");
     let output = std::fs::read_to_string(&shown).unwrap();
     assert_eq!(output, format!("copied: 0 new, {LARGE} changed, 0 equal\n"));
-    assert!(
-        most < nothing + COPY_MEMORY,
-        "{most} B, {nothing} B without keys"
-    );
+    assert!(most < nothing + COPY_MEMORY, "{most} B, {nothing} B without keys");
 }

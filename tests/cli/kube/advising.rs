@@ -23,21 +23,14 @@ fn a_volume_that_still_exists_is_freed() {
     assert!(!freed.stderr_text().contains("kubectl patch"), "{freed}");
     let volume = &freed.json()["items"][0];
     assert_eq!(volume["spec"]["claimRef"]["uid"], "");
-    assert!(
-        volume["metadata"]["resourceVersion"].is_string(),
-        "{volume}"
-    );
+    assert!(volume["metadata"]["resourceVersion"].is_string(), "{volume}");
 
     // --force-conflicts would overwrite this object.
     kubernetes.store("configmaps/shop/settings", "v1 ConfigMap", json!({}));
     let careful = kubernetes.kube("restore ns/shop --from monday.db --free-volumes");
     assert_says(
         &careful.expect(0),
-        &[
-            patch,
-            &format!("next: {APPLY} -f"),
-            "exists: configmap/settings -n shop",
-        ],
+        &[patch, &format!("next: {APPLY} -f"), "exists: configmap/settings -n shop"],
     );
 }
 
@@ -72,20 +65,11 @@ fn a_namespace_that_is_being_deleted_is_reported_before_the_manifest() {
 fn existing_objects_keep_what_the_cluster_has_assigned() {
     let kubernetes = Kubernetes::start();
     let job = kubernetes.kube("restore job/migrate -n shop --from monday.db");
-    assert_says(
-        &job.expect(0),
-        &[&format!("next: {APPLY} --force-conflicts")],
-    );
+    assert_says(&job.expect(0), &[&format!("next: {APPLY} --force-conflicts")]);
 
     let other = json!({"spec": {"volumeName": "empty"}});
-    kubernetes.store(
-        "persistentvolumeclaims/shop/files",
-        "v1 PersistentVolumeClaim",
-        other,
-    );
-    let claim = kubernetes
-        .kube("restore pvc/files -n shop --from monday.db")
-        .expect(0);
+    kubernetes.store("persistentvolumeclaims/shop/files", "v1 PersistentVolumeClaim", other);
+    let claim = kubernetes.kube("restore pvc/files -n shop --from monday.db").expect(0);
     assert_says(&claim, &["exists with another spec.volumeName"]);
     assert!(!claim.stderr_text().contains("next:"), "{claim}");
 }
@@ -96,18 +80,11 @@ fn a_definition_comes_with_its_resources_on_request() {
     let key = "/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.demo.example.com";
     run(&kubernetes.server, &format!("del {key}")).expect(0);
     let line = "restore crd/widgets.demo.example.com --from monday.db";
-    assert_says(
-        &kubernetes.kube(line).expect(0),
-        &["--with-resources adds them", "1 object\n"],
-    );
-    let all = kubernetes
-        .kube(&format!("{line} --with-resources"))
-        .expect(0);
+    assert_says(&kubernetes.kube(line).expect(0), &["--with-resources adds them", "1 object\n"]);
+    let all = kubernetes.kube(&format!("{line} --with-resources")).expect(0);
     let wait = "|| kubectl wait --for condition=established crd widgets.demo.example.com\n";
     assert_says(&all, &["4 objects\n", wait, &format!("next: {APPLY} -f")]);
-    let alone = kubernetes
-        .kube("restore wd/left -n shop --from monday.db")
-        .expect(0);
+    let alone = kubernetes.kube("restore wd/left -n shop --from monday.db").expect(0);
     assert_says(&alone, &["widgets.demo.example.com is needed"]);
 }
 

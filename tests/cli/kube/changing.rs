@@ -16,11 +16,7 @@ fn paint(kubernetes: &Kubernetes, namespace: &str, color: &str, managers: &[(&st
     });
     let fields =
         json!({"metadata": {"managedFields": Vec::from_iter(managers)}, "data": {"wall": color}});
-    kubernetes.store(
-        &format!("configmaps/{namespace}/colors"),
-        "v1 ConfigMap",
-        fields,
-    );
+    kubernetes.store(&format!("configmaps/{namespace}/colors"), "v1 ConfigMap", fields);
 }
 
 #[test]
@@ -36,11 +32,7 @@ fn a_diff_has_order_owned_secrets_and_the_default_account() {
         kubernetes.store("secrets/shop/db", "v1 Secret", secret);
         kubernetes.store("serviceaccounts/shop/default", "v1 ServiceAccount", account);
     };
-    store(
-        ["a", "b"],
-        "b2xk",
-        json!({"imagePullSecrets": [{"name": "login"}]}),
-    );
+    store(["a", "b"], "b2xk", json!({"imagePullSecrets": [{"name": "login"}]}));
     kubernetes.save();
     store(["b", "a"], "bmV3", json!({}));
     let expected = r#"~ pod/one -n shop
@@ -52,17 +44,11 @@ fn a_diff_has_order_owned_secrets_and_the_default_account() {
 ~ serviceaccount/default -n shop
     imagePullSecrets: [{"name":"login"}] -> (none)
 "#;
-    assert_eq!(
-        kubernetes.kube("diff monday.db").expect(5).stdout_text(),
-        expected
-    );
+    assert_eq!(kubernetes.kube("diff monday.db").expect(5).stdout_text(), expected);
     for line in ["log secret/db -n shop", "log -n shop -o json"] {
         let log = kubernetes.kube(line).expect(0);
         let text = log.stdout_text();
-        assert!(
-            text.contains("kapp.k14s.io") && !text.contains("bmV3"),
-            "{log}"
-        );
+        assert!(text.contains("kapp.k14s.io") && !text.contains("bmV3"), "{log}");
     }
 }
 
@@ -72,32 +58,17 @@ fn a_log_reads_backups_and_names_of_all_namespaces() {
     paint(&kubernetes, "shop", "blue", &[("create", 1)]);
     paint(&kubernetes, "shop", "green", &[("edit", 2)]);
     paint(&kubernetes, "default", "red", &[("create", 3)]);
-    run(
-        &kubernetes.server,
-        "del /registry/configmaps/default/colors",
-    )
-    .expect(0);
+    run(&kubernetes.server, "del /registry/configmaps/default/colors").expect(0);
     kubernetes.save();
     let all = kubernetes.kube("log cm/colors -A").expect(0);
-    for line in [
-        "-n shop  data.wall: blue -> green\n",
-        "-n default  deleted\n",
-    ] {
+    for line in ["-n shop  data.wall: blue -> green\n", "-n default  deleted\n"] {
         assert!(all.stdout_text().contains(line), "{all}");
     }
     kubernetes.kube("log cm/nothing -A").expect(4);
-    for line in [
-        "log cm/colors -A",
-        "log cm/colors -n shop",
-        "log cm/colors",
-        "log -A -o json",
-    ] {
+    for line in ["log cm/colors -A", "log cm/colors -n shop", "log cm/colors", "log -A -o json"] {
         let from = format!("kube {line} {KEYS} --from {}", kubernetes.backup());
         let found = offline(words(&from)).run().expect(0);
-        assert_eq!(
-            found.stdout_text(),
-            kubernetes.kube(line).expect(0).stdout_text()
-        );
+        assert_eq!(found.stdout_text(), kubernetes.kube(line).expect(0).stdout_text());
     }
 
     paint(&kubernetes, "shop", "white", &[("patch", 4)]);
@@ -109,14 +80,9 @@ fn a_log_reads_backups_and_names_of_all_namespaces() {
     for (extension, content) in compressed("monday.db", &snapshot) {
         let file = kubernetes.path(&format!("monday.db.{extension}"));
         std::fs::write(&file, content).unwrap();
-        let log = kubernetes
-            .kube("log cm/colors -n shop --backups .")
-            .expect(0);
+        let log = kubernetes.kube("log cm/colors -n shop --backups .").expect(0);
         assert!(log.stdout_text().ends_with("green -> white\n"), "{log}");
-        assert!(
-            log.stderr_text().contains("leaving out ./sunday.db.age"),
-            "{log}"
-        );
+        assert!(log.stderr_text().contains("leaving out ./sunday.db.age"), "{log}");
         std::fs::remove_file(file).unwrap();
     }
 }
@@ -135,17 +101,11 @@ fn saved_changes_have_compacted_versions_and_the_time_of_a_deletion() {
     });
     let last = put(server, "last", "2");
     run(server, &format!("compaction {last} --yes")).expect(0);
-    let line = format!(
-        "log cm/colors -n shop --backups {} -o json",
-        backups.path().display()
-    );
+    let line = format!("log cm/colors -n shop --backups {} -o json", backups.path().display());
     let log = kubernetes.kube(&line).expect(0).json();
     let changes = log["changes"].as_array().unwrap();
     assert_eq!(changes[1]["fields"][0]["new"], "blue", "{log}");
-    assert!(
-        changes[2]["change"] == "deleted" && changes[2]["time"].is_string(),
-        "{log}"
-    );
+    assert!(changes[2]["change"] == "deleted" && changes[2]["time"].is_string(), "{log}");
 
     // Only the cluster has this change.
     run(server, "del /registry/configmaps/old/colors").expect(0);
@@ -172,24 +132,14 @@ fn each_write_counts_for_the_manager_that_made_it() {
     let kubernetes = Kubernetes::start();
     paint(&kubernetes, "shop", "0", &[("busy", 0)]);
     for second in 1..5 {
-        paint(
-            &kubernetes,
-            "shop",
-            &second.to_string(),
-            &[("busy", second)],
-        );
+        paint(&kubernetes, "shop", &second.to_string(), &[("busy", second)]);
     }
     paint(&kubernetes, "shop", "blue", &[("busy", 4), ("once", 5)]);
     let writes = |flags: &str| {
-        let document = kubernetes
-            .kube(&format!("du -o json {flags}"))
-            .expect(0)
-            .json();
+        let document = kubernetes.kube(&format!("du -o json {flags}")).expect(0).json();
         let groups = document["groups"].as_array().unwrap();
         let of = |name: Option<&str>| {
-            let groups = groups
-                .iter()
-                .filter(|it| name.is_none_or(|name| it["name"] == name));
+            let groups = groups.iter().filter(|it| name.is_none_or(|name| it["name"] == name));
             groups.map(|it| it["writes"].as_u64().unwrap()).sum::<u64>()
         };
         [Some("busy"), Some("once"), None].map(of)
@@ -215,10 +165,7 @@ fn long_reads_show_their_progress_on_a_terminal() {
     write_keys(&kubernetes.server, keys, b"{}");
     kubernetes.save();
     let endpoint = proxy.endpoint();
-    for (line, progress) in [
-        ("get -n shop", "searching"),
-        ("diff monday.db", "comparing"),
-    ] {
+    for (line, progress) in [("get -n shop", "searching"), ("diff monday.db", "comparing")] {
         let line = format!("kube {line} --etcd-prefix /registry --endpoints {endpoint}");
         let program = tool(&kubernetes.server, words(&line)).in_folder(kubernetes.folder.path());
         let (shown, code) = Terminal::start(program).end();

@@ -13,11 +13,7 @@ fn terminal_shows_the_checks_only_if_all_objects_were_read() {
     for (flags, is_complete) in [(KEYS, true), ("--allow-unchecked", false)] {
         let line = format!("kube check {flags}");
         let (shown, code) = Terminal::start(tool(&kubernetes.server, words(&line))).end();
-        assert_eq!(
-            (code, shown.contains("checked values, ")),
-            (0, is_complete),
-            "{shown}"
-        );
+        assert_eq!((code, shown.contains("checked values, ")), (0, is_complete), "{shown}");
         let piped = run(&kubernetes.server, &line).expect(0);
         assert!(!piped.snapshot().contains("checked values"), "{piped}");
     }
@@ -30,10 +26,7 @@ fn each_kind_of_problem_is_found() {
     let healthy = run(&kubernetes.server, &line).expect(0);
     assert_eq!(healthy.stdout_text(), "36 objects, no problems\n");
 
-    let damaged = tool(
-        &kubernetes.server,
-        ["put", "/registry/configmaps/shop/broken"],
-    );
+    let damaged = tool(&kubernetes.server, ["put", "/registry/configmaps/shop/broken"]);
     damaged
         .stdin(b"k8s\0\n\x0f\n\x02v1\x12\x09ConfigMap\x12\x05\n\xffabc".to_vec())
         .run()
@@ -41,12 +34,7 @@ fn each_kind_of_problem_is_found() {
     let metadata = json!({"name": "old", "namespace": "shop", "uid": "1", "deletionTimestamp": "2026-01-01T00:00:00Z",
         "finalizers": ["example.com/cleanup"]});
     let stuck = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata}).to_string();
-    tool(
-        &kubernetes.server,
-        ["put", "/registry/configmaps/shop/old", &stuck],
-    )
-    .run()
-    .expect(0);
+    tool(&kubernetes.server, ["put", "/registry/configmaps/shop/old", &stuck]).run().expect(0);
     for key in [
         "deployments/shop/web",
         "apiextensions.k8s.io/customresourcedefinitions/widgets.demo.example.com",
@@ -54,24 +42,13 @@ fn each_kind_of_problem_is_found() {
         run(&kubernetes.server, &format!("del /registry/{key}")).expect(0);
     }
     let found = run(&kubernetes.server, &line).expect(6);
-    let minutes = found
-        .stdout_text()
-        .split(' ')
-        .find(|word| word.parse::<u64>().is_ok())
-        .unwrap();
-    let output = found
-        .stdout_text()
-        .replace(&format!("deleted {minutes} minutes"), "deleted 12 minutes");
+    let minutes = found.stdout_text().split(' ').find(|word| word.parse::<u64>().is_ok()).unwrap();
+    let output =
+        found.stdout_text().replace(&format!("deleted {minutes} minutes"), "deleted 12 minutes");
     assert_documented("etcdtool kube check", &output);
-    let document = run(&kubernetes.server, &format!("{line} -o json"))
-        .expect(6)
-        .json();
-    let kinds: Vec<_> = document["problems"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|it| it["problem"].clone())
-        .collect();
+    let document = run(&kubernetes.server, &format!("{line} -o json")).expect(6).json();
+    let kinds: Vec<_> =
+        document["problems"].as_array().unwrap().iter().map(|it| it["problem"].clone()).collect();
     assert_eq!(kinds, ["unreadable", "terminating", "no_definition"]);
     assert_eq!(document["warnings"][0]["problem"], "no_owner");
     let warning =
@@ -87,24 +64,12 @@ fn space_is_shown_by_group() {
         let document = run(&kubernetes.server, &line).expect(0).json();
         let groups = document["groups"].as_array().unwrap().iter();
         groups
-            .map(|it| {
-                (
-                    it["name"].as_str().unwrap().to_owned(),
-                    it["objects"].as_u64().unwrap(),
-                )
-            })
+            .map(|it| (it["name"].as_str().unwrap().to_owned(), it["objects"].as_u64().unwrap()))
             .collect::<Vec<_>>()
     };
     assert!(groups("kind").contains(&("secret".to_owned(), 5)));
-    assert_eq!(
-        groups("namespace"),
-        [("shop".to_owned(), 30), ("(none)".to_owned(), 6)]
-    );
-    assert!(
-        groups("manager")
-            .iter()
-            .any(|(name, _)| name == "kube-controller-manager")
-    );
+    assert_eq!(groups("namespace"), [("shop".to_owned(), 30), ("(none)".to_owned(), 6)]);
+    assert!(groups("manager").iter().any(|(name, _)| name == "kube-controller-manager"));
     assert_eq!(groups("helm-release"), [("(none)".to_owned(), 36)]);
 }
 
@@ -131,12 +96,7 @@ fn the_flags_of_an_api_server_become_a_context() {
         import.without_other_processes().run()
     };
     let created = import().expect(0);
-    assert!(
-        created
-            .stdout_text()
-            .contains("from the flags of the API server"),
-        "{created}"
-    );
+    assert!(created.stdout_text().contains("from the flags of the API server"), "{created}");
     let moved = "keeps events in another etcd, which needs its own context: http://a:1,http://b:1";
     assert!(created.stderr_text().contains(moved), "{created}");
     run(&kubernetes.server, "rename /registry/ /tenant/").expect(0);
@@ -146,10 +106,7 @@ fn the_flags_of_an_api_server_become_a_context() {
     let line = words("config set prod cacert= --config").chain([&*config]);
     offline(line).run().expect(0);
     let found = offline(words("kube get ns --context prod --config").chain([&*config])).run();
-    assert_eq!(
-        found.expect(0).stdout_text(),
-        "namespace/default\nnamespace/shop\n"
-    );
+    assert_eq!(found.expect(0).stdout_text(), "namespace/default\nnamespace/shop\n");
 }
 
 #[test]
@@ -157,18 +114,13 @@ fn check_waits_until_the_control_plane_renews_its_leases() {
     let kubernetes = Kubernetes::start();
     let server = &kubernetes.server;
     let missing = run(server, "kube check --wait").expect(4);
-    assert!(
-        missing.stderr_text().contains("no control plane lease"),
-        "{missing}"
-    );
+    assert!(missing.stderr_text().contains("no control plane lease"), "{missing}");
     let renew = |name: &str| {
         let (namespace, name) = name.split_once('/').unwrap();
         let lease = json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
             "metadata": {"namespace": namespace, "name": name, "uid": name}});
         let key = format!("/registry/leases/{namespace}/{name}");
-        tool(server, ["put", &key, &lease.to_string()])
-            .run()
-            .expect(0);
+        tool(server, ["put", &key, &lease.to_string()]).run().expect(0);
     };
     let leases = [
         "kube-system/kube-controller-manager",
@@ -220,9 +172,8 @@ fn renewals_before_the_watch_count() {
         if chunk.windows(14).any(|part| part == b"before-the-gap") {
             once.call_once(|| {
                 for line in [renew.as_str(), "compaction --latest"] {
-                    let program = environment
-                        .iter()
-                        .fold(offline(words(line)), |program, (name, value)| {
+                    let program =
+                        environment.iter().fold(offline(words(line)), |program, (name, value)| {
                             program.env(name, value)
                         });
                     program.run().expect(0);
@@ -231,13 +182,7 @@ fn renewals_before_the_watch_count() {
         }
         Action::Forward
     });
-    let line = format!(
-        "kube check --wait --timeout 1m --endpoints {}",
-        proxy.endpoint()
-    );
+    let line = format!("kube check --wait --timeout 1m --endpoints {}", proxy.endpoint());
     let checked = run(server, &line);
-    assert!(
-        checked.stderr_text().contains("renewed: 1 node"),
-        "{checked}"
-    );
+    assert!(checked.stderr_text().contains("renewed: 1 node"), "{checked}");
 }

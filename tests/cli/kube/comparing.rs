@@ -20,35 +20,23 @@ fn config_map(data: &Value, managers: &[(&str, &str)]) -> String {
 const KEY: &str = "/registry/configmaps/shop/colors";
 
 fn write(kubernetes: &Kubernetes, object: &str) {
-    tool(&kubernetes.server, ["put", KEY, object])
-        .run()
-        .expect(0);
+    tool(&kubernetes.server, ["put", KEY, object]).run().expect(0);
 }
 
 #[test]
 fn a_log_names_fields_programs_and_times() {
     let kubernetes = Kubernetes::start();
-    let (create, patch) = (
-        ("kubectl-create", "2026-12-24T09:00:00Z"),
-        ("kubectl-patch", "2026-12-24T09:30:00Z"),
-    );
-    write(
-        &kubernetes,
-        &config_map(&json!({"wall": "blue"}), &[create]),
-    );
-    write(
-        &kubernetes,
-        &config_map(&json!({"wall": "green", "door": "red"}), &[create, patch]),
-    );
+    let (create, patch) =
+        (("kubectl-create", "2026-12-24T09:00:00Z"), ("kubectl-patch", "2026-12-24T09:30:00Z"));
+    write(&kubernetes, &config_map(&json!({"wall": "blue"}), &[create]));
+    write(&kubernetes, &config_map(&json!({"wall": "green", "door": "red"}), &[create, patch]));
     let line = "kube log cm/colors -n shop";
     let log = run(&kubernetes.server, line).expect(0);
     assert_documented(&format!("etcdtool {line}"), log.stdout_text());
 
     // A snapshot has the version before the compaction.
     let backup = kubernetes.path("tuesday.db");
-    tool(&kubernetes.server, ["snapshot", "save", &backup])
-        .run()
-        .expect(0);
+    tool(&kubernetes.server, ["snapshot", "save", &backup]).run().expect(0);
     run(&kubernetes.server, &format!("del {KEY}")).expect(0);
     let deleted = run(&kubernetes.server, line).expect(0);
     assert_eq!(
@@ -58,27 +46,17 @@ fn a_log_names_fields_programs_and_times() {
     let restore = format!("undelete {KEY}");
     run(&kubernetes.server, &restore).expect(0);
     let restored = run(&kubernetes.server, line).expect(0);
-    assert!(
-        restored.stdout_text().ends_with("created again\n"),
-        "{restored}"
-    );
+    assert!(restored.stdout_text().ends_with("created again\n"), "{restored}");
     run(&kubernetes.server, &format!("del {KEY}")).expect(0);
     run(&kubernetes.server, "compaction --latest --physical").expect(0);
     run(&kubernetes.server, "put other x").expect(0);
     run(&kubernetes.server, "compaction --latest --physical").expect(0);
     run(&kubernetes.server, line).expect(4);
     let folder = kubernetes.folder.path().to_str().unwrap();
-    let log = run(
-        &kubernetes.server,
-        &format!("{line} --backups {folder} -o json"),
-    )
-    .expect(0)
-    .json();
+    let log =
+        run(&kubernetes.server, &format!("{line} --backups {folder} -o json")).expect(0).json();
     let changes = log["changes"].as_array().unwrap();
-    let kinds: Vec<_> = changes
-        .iter()
-        .map(|change| change["change"].as_str().unwrap())
-        .collect();
+    let kinds: Vec<_> = changes.iter().map(|change| change["change"].as_str().unwrap()).collect();
     assert_eq!(kinds, ["set", "set", "deleted"], "{log}");
 }
 
@@ -86,10 +64,7 @@ fn a_log_names_fields_programs_and_times() {
 fn a_log_of_several_objects_has_the_recent_changes() {
     let kubernetes = Kubernetes::start();
     let now = time::date_and_time(time::now());
-    let managers = [
-        ("kubectl-create", "2020-01-01T00:00:00Z"),
-        ("kubectl-patch", &now),
-    ];
+    let managers = [("kubectl-create", "2020-01-01T00:00:00Z"), ("kubectl-patch", &now)];
     for color in ["green", "white"] {
         write(&kubernetes, &config_map(&json!({"wall": color}), &managers));
     }
@@ -113,10 +88,7 @@ fn a_log_of_several_objects_has_the_recent_changes() {
     assert!(deleted.stdout_text().ends_with("  deleted\n"), "{deleted}");
     let other = log("deploy -n default --since 1d").expect(0);
     assert_eq!(other.stdout_text(), "");
-    assert!(
-        other.stderr_text().contains("no such objects; -n"),
-        "{other}"
-    );
+    assert!(other.stderr_text().contains("no such objects; -n"), "{other}");
     for kind in ["cm -A", "ns"] {
         let none = run(&kubernetes.server, &format!("kube get {kind} -l no=such")).expect(0);
         assert_eq!(none.stderr_text(), "no such objects\n");
@@ -135,34 +107,20 @@ fn a_log_of_several_objects_has_the_recent_changes() {
 fn a_diff_shows_changed_fields() {
     let kubernetes = Kubernetes::start();
     write(&kubernetes, &config_map(&json!({"wall": "blue"}), &[]));
-    tool(
-        &kubernetes.server,
-        ["snapshot", "save", "--yes", &kubernetes.backup()],
-    )
-    .run()
-    .expect(0);
+    tool(&kubernetes.server, ["snapshot", "save", "--yes", &kubernetes.backup()]).run().expect(0);
     let diff = |flags: &str| {
         let line = format!("kube diff monday.db {flags} {KEYS}");
-        tool(&kubernetes.server, words(&line))
-            .in_folder(kubernetes.folder.path())
-            .run()
+        tool(&kubernetes.server, words(&line)).in_folder(kubernetes.folder.path()).run()
     };
     assert_eq!(diff("").expect(0).stdout_text(), "");
     write(&kubernetes, &config_map(&json!({"wall": "green"}), &[]));
     let secrets = "/registry/secrets/shop/";
     let secret = json!({"apiVersion": "v1", "kind": "Secret", "data": {"password": "bmV3"},
         "metadata": {"name": "plain-1", "namespace": "shop"}, "type": "Opaque"});
-    tool(
-        &kubernetes.server,
-        ["put", &format!("{secrets}plain-1"), &secret.to_string()],
-    )
-    .run()
-    .expect(0);
-    for key in [
-        "roles/shop/reader",
-        "pods/shop/db-0",
-        "events/shop/db.18f407dca7de8308",
-    ] {
+    tool(&kubernetes.server, ["put", &format!("{secrets}plain-1"), &secret.to_string()])
+        .run()
+        .expect(0);
+    for key in ["roles/shop/reader", "pods/shop/db-0", "events/shop/db.18f407dca7de8308"] {
         run(&kubernetes.server, &format!("del /registry/{key}")).expect(0);
     }
     let changed = diff("").expect(5);
@@ -192,12 +150,7 @@ fn encrypted_objects_are_counted_by_key() {
     earlier values, unencrypted or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored unencrypted or with a leaked key
     `etcdtool compaction --latest` and `etcdtool defrag --cluster` remove earlier values from the database, but not from backups or write-ahead logs
     ");
-    let file = offline(
-        [line, "--from", &kubernetes.backup()]
-            .into_iter()
-            .flat_map(words),
-    )
-    .run();
+    let file = offline([line, "--from", &kubernetes.backup()].into_iter().flat_map(words)).run();
     assert_eq!(file.expect(0).stdout, found.stdout);
 }
 
@@ -206,16 +159,10 @@ fn each_context_of_a_diff_has_its_own_prefix_and_keys() {
     let (one, other) = (Kubernetes::start(), Kubernetes::start());
     run(&other.server, "rename /registry/ /other/ --prefix --yes").expect(0);
     // The stored bytes differ, so only the keys of `other` can show that the Secret is the same.
-    let secret = one
-        .kube("get secret/plain-1 -n shop -o json")
-        .expect(0)
-        .json();
-    tool(
-        &other.server,
-        ["put", "/other/secrets/shop/plain-1", &secret.to_string()],
-    )
-    .run()
-    .expect(0);
+    let secret = one.kube("get secret/plain-1 -n shop -o json").expect(0).json();
+    tool(&other.server, ["put", "/other/secrets/shop/plain-1", &secret.to_string()])
+        .run()
+        .expect(0);
     let config = one.path("config.toml");
     let with_config = |line: &str| offline(words(line)).env("ETCDTOOL_CONFIG", &config).run();
     let keys = KEYS.trim_start_matches("--").replacen(' ', "=", 1);
@@ -226,30 +173,17 @@ fn each_context_of_a_diff_has_its_own_prefix_and_keys() {
         ))
         .expect(0);
     }
-    assert_eq!(
-        with_config("kube diff @one @other").expect(0).stdout_text(),
-        ""
-    );
+    assert_eq!(with_config("kube diff @one @other").expect(0).stdout_text(), "");
     let file = other.backup();
     other.save();
-    assert_eq!(
-        with_config(&format!("kube diff {file} @other"))
-            .expect(0)
-            .stdout_text(),
-        ""
-    );
+    assert_eq!(with_config(&format!("kube diff {file} @other")).expect(0).stdout_text(), "");
     one.save();
     with_config(&format!("kube diff {} @other --context one", one.backup())).expect(0);
     let endpoints = one.server.endpoint_list();
-    with_config(&format!(
-        "config set lost endpoints={endpoints} encryption-config={file}"
-    ))
-    .expect(0);
+    with_config(&format!("config set lost endpoints={endpoints} encryption-config={file}"))
+        .expect(0);
     std::fs::remove_file(&file).unwrap();
     with_config("kube diff @lost @one").expect(0);
     let flagged = with_config("kube diff @one @other --etcd-prefix /registry");
-    assert!(
-        flagged.stdout_text().contains("- secret/plain-1"),
-        "{flagged}"
-    );
+    assert!(flagged.stdout_text().contains("- secret/plain-1"), "{flagged}");
 }

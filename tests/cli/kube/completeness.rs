@@ -44,11 +44,7 @@ fn objects_that_were_deleted_before_their_namespace_are_named() {
     store("configmaps/app/settings", "v1 ConfigMap");
     store("events/app/started", "v1 Event");
     store("deployments/app/db", "apps/v1 Deployment");
-    kubernetes.store(
-        "replicasets/app/db",
-        "apps/v1 ReplicaSet",
-        owned_by("apps/v1 Deployment"),
-    );
+    kubernetes.store("replicasets/app/db", "apps/v1 ReplicaSet", owned_by("apps/v1 Deployment"));
     kubernetes.store("pods/app/db", "v1 Pod", owned_by("apps/v1 ReplicaSet"));
     store("secrets/app/renewed", "v1 Secret");
     kubernetes.delete("secrets/app/renewed");
@@ -61,9 +57,7 @@ fn objects_that_were_deleted_before_their_namespace_are_named() {
     let last = kubernetes.delete("namespaces/app");
     kubernetes.save();
     for source in ["", "--from monday.db"] {
-        let restored = kubernetes
-            .kube(&format!("restore ns/app --rev {last} {source}"))
-            .expect(0);
+        let restored = kubernetes.kube(&format!("restore ns/app --rev {last} {source}")).expect(0);
         assert_says(
             &restored,
             &[
@@ -75,15 +69,9 @@ fn objects_that_were_deleted_before_their_namespace_are_named() {
                 "pod/db -n app: it comes back only with deployment.apps/db",
             ],
         );
-        assert_eq!(
-            restored.stderr_text().matches("is missing").count(),
-            2,
-            "{restored}"
-        );
+        assert_eq!(restored.stderr_text().matches("is missing").count(), 2, "{restored}");
     }
-    let all = kubernetes
-        .kube(&format!("restore ns/app --rev {complete}"))
-        .expect(0);
+    let all = kubernetes.kube(&format!("restore ns/app --rev {complete}")).expect(0);
     assert_says(&all, &["4 objects, 2 left out", "ReplicaSet db makes it"]);
     assert_lacks(&all, "warning");
 }
@@ -119,16 +107,10 @@ fn each_named_object_is_read_from_before_its_own_deletion() {
     store("kept", "later");
     let line = format!("restore ns/app cm/deleted cm/kept -n shop --rev {last}");
     let restored = kubernetes.kube(&line).expect(0);
-    assert_eq!(
-        restored.stdout_text().matches("value: latest").count(),
-        2,
-        "{restored}"
-    );
+    assert_eq!(restored.stdout_text().matches("value: latest").count(), 2, "{restored}");
     assert_says(
         &restored,
-        &[&format!(
-            "revision {latest}, before the deletion of the configmap deleted"
-        )],
+        &[&format!("revision {latest}, before the deletion of the configmap deleted")],
     );
     assert_lacks(&restored, "foregroundDeletion");
 }
@@ -139,51 +121,27 @@ fn a_custom_resource_follows_the_definition_of_the_cluster_or_the_backup() {
     let version = |name, served| json!({"name": name, "served": served, "storage": served});
     kubernetes.define_things(json!({"versions": [version("v1", true)]}));
     let thing = r#"{"apiVersion":"example.com/v1","kind":"Thing","metadata":{"name":"a","namespace":"shop"},"status":{"share":0.21291890726713458}}"#;
-    put(
-        &kubernetes.server,
-        "/registry/example.com/things/shop/a",
-        thing,
-    );
+    put(&kubernetes.server, "/registry/example.com/things/shop/a", thing);
     kubernetes.save();
     kubernetes.delete("example.com/things/shop/a");
-    let restore = || {
-        kubernetes
-            .kube("restore thing/a -n shop --from monday.db")
-            .expect(0)
-    };
+    let restore = || kubernetes.kube("restore thing/a -n shop --from monday.db").expect(0);
 
     let versions = json!([version("v1", false), version("v2", true)]);
     kubernetes.define_things(json!({"versions": versions, "subresources": {"status": {}}}));
     let converted = restore();
     assert_says(
         &converted,
-        &[
-            "the manifest has example.com/v2",
-            "dropped: thing.example.com/a -n shop: status\n",
-        ],
+        &["the manifest has example.com/v2", "dropped: thing.example.com/a -n shop: status\n"],
     );
-    assert!(
-        converted
-            .stdout_text()
-            .starts_with("apiVersion: example.com/v2\n"),
-        "{converted}"
-    );
+    assert!(converted.stdout_text().starts_with("apiVersion: example.com/v2\n"), "{converted}");
     assert_lacks(&converted, "share");
 
     kubernetes.define_things(json!({"versions": versions, "conversion": {"strategy": "Webhook"}}));
-    assert_says(
-        &restore(),
-        &["example.com/v1, which is not served: kubectl fails"],
-    );
+    assert_says(&restore(), &["example.com/v1, which is not served: kubectl fails"]);
 
     kubernetes.delete(DEFINITION);
     let unchanged = restore();
-    assert!(
-        unchanged
-            .stdout_text()
-            .contains("share: 0.21291890726713458\n"),
-        "{unchanged}"
-    );
+    assert!(unchanged.stdout_text().contains("share: 0.21291890726713458\n"), "{unchanged}");
     assert_lacks(&unchanged, "not served");
 }
 
@@ -197,11 +155,8 @@ fn fields_that_the_cluster_would_refuse_are_named() {
     kubernetes.store("pods/shop/pinned", "v1 Pod", pod);
     kubernetes.save();
     kubernetes.lose_namespace();
-    let restore = |names| {
-        kubernetes
-            .kube(&format!("restore {names} -n shop --from monday.db"))
-            .expect(0)
-    };
+    let restore =
+        |names| kubernetes.kube(&format!("restore {names} -n shop --from monday.db")).expect(0);
     let created = restore("pod/pinned");
     assert_says(
         &created,
@@ -217,11 +172,7 @@ fn fields_that_the_cluster_would_refuse_are_named() {
     let applied = restore("pod/pinned sa/default");
     assert_says(
         &applied,
-        &[
-            "has spec.containers.env[MODE] twice",
-            "next: kubectl apply",
-            "then: kubectl create",
-        ],
+        &["has spec.containers.env[MODE] twice", "next: kubectl apply", "then: kubectl create"],
     );
     assert_lacks(&applied, "the cluster lacks");
 }
@@ -243,17 +194,10 @@ fn a_service_keeps_its_free_addresses() {
     store("old", json!([{"nodePort": 31001}, {"nodePort": 31002}]));
     let deletion = kubernetes.delete("services/specs/shop/old");
     store("new", json!([{"nodePort": 31002}]));
-    let restored = kubernetes
-        .kube(&format!("restore svc/old -n shop --rev {deletion}"))
-        .expect(0);
-    assert_says(
-        &restored,
-        &["10.0.9.9 is taken", "node port 31002 is taken"],
-    );
+    let restored = kubernetes.kube(&format!("restore svc/old -n shop --rev {deletion}")).expect(0);
+    assert_says(&restored, &["10.0.9.9 is taken", "node port 31002 is taken"]);
     assert!(
-        restored
-            .stdout_text()
-            .ends_with("spec:\n  ports:\n  - nodePort: 31001\n  - {}\n"),
+        restored.stdout_text().ends_with("spec:\n  ports:\n  - nodePort: 31001\n  - {}\n"),
         "{restored}"
     );
 }

@@ -7,10 +7,7 @@ fn run(script: &str) {
         skip("needs Kubernetes, which `make servers` installs with micromamba");
     }
     let scenario = Program::new("bash", [repository().join("scripts").join(script)]);
-    scenario
-        .env("FIRST_PORT", free_ports(4).to_string())
-        .run()
-        .expect(0);
+    scenario.env("FIRST_PORT", free_ports(4).to_string()).run().expect(0);
 }
 
 #[test]

@@ -43,11 +43,9 @@ fn claim_that_a_scale_down_has_not_reached_yet_is_in_danger() {
     let spec = json!({"claimRef": claim, "persistentVolumeReclaimPolicy": "Delete"});
     kubernetes.store(VOLUME, "v1 PersistentVolume", json!({"spec": spec}));
     kubernetes.store("pods/shop/db-3", "v1 Pod", owned("pod", SET, "db"));
-    for (first, policy, code, result) in [
-        (3, "Delete", 0, "Delete"),
-        (0, "Retain", 0, "Delete"),
-        (0, "Delete", 5, "Retain"),
-    ] {
+    for (first, policy, code, result) in
+        [(3, "Delete", 0, "Delete"), (0, "Retain", 0, "Delete"), (0, "Delete", 5, "Retain")]
+    {
         let spec = json!({"replicas": 1, "ordinals": {"start": first},
             "persistentVolumeClaimRetentionPolicy": {"whenScaled": policy},
             "volumeClaimTemplates": [{"metadata": {"name": "data"}}]});
@@ -58,11 +56,7 @@ fn claim_that_a_scale_down_has_not_reached_yet_is_in_danger() {
         );
         let done = kubernetes.undelete("sts/db").expect(code);
         assert_eq!(kubernetes.policy(), result, "{done}");
-        assert_eq!(
-            done.stdout_text().contains("scale-down"),
-            code == 5,
-            "{done}"
-        );
+        assert_eq!(done.stdout_text().contains("scale-down"), code == 5, "{done}");
     }
 }
 
@@ -82,10 +76,7 @@ fn volume_that_changes_during_the_question_gets_retain_and_no_wrong_author() {
     assert_eq!((code, kubernetes.policy()), (5, json!("Retain")));
     assert!(shown.contains("do not set Delete again"), "{shown}");
     let log = kubernetes.kube("log pv/data").expect(0);
-    let line = log
-        .stdout_text()
-        .lines()
-        .find(|line| line.contains("Delete -> Retain"));
+    let line = log.stdout_text().lines().find(|line| line.contains("Delete -> Retain"));
     assert!(!line.unwrap().contains("provisioner"), "{log}");
 }
 
@@ -107,30 +98,16 @@ fn each_run_names_the_losses_of_a_namespace_and_repairs_its_finalizer() {
     namespace["spec"] = json!({});
     kubernetes.store(NAMESPACE, "v1 Namespace", namespace);
     let second = kubernetes.undelete("ns/shop").expect(5);
-    assert_prints(
-        &second,
-        &[
-            "configmap/settings -n shop: it is gone",
-            "probably destroyed",
-        ],
-    );
+    assert_prints(&second, &["configmap/settings -n shop: it is gone", "probably destroyed"]);
     assert_says(&second, &[restart, "has the finalizer kubernetes again"]);
-    assert_eq!(
-        kubernetes.object(NAMESPACE)["spec"]["finalizers"],
-        json!(["kubernetes"])
-    );
+    assert_eq!(kubernetes.object(NAMESPACE)["spec"]["finalizers"], json!(["kubernetes"]));
 }
 
 #[test]
 fn unreadable_object_fails_only_if_the_deletion_can_have_marked_it() {
     let kubernetes = Kubernetes::start();
-    let write_secret = || {
-        put(
-            &kubernetes.server,
-            "/registry/secrets/shop/vault",
-            "k8s:enc:kms:v2:vault:0123",
-        )
-    };
+    let write_secret =
+        || put(&kubernetes.server, "/registry/secrets/shop/vault", "k8s:enc:kms:v2:vault:0123");
     write_secret();
     write_secret();
     kubernetes.store(NAMESPACE, "v1 Namespace", held("shop", true));
@@ -168,11 +145,7 @@ fn disk_that_a_stateful_set_has_lost_fails_the_command() {
         let done = kubernetes.undelete("sts/db").expect(5);
         assert_prints(
             &done,
-            &[
-                "data -n shop: it is gone",
-                "probably destroyed",
-                &format!("--rev {last}"),
-            ],
+            &["data -n shop: it is gone", "probably destroyed", &format!("--rev {last}")],
         );
     }
 }

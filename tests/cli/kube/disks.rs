@@ -20,11 +20,7 @@ impl Kubernetes {
         let spec = json!({"replicas": replicas,
             "persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"},
             "volumeClaimTemplates": [{"metadata": {"name": "data"}}]});
-        self.store(
-            "statefulsets/shop/db",
-            SET,
-            json!({"metadata": {"uid": "db"}, "spec": spec}),
-        );
+        self.store("statefulsets/shop/db", SET, json!({"metadata": {"uid": "db"}, "spec": spec}));
     }
 
     /// Stores a pod of that StatefulSet, its claim, and a volume with the reclaim policy Delete.
@@ -60,11 +56,7 @@ fn restore_that_scales_down_sets_retain_first() {
     kubernetes.store_set(1);
     kubernetes.store_replica(0, "zero");
     kubernetes.save();
-    let restore = || {
-        kubernetes
-            .kube("restore sts/db -n shop --from monday.db")
-            .expect(0)
-    };
+    let restore = || kubernetes.kube("restore sts/db -n shop --from monday.db").expect(0);
     assert!(!restore().stderr_text().contains("Retain"));
     kubernetes.store_set(2);
     kubernetes.store_replica(1, "one");
@@ -88,18 +80,11 @@ fn both_commands_name_the_old_volume_of_a_recreated_claim() {
     kubernetes.save();
     let restore = || kubernetes.kube("restore sts/db -n shop --from monday.db");
     let old = "the old data is on persistentvolume/old";
-    run(
-        &kubernetes.server,
-        "del /registry/persistentvolumeclaims/shop/data-db-0",
-    )
-    .expect(0);
+    run(&kubernetes.server, "del /registry/persistentvolumeclaims/shop/data-db-0").expect(0);
     for finished in [restore(), kubernetes.undelete("sts/db --dry-run")] {
         assert_says(&finished, &["will start on a new and empty disk", old]);
     }
-    assert_says(
-        &restore(),
-        &["restore persistentvolumeclaim/data-db-0, too"],
-    );
+    assert_says(&restore(), &["restore persistentvolumeclaim/data-db-0, too"]);
     kubernetes.store_replica(0, "new");
     for finished in [restore(), kubernetes.undelete("pvc/data-db-0")] {
         assert_says(&finished, &["run on a new and probably empty disk", old]);
@@ -218,13 +203,8 @@ fn restore_warns_that_it_undoes_a_restart() {
     store(json!({"kubectl.kubernetes.io/restartedAt": "2026-01-01T00:00:00Z"}));
     kubernetes.save();
     store(json!({"kubectl.kubernetes.io/restartedAt": "2026-01-02T00:00:00Z"}));
-    let restore = kubernetes
-        .kube("restore deploy/api -n shop --from monday.db")
-        .expect(0);
-    assert_says(
-        &restore,
-        &["kubectl rollout restart deployment.apps/api -n shop"],
-    );
+    let restore = kubernetes.kube("restore deploy/api -n shop --from monday.db").expect(0);
+    assert_says(&restore, &["kubectl rollout restart deployment.apps/api -n shop"]);
 }
 
 #[test]
@@ -245,10 +225,7 @@ fn namespace_names_the_pods_that_nothing_recreates() {
             "pod/single -n shop is stopping, and has no owner",
         ],
     );
-    assert!(
-        !done.stderr_text().contains("often -n shop has no retries"),
-        "{done}"
-    );
+    assert!(!done.stderr_text().contains("often -n shop has no retries"), "{done}");
 }
 
 #[test]

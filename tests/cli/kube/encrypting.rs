@@ -103,11 +103,9 @@ fn only_the_api_server_of_the_cluster_has_its_configuration() {
     let file = kubernetes.path("broken.yaml");
     std::fs::write(&file, CONFIG.replace("=}]}", "=}")).unwrap();
     let broken = format!("--encryption-provider-config={file}");
-    for (line, code) in [
-        ("kube check", 6),
-        ("kube encryption", 0),
-        ("kube get secret/boxed -n shop", 1),
-    ] {
+    for (line, code) in
+        [("kube check", 6), ("kube encryption", 0), ("kube get secret/boxed -n shop", 1)]
+    {
         let found = kubernetes.beside_api_server(&[&ours, &broken], line);
         let found = found.expect(code);
         assert_has(&found, "broken.yaml is not an EncryptionConfiguration");
@@ -154,10 +152,7 @@ fn a_rotation_is_complete_once_all_objects_have_the_current_key() {
     let found = kubernetes.with_config(line, CONFIG).expect(6);
     assert_has(&found, "secret not encrypted: shop/plain-1\n");
     assert_has(&found, "secret with an old key: shop/old-key-1\n");
-    let from = format!(
-        "{line} --current-key key3 -o json --from {}",
-        kubernetes.backup()
-    );
+    let from = format!("{line} --current-key key3 -o json --from {}", kubernetes.backup());
     let found = offline(words(&from)).run().expect(6).json();
     assert_eq!(found["kinds"][1]["outdated_names"][0], "shop/old-key-1");
     assert_eq!(found["kinds"][3]["outdated"], 0);
@@ -167,10 +162,7 @@ fn a_rotation_is_complete_once_all_objects_have_the_current_key() {
         run(server, &format!("del /registry/secrets/shop/{name}")).expect(0);
     }
     let found = kubernetes.with_config(line, CONFIG).expect(0);
-    assert_has(
-        &found,
-        "stay in backups and in each member's write-ahead log",
-    );
+    assert_has(&found, "stay in backups and in each member's write-ahead log");
     assert_has(&run(server, line).expect(1), "the current key is unknown");
     let same_name = CONFIG.replace("dGhpcmQta2V5", "dGhpcmQta2V6");
     kubernetes.with_config(line, &same_name).expect(6);
@@ -202,10 +194,7 @@ resources: [{resources: [secrets], providers: [kms: {apiVersion: v2, name: vault
     run(line, 0);
     run("kube encryption --check", 1);
 
-    assert_has(
-        &run("kube check", 0),
-        "not checked, because their key is unknown: 2",
-    );
+    assert_has(&run("kube check", 0), "not checked, because their key is unknown: 2");
     let removed = config.replace("vault", "other");
     let found = kubernetes.with_config("kube check --allow-unchecked", &removed);
     assert_has(&found.expect(6), "which the configuration lacks");

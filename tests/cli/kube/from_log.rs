@@ -28,24 +28,14 @@ fn terminating_namespace() -> Value {
 #[test]
 fn a_compacted_namespace_comes_back_from_the_log() {
     let logged = Logged::start(&newest());
-    let import = logged
-        .tool("import -")
-        .stdin(*include_bytes!("before.jsonl.zst"));
+    let import = logged.tool("import -").stdin(*include_bytes!("before.jsonl.zst"));
     import.run().expect(0);
     // This deletion is not undone.
     update(&logged, "/registry/configmaps/shop/settings", None);
     logged.run("snapshot save before.db");
-    update(
-        &logged,
-        "/registry/namespaces/shop",
-        Some(&terminating_namespace()),
-    );
+    update(&logged, "/registry/namespaces/shop", Some(&terminating_namespace()));
     let keys = logged.run("get /registry/ --prefix --keys-only");
-    for key in keys
-        .stdout_text()
-        .lines()
-        .filter(|key| key.contains("/shop/"))
-    {
+    for key in keys.stdout_text().lines().filter(|key| key.contains("/shop/")) {
         logged.run(&format!("del {key}"));
     }
     let during = logged.mark();
@@ -57,19 +47,10 @@ fn a_compacted_namespace_comes_back_from_the_log() {
     let restored = assert_ends(
         restore("ns/shop --from m1 --wal"),
         0,
-        &[
-            "before the deletion",
-            "configmap/settings -n shop is left out: entry",
-        ],
+        &["before the deletion", "configmap/settings -n shop is left out: entry"],
     );
-    assert!(
-        restored.stdout_text().contains("kind: Deployment"),
-        "{restored}"
-    );
-    assert_eq!(
-        restored.stdout_text(),
-        restore("ns/shop --from before.db").expect(0).stdout_text()
-    );
+    assert!(restored.stdout_text().contains("kind: Deployment"), "{restored}");
+    assert_eq!(restored.stdout_text(), restore("ns/shop --from before.db").expect(0).stdout_text());
     let chosen = restore(&format!("ns/shop --from m1 --wal --until-index {during}"));
     assert_eq!(chosen.expect(0).stdout_text(), restored.stdout_text());
     let earlier = restore("cm/settings -n shop --from m1 --wal").expect(0);
@@ -80,16 +61,9 @@ fn a_compacted_namespace_comes_back_from_the_log() {
     assert_eq!(chosen.stdout_text(), earlier.stdout_text());
     let hint = format!("--until-index {deletion} selects");
     assert_ends(restore(&format!("{until} {during}")), 4, &[&hint]);
-    assert!(
-        earlier.stdout_text().contains("name: settings"),
-        "{earlier}"
-    );
+    assert!(earlier.stdout_text().contains("name: settings"), "{earlier}");
     assert_ends(restore("cm -n shop --from m1 --wal"), 2, &["--until-index"]);
-    assert_ends(
-        restore("cm/other -n shop --from m1 --wal"),
-        4,
-        &["no deletion"],
-    );
+    assert_ends(restore("cm/other -n shop --from m1 --wal"), 4, &["no deletion"]);
 }
 
 fn object(kind: &str, name: &str, uid: &str, text: &str) -> Value {
@@ -109,47 +83,27 @@ fn objects_that_are_older_than_the_log_are_named() {
     };
     let plain = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
     update(&logged, namespace, Some(&shop("stored", plain.clone())));
-    update(
-        &logged,
-        settings,
-        Some(&object("ConfigMap", "a", "1", "good")),
-    );
+    update(&logged, settings, Some(&object("ConfigMap", "a", "1", "good")));
     update(&logged, secret, Some(&object("Secret", "old", "2", "b2xk")));
     update(&logged, event, Some(&object("Event", "a.1", "3", "")));
     let endpoints = "/registry/services/endpoints/shop/web";
-    update(
-        &logged,
-        endpoints,
-        Some(&object("Endpoints", "web", "4", "")),
-    );
+    update(&logged, endpoints, Some(&object("Endpoints", "web", "4", "")));
     logged.run("snapshot save gap.db");
     let start = logged.mark();
     let refused = shop("refused", plain).to_string();
     let create = format!("mod(\"{namespace}\") = \"0\"\n\nput {namespace} {refused:?}\n\n\n");
     logged.tool("txn").stdin(create).run();
     let before_mistake = logged.mark();
-    update(
-        &logged,
-        settings,
-        Some(&object("ConfigMap", "a", "1", "mistake")),
-    );
+    update(&logged, settings, Some(&object("ConfigMap", "a", "1", "mistake")));
     let certain = object("ConfigMap", "new", "5", "certain");
     let put = logged.tool("put /registry/configmaps/shop/new");
     put.stdin(certain.to_string()).run().expect(0);
-    update(
-        &logged,
-        namespace,
-        Some(&shop("stored", terminating_namespace())),
-    );
+    update(&logged, namespace, Some(&shop("stored", terminating_namespace())));
     for key in [settings, secret, event, endpoints, namespace] {
         update(&logged, key, None);
     }
     logged.copy_log("cut", start);
-    let restore = |line: &str| {
-        logged
-            .tool(&format!("kube restore {line} --from cut --wal"))
-            .run()
-    };
+    let restore = |line: &str| logged.tool(&format!("kube restore {line} --from cut --wal")).run();
 
     let texts = [
         "secret/old -n shop is left out",
@@ -170,26 +124,18 @@ fn objects_that_are_older_than_the_log_are_named() {
     let restored = assert_ends(restore("ns/shop --certain --base gap.db"), 1, &texts);
     assert!(restored.stdout_text().contains("certain"), "{restored}");
 
-    let log = logged
-        .run("kube log -n shop --from cut --wal -o json")
-        .json();
+    let log = logged.run("kube log -n shop --from cut --wal -o json").json();
     let changes = log["changes"].as_array().unwrap();
     let indexes = changes.iter().map(|it| it["index"].as_u64().unwrap());
     assert!(indexes.is_sorted(), "{log}");
     for (change, name, undecided) in [(&changes[0], "a", true), (&changes[1], "new", false)] {
-        assert!(
-            change["name"] == name && change["undecided"] == undecided,
-            "{log}"
-        );
+        assert!(change["name"] == name && change["undecided"] == undecided, "{log}");
     }
     let log = logged.run("kube log cm/a -n shop --from cut --wal");
     assert!(log.stdout_text().contains("(undecided) written"), "{log}");
 
     logged.mark();
-    let texts = [
-        "where the write-ahead log ends",
-        "secret/old -n shop may be outdated",
-    ];
+    let texts = ["where the write-ahead log ends", "secret/old -n shop may be outdated"];
     let restored = assert_ends(restore("ns/shop --base gap.db"), 0, &texts);
     assert!(restored.stdout_text().contains("b2xk"), "{restored}");
 
@@ -212,9 +158,7 @@ fn an_object_that_one_transaction_writes_and_deletes_is_deleted() {
         client.unwrap().txn(txn).await.unwrap();
     });
     logged.flush();
-    let log = logged
-        .run("kube log -n shop --from m1 --wal -o json")
-        .json();
+    let log = logged.run("kube log -n shop --from m1 --wal -o json").json();
     let changes = log["changes"].as_array().unwrap().iter();
     // A watch has both events, too.
     let changes = Vec::from_iter(changes.map(|it| &it["change"]));
@@ -226,11 +170,7 @@ fn objects_have_their_own_entries_and_times() {
     let logged = Logged::start(&newest());
     let write = |name: &str, text: Option<&str>| {
         let value = text.map(|text| object("ConfigMap", name, name, text));
-        update(
-            &logged,
-            &format!("/kubernetes.io/configmaps/shop/{name}"),
-            value.as_ref(),
-        );
+        update(&logged, &format!("/kubernetes.io/configmaps/shop/{name}"), value.as_ref());
     };
     let renew = |minute: u32| {
         let spec = json!({"renewTime": format!("2027-01-31T14:{minute:02}:00.000000Z")});
@@ -249,20 +189,12 @@ fn objects_have_their_own_entries_and_times() {
     let run = |line: &str| logged.tool(&format!("{line} --from m1 --wal")).run();
     let assert_has = |line: &str, texts: &[&str]| {
         let finished = run(line).expect(0);
-        let has_texts = texts
-            .iter()
-            .all(|text| finished.stdout_text().contains(text));
-        assert!(
-            has_texts && !finished.stderr_text().contains("warning: config"),
-            "{finished}"
-        );
+        let has_texts = texts.iter().all(|text| finished.stdout_text().contains(text));
+        assert!(has_texts && !finished.stderr_text().contains("warning: config"), "{finished}");
     };
 
     assert_has("kube restore cm/a cm/b -n shop", &["only", "latest"]);
-    assert_has(
-        "kube restore cm -n shop --at 2027-01-31T14:02:00Z",
-        &["only", "outdated"],
-    );
+    assert_has("kube restore cm -n shop --at 2027-01-31T14:02:00Z", &["only", "outdated"]);
     assert_has(
         "undelete /kubernetes.io/configmaps/shop/b --at 2027-01-31T14:02:00Z --dry-run",
         &["outdated"],
@@ -276,10 +208,7 @@ fn objects_have_their_own_entries_and_times() {
         "history /kubernetes.io/ --prefix --at 2027-01-31T14:02:00Z",
         &["(configmap/b -n shop)"],
     );
-    assert_has(
-        "kube log -n shop",
-        &["data.v: outdated -> latest", "configmap/a -n shop  deleted"],
-    );
+    assert_has("kube log -n shop", &["data.v: outdated -> latest", "configmap/a -n shop  deleted"]);
     let log = run("kube log cm/b -n shop -o json").expect(0).json();
     crate::schema::check("kube-log", &log);
     let logged = logged.changes("/kubernetes.io/configmaps/shop/b");

@@ -80,18 +80,12 @@ fn remedies_for_damaged_values_keep_everything_else() {
 #[test]
 fn a_damaged_key_can_be_moved_without_a_backup() {
     let kubernetes = Kubernetes::start();
-    let markers = [
-        "services/specs/shop",
-        "pods/shop/",
-        "demo.example.com/widgets/shop",
-        "ranges/serviceips",
-    ];
+    let markers =
+        ["services/specs/shop", "pods/shop/", "demo.example.com/widgets/shop", "ranges/serviceips"];
     for key in markers.iter().chain(&["services/specs/shop/new"]) {
         kubernetes.put_value(key, b"marker");
     }
-    let found = run(&kubernetes.server, &format!("kube check {KEYS} -o json"))
-        .expect(6)
-        .json();
+    let found = run(&kubernetes.server, &format!("kube check {KEYS} -o json")).expect(6).json();
     let problems = found["problems"].as_array().unwrap();
     assert_eq!(problems.len(), 5, "{found}");
     for problem in problems {
@@ -104,11 +98,7 @@ fn a_damaged_key_can_be_moved_without_a_backup() {
         run(&kubernetes.server, rename).expect(0);
     }
     kubernetes.assert_findings(&[]);
-    run(
-        &kubernetes.server,
-        "get /damaged/registry/services/specs/shop/new --exit-code",
-    )
-    .expect(0);
+    run(&kubernetes.server, "get /damaged/registry/services/specs/shop/new --exit-code").expect(0);
 }
 
 #[test]
@@ -123,38 +113,14 @@ fn objects_that_do_not_belong_at_their_key_are_damaged() {
     put("configmaps/shop/b", "v1", "ConfigMap", json!({"name": "b"}));
     put("configmaps/shop/c", "v1", "configMap", named("c"));
     put("configmaps/shop/d", "v3", "ConfigMap", named("d"));
-    put(
-        "demo.example.com/widgets/shop/e",
-        "demo.example.com/v1",
-        "Widgdt",
-        named("e"),
-    );
-    kubernetes.put_object(
-        "apiregistration.k8s.io/apiservices/v1.",
-        API_SERVICE,
-        json!({}),
-    );
+    put("demo.example.com/widgets/shop/e", "demo.example.com/v1", "Widgdt", named("e"));
+    kubernetes.put_object("apiregistration.k8s.io/apiservices/v1.", API_SERVICE, json!({}));
     kubernetes.assert_findings(&[
-        (
-            "differs from its key",
-            "etcdtool rename --exact /registry/configmaps/shop/a",
-        ),
-        (
-            "differs from its key",
-            "etcdtool rename --exact /registry/configmaps/shop/b",
-        ),
-        (
-            "its kind or version is invalid",
-            "etcdtool rename --exact /registry/configmaps/shop/c",
-        ),
-        (
-            "its kind or version is invalid",
-            "etcdtool rename --exact /registry/configmaps/shop/d",
-        ),
-        (
-            "an object of another kind",
-            "etcdtool get /registry/demo.example.com/widgets/shop/e",
-        ),
+        ("differs from its key", "etcdtool rename --exact /registry/configmaps/shop/a"),
+        ("differs from its key", "etcdtool rename --exact /registry/configmaps/shop/b"),
+        ("its kind or version is invalid", "etcdtool rename --exact /registry/configmaps/shop/c"),
+        ("its kind or version is invalid", "etcdtool rename --exact /registry/configmaps/shop/d"),
+        ("an object of another kind", "etcdtool get /registry/demo.example.com/widgets/shop/e"),
     ]);
 }
 
@@ -175,11 +141,8 @@ fn objects_need_their_namespace_unless_another_etcd_has_the_namespaces() {
 fn the_address_of_an_api_server_needs_a_lease() {
     let kubernetes = Kubernetes::start();
     let address = r#"{"apiVersion":"v1","kind":"Endpoints"}"#;
-    run(
-        &kubernetes.server,
-        &format!("put /registry/masterleases/192.0.2.1 {address} --ttl 1h"),
-    )
-    .expect(0);
+    run(&kubernetes.server, &format!("put /registry/masterleases/192.0.2.1 {address} --ttl 1h"))
+        .expect(0);
     kubernetes.put_value("masterleases/192.0.2.9", address.as_bytes());
     kubernetes.assert_findings(&[(
         "even if it is gone",
@@ -197,10 +160,7 @@ fn an_object_with_a_finalizer_needs_room_for_its_deletion() {
         let mut value = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
             .to_string()
             .into_bytes();
-        value.resize(
-            1536 * 1024 - 3 * ("/registry/".len() + key.len()) - room,
-            b' ',
-        );
+        value.resize(1536 * 1024 - 3 * ("/registry/".len() + key.len()) - room, b' ');
         kubernetes.put_value(&key, &value);
     };
     put("full", &["example.com/cleanup"], 105);
@@ -217,19 +177,13 @@ fn objects_of_removed_resources_are_ignored_unless_they_are_served() {
     let kubernetes = Kubernetes::start();
     let policy = b"k8s\0\n\x23\n\x0epolicy/v1beta1\x12\x11PodSecurityPolicy\x12\x05\n\x03\n\x01a";
     kubernetes.put_value("podsecuritypolicy/a", policy);
-    assert_says(
-        &kubernetes.kube("check").expect(0),
-        &["podsecuritypolicy: 1 object ignored"],
-    );
+    assert_says(&kubernetes.kube("check").expect(0), &["podsecuritypolicy: 1 object ignored"]);
     kubernetes.put_object(
         "apiregistration.k8s.io/apiservices/v1beta1.policy",
         API_SERVICE,
         json!({}),
     );
-    kubernetes.assert_findings(&[(
-        "is unknown: a",
-        "# etcdtool has the types of Kubernetes 1.30",
-    )]);
+    kubernetes.assert_findings(&[("is unknown: a", "# etcdtool has the types of Kubernetes 1.30")]);
 }
 
 #[test]
@@ -292,35 +246,20 @@ fn stuck_deletions_have_their_cause() {
     let volumes = json!([{"name": "data", "persistentVolumeClaim": {"claimName": "used"}}]);
     let spec = json!({"nodeName": "up", "volumes": volumes});
     put("pods/shop/user", "Pod", json!({"spec": spec}));
-    for (key, node) in [
-        ("pods/shop/a", "up"),
-        ("pods/shop/b", "down"),
-        ("pods/shop/c", "gone"),
-    ] {
+    for (key, node) in [("pods/shop/a", "up"), ("pods/shop/b", "down"), ("pods/shop/c", "gone")] {
         let mut metadata = deleted(&["example.com/cleanup"]);
         metadata["deletionGracePeriodSeconds"] = 30.into();
-        put(
-            key,
-            "Pod",
-            json!({"metadata": metadata, "spec": {"nodeName": node}}),
-        );
+        put(key, "Pod", json!({"metadata": metadata, "spec": {"nodeName": node}}));
     }
     let claim = json!({"metadata": deleted(&["kubernetes.io/pvc-protection"])});
-    put(
-        "persistentvolumeclaims/shop/used",
-        "PersistentVolumeClaim",
-        claim,
-    );
+    put("persistentvolumeclaims/shop/used", "PersistentVolumeClaim", claim);
     let spec = json!({"claimRef": {"namespace": "shop", "name": "used"}});
     let volume = json!({"metadata": deleted(&["kubernetes.io/pv-protection"]), "spec": spec, "status": {"phase": "Bound"}});
     put("persistentvolumes/disk2", "PersistentVolume", volume);
     let owner = json!({"metadata": deleted(&["example.com/cleanup", "orphan"])});
     put("configmaps/shop/owner", "ConfigMap", owner);
     kubernetes.assert_findings(&[
-        (
-            "ago: 1 failing: metrics.k8s.io/v1beta1",
-            "kubectl get apiservices",
-        ),
+        ("ago: 1 failing: metrics.k8s.io/v1beta1", "kubectl get apiservices"),
         (
             "the finalizer example.com/tenant: is its controller running?",
             "# if the controller is gone for good: kubectl patch namespace/tenant",
@@ -354,10 +293,7 @@ fn a_backup_is_judged_at_its_own_time() {
     };
     check_at("10:00:02").expect(0);
     let found = check_at("10:07:00").expect(6);
-    for text in [
-        "deleted 7 minutes ago",
-        "# after a restore of this backup: kubectl",
-    ] {
+    for text in ["deleted 7 minutes ago", "# after a restore of this backup: kubectl"] {
         assert!(found.stdout_text().contains(text), "{found}");
     }
 }
@@ -374,21 +310,13 @@ fn services_that_the_api_server_calls_need_endpoints() {
         "admissionregistration.k8s.io/v1/MutatingWebhookConfiguration",
         webhooks,
     );
-    put(
-        "apiregistration.k8s.io/apiservices/v1.metrics",
-        API_SERVICE,
-        json!({"spec": service}),
-    );
+    put("apiregistration.k8s.io/apiservices/v1.metrics", API_SERVICE, json!({"spec": service}));
     let versions = json!([{"name": "v1", "storage": true}, {"name": "v2"}]);
     let spec = json!({"versions": versions, "conversion": {"webhookClientConfig": service}});
     put(WIDGETS, DEFINITION, json!({"spec": spec}));
     let assert_all = |cause| {
         let patch = r#"kubectl patch mutatingwebhookconfiguration.admissionregistration.k8s.io/policy -p '{"webhooks":[{"failurePolicy":"Ignore","name":"strict"}]}'"#;
-        let commands = [
-            patch,
-            "# start the service's pods;",
-            "# start the service's pods:",
-        ];
+        let commands = [patch, "# start the service's pods;", "# start the service's pods:"];
         kubernetes.assert_findings(&commands.map(|command| (cause, command)));
     };
     assert_all("shop/hook does not exist");
@@ -397,11 +325,7 @@ fn services_that_the_api_server_calls_need_endpoints() {
         let metadata = json!({"labels": {"kubernetes.io/service-name": "hook"}});
         let slice =
             json!({"metadata": metadata, "endpoints": [{"conditions": {"ready": is_ready}}]});
-        put(
-            "endpointslices/shop/hook-1",
-            "discovery.k8s.io/v1/EndpointSlice",
-            slice,
-        );
+        put("endpointslices/shop/hook-1", "discovery.k8s.io/v1/EndpointSlice", slice);
     };
     put_slice(false);
     assert_all("shop/hook has no ready endpoints");

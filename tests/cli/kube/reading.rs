@@ -32,9 +32,7 @@ fn objects_are_shown_as_by_the_api_server() {
     "#);
 
     // Stored as CBOR.
-    let gadget = run(&kubernetes.server, "kube get gadget packed -o json")
-        .expect(0)
-        .json();
+    let gadget = run(&kubernetes.server, "kube get gadget packed -o json").expect(0).json();
     let spec = serde_json::json!({
         "mode": "fast", "ratio": 1.5, "offset": -3, "big": 12_345_678_901_u64, "parts": [true, null, "x"]
     });
@@ -45,19 +43,10 @@ fn objects_are_shown_as_by_the_api_server() {
             "kube get wd,svc -n shop -l !app",
             "service/web -n shop\nwidget.demo.example.com/left -n shop\n",
         ),
-        (
-            "kube get deployments.apps -A -l app=web",
-            "deployment.apps/web -n shop\n",
-        ),
-        (
-            "kube get deployments.v1.apps -A",
-            "deployment.apps/web -n shop\n",
-        ),
+        ("kube get deployments.apps -A -l app=web", "deployment.apps/web -n shop\n"),
+        ("kube get deployments.v1.apps -A", "deployment.apps/web -n shop\n"),
         ("kube get ns", "namespace/default\nnamespace/shop\n"),
-        (
-            "kube get wd,svc -n shop -l !app -o name",
-            "service/web\nwidget.demo.example.com/left\n",
-        ),
+        ("kube get wd,svc -n shop -l !app -o name", "service/web\nwidget.demo.example.com/left\n"),
         ("kube get ns/shop -o name", "namespace/shop\n"),
     ] {
         let found = run(&kubernetes.server, &format!("{line} {KEYS}")).expect(0);
@@ -66,26 +55,15 @@ fn objects_are_shown_as_by_the_api_server() {
         lines.sort_unstable();
         assert_eq!(lines.join("\n") + "\n", expected, "{line}");
     }
-    let list = run(&kubernetes.server, "kube get sa,pvc -n shop -o json")
-        .expect(0)
-        .json();
-    assert_eq!(
-        (
-            list["kind"].as_str(),
-            list["items"].as_array().unwrap().len()
-        ),
-        (Some("List"), 4)
-    );
+    let list = run(&kubernetes.server, "kube get sa,pvc -n shop -o json").expect(0).json();
+    assert_eq!((list["kind"].as_str(), list["items"].as_array().unwrap().len()), (Some("List"), 4));
 
     let program = tool(&kubernetes.server, words("kube get roles,pv -n shop"));
     let (table, code) = Terminal::start(program.with_columns(120)).end();
     assert_eq!(code, 0, "{table}");
-    for cell in [
-        "NAMESPACE",
-        "AGE",
-        "role.rbac.authorization.k8s.io/reader",
-        "persistentvolume/disk1",
-    ] {
+    for cell in
+        ["NAMESPACE", "AGE", "role.rbac.authorization.k8s.io/reader", "persistentvolume/disk1"]
+    {
         assert!(table.contains(cell), "{table}");
     }
 }
@@ -106,21 +84,10 @@ fn custom_kinds_and_sets_of_labels_have_the_forms_of_kubectl() {
         let metadata =
             serde_json::json!({"name": name, "namespace": "default", "labels": {"app": app}});
         let object = serde_json::json!({"apiVersion": format!("{group}/v1"), "kind": "Workload", "metadata": metadata});
-        let folder = if name == "built-in" {
-            ""
-        } else {
-            "example.com/"
-        };
-        put(
-            server,
-            &format!("/registry/{folder}workloads/default/{name}"),
-            &object.to_string(),
-        );
+        let folder = if name == "built-in" { "" } else { "example.com/" };
+        put(server, &format!("/registry/{folder}workloads/default/{name}"), &object.to_string());
     }
-    assert_eq!(
-        get("workloads"),
-        "workload.scheduling.k8s.io/built-in -n default\n"
-    );
+    assert_eq!(get("workloads"), "workload.scheduling.k8s.io/built-in -n default\n");
     // A definition has precedence over a built-in kind without a stable version.
     let names = serde_json::json!({"plural": "workloads", "singular": "load", "kind": "Workload"});
     let spec = serde_json::json!({"group": "example.com", "scope": "Namespaced", "names": names});
@@ -153,26 +120,16 @@ fn get_and_watch_show_objects_as_yaml_for_people() {
     assert!(bytes.stdout.starts_with(b"k8s\0"), "{bytes}");
     run(&kubernetes.server, &format!("{line} --decode -o json")).expect(2);
 
-    let watch = tool(
-        &kubernetes.server,
-        words(&format!("watch {key} --rev 1 --decode")),
-    );
+    let watch = tool(&kubernetes.server, words(&format!("watch {key} --rev 1 --decode")));
     let mut watch = Running::start(watch);
     assert_eq!(lines(&mut watch, 3), ["PUT", key, "apiVersion: v1"]);
     drop(watch);
     run(&kubernetes.server, &format!("del {key}")).expect(0);
-    let diff = offline([
-        "diff",
-        "--values",
-        &kubernetes.backup(),
-        &kubernetes.server.endpoint_list(),
-    ])
-    .run()
-    .expect(5);
-    assert!(
-        diff.stdout_text().contains("    -  phase: Active"),
-        "{diff}"
-    );
+    let diff =
+        offline(["diff", "--values", &kubernetes.backup(), &kubernetes.server.endpoint_list()])
+            .run()
+            .expect(5);
+    assert!(diff.stdout_text().contains("    -  phase: Active"), "{diff}");
 }
 
 #[test]
@@ -186,9 +143,7 @@ fn a_backup_has_the_same_objects_as_its_cluster() {
     ] {
         let line = format!("{line} {KEYS}");
         let expected = run(&kubernetes.server, &line).expect(0);
-        let found = offline(words(&line).chain(["--from", &kubernetes.backup()]))
-            .run()
-            .expect(0);
+        let found = offline(words(&line).chain(["--from", &kubernetes.backup()])).run().expect(0);
         assert!(found.stdout.len() > 500, "{found}");
         assert_eq!(found.stdout_text(), expected.stdout_text(), "{line}");
     }
@@ -203,24 +158,15 @@ fn encrypted_objects_need_the_keys_of_the_api_server() {
     let no_keys = kubernetes.path("no-keys.yaml");
     std::fs::write(&no_keys, "{kind: EncryptionConfiguration, resources: []}").unwrap();
     let no_keys = ["--encryption-config", &*no_keys];
-    let locked = tool(&kubernetes.server, words(line).chain(no_keys))
-        .run()
-        .expect(1);
+    let locked = tool(&kubernetes.server, words(line).chain(no_keys)).run().expect(1);
     assert_eq!(locked.stdout_text().lines().count(), 1, "{locked}");
     let message = "secret/old-key-1 in shop: the value is encrypted with the aescbc key key1";
     assert!(locked.stderr_text().contains(message), "{locked}");
-    assert!(
-        locked.stderr_text().contains("--encryption-config"),
-        "{locked}"
-    );
+    assert!(locked.stderr_text().contains("--encryption-config"), "{locked}");
     let words_before = words("kube restore secret/boxed -n shop --from");
-    let restored = offline(words_before.chain([&*kubernetes.backup()]))
-        .run()
-        .expect(1);
+    let restored = offline(words_before.chain([&*kubernetes.backup()])).run().expect(1);
     assert!(
-        restored
-            .stderr_text()
-            .contains("secret/boxed in shop: the value is encrypted"),
+        restored.stderr_text().contains("secret/boxed in shop: the value is encrypted"),
         "{restored}"
     );
     // A list of names needs no keys.
@@ -254,25 +200,13 @@ fn encrypted_objects_need_the_keys_of_the_api_server() {
 fn mistakes_are_refused_with_a_hint() {
     let kubernetes = Kubernetes::start();
     for (line, code, message) in [
-        (
-            "kube get cm/nothing",
-            4,
-            "there is no configmap nothing in the namespace default",
-        ),
+        ("kube get cm/nothing", 4, "there is no configmap nothing in the namespace default"),
         ("kube get gizmo", 4, "there is no kind 'gizmo'"),
         ("kube get cm/a b", 2, "KIND/NAME cannot be mixed"),
         ("kube get cm/", 2, "a kind or a name is missing"),
         ("kube get cm -l a,,b", 2, "is none of LABEL=VALUE"),
-        (
-            "kube get cm -A --encryption-config /dev/null",
-            2,
-            "is not an EncryptionConfiguration",
-        ),
-        (
-            "kube get ns/shop --etcd-prefix other",
-            4,
-            "there is no namespace shop",
-        ),
+        ("kube get cm -A --encryption-config /dev/null", 2, "is not an EncryptionConfiguration"),
+        ("kube get ns/shop --etcd-prefix other", 4, "there is no namespace shop"),
     ] {
         let error = stderr_of(tool(&kubernetes.server, words(line)), code);
         assert!(error.contains(message), "{line}: {error}");
@@ -288,10 +222,7 @@ fn tab_completes_kinds_names_and_namespaces() {
     let backup = kubernetes.backup();
     let complete = |line: &str| candidates(tool(&kubernetes.server, request(line)));
     assert_eq!(complete("etcdtool kube get dep"), ["deployments"]);
-    assert_eq!(
-        complete("etcdtool kube get wid"),
-        ["widgets.demo.example.com"]
-    );
+    assert_eq!(complete("etcdtool kube get wid"), ["widgets.demo.example.com"]);
     assert_eq!(complete("etcdtool kube get -n d"), ["default"]);
     let from = format!("--from {backup}");
     for (line, expected) in [
@@ -304,11 +235,7 @@ fn tab_completes_kinds_names_and_namespaces() {
         (format!("get {from} cm/a statef"), "statefulsets"),
     ] {
         let expected: Vec<_> = words(expected).collect();
-        assert_eq!(
-            complete(&format!("etcdtool kube {line}")),
-            expected,
-            "{line}"
-        );
+        assert_eq!(complete(&format!("etcdtool kube {line}")), expected, "{line}");
     }
     // Kinds need no cluster.
     let program = offline(request("etcdtool kube log --endpoints 127.0.0.1:1 secr"));
@@ -330,10 +257,7 @@ fn lists_of_keys_name_the_objects_on_a_terminal() {
     assert!(shown.contains(&line), "{shown}");
     let (piped, shown) = list("ls /registry/deployments/shop/");
     assert_eq!(piped, "/registry/deployments/shop/web\n");
-    assert!(
-        shown.ends_with("  deployment.apps/web -n shop\n"),
-        "{shown}"
-    );
+    assert!(shown.ends_with("  deployment.apps/web -n shop\n"), "{shown}");
     let (_, shown) = list("tree /registry/secrets/");
     assert!(shown.contains("/registry/secrets/ (5) secret\n"), "{shown}");
     let (_, shown) = list("du /registry/secrets/");

@@ -76,14 +76,7 @@ fn claim_and_volume_are_kept_together_after_retain() {
         let done = kubernetes.undelete(named).expect(0);
         let command = "etcdtool kube undelete pvc/data -n shop";
         assert_documented(command, done.stdout_text());
-        assert_says(
-            &done,
-            &[
-                "kubectl patch pv data",
-                "not verified yet",
-                "the old values are in",
-            ],
-        );
+        assert_says(&done, &["kubectl patch pv data", "not verified yet", "the old values are in"]);
         let writes = [(VOLUME, true), (CLAIM, false), (VOLUME, false)];
         for ((key, is_deleted), revision) in writes.into_iter().zip(start + 1..) {
             let line = format!("get --raw /registry/{key} --rev {revision}");
@@ -116,10 +109,7 @@ fn old_values_are_saved_first_in_a_private_file() {
     let old = [CLAIM, VOLUME].map(|key| kubernetes.raw(key));
     for file in ["monday.db", "missing/old.jsonl"] {
         let refused = kubernetes.undelete(&format!("pvc/data --save-to {file}"));
-        assert!(
-            refused.code != 0 && kubernetes.policy() == "Delete",
-            "{refused}"
-        );
+        assert!(refused.code != 0 && kubernetes.policy() == "Delete", "{refused}");
     }
     let done = kubernetes.undelete("pvc/data -o json").expect(0).json();
     check("kube-undelete", &done);
@@ -147,10 +137,7 @@ fn terminal_asks_and_a_changed_key_is_not_written() {
     };
     let mut declined = ask();
     declined.type_line("n");
-    assert_eq!(
-        (declined.end().1, kubernetes.policy()),
-        (5, json!("Delete"))
-    );
+    assert_eq!((declined.end().1, kubernetes.policy()), (5, json!("Delete")));
 
     let mut late = ask();
     run(&kubernetes.server, &format!("del /registry/{CLAIM}")).expect(0);
@@ -184,9 +171,7 @@ fn deletion_and_lost_finalizer_after_the_write_fail_the_command() {
     let line = words("kube undelete cm -n shop --verify-after 3s -o json");
     let program = tool(&kubernetes.server, line).in_folder(kubernetes.folder.path());
     let running = Running::start(program);
-    wait_for("the last write", || {
-        !kubernetes.is_deleted("configmaps/shop/robbed")
-    });
+    wait_for("the last write", || !kubernetes.is_deleted("configmaps/shop/robbed"));
     running.send(Signal::STOP);
     run(&kubernetes.server, "del /registry/configmaps/shop/gone").expect(0);
     let robbed = json!({"metadata": {"uid": "robbed"}});
@@ -196,10 +181,7 @@ fn deletion_and_lost_finalizer_after_the_write_fail_the_command() {
     let output: Value = serde_json::from_str(&stdout).unwrap();
     let result = |place: usize| {
         let object = &output["objects"][place];
-        (
-            object["state"].as_str().unwrap(),
-            object["error"].is_string(),
-        )
+        (object["state"].as_str().unwrap(), object["error"].is_string())
     };
     let expected = [("gone", true), ("cancelled", false), ("cancelled", true)];
     assert_eq!((code, [0, 1, 2].map(result)), (5, expected), "{output}");
@@ -210,10 +192,7 @@ fn deletion_and_lost_finalizer_after_the_write_fail_the_command() {
 fn pods_and_objects_that_would_be_deleted_again_are_refused() {
     let kubernetes = Kubernetes::start();
     kubernetes.store("pods/shop/db", "v1 Pod", held("pod", true));
-    assert_prints(
-        &kubernetes.undelete("pod/db").expect(5),
-        &["cannot be cancelled"],
-    );
+    assert_prints(&kubernetes.undelete("pod/db").expect(5), &["cannot be cancelled"]);
     let unknown = kubernetes.undelete("cm/nothing").expect(4);
     assert_says(&unknown, &["the namespace of -n"]);
     kubernetes.undelete("secrets").expect(4);
@@ -246,28 +225,14 @@ fn encrypted_object_keeps_its_key_or_is_refused() {
     let resources = json!([{"resources": ["secrets"], "providers": [old_key]}]);
     let config = json!({"kind": "EncryptionConfiguration", "resources": resources});
     let has_old_key = |value: &Vec<u8>| value.starts_with(b"k8s:enc:aescbc:v1:key1:");
-    let secrets = run(
-        &kubernetes.server,
-        "get /registry/secrets/ --prefix --keys-only",
-    )
-    .expect(0);
-    let secrets = secrets
-        .stdout_text()
-        .lines()
-        .filter_map(|it| it.strip_prefix("/registry/"));
-    let model = secrets
-        .map(|it| kubernetes.raw(it))
-        .find(has_old_key)
-        .unwrap();
+    let secrets = run(&kubernetes.server, "get /registry/secrets/ --prefix --keys-only").expect(0);
+    let secrets = secrets.stdout_text().lines().filter_map(|it| it.strip_prefix("/registry/"));
+    let model = secrets.map(|it| kubernetes.raw(it)).find(has_old_key).unwrap();
     let key = "secrets/shop/held";
     kubernetes.store(key, "v1 Secret", held("secret", true));
-    let (keys, model) = (
-        EncryptionKeys::from_config(&config).unwrap(),
-        Envelope::of(&model).unwrap(),
-    );
-    let old = keys
-        .encrypt_like(b"", model, &kubernetes.raw(key), &[7; 24])
-        .unwrap();
+    let (keys, model) =
+        (EncryptionKeys::from_config(&config).unwrap(), Envelope::of(&model).unwrap());
+    let old = keys.encrypt_like(b"", model, &kubernetes.raw(key), &[7; 24]).unwrap();
     let write = tool(&kubernetes.server, ["put", &format!("/registry/{key}")]);
     write.stdin(old.clone()).run().expect(0);
 
@@ -292,11 +257,7 @@ fn claim_is_kept_with_its_owner() {
     run(&kubernetes.server, "del /registry/statefulsets/shop/db").expect(0);
     for (kind, named, code) in [
         (SET, "sts/db", 5),
-        (
-            "demo.example.com/v1 Widget",
-            "crd/widgets.demo.example.com",
-            0,
-        ),
+        ("demo.example.com/v1 Widget", "crd/widgets.demo.example.com", 0),
         ("uninstalled.io/v1 Store", "pvc/data", 0),
     ] {
         kubernetes.store_owned_disk(kind, true);
@@ -311,9 +272,7 @@ fn claim_is_kept_with_its_owner() {
 fn claim_behind_a_gone_owner_or_an_owned_namespace_only_gets_retain() {
     let kubernetes = Kubernetes::start();
     kubernetes.store_owned_disk(SET, true);
-    let done = kubernetes
-        .undelete("crd/widgets.demo.example.com")
-        .expect(5);
+    let done = kubernetes.undelete("crd/widgets.demo.example.com").expect(5);
     assert_prints(&done, &["name the claim to keep it"]);
     assert!(kubernetes.is_deleted(CLAIM) && kubernetes.policy() == "Retain");
 
@@ -335,9 +294,7 @@ fn restore_of_an_owner_begins_with_retain() {
     kubernetes.save();
     let assert_retains = |is_claim_deleted| {
         kubernetes.store_owned_disk(SET, is_claim_deleted);
-        let restored = kubernetes
-            .kube("restore sts/db -n shop --from monday.db")
-            .expect(0);
+        let restored = kubernetes.kube("restore sts/db -n shop --from monday.db").expect(0);
         let (_, first) = restored.stderr_text().split_once("first: ").unwrap();
         assert!(first.starts_with(RETAIN), "{restored}");
         assert_says(&restored, &["data -n shop ends with its owner"]);
@@ -371,11 +328,7 @@ fn owner_reference_is_patched_only_after_retain() {
 #[test]
 fn owner_that_cannot_be_read_fails_the_command() {
     let kubernetes = Kubernetes::start();
-    put(
-        &kubernetes.server,
-        "/registry/statefulsets/shop/db",
-        "k8s:enc:aesgcm:v1:lost:data",
-    );
+    put(&kubernetes.server, "/registry/statefulsets/shop/db", "k8s:enc:aesgcm:v1:lost:data");
     let service = json!({"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService",
         "metadata": {"name": "v1.remote.io"}, "spec": {"service": {"name": "api"}}});
     put(
@@ -383,10 +336,9 @@ fn owner_that_cannot_be_read_fails_the_command() {
         "/registry/apiregistration.k8s.io/apiservices/v1.remote.io",
         &service.to_string(),
     );
-    for (kind, reason) in [
-        (SET, "pass --encryption-config"),
-        ("remote.io/v1 Store", "where its kind is stored"),
-    ] {
+    for (kind, reason) in
+        [(SET, "pass --encryption-config"), ("remote.io/v1 Store", "where its kind is stored")]
+    {
         kubernetes.store_owned_disk(kind, true);
         let done = kubernetes.undelete("pvc/data").expect(5);
         assert_prints(&done, &["is cancelled, but it may be deleted with", reason]);

@@ -155,10 +155,7 @@ fn frozen_server_is_not_live_and_its_error_leaves_with_it() {
 fn error_of_a_change_is_replaced_when_the_quorum_is_back() {
     let mut members = Members::start(&newest(), 2, &[]);
     members.tool(words("put k one")).run().expect(0);
-    let line = format!(
-        "browse --command-timeout 2s --endpoints {}",
-        members.client_urls[0]
-    );
+    let line = format!("browse --command-timeout 2s --endpoints {}", members.client_urls[0]);
     let mut screen = Screen::with_size(offline_line(&line), 24, 200);
     screen.wait_for("one");
     screen.press("d");
@@ -186,14 +183,8 @@ fn lease_shows_its_remaining_time() {
 fn wide_window_has_previews_and_json_has_colors() {
     let server = SERVERS.newest();
     put(server, "wide/a", r#"{"port":8080}"#);
-    tool(server, ["put", "wide/b", "first\n  second"])
-        .run()
-        .expect(0);
-    put(
-        server,
-        "wide/c",
-        r#"{"apiVersion":"v1","kind":"Secret","data":{"a":"cHc="}}"#,
-    );
+    tool(server, ["put", "wide/b", "first\n  second"]).run().expect(0);
+    put(server, "wide/c", r#"{"apiVersion":"v1","kind":"Secret","data":{"a":"cHc="}}"#);
     let program = browse(server, "wide/ --color always");
     let mut screen = Screen::with_size(program, 50, 200);
     screen.wait_for("b   first second");
@@ -297,10 +288,7 @@ fn user_sees_the_keys_of_the_own_roles() {
     screen.wait_for("visible");
     screen.press("jl");
     let shown = screen.wait_for("│ ▸ b/");
-    assert!(
-        shown.contains("│ ▸ a/") && !shown.contains("other"),
-        "{shown}"
-    );
+    assert!(shown.contains("│ ▸ a/") && !shown.contains("other"), "{shown}");
     screen.press("q");
     assert_eq!(screen.end(), 0);
     assert_eq!(guest("other/").end(), 7);
@@ -361,10 +349,7 @@ fn keys_are_deleted_after_a_question() {
     screen.wait_for_loss("▸ b/");
     screen.press("q");
     assert_eq!(screen.end(), 0);
-    assert_eq!(
-        stdout_of(server, "get gone/ --prefix --keys-only"),
-        "gone/a\n"
-    );
+    assert_eq!(stdout_of(server, "get gone/ --prefix --keys-only"), "gone/a\n");
 }
 
 #[test]
@@ -385,10 +370,7 @@ fn editor_has_the_terminal_until_it_ends() {
     assert!(screen.is_restored());
     screen.press("after\n");
     let shown = screen.wait_for("Write this value? [y/N]");
-    assert!(
-        shown.contains("-before") && shown.contains("+after"),
-        "{shown}"
-    );
+    assert!(shown.contains("-before") && shown.contains("+after"), "{shown}");
     screen.press("y\r");
     screen.wait_for("edited 'edit/text'; u undoes it");
     screen.press("h");

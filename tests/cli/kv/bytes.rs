@@ -43,31 +43,18 @@ fn raw_output_has_the_exact_bytes() {
         put_odd(server);
         for (key, value) in ODD {
             let raw = ["get", "--raw"].map(OsStr::new).into_iter();
-            let got = tool(server, raw.chain([OsStr::from_bytes(key)]))
-                .run()
-                .expect(0);
+            let got = tool(server, raw.chain([OsStr::from_bytes(key)])).run().expect(0);
             assert_eq!(got.stdout, *value);
         }
         let mut expected: Vec<_> = ODD.to_vec();
         expected.sort_unstable();
         let records = |separator: u8| -> Vec<u8> {
             let parts = expected.iter().flat_map(|(key, value)| [*key, *value]);
-            parts
-                .flat_map(|part| [part, &[separator]].concat())
-                .collect()
+            parts.flat_map(|part| [part, &[separator]].concat()).collect()
         };
-        assert_eq!(
-            run(server, "get odd/ --prefix").expect(0).stdout,
-            records(b'\n')
-        );
-        assert_eq!(
-            run(server, "get odd/ --prefix -o plain").expect(0).stdout,
-            records(b'\n')
-        );
-        assert_eq!(
-            run(server, "get odd/ --prefix -0").expect(0).stdout,
-            records(0)
-        );
+        assert_eq!(run(server, "get odd/ --prefix").expect(0).stdout, records(b'\n'));
+        assert_eq!(run(server, "get odd/ --prefix -o plain").expect(0).stdout, records(b'\n'));
+        assert_eq!(run(server, "get odd/ --prefix -0").expect(0).stdout, records(0));
     });
 }
 
@@ -81,15 +68,9 @@ fn json_has_binary_data_in_base64() {
     assert_eq!(kvs.len(), ODD.len());
     for kv in kvs {
         let one = |text: &str, base64: &str| kv.get(text).is_some() != kv.get(base64).is_some();
-        assert!(
-            one("key", "key_base64") && one("value", "value_base64"),
-            "{kv}"
-        );
+        assert!(one("key", "key_base64") && one("value", "value_base64"), "{kv}");
     }
-    let binary = kvs
-        .iter()
-        .find(|kv| kv.get("key_base64").is_some())
-        .unwrap();
+    let binary = kvs.iter().find(|kv| kv.get("key_base64").is_some()).unwrap();
     assert_eq!(binary["key_base64"], "b2RkL//+");
     assert_eq!(binary["value_base64"], "gA==");
     let value_of = |key: &str| kvs.iter().find(|kv| kv["key"] == key).unwrap()["value"].clone();
@@ -98,20 +79,14 @@ fn json_has_binary_data_in_base64() {
     assert_eq!(value_of("odd/é世🦀"), "zero\u{200b}width, é");
 
     let lines = run(server, "get odd/ --prefix -o jsonl").expect(0);
-    let lines: Vec<Value> = lines
-        .stdout_text()
-        .lines()
-        .map(|line| serde_json::from_str(line).unwrap())
-        .collect();
+    let lines: Vec<Value> =
+        lines.stdout_text().lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert_eq!(lines, *kvs);
 }
 
 /// On a server of its own, since the output has revisions.
 #[test]
-#[expect(
-    clippy::invisible_characters,
-    reason = "a value has one, which YAML shows"
-)]
+#[expect(clippy::invisible_characters, reason = "a value has one, which YAML shows")]
 fn table_and_yaml_escape_control_characters() {
     let server = Cluster::start(&crate::support::newest(), 1, &[]);
     put_odd(&server);
@@ -205,32 +180,17 @@ fn table_and_yaml_escape_control_characters() {
 
 fn assert_no_control_characters(shown: &Finished) {
     let text = shown.stdout_text();
-    assert!(
-        !text.chars().any(|c| c.is_control() && c != '\n'),
-        "{shown}"
-    );
+    assert!(!text.chars().any(|c| c.is_control() && c != '\n'), "{shown}");
 }
 
 /// Errors contain keys and arguments.
 #[test]
 fn errors_escape_control_characters() {
     let server = SERVERS.newest();
-    let missing = tool(server, ["get", "no\x1b[31m/such\nkey", "--exit-code"])
-        .run()
-        .expect(4);
-    assert_eq!(
-        missing.stderr_text(),
-        "error: no such key: 'no\\x1b[31m/such\\nkey'\n"
-    );
-    let refused = tool(server, ["put", "no\x1b[31m", "x", "--if-mod-rev", "1"])
-        .run()
-        .expect(5);
-    assert!(
-        refused
-            .stderr_text()
-            .contains("'no\\x1b[31m' doesn't exist"),
-        "{refused}"
-    );
+    let missing = tool(server, ["get", "no\x1b[31m/such\nkey", "--exit-code"]).run().expect(4);
+    assert_eq!(missing.stderr_text(), "error: no such key: 'no\\x1b[31m/such\\nkey'\n");
+    let refused = tool(server, ["put", "no\x1b[31m", "x", "--if-mod-rev", "1"]).run().expect(5);
+    assert!(refused.stderr_text().contains("'no\\x1b[31m' doesn't exist"), "{refused}");
     for words in [
         vec!["get", "a", "--order", "\x1b[31m"],
         vec!["\x1b[31m"],

@@ -11,17 +11,11 @@ fn compaction_accepts_a_revision_or_a_number_to_keep() {
             run(&server, &format!("put k {value}")).expect(0);
         }
         assert_eq!(stdout_of(&server, "compaction 3"), "compacted revision 3\n");
-        assert_eq!(
-            stdout_of(&server, "compaction --keep 4 --physical"),
-            "compacted revision 5\n"
-        );
+        assert_eq!(stdout_of(&server, "compaction --keep 4 --physical"), "compacted revision 5\n");
         assert_eq!(stdout_of(&server, "get k --rev 5 --raw"), "5");
         let gone = run(&server, "get k --rev 4").expect(1);
         assert!(gone.stderr_text().contains("has been compacted"), "{gone}");
-        assert_eq!(
-            stdout_of(&server, "compact --latest --physical"),
-            "compacted revision 9\n"
-        );
+        assert_eq!(stdout_of(&server, "compact --latest --physical"), "compacted revision 9\n");
         run(&server, "compaction 9").expect(1);
         run(&server, "compaction 99").expect(1);
         for wrong in ["", "x", "3 --latest", "--latest --keep 1", "--keep -1"] {

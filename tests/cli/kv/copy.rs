@@ -105,14 +105,9 @@ fn copy_to_another_cluster_drops_leases() {
     fill(source, "far/");
     let to = destination.endpoints.join(",");
     let finished = run(source, &format!("copy far/ far/ --to {to}")).expect(0);
-    assert_eq!(
-        finished.stdout_text(),
-        "copied: 3 new, 0 changed, 0 equal\n"
-    );
+    assert_eq!(finished.stdout_text(), "copied: 3 new, 0 changed, 0 equal\n");
     assert!(
-        finished
-            .stderr_text()
-            .contains("keys without their lease in the other cluster: 1"),
+        finished.stderr_text().contains("keys without their lease in the other cluster: 1"),
         "{}",
         finished.stderr_text()
     );
@@ -129,10 +124,7 @@ fn copy_to_another_cluster_drops_leases() {
     std::fs::write(&file, text).unwrap();
     let file = file.to_str().unwrap();
     let line = format!("copy far/ far/ --to there --config {file}");
-    assert_eq!(
-        stdout_of(source, &line),
-        "copied: 0 new, 0 changed, 3 equal\n"
-    );
+    assert_eq!(stdout_of(source, &line), "copied: 0 new, 0 changed, 3 equal\n");
     run(source, &format!("copy far/ far/ --to here --config {file}")).expect(2);
 }
 
@@ -143,32 +135,19 @@ fn copy_and_rename_exit_with_8_after_a_lost_response() {
     let lose = |line: &str, last_words: &str| {
         let proxy = Proxy::losing_response_to(&server.endpoints[0], last_words);
         let line = format!("{line} --endpoints {}", proxy.endpoint());
-        offline(words(&line))
-            .run()
-            .expect(8)
-            .stderr_text()
-            .to_owned()
+        offline(words(&line)).run().expect(8).stderr_text().to_owned()
     };
     let before = below(&server, "lost/");
     let renamed = lose("rename lost/ found/", "found/c/d");
-    assert!(
-        renamed.contains("may or may not have been applied"),
-        "{renamed}"
-    );
+    assert!(renamed.contains("may or may not have been applied"), "{renamed}");
     wait_for("the new names", || below(&server, "found/") == before);
     let copied = lose("copy found/ again/", "again/c/d");
-    assert!(
-        copied.contains("may or may not have been applied"),
-        "{copied}"
-    );
+    assert!(copied.contains("may or may not have been applied"), "{copied}");
     let hints = "hint: keys written: 0, perhaps more; run the command again to write the others, which --dry-run counts\n";
     assert!(copied.ends_with(hints), "{copied}");
     wait_for("the copies", || below(&server, "again/") == before);
     let dry = run(&server, "copy found/ again/ --dry-run").expect(0);
-    assert_eq!(
-        dry.stdout_text(),
-        "would be copied: 0 new, 0 changed, 3 equal\n"
-    );
+    assert_eq!(dry.stdout_text(), "would be copied: 0 new, 0 changed, 3 equal\n");
 }
 
 /// Clusters that were started with the same flags have the same ID, but different revisions.
@@ -237,10 +216,9 @@ fn interrupted_copy_and_rename_can_be_continued() {
     // All transactions that may be sent at once wait for these responses.
     let delayed = ["copied/02", "renamed/02"];
     let proxy = SlowProxy::delaying(&server.endpoints[0], &delayed, Duration::from_secs(3));
-    for (line, done) in [
-        ("copy slow/ copied/", "copied"),
-        ("rename slow/ renamed/ --batched", "renamed"),
-    ] {
+    for (line, done) in
+        [("copy slow/ copied/", "copied"), ("rename slow/ renamed/ --batched", "renamed")]
+    {
         let prefix = format!("{done}/");
         let program = |flags: &str| {
             let line = format!("{line} {flags} --endpoints {}", proxy.endpoint());
@@ -252,10 +230,7 @@ fn interrupted_copy_and_rename_can_be_continued() {
         assert_eq!(code, 130, "{stderr}");
         let there = count_keys(&server, &prefix);
         assert!((2_000..4_000).contains(&there), "{there}");
-        assert!(
-            stdout.starts_with(&format!("{done}: {there} new")),
-            "{stdout}"
-        );
+        assert!(stdout.starts_with(&format!("{done}: {there} new")), "{stdout}");
         let (thousands, rest) = (there / 1_000, there % 1_000);
         let message = format!(
             "interrupted: {thousands},{rest:03} of 4,000 keys {done}; run the same command again to finish\n"
@@ -278,10 +253,7 @@ fn other_data_over_kubernetes_objects_needs_a_confirmation() {
     let warning =
         format!("warning: 1 Kubernetes object is replaced by other data, first '{object}'");
     let overwritten = write(b"other");
-    assert!(
-        overwritten.stderr_text().starts_with(&warning),
-        "{overwritten}"
-    );
+    assert!(overwritten.stderr_text().starts_with(&warning), "{overwritten}");
     assert_eq!(write(b"more").stderr_text(), "");
 
     run(server, "put /other/pods/default/web text").expect(0);
@@ -306,20 +278,14 @@ fn other_data_over_kubernetes_objects_needs_a_confirmation() {
         terminal.wait_for("? [y/N] ");
         terminal.type_line("n");
         assert_eq!(terminal.end().1, 5, "{line}");
-        assert!(
-            !stdout_of(server, &format!("get {object}")).contains("text"),
-            "{line}"
-        );
+        assert!(!stdout_of(server, &format!("get {object}")).contains("text"), "{line}");
         let (shown, code) = Terminal::start(tool(server, words(&line).chain(["--yes"]))).end();
         assert!(code == 0 && shown.contains(&warning), "{line}: {shown}");
         restore();
         run(server, "put /other/pods/default/web text").expect(0);
         let warned = run(server, &line).expect(0);
         assert!(warned.stderr_text().contains(&warning), "{line}: {warned}");
-        assert!(
-            stdout_of(server, &format!("get {object}")).contains("text"),
-            "{line}"
-        );
+        assert!(stdout_of(server, &format!("get {object}")).contains("text"), "{line}");
     }
 }
 
@@ -392,10 +358,7 @@ fn hint_for_a_denied_write_is_about_the_destination() {
     let line = format!("copy denied/ copied/ --to {to} --dest-user guest:secret");
     let denied = run(source, &line).expect(7);
     let (_, error) = denied.stderr_text().split_once("error:").unwrap();
-    assert!(
-        error.contains("--dest-user") && !error.contains("`etcdtool"),
-        "{error}"
-    );
+    assert!(error.contains("--dest-user") && !error.contains("`etcdtool"), "{error}");
 }
 
 #[test]
@@ -438,10 +401,7 @@ fn overlapping_names_mean_one_key_if_there_is_no_other() {
     run(server, "rename near/config.bak near/config --overwrite").expect(0);
     assert_eq!(count_keys(server, "near/"), 1);
     run(server, "put near/config2 x").expect(0);
-    for line in [
-        "copy near/config near/config.bak",
-        "rename near/conf near/conf.bak",
-    ] {
+    for line in ["copy near/config near/config.bak", "rename near/conf near/conf.bak"] {
         let refused = run(server, line).expect(2);
         assert!(refused.stderr_text().contains("--exact"), "{refused}");
     }

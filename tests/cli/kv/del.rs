@@ -50,12 +50,7 @@ fn del_of_every_key_needs_the_all_flag() {
     let shown = run(&server, "del '' --prefix --dry-run").expect(0);
     assert_eq!(shown.stdout_text(), "a\nb\n");
     assert_eq!(count_keys(&server, ""), 2);
-    assert_eq!(
-        run(&server, "del '' --prefix --all")
-            .expect(0)
-            .stdout_text(),
-        "2\n"
-    );
+    assert_eq!(run(&server, "del '' --prefix --all").expect(0).stdout_text(), "2\n");
 }
 
 #[test]
@@ -65,12 +60,7 @@ fn del_dry_run_deletes_nothing() {
     let shown = run(server, "del dry/ --prefix --dry-run").expect(0);
     assert_eq!(shown.stdout_text(), "dry/a\ndry/b\n");
     assert_eq!(shown.stderr_text(), "2 keys would be deleted\n");
-    assert_eq!(
-        run(server, "del dry/a --dry-run --quiet")
-            .expect(0)
-            .stderr_text(),
-        ""
-    );
+    assert_eq!(run(server, "del dry/a --dry-run --quiet").expect(0).stderr_text(), "");
     assert_eq!(count_keys(server, "dry/"), 2);
 }
 
@@ -82,14 +72,8 @@ fn del_prompts_for_more_than_one_key() {
         put(server, &keys.iter().map(String::as_str).collect::<Vec<_>>());
         let mut terminal = Terminal::start(tool(server, words("del ask/ --prefix")));
         let shown = terminal.wait_for("Delete 12 keys? [y/N] ");
-        assert!(
-            shown.contains("  ask/10\r\n") && shown.contains("  ask/19\r\n"),
-            "{shown}"
-        );
-        assert!(
-            shown.contains(" and 2 more") && !shown.contains("ask/20"),
-            "{shown}"
-        );
+        assert!(shown.contains("  ask/10\r\n") && shown.contains("  ask/19\r\n"), "{shown}");
+        assert!(shown.contains(" and 2 more") && !shown.contains("ask/20"), "{shown}");
         terminal.type_line(answer);
         let (rest, ended) = terminal.end();
         assert_eq!(ended, code, "{rest}");
@@ -101,11 +85,7 @@ fn del_prompts_for_more_than_one_key() {
 #[test]
 fn del_does_not_prompt_for_one_key_or_with_yes() {
     let server = SERVERS.newest();
-    for line in [
-        "del need/a",
-        "del need/ --prefix --yes",
-        "del need/ --prefix",
-    ] {
+    for line in ["del need/a", "del need/ --prefix --yes", "del need/ --prefix"] {
         put(server, &["need/a"]);
         let terminal = Terminal::start(tool(server, words(line)));
         let (shown, code) = terminal.end();

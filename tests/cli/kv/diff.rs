@@ -33,47 +33,28 @@ fn save(server: &Cluster, folder: &Path) -> String {
 fn keys_and_values_of_two_clusters_are_compared() {
     SERVERS.each(|server| {
         let other = OTHERS.newest();
-        for line in [
-            "put two/a same",
-            "put two/b old",
-            "put two/c gone",
-            "put two/ one",
-        ] {
+        for line in ["put two/a same", "put two/b old", "put two/c gone", "put two/ one"] {
             run(other, line).expect(0);
         }
         // Leases and revisions don't count.
-        for line in [
-            "put two/a x",
-            "put two/a same",
-            "put two/b new",
-            "put two/d more",
-            "put two/ one",
-        ] {
+        for line in
+            ["put two/a x", "put two/a same", "put two/b new", "put two/d more", "put two/ one"]
+        {
             run(server, line).expect(0);
         }
         let shown = compare(server, other, "--prefix two/").expect(5);
         assert_eq!(shown.stdout_text(), "~ two/b\n- two/c\n+ two/d\n");
         assert_eq!(shown.stderr_text(), "");
         let summary = compare(server, other, "--prefix two/ --summary").expect(5);
-        assert_eq!(
-            summary.stdout_text(),
-            "1 added, 1 removed, 1 changed, 2 equal\n"
-        );
+        assert_eq!(summary.stdout_text(), "1 added, 1 removed, 1 changed, 2 equal\n");
         let summary = compare(server, other, "--prefix two/ --summary -o json").expect(5);
         check("diff-summary", &summary.json());
 
-        let lines = compare(server, other, "--prefix two/ --values -o json")
-            .expect(5)
-            .json();
+        let lines = compare(server, other, "--prefix two/ --values -o json").expect(5).json();
         let lines = lines.as_array().unwrap();
         lines.iter().for_each(|line| check("diff", line));
         let fields = |line: &Value| {
-            json!([
-                line["change"],
-                line["key"],
-                line["old"]["value"],
-                line["new"]["value"]
-            ])
+            json!([line["change"], line["key"], line["old"]["value"], line["new"]["value"]])
         };
         let fields: Vec<_> = lines.iter().map(fields).collect();
         assert_eq!(
@@ -189,10 +170,7 @@ fn large_sources_are_compared_in_little_memory() {
     assert!((1..MAX_MEMORY).contains(&peak), "{peak} bytes");
     let line = "diff --prefix one/ --new-prefix two/ --summary";
     let shown = run(&server, line).expect(5);
-    assert_eq!(
-        shown.stdout_text(),
-        "0 added, 0 removed, 1 changed, 99 equal\n"
-    );
+    assert_eq!(shown.stdout_text(), "0 added, 0 removed, 1 changed, 99 equal\n");
 }
 
 #[test]
@@ -209,15 +187,9 @@ fn wrong_arguments_are_refused_before_anything_is_read() {
         ("diff rev=5 -w json", "not supported"),
         ("diff rev=5 --limit 0", "--limit"),
         ("diff rev=5 --exclude=", "excludes all keys"),
-        (
-            "diff . . --endpoints 127.0.0.1:1",
-            "--endpoints has no effect",
-        ),
+        ("diff . . --endpoints 127.0.0.1:1", "--endpoints has no effect"),
     ] {
-        let refused = offline(words(line))
-            .env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1")
-            .run()
-            .expect(2);
+        let refused = offline(words(line)).env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1").run().expect(2);
         assert!(refused.stderr_text().contains(message), "{refused}");
     }
 }
@@ -226,14 +198,8 @@ fn wrong_arguments_are_refused_before_anything_is_read() {
 fn numbers_in_json_are_shown_as_written() {
     let server = SERVERS.newest();
     let put = |key, value: &str| tool(server, ["put", key]).stdin(value).run().expect(0);
-    put(
-        "numbers/old",
-        r#"{"wei":25000000000000000001,"list":[1.10,1e400],"a":"\u00fc"}"#,
-    );
-    put(
-        "numbers/new",
-        r#"{"a":"ü","list":[1.1,1e400],"wei":25000000000000000999}"#,
-    );
+    put("numbers/old", r#"{"wei":25000000000000000001,"list":[1.10,1e400],"a":"\u00fc"}"#);
+    put("numbers/new", r#"{"a":"ü","list":[1.1,1e400],"wei":25000000000000000999}"#);
     let line = "diff --prefix numbers/old --new-prefix numbers/new --values";
     let expected = r#"~ numbers/new
      {

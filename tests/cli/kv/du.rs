@@ -6,12 +6,7 @@ use crate::support::{Cluster, Terminal, newest, put, run, tool, words, write_key
 #[test]
 fn du_shows_what_has_grown() {
     OTHERS.each(|server| {
-        for line in [
-            "put grown/a/1 x",
-            "put grown/a/2 x",
-            "put grown/b/1 x",
-            "put grown/c/1 x",
-        ] {
+        for line in ["put grown/a/1 x", "put grown/a/2 x", "put grown/b/1 x", "put grown/c/1 x"] {
             run(server, line).expect(0);
         }
         let before = run(server, "count -o json").expect(0).json();
@@ -20,12 +15,8 @@ fn du_shows_what_has_grown() {
         let backup = backup.path().join("backup.db");
         let backup = backup.to_str().unwrap();
         tool(server, ["snapshot", "save", backup]).run().expect(0);
-        for line in [
-            "put grown/a/1 longer",
-            "del grown/b/1",
-            "put grown/d/1 x",
-            "put grown/d/2 x",
-        ] {
+        for line in ["put grown/a/1 longer", "del grown/b/1", "put grown/d/1 x", "put grown/d/2 x"]
+        {
             run(server, line).expect(0);
         }
         for since in [format!("--since {backup}"), format!("--since-rev {before}")] {
@@ -76,10 +67,7 @@ fn terminal_shows_one_table_with_the_largest_prefixes_first() {
     put(&server, "/r/a/2", "x");
     put(&server, "/r/b/1", "x");
     put(&server, "/r/c/2", "longer");
-    assert_eq!(
-        prefixes("du --since backup.db"),
-        "/r/c/ /r/a/ /r/ /r/b/ (total)"
-    );
+    assert_eq!(prefixes("du --since backup.db"), "/r/c/ /r/a/ /r/ /r/b/ (total)");
     assert_eq!(output(&server, "du").lines().count(), 2);
     put(&server, "/r/blob", &"x".repeat(993));
     assert!(prefixes("du").ends_with("/r/b/ (other keys) (total)"));

@@ -48,14 +48,10 @@ fn edit_writes_the_saved_text_and_keeps_the_lease() {
 fn edit_refuses_values_that_are_no_text() {
     let server = SERVERS.newest();
     edit("edit/none", "true").run().expect(4);
-    tool(server, ["put", "edit/binary", "--file", "/bin/true"])
-        .run()
-        .expect(0);
+    tool(server, ["put", "edit/binary", "--file", "/bin/true"]).run().expect(0);
     edit("edit/binary", "true").run().expect(2);
     let object = r#"{"apiVersion":"a/v1","kind":"B"}"#;
-    tool(server, ["put", "/registry/b/x", object])
-        .run()
-        .expect(0);
+    tool(server, ["put", "/registry/b/x", object]).run().expect(0);
     let refused = edit("/registry/b/x", "true").run().expect(2);
     assert!(refused.stderr_text().contains("kubectl edit"), "{refused}");
     let program = tool(server, ["edit", "edit/none"]).env("VISUAL", "/no/such/editor");
@@ -86,10 +82,7 @@ fn edit_opens_again_with_both_versions() {
         env!("CARGO_BIN_EXE_etcdtool")
     );
     let merged = edit("edit/both", &script).run().expect(0);
-    assert!(
-        merged.stderr_text().contains("merge both versions"),
-        "{merged}"
-    );
+    assert!(merged.stderr_text().contains("merge both versions"), "{merged}");
     assert_eq!(value("edit/both"), "ours");
     let script = script.replace("sed -i /[\\<=\\>]/d\\;/theirs/d $1", "true");
     put(SERVERS.newest(), "edit/both", "mine");
@@ -113,10 +106,7 @@ fn edit_leaves_out_what_editors_add() {
         ("a\nb\n", "a\r\nb\n", "a\r\nb\n"),
         ("\u{feff}a\r\n", "a\n", "a\n"),
     ] {
-        tool(server, ["put", "edit/added"])
-            .stdin(before)
-            .run()
-            .expect(0);
+        tool(server, ["put", "edit/added"]).stdin(before).run().expect(0);
         let editor = edit("edit/added", "printf %s \"$SAVED\" > $1").env("SAVED", saved);
         let edited = editor.run().expect(0);
         assert_eq!(value("edit/added"), after);
@@ -180,17 +170,12 @@ fn json_is_edited_indented_and_written_in_its_old_form() {
     ] {
         write(before);
         let (unchanged, code) = Terminal::start(edit("edit/form", "true")).end();
-        assert!(
-            code == 0 && unchanged.contains("nothing was written"),
-            "{unchanged}"
-        );
+        assert!(code == 0 && unchanged.contains("nothing was written"), "{unchanged}");
         let mut terminal = Terminal::start(edit("edit/form", script));
         terminal.wait_for("Write this value? [y/N] ");
         terminal.type_line("y");
         assert_eq!(terminal.end().1, 0);
-        let expected = before
-            .replace("  \"b\": 1", "\"b\":   2")
-            .replacen("1,", "2,", 1);
+        let expected = before.replace("  \"b\": 1", "\"b\":   2").replacen("1,", "2,", 1);
         assert_eq!(value("edit/form"), expected);
     }
     // A script gets the stored text.
@@ -204,18 +189,11 @@ fn json_is_indented_and_coloured_only_on_a_terminal() {
     let server = SERVERS.newest();
     let json = r#"{"b":1.10,"a":"x"}"#;
     put(server, "edit/shown", json);
-    let shown = |flag: &str| {
-        Terminal::start(tool(server, ["get", "edit/shown", flag]))
-            .end()
-            .0
-    };
+    let shown = |flag: &str| Terminal::start(tool(server, ["get", "edit/shown", flag])).end().0;
     let indented = "edit/shown\r\n{\r\n  \"b\": 1.10,\r\n  \"a\": \"x\"\r\n}\r\n";
     assert_eq!(shown("--color=never"), indented);
     let coloured = shown("--color=always");
-    assert!(
-        coloured.contains("\x1b[1;34m\"a\"\x1b[0m: \x1b[32m\"x\"\x1b[0m"),
-        "{coloured:?}"
-    );
+    assert!(coloured.contains("\x1b[1;34m\"a\"\x1b[0m: \x1b[32m\"x\"\x1b[0m"), "{coloured:?}");
     assert_eq!(shown("--raw"), json);
     assert_eq!(shown("-wsimple"), format!("edit/shown\r\n{json}\r\n"));
     let piped = stdout_of(server, "get edit/shown --decode --color=always");

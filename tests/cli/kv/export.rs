@@ -31,9 +31,7 @@ fn fill(server: &Cluster, prefix: &str) {
         let put = tool(server, ["put".into(), key]);
         put.stdin(value).run().expect(0);
     }
-    tool(server, ["put", &format!("{prefix}empty"), ""])
-        .run()
-        .expect(0);
+    tool(server, ["put", &format!("{prefix}empty"), ""]).run().expect(0);
     run(server, "lease grant 6000 --id 1234abcd").expect(0);
     run(server, &format!("put {prefix}leased x --lease 1234abcd")).expect(0);
 }
@@ -67,10 +65,7 @@ fn export_has_the_keys_as_get_prints_them() {
         // Other tests write other keys meanwhile.
         let revision = &first["revision"];
         let at = |header: &Value| header["revision"].as_u64();
-        assert!(
-            (at(&before)..=at(&now())).contains(&revision.as_u64()),
-            "{first}"
-        );
+        assert!((at(&before)..=at(&now())).contains(&revision.as_u64()), "{first}");
         let expected = serde_json::json!({
             "format": "etcdtool-records",
             "format_version": 1,
@@ -86,10 +81,8 @@ fn export_has_the_keys_as_get_prints_them() {
         let before = &text[..=text.rfind('\n').unwrap()];
         let sha256 = sha256(before.as_bytes());
         assert_eq!(last, serde_json::json!({"keys": 5, "sha256": sha256}));
-        let summary = format!(
-            "exported 5 keys ({} B) as of revision {revision}\n",
-            exported.stdout.len()
-        );
+        let summary =
+            format!("exported 5 keys ({} B) as of revision {revision}\n", exported.stdout.len());
         assert_eq!(exported.stderr_text(), summary);
         // An export of the same revision has the same bytes.
         run(server, "put all/a later").expect(0);
@@ -118,10 +111,7 @@ fn export_range_flags_select_keys() {
     assert_eq!(keys("--range-end range/c"), (2, range("\0", "range/c")));
     let both = "--from-key range/b --range-end range/c";
     assert_eq!(keys(both), (1, range("range/b", "range/c")));
-    assert_eq!(
-        keys("--prefix range/none"),
-        (0, range("range/none", "range/nonf"))
-    );
+    assert_eq!(keys("--prefix range/none"), (0, range("range/none", "range/nonf")));
 }
 
 #[test]
@@ -156,10 +146,8 @@ fn export_to_a_file_prints_a_summary() {
     let revision = first["revision"].to_string();
     let exported = export(&packed, &format!("--rev {revision}"));
     let size = packed.metadata().unwrap().len();
-    let expected = format!(
-        "exported 1 key ({size} B) as of revision {revision} to {}\n",
-        packed.display()
-    );
+    let expected =
+        format!("exported 1 key ({size} B) as of revision {revision} to {}\n", packed.display());
     let output = (exported.stdout_text(), exported.stderr_text());
     assert_eq!(output, (&*expected, ""));
     let unpacked = zstd::decode_all(&*std::fs::read(&packed).unwrap()).unwrap();
@@ -210,10 +198,7 @@ fn export_usage_errors_exit_with_2() {
         ("export -w json", "remove -o and -w"),
         ("export /no/such/folder/file", "no such file or directory"),
         ("export /dev", "exists and is not a regular file"),
-        (
-            "export --jobs 2 /dev/null",
-            "exists and is not a regular file",
-        ),
+        ("export --jobs 2 /dev/null", "exists and is not a regular file"),
         ("export --jobs 2 /dev/stdout", "--jobs needs FILE"),
         ("export jobs/", "select the keys with --prefix"),
         ("export jobs.csv", "cannot export CSV"),
@@ -226,10 +211,7 @@ fn export_usage_errors_exit_with_2() {
         ("export --jobs 2", "--jobs needs FILE"),
         ("export --jobs 2 -", "--jobs needs FILE"),
         ("export --jobs 0 keys", "0 is not in 1..=64"),
-        (
-            "export --jobs 2 /no/such/folder/file",
-            "no such file or directory",
-        ),
+        ("export --jobs 2 /no/such/folder/file", "no such file or directory"),
     ] {
         let refused = offline(words(line)).run().expect(2);
         assert!(refused.stderr_text().contains(message), "{refused}");
@@ -247,10 +229,8 @@ fn export_writes_to_pipes_and_file_descriptors() {
     let folder = tempfile::tempdir_in(scratch()).unwrap();
     let first = run(server, "export --prefix stream/").expect(0).stdout;
     let revision = parse(&first).0["revision"].clone();
-    let export = format!(
-        "{} export --prefix stream/ --rev {revision}",
-        env!("CARGO_BIN_EXE_etcdtool")
-    );
+    let export =
+        format!("{} export --prefix stream/ --rev {revision}", env!("CARGO_BIN_EXE_etcdtool"));
     let shell = |line: &str| {
         let line = line.replace("EXPORT", &export);
         let line = format!("cd {} && {line}", folder.path().display());
@@ -267,10 +247,7 @@ fn export_writes_to_pipes_and_file_descriptors() {
         assert_eq!(shell(line).stdout, keys, "{line}");
     }
     let appended = shell("echo before > it; EXPORT /dev/stdout >> it; echo after >> it; cat it");
-    assert_eq!(
-        appended.stdout,
-        [b"before\n", &keys[..], b"after\n"].concat()
-    );
+    assert_eq!(appended.stdout, [b"before\n", &keys[..], b"after\n"].concat());
     // The file offset is shared: later writes to the descriptor follow the export.
     let between = shell(
         "exec 3> other; echo before >&3; EXPORT /dev/fd/3 > answer; echo after >&3; cat other",
@@ -305,10 +282,8 @@ fn failed_export_leaves_no_file() {
     let file = folder.path().join("keys");
     // A limit for the file size, in place of a full disk.
     let program = env!("CARGO_BIN_EXE_etcdtool");
-    let line = format!(
-        "trap '' XFSZ; ulimit -f 8; {program} export --prefix full/ {}",
-        file.display()
-    );
+    let line =
+        format!("trap '' XFSZ; ulimit -f 8; {program} export --prefix full/ {}", file.display());
     let full = Program::new("sh", ["-c", &line]).at(server).run().expect(1);
     let error = "the incomplete file was removed\n  cause: file too large\n";
     assert!(full.stderr_text().contains(error), "{full}");
@@ -336,9 +311,7 @@ fn interrupted_export_keeps_the_old_file() {
             }
         });
         let line = format!("export --prefix half/ --command-timeout 1s {target}");
-        offline(words(&line))
-            .env("ETCDTOOL_ENDPOINTS", proxy.endpoint())
-            .run()
+        offline(words(&line)).env("ETCDTOOL_ENDPOINTS", proxy.endpoint()).run()
     };
     let failed = export(&file.display().to_string());
     assert_ne!(failed.code, 0, "{failed}");
@@ -368,11 +341,7 @@ fn file_name_as_the_prefix_is_refused() {
     let warned = export("a --prefix keys.json").expect(0);
     assert!(warned.stderr_text().contains("file name"), "{warned}");
     run(server, "put stored.jsonl x").expect(0);
-    for line in [
-        "b --prefix stored.jsonl",
-        "c --prefix none",
-        "d.jsonl --prefix none.jsonl",
-    ] {
+    for line in ["b --prefix stored.jsonl", "c --prefix none", "d.jsonl --prefix none.jsonl"] {
         assert_eq!(export(line).expect(0).stderr_text(), "");
     }
 }

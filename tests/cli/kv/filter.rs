@@ -28,43 +28,21 @@ fn filters_select_keys_and_values() {
     SERVERS.each(|server| {
         fill(server, "f/");
         for (line, expected) in [
-            (
-                "get f/ --prefix --keys-only --match f/*/state",
-                "f/a/state f/b/state",
-            ),
-            (
-                "get f/ --prefix --keys-only --match f/**/state",
-                "f/a/state f/b/c/state f/b/state",
-            ),
-            (
-                "get f/ --prefix --keys-only --grep ^failed$",
-                "f/a/state f/b/c/state",
-            ),
-            (
-                "get f/ --prefix --keys-only --match **/log --grep twice",
-                "f/a/log",
-            ),
-            (
-                "get f/ --prefix --keys-only --grep failed --limit 2",
-                "f/a/log f/a/state",
-            ),
+            ("get f/ --prefix --keys-only --match f/*/state", "f/a/state f/b/state"),
+            ("get f/ --prefix --keys-only --match f/**/state", "f/a/state f/b/c/state f/b/state"),
+            ("get f/ --prefix --keys-only --grep ^failed$", "f/a/state f/b/c/state"),
+            ("get f/ --prefix --keys-only --match **/log --grep twice", "f/a/log"),
+            ("get f/ --prefix --keys-only --grep failed --limit 2", "f/a/log f/a/state"),
             ("get f/ --prefix --count-only --grep failed", "3"),
             ("count f/ --prefix --grep failed", "3"),
             ("count f/ --prefix --match f/*/state", "2"),
             ("ls f/ --grep done", "f/b/"),
             ("ls f/ -r --match **/{log,x}", "f/a/log"),
-            (
-                "del f/ --prefix --match f/a/* --dry-run",
-                "f/a/log f/a/state",
-            ),
+            ("del f/ --prefix --match f/a/* --dry-run", "f/a/log f/a/state"),
             ("get f/ --prefix --match none", ""),
         ] {
             let shown = stdout_of(server, line);
-            assert_eq!(
-                shown.lines().collect::<Vec<_>>().join(" "),
-                expected,
-                "{line}"
-            );
+            assert_eq!(shown.lines().collect::<Vec<_>>().join(" "), expected, "{line}");
         }
         let limited = |limit| {
             let line = format!("get f/ --prefix --grep failed --limit {limit} -o json");
@@ -72,10 +50,7 @@ fn filters_select_keys_and_values() {
         };
         assert_eq!((limited(2), limited(3)), (true.into(), false.into()));
         let exported = stdout_of(server, "export --prefix f/ --grep done");
-        assert!(
-            exported.contains("f/b/state") && !exported.contains("f/a/"),
-            "{exported}"
-        );
+        assert!(exported.contains("f/b/state") && !exported.contains("f/a/"), "{exported}");
     });
     run(SERVERS.newest(), "get f/ --prefix --grep (").expect(2);
     run(SERVERS.newest(), "get f/ --prefix --match none --exit-code").expect(4);
@@ -94,14 +69,8 @@ fn del_with_a_filter_shows_the_keys_first() {
     let (shown, code) = terminal.end();
     assert_eq!(code, 5, "{shown}");
     assert!(shown.contains("1 key was not deleted"), "{shown}");
-    assert_eq!(
-        stdout_of(server, "get d/ --prefix --keys-only"),
-        "d/a/log\nd/b/state\n"
-    );
-    assert_eq!(
-        stdout_of(server, "del '' --prefix --match d/*/state"),
-        "1\n"
-    );
+    assert_eq!(stdout_of(server, "get d/ --prefix --keys-only"), "d/a/log\nd/b/state\n");
+    assert_eq!(stdout_of(server, "del '' --prefix --match d/*/state"), "1\n");
     run(server, "del d/ --prefix --match d/* --prev-kv").expect(2);
 }
 
@@ -112,10 +81,7 @@ fn filter_reads_a_large_range_to_its_end() {
         write_keys(server, keys, b"x");
         let line = "get wide/ --prefix --match wide/*9999 --keys-only";
         assert_eq!(stdout_of(server, line), "wide/09999\nwide/19999\n");
-        assert_eq!(
-            stdout_of(server, "count wide/ --prefix --match wide/0*"),
-            "10000\n"
-        );
+        assert_eq!(stdout_of(server, "count wide/ --prefix --match wide/0*"), "10000\n");
     });
 }
 
@@ -142,12 +108,7 @@ fn patterns_may_begin_with_a_dash() {
 #[test]
 fn pattern_with_an_open_bracket_is_refused() {
     let refused = run(SERVERS.newest(), "get f/ --prefix --match f/[a").expect(2);
-    assert!(
-        refused
-            .stderr_text()
-            .contains("unclosed [: expected a matching ]"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("unclosed [: expected a matching ]"), "{refused}");
 }
 
 /// On a server of its own, because a mistake deletes every key.
@@ -157,24 +118,13 @@ fn filter_that_accepts_everything_needs_all() {
     for key in ["a", "keep/b"] {
         put(&server, key, "1");
     }
-    for filter in [
-        "--grep done|",
-        "--grep .*",
-        "--match **/*",
-        "--match ! --grep ^",
-    ] {
+    for filter in ["--grep done|", "--grep .*", "--match **/*", "--match ! --grep ^"] {
         let refused = run(&server, &format!("del '' --prefix {filter}")).expect(2);
         assert!(refused.stderr_text().contains("--all"), "{refused}");
     }
-    assert_eq!(
-        stdout_of(&server, "del '' --prefix --match !keep/**"),
-        "1\n"
-    );
+    assert_eq!(stdout_of(&server, "del '' --prefix --match !keep/**"), "1\n");
     let deleted = run(&server, "del keep/ --prefix --grep done|").expect(0);
-    assert!(
-        deleted.stderr_text().contains("accepts every key"),
-        "{deleted}"
-    );
+    assert!(deleted.stderr_text().contains("accepts every key"), "{deleted}");
 }
 
 #[test]
@@ -229,9 +179,7 @@ fn interrupted_del_prints_its_undo() {
     let proxy = SlowProxy::delaying(&server.endpoints[0], &["halt/2"], Duration::from_secs(2));
     let line = "del halt/ --prefix --grep 1";
     let running = Running::start(offline_line(line).env("ETCDTOOL_ENDPOINTS", proxy.endpoint()));
-    wait_for("the first deletions", || {
-        count_keys(&server, "halt/") < 3_000
-    });
+    wait_for("the first deletions", || count_keys(&server, "halt/") < 3_000);
     let (code, _, stderr) = running.signal(Signal::INT);
     assert_eq!(code, 130, "{stderr}");
     let (_, undo) = stderr.split_once("undo: etcdtool ").unwrap();

@@ -30,21 +30,11 @@ fn fill(server: &Cluster) -> i64 {
     binary.run().expect(0);
     run(server, "del app/1/ --prefix").expect(0);
     run(server, "compaction --latest --physical").expect(0);
-    for line in [
-        "put app/0/3 later",
-        "put app/1/4 again",
-        "put zz last",
-        "del app/2/2",
-    ] {
+    for line in ["put app/0/3 later", "put app/1/4 again", "put zz last", "del app/2/2"] {
         run(server, line).expect(0);
     }
     let count = run(server, "count -o json").expect(0).json();
-    for line in [
-        "put app/0/3 latest",
-        "del zz",
-        "put app/3 new",
-        "put app/3 newer",
-    ] {
+    for line in ["put app/0/3 latest", "del zz", "put app/3 new", "put app/3 newer"] {
         run(server, line).expect(0);
     }
     count["header"]["revision"].as_i64().unwrap()
@@ -52,19 +42,10 @@ fn fill(server: &Cluster) -> i64 {
 
 /// A file does not have the IDs and the term in the header of a response.
 fn without_ids(output: &[u8]) -> String {
-    let of_cluster = [
-        "cluster_id",
-        "member_id",
-        "raft_term",
-        "ClusterID",
-        "MemberID",
-        "RaftTerm",
-    ];
+    let of_cluster = ["cluster_id", "member_id", "raft_term", "ClusterID", "MemberID", "RaftTerm"];
     let text = String::from_utf8_lossy(output).into_owned();
     let lines = text.split_inclusive('\n');
-    lines
-        .filter(|line| !of_cluster.iter().any(|name| line.contains(name)))
-        .collect()
+    lines.filter(|line| !of_cluster.iter().any(|name| line.contains(name))).collect()
 }
 
 #[test]
@@ -171,18 +152,8 @@ fn lost_keys_come_back_from_a_backup() {
     assert_eq!(found.stdout_text(), "lost/a\n1\nlost/b\n2\n");
     assert_eq!(run(server, "get kept --raw").expect(0).stdout, b"4");
     let parts = folder.path().join("keys.jsonl");
-    let line = [
-        "export",
-        "--from",
-        &file,
-        "--jobs",
-        "2",
-        parts.to_str().unwrap(),
-    ];
-    let exported = offline(line.into_iter().chain(["-o", "json"]))
-        .run()
-        .expect(0)
-        .json();
+    let line = ["export", "--from", &file, "--jobs", "2", parts.to_str().unwrap()];
+    let exported = offline(line.into_iter().chain(["-o", "json"])).run().expect(0).json();
     assert_eq!(exported["files"].as_array().unwrap().len(), 2);
     assert!(exported["keys"].as_u64() >= Some(3), "{exported}");
 }
@@ -195,10 +166,7 @@ fn no_cluster_is_needed_or_accepted() {
     let file = save(server, folder.path());
     let get = || offline(["get", "alone", "--raw", "--from", &file]);
     // Settings for a connection are not even checked.
-    let found = get()
-        .env("ETCDTOOL_ENDPOINTS", "x://")
-        .env("ETCDTOOL_USER", "root")
-        .run();
+    let found = get().env("ETCDTOOL_ENDPOINTS", "x://").env("ETCDTOOL_USER", "root").run();
     assert_eq!(found.expect(0).stdout, b"x");
     for flags in [
         "--endpoints 127.0.0.1:1",
@@ -208,18 +176,13 @@ fn no_cluster_is_needed_or_accepted() {
         "--stream",
     ] {
         let line = ["get", "alone", "--from", &file];
-        let refused = offline(line.into_iter().chain(words(flags)))
-            .run()
-            .expect(2);
+        let refused = offline(line.into_iter().chain(words(flags))).run().expect(2);
         let flag = flags.split([' ', '=']).next().unwrap();
         assert!(refused.stderr_text().contains(flag), "{refused}");
     }
     let txn = format!("\n\nget alone --from {file}\n\n\n");
     let refused = tool(server, ["txn"]).stdin(txn).run().expect(2);
-    assert!(
-        refused.stderr_text().contains("--from has no effect"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("--from has no effect"), "{refused}");
     let absent = offline(["ls", "--from", "/absent"]).run().expect(2);
     assert!(absent.stderr_text().contains("no such file"), "{absent}");
 }
@@ -239,10 +202,7 @@ fn backup_that_shrinks_while_it_is_read_is_an_error() {
     writer.set_len(10_000).unwrap();
     let (code, _, stderr) = reading.end();
     assert_eq!(code, 1, "{stderr}");
-    assert!(
-        stderr.contains("it became shorter while it was read"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("it became shorter while it was read"), "{stderr}");
 }
 
 #[test]
@@ -256,14 +216,7 @@ fn keys_of_a_damaged_backup_are_salvaged() {
     let sound = std::fs::read(&file).unwrap();
     let keys = folder.path().join("keys.jsonl");
     let salvage = |code| {
-        let line = [
-            "snapshot",
-            "salvage",
-            &file,
-            keys.to_str().unwrap(),
-            "-o",
-            "json",
-        ];
+        let line = ["snapshot", "salvage", &file, keys.to_str().unwrap(), "-o", "json"];
         offline(line).run().expect(code)
     };
     let salvaged = || {
@@ -286,20 +239,14 @@ fn keys_of_a_damaged_backup_are_salvaged() {
     let exported = folder.path().join("exported.jsonl");
     let line = ["export", exported.to_str().unwrap(), "--from", &file];
     let refused = offline(line).run().expect(6);
-    assert!(
-        refused.stderr_text().contains("snapshot salvage"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("snapshot salvage"), "{refused}");
     assert!(!exported.exists());
     // An older copy of the page can have some of its keys.
     let [left, damaged, lost] = salvaged();
     assert_eq!(damaged, Some(1));
     // If it has all of them, the loss is unknown.
     let (left, all, lost) = (left.unwrap(), all.unwrap(), lost.unwrap_or(0));
-    assert!(
-        lost < 15 && left + lost >= all,
-        "{left} of {all}, {lost} lost"
-    );
+    assert!(lost < 15 && left + lost >= all, "{left} of {all}, {lost} lost");
 
     offline(["snapshot", "salvage", &file, "-"]).run().expect(2);
     std::fs::write(&file, &sound[..100]).unwrap();
@@ -313,8 +260,6 @@ fn keys_of_a_damaged_backup_are_salvaged() {
         }
         std::fs::write(&file, &damaged).unwrap();
         salvage(0);
-        offline(["get", "", "--prefix", "--from", &file])
-            .run()
-            .expect(6);
+        offline(["get", "", "--prefix", "--from", &file]).run().expect(6);
     }
 }

@@ -26,35 +26,14 @@ fn get_sorts_ranges() {
         assert_eq!(keys("g/ --prefix --limit 2"), "g/1 g/2 ");
         assert_eq!(keys("g/2 --from-key --limit 2"), "g/2 g/3 ");
         assert_eq!(keys("g/ --prefix --order descend"), "g/3 g/2 g/1 ");
-        assert_eq!(
-            keys("g/ --prefix --order DESCEND --sort-by key"),
-            "g/3 g/2 g/1 "
-        );
-        assert_eq!(
-            keys("g/ --prefix --sort-by value --order ascend"),
-            "g/2 g/3 g/1 "
-        );
-        assert_eq!(
-            keys("g/ --prefix --sort-by modify --order ascend"),
-            "g/1 g/3 g/2 "
-        );
-        assert_eq!(
-            keys("g/ --prefix --sort-by create --order descend"),
-            "g/3 g/2 g/1 "
-        );
-        assert_eq!(
-            keys("g/ --prefix --sort-by version --order descend --limit 1"),
-            "g/2 "
-        );
+        assert_eq!(keys("g/ --prefix --order DESCEND --sort-by key"), "g/3 g/2 g/1 ");
+        assert_eq!(keys("g/ --prefix --sort-by value --order ascend"), "g/2 g/3 g/1 ");
+        assert_eq!(keys("g/ --prefix --sort-by modify --order ascend"), "g/1 g/3 g/2 ");
+        assert_eq!(keys("g/ --prefix --sort-by create --order descend"), "g/3 g/2 g/1 ");
+        assert_eq!(keys("g/ --prefix --sort-by version --order descend --limit 1"), "g/2 ");
         assert_eq!(keys("g/ --prefix --consistency s"), "g/1 g/2 g/3 ");
-        assert_eq!(
-            stdout_of(server, "get g/ --prefix --count-only --limit 1"),
-            "3\n"
-        );
-        assert_eq!(
-            stdout_of(server, "get g/ --prefix --print-value-only"),
-            "c\na\nb\n"
-        );
+        assert_eq!(stdout_of(server, "get g/ --prefix --count-only --limit 1"), "3\n");
+        assert_eq!(stdout_of(server, "get g/ --prefix --print-value-only"), "c\na\nb\n");
     });
 }
 
@@ -69,19 +48,14 @@ fn get_reads_by_revision() {
         let keys = |flags: &str| {
             stdout_of(server, &format!("get rev/ --prefix --keys-only {flags}")).replace('\n', " ")
         };
-        assert_eq!(
-            stdout_of(server, &format!("get rev/a --rev {first}")),
-            "rev/a\nold\n"
-        );
+        assert_eq!(stdout_of(server, &format!("get rev/a --rev {first}")), "rev/a\nold\n");
         assert_eq!(keys(&format!("--min-mod-rev {a}")), "rev/a ");
         assert_eq!(keys(&format!("--max-mod-rev {b}")), "rev/b ");
         assert_eq!(keys(&format!("--min-create-rev {b}")), "rev/b ");
         assert_eq!(keys(&format!("--max-create-rev {first}")), "rev/a ");
         let crossed = run(server, "get rev/a --min-mod-rev 9 --max-mod-rev 8").expect(2);
         assert!(
-            crossed
-                .stderr_text()
-                .contains("--min-mod-rev 9 is above --max-mod-rev 8"),
+            crossed.stderr_text().contains("--min-mod-rev 9 is above --max-mod-rev 8"),
             "{crossed}"
         );
     });
@@ -93,18 +67,9 @@ fn get_raw_and_null_print_exact_bytes() {
     tool(server, ["put", "raw/1", "a\nb"]).run().expect(0);
     run(server, "put raw/2 c").expect(0);
     assert_eq!(stdout_of(server, "get raw/ --prefix --raw"), "a\nbc");
-    assert_eq!(
-        stdout_of(server, "get raw/ --prefix -0"),
-        "raw/1\0a\nb\0raw/2\0c\0"
-    );
-    assert_eq!(
-        stdout_of(server, "get raw/ --prefix --null --keys-only"),
-        "raw/1\0raw/2\0"
-    );
-    assert_eq!(
-        stdout_of(server, "get raw/ --prefix --null --print-value-only"),
-        "a\nb\0c\0"
-    );
+    assert_eq!(stdout_of(server, "get raw/ --prefix -0"), "raw/1\0a\nb\0raw/2\0c\0");
+    assert_eq!(stdout_of(server, "get raw/ --prefix --null --keys-only"), "raw/1\0raw/2\0");
+    assert_eq!(stdout_of(server, "get raw/ --prefix --null --print-value-only"), "a\nb\0c\0");
     assert_eq!(stdout_of(server, "get raw/none --raw"), "");
     for refused in [
         "--raw -o json",
@@ -122,10 +87,7 @@ fn control_characters_are_escaped_on_a_terminal_only() {
     let server = SERVERS.newest();
     let value = "a:\n\t- \"b\"\x1b[2J\r";
     let shown = "a:\r\n\t- \"b\"\\x1b[2J\\r";
-    tool(server, ["put", "control/\x1b[1m"])
-        .stdin(value)
-        .run()
-        .expect(0);
+    tool(server, ["put", "control/\x1b[1m"]).stdin(value).run().expect(0);
     let operations = file("control.txn", "\nget control/ --prefix\n\n\n");
     let transaction = format!("txn -o plain --file {}", operations.display());
     for line in [
@@ -146,15 +108,10 @@ fn control_characters_are_escaped_on_a_terminal_only() {
         &transaction.replace(" -o plain", ""),
     ] {
         let (text, _) = Terminal::start(tool(server, words(line)).env("NO_COLOR", "1")).end();
-        assert!(
-            text.contains(r"\x1b[2J") && !text.contains('\x1b'),
-            "{line}: {text:?}"
-        );
+        assert!(text.contains(r"\x1b[2J") && !text.contains('\x1b'), "{line}: {text:?}");
     }
     // The second one reverses the text after it.
-    tool(server, ["put", "control/\u{9b}2J\u{202e}\u{7f}", "x"])
-        .run()
-        .expect(0);
+    tool(server, ["put", "control/\u{9b}2J\u{202e}\u{7f}", "x"]).run().expect(0);
     for line in ["get control/ --prefix -o jsonl", "export --prefix control/"] {
         let (json, _) = Terminal::start(tool(server, words(line))).end();
         let shown = "control/\\u009b2J\\u202e\\u007f";
@@ -209,18 +166,11 @@ fn limit_applies_after_sorting() {
         for (key, value) in [("e", 3), ("d", 1), ("c", 4), ("b", 5), ("a", 6), ("e", 2)] {
             run(server, &format!("put first/{key} {value}")).expect(0);
         }
-        for (target, key) in [
-            ("create", "e"),
-            ("modify", "d"),
-            ("value", "d"),
-            ("key", "a"),
-        ] {
+        for (target, key) in [("create", "e"), ("modify", "d"), ("value", "d"), ("key", "a")] {
             let line = format!("get first/ --prefix --sort-by {target} --limit 1 --keys-only");
             assert_eq!(stdout_of(server, &line), format!("first/{key}\n"), "{line}");
             let ours = drop_in(server, words(&line)).run().expect(0);
-            let original = etcdctl(&server.version, server, words(&line))
-                .run()
-                .expect(0);
+            let original = etcdctl(&server.version, server, words(&line)).run().expect(0);
             assert_eq!(ours.stdout_text(), original.stdout_text(), "{line}");
         }
     });
@@ -247,10 +197,7 @@ fn count_has_only_keys_within_the_revision_bounds() {
         run(server, &format!("{count} --max-mod-rev 1 --exit-code")).expect(4);
         let line = format!("{count} --min-mod-rev {a} -w fields");
         let as_etcdctl = drop_in(server, words(&line)).run().expect(0);
-        assert!(
-            as_etcdctl.stdout_text().ends_with("\"Count\" : 3\n"),
-            "{as_etcdctl}"
-        );
+        assert!(as_etcdctl.stdout_text().ends_with("\"Count\" : 3\n"), "{as_etcdctl}");
     });
 }
 
@@ -268,10 +215,7 @@ fn listings_without_values_have_the_lease() {
         ] {
             for format in ["json", "jsonl", "yaml", "table"] {
                 let shown = stdout_of(server, &format!("{line} -o {format}"));
-                assert!(
-                    shown.contains(lease) && !shown.contains("secret"),
-                    "{line}: {shown}"
-                );
+                assert!(shown.contains(lease) && !shown.contains("secret"), "{line}: {shown}");
             }
         }
         let listed = run(server, "ls leased/ -o json").expect(0).json();
@@ -292,14 +236,8 @@ fn get_each_reads_the_given_keys_in_their_order() {
             run(server, line).expect(0);
         }
         let get = |line: &str| stdout_of(server, &format!("get {line}"));
-        assert_eq!(
-            get("--each each/c each/none each/a each/c"),
-            "each/c\n3\neach/a\n4\n"
-        );
-        assert_eq!(
-            get(&format!("--each each/c each/a --rev {first}")),
-            "each/a\n1\n"
-        );
+        assert_eq!(get("--each each/c each/none each/a each/c"), "each/c\n3\neach/a\n4\n");
+        assert_eq!(get(&format!("--each each/c each/a --rev {first}")), "each/a\n1\n");
         assert_eq!(get("--each each/a each/c --count-only"), "2\n");
         assert_eq!(get("each/a each/c --keys-only"), "each/a\neach/b\n");
         let document = run(server, "get --each each/a each/c -o json").json();

@@ -26,20 +26,14 @@ fn history_has_each_change_and_ends() {
         );
         assert_eq!(stdout_of(server, "history past/a"), expected);
         let all = stdout_of(server, "history past/ --prefix");
-        assert!(
-            all.contains(&format!("{second} put past/b\n    2\n")),
-            "{all}"
-        );
+        assert!(all.contains(&format!("{second} put past/b\n    2\n")), "{all}");
         assert_eq!(all.matches(" put ").count(), 3);
         let late = stdout_of(server, &format!("history past/a --rev {last}"));
         assert_eq!(late, format!("{last} put past/a\n    3\n"));
         let later = run(server, &format!("history past/a --rev {}", last + 1)).expect(0);
         assert_eq!(later.stdout_text(), "");
         let future = run(server, "history past/a --rev 999999999").expect(0);
-        assert!(
-            future.stderr_text().contains("is in the future"),
-            "{future}"
-        );
+        assert!(future.stderr_text().contains("is in the future"), "{future}");
         let none = run(server, "history past/none").expect(0);
         assert_eq!(none.stderr_text(), "no such key: 'past/none'\n");
     });
@@ -49,21 +43,13 @@ fn history_has_each_change_and_ends() {
 fn history_with_diff_has_only_changed_lines() {
     let server = SERVERS.newest();
     for value in ["a\nb\nc\n", "a\nB\nc\n"] {
-        crate::support::tool(server, ["put", "lines", value])
-            .run()
-            .expect(0);
+        crate::support::tool(server, ["put", "lines", value]).run().expect(0);
     }
     run(server, "del lines").expect(0);
     let shown = stdout_of(server, "history lines --diff");
     let changes: Vec<_> = shown.split_inclusive("lines\n").skip(1).collect();
-    assert!(
-        changes[0].starts_with("    +a\n    +b\n    +c\n"),
-        "{shown}"
-    );
-    assert!(
-        changes[1].starts_with("     a\n    -b\n    +B\n     c\n"),
-        "{shown}"
-    );
+    assert!(changes[0].starts_with("    +a\n    +b\n    +c\n"), "{shown}");
+    assert!(changes[1].starts_with("     a\n    -b\n    +B\n     c\n"), "{shown}");
     assert_eq!(changes[2], "    -a\n    -B\n    -c\n");
 }
 
@@ -81,35 +67,20 @@ fn history_after_a_compaction_begins_with_the_last_write_of_each_key() {
         let compacted = put(&server, "other", "1");
         compact(&server, compacted);
         let event = |change: &Value| {
-            json!([
-                change["kv"]["mod_revision"],
-                change["type"],
-                change["kv"]["key"]
-            ])
+            json!([change["kv"]["mod_revision"], change["type"], change["kv"]["key"]])
         };
-        let before = [
-            json!([kept, "put", "h/kept"]),
-            json!([changed, "put", "h/changed"]),
-        ];
+        let before = [json!([kept, "put", "h/kept"]), json!([changed, "put", "h/changed"])];
         let events = |line: &str| -> Vec<Value> {
             let history = run(&server, line).expect(0).json();
             assert_eq!(history["compact_revision"], compacted);
-            history["changes"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .map(event)
-                .collect()
+            history["changes"].as_array().unwrap().iter().map(event).collect()
         };
         // The current revision is the compacted one.
         assert_eq!(events("history h/ --prefix -o json"), before);
         let later = put(&server, "h/changed", "3");
         let all = [&before[..], &[json!([later, "put", "h/changed"])]].concat();
         assert_eq!(events("history h/ --prefix -o json"), all);
-        assert_eq!(
-            events(&format!("history h/ --prefix --rev {changed} -o json")),
-            all[1..]
-        );
+        assert_eq!(events(&format!("history h/ --prefix --rev {changed} -o json")), all[1..]);
         let shown = run(&server, "history h/kept").expect(0);
         let note = format!("warning: changes before revision {compacted} were compacted");
         assert!(shown.stderr_text().starts_with(&note), "{shown}");
@@ -142,9 +113,7 @@ fn backups_have_earlier_changes_and_times() {
         let folder = tempfile::tempdir().unwrap();
         let directory = folder.path().to_str().unwrap();
         let back_up = |time: &str| {
-            tool(&server, ["backup", "create", directory])
-                .run()
-                .expect(0);
+            tool(&server, ["backup", "create", directory]).run().expect(0);
             // The times in the names are those that count.
             let entries = std::fs::read_dir(directory).unwrap();
             for path in entries.map(|entry| entry.unwrap().path()) {
@@ -177,10 +146,7 @@ fn backups_have_earlier_changes_and_times() {
             third + 1
         );
         assert_eq!(stdout_of(&server, &line), expected);
-        let gone = run(
-            &server,
-            &format!("history saved/gone --backups {directory} -o json"),
-        );
+        let gone = run(&server, &format!("history saved/gone --backups {directory} -o json"));
         let gone = gone.expect(0).json();
         let deleted = &gone["changes"][1];
         assert_eq!(
@@ -202,35 +168,24 @@ fn backups_have_earlier_changes_and_times() {
         let listed = at("ls saved/", "2026-01-02 11:00").expect(0);
         assert_eq!(listed.stdout_text(), "saved/a\n");
         assert!(
-            listed
-                .stderr_text()
-                .ends_with("is now; the requested time is 2026-01-02T11:00:00Z\n"),
+            listed.stderr_text().ends_with("is now; the requested time is 2026-01-02T11:00:00Z\n"),
             "{listed}"
         );
         let changed = at("diff", "2026-01-01 12:00").expect(5);
         assert_eq!(changed.stdout_text(), "~ saved/a\n- saved/gone\n");
         let early = at("get saved/a", "2025-12-31").expect(4);
         assert!(
-            early
-                .stderr_text()
-                .contains("the oldest one is of 2026-01-01T10:00:00Z"),
+            early.stderr_text().contains("the oldest one is of 2026-01-01T10:00:00Z"),
             "{early}"
         );
         let table = stdout_of(&server, &format!("{line} -o table"));
-        assert!(
-            table.contains(&format!("between {monday} and {tuesday}")),
-            "{table}"
-        );
+        assert!(table.contains(&format!("between {monday} and {tuesday}")), "{table}");
         // Its revisions are not mixed with those of the backups.
         let other = Cluster::deploy(&deployment, &[]);
         let mixed = tool(&other, words(&line)).run().expect(0);
         let message = "only the changes in the backups: the backups are of cluster";
         assert!(mixed.stderr_text().contains(message), "{mixed}");
-        for line in [
-            "get k --at now",
-            "get k --at 2026-01-01",
-            "get k --backups .",
-        ] {
+        for line in ["get k --at now", "get k --at 2026-01-01", "get k --backups ."] {
             run(&server, line).expect(2);
         }
     }

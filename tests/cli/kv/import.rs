@@ -31,9 +31,7 @@ fn import(server: &Cluster, file: &Path, flags: &str) -> Finished {
 
 fn import_text(server: &Cluster, text: &str, flags: &str) -> Finished {
     let words = ["import", "-"];
-    tool(server, words.into_iter().chain(flags.split_whitespace()))
-        .stdin(text)
-        .run()
+    tool(server, words.into_iter().chain(flags.split_whitespace())).stdin(text).run()
 }
 
 /// The keys below a prefix with their values and leases.
@@ -63,9 +61,7 @@ fn data(export: &[u8]) -> Vec<Value> {
 
 fn count(answer: &Finished, name: &str) -> u64 {
     let document = answer.json();
-    document[name]
-        .as_u64()
-        .unwrap_or_else(|| panic!("{name}: {document}"))
+    document[name].as_u64().unwrap_or_else(|| panic!("{name}: {document}"))
 }
 
 /// Writes 300 keys, some with binary values.
@@ -99,17 +95,11 @@ fn export_and_import_restore_the_keys() {
         assert_eq!(data(&export("round/").stdout), data(&first));
 
         let again = import(server, &file, "--skip-equal -o json").expect(0);
-        assert_eq!(
-            (count(&again, "written"), count(&again, "unchanged")),
-            (0, 300)
-        );
+        assert_eq!((count(&again, "written"), count(&again, "unchanged")), (0, 300));
         let copied = "--strip-prefix round/ --add-prefix other/";
         import(server, &file, copied).expect(0);
         let other: Vec<_> = state(server, "other/").into_values().collect();
-        assert_eq!(
-            other,
-            state(server, "round/").into_values().collect::<Vec<_>>()
-        );
+        assert_eq!(other, state(server, "round/").into_values().collect::<Vec<_>>());
     });
 }
 
@@ -126,10 +116,7 @@ fn import_conditions_keep_changed_keys() {
     run(server, "del if/b").expect(0);
 
     let absent = import(server, &file, "--if-absent -o json").expect(0);
-    assert_eq!(
-        (count(&absent, "written"), count(&absent, "skipped")),
-        (1, 1)
-    );
+    assert_eq!((count(&absent, "written"), count(&absent, "skipped")), (1, 1));
     assert_eq!(run(server, "get if/a").stdout_text(), "if/a\n2\n");
 
     let unchanged = import(server, &file, "--if-unchanged").expect(5);
@@ -144,30 +131,21 @@ fn import_reads_every_format_and_refuses_an_empty_file() {
     import_text(server, "", "--format lines").expect(0);
     // A pipe from an export that failed has no data.
     let nothing = import_text(server, "", "").expect(1);
-    assert!(
-        nothing.stderr_text().contains("the file is empty"),
-        "{nothing}"
-    );
+    assert!(nothing.stderr_text().contains("the file is empty"), "{nothing}");
     let folder = tempfile::tempdir().unwrap();
     for extension in ["json", "yaml", "toml", "properties", "csv", "lines"] {
         let file = folder.path().join(format!("empty.{extension}"));
         std::fs::write(&file, "\r\n").unwrap();
         for flags in ["", "--dry-run"] {
             let refused = import(server, &file, flags).expect(1);
-            assert!(
-                refused.stderr_text().contains("the file is empty"),
-                "{refused}"
-            );
+            assert!(refused.stderr_text().contains("the file is empty"), "{refused}");
         }
     }
     import_text(server, "f/a\n1\nf/b\n2\n", "--format lines").expect(0);
     import_text(server, "key,value\nf/c,\"3\n3\"\n", "--format csv").expect(0);
     import_text(server, "f:\n  d: 4\n  e:\n    g: 'x'\n", "--format tree").expect(0);
     let got = run(server, "get f/ --prefix").expect(0);
-    assert_eq!(
-        got.stdout_text(),
-        "f/a\n1\nf/b\n2\nf/c\n3\n3\nf/d\n4\nf/e/g\nx\n"
-    );
+    assert_eq!(got.stdout_text(), "f/a\n1\nf/b\n2\nf/c\n3\n3\nf/d\n4\nf/e/g\nx\n");
     // An export is recognized whatever the file's name.
     let export = run(server, "export --prefix f/").expect(0).stdout;
     let folder = tempfile::tempdir().unwrap();
@@ -215,10 +193,7 @@ fn import_memory_does_not_grow_with_the_file() {
     let few = most(100, 1_000);
     // 40 MB, first into an empty prefix and then over existing keys.
     let many = most(8_000, 5_000).max(most(8_001, 5_001));
-    assert!(
-        many < few + (24 << 20),
-        "{many} B with many keys, {few} B with few"
-    );
+    assert!(many < few + (24 << 20), "{many} B with many keys, {few} B with few");
 }
 
 /// Large values are read and compared before they are sent.
@@ -227,10 +202,7 @@ fn skip_equal_leaves_large_values_unchanged() {
     let server = SERVERS.newest();
     let text = |last: &str| -> String {
         let line = |number| {
-            format!(
-                "{{\"key\":\"large/{number}\",\"value\":\"{}{last}\"}}\n",
-                "v".repeat(900_000)
-            )
+            format!("{{\"key\":\"large/{number}\",\"value\":\"{}{last}\"}}\n", "v".repeat(900_000))
         };
         (0..3).map(line).collect()
     };

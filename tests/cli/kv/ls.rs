@@ -50,10 +50,7 @@ fn keyspace_commands_show_all_keys() {
         }
         assert_eq!(output(server, "count"), "0\n");
         assert_eq!(output(server, "tree"), ". (0)\n");
-        assert_eq!(
-            output(server, "du"),
-            "        0       0 B         0 (total) \n"
-        );
+        assert_eq!(output(server, "du"), "        0       0 B         0 (total) \n");
         fill(server);
         check_count(server);
         check_ls(server);
@@ -73,14 +70,8 @@ fn check_count(server: &Cluster) {
     assert_eq!(answer["count"], 9);
     let revision = &answer["header"]["revision"];
     run(server, "put odd/late x").expect(0);
-    assert_eq!(
-        output(server, &format!("count odd/ --prefix --rev {revision}")),
-        "9\n"
-    );
-    assert_eq!(
-        output(server, "count odd/ --prefix -o yaml").lines().last(),
-        Some("count: 10")
-    );
+    assert_eq!(output(server, &format!("count odd/ --prefix --rev {revision}")), "9\n");
+    assert_eq!(output(server, "count odd/ --prefix -o yaml").lines().last(), Some("count: 10"));
     run(server, "del odd/late").expect(0);
 }
 
@@ -95,10 +86,7 @@ fn check_ls(server: &Cluster) {
         "odd/\nodd//d\nodd/a\nodd/a/\nodd/a//c\nodd/a/b\nodd/z/\nodd/\u{fffd}\n\n"
     );
     let null = tool(server, ["ls", "odd/", "-0"]).run().expect(0);
-    assert_eq!(
-        null.stdout,
-        b"odd/\0odd//\0odd/a\0odd/a/\0odd/z/\0odd/\xff\n\0"
-    );
+    assert_eq!(null.stdout, b"odd/\0odd//\0odd/a\0odd/a/\0odd/z/\0odd/\xff\n\0");
     let all = output(server, "ls many -r");
     assert_eq!(all.lines().count(), 2_501);
     assert!(all.starts_with("many\nmany/large/0000\n") && all.ends_with("many/small/2499\n"));
@@ -108,19 +96,14 @@ fn check_ls(server: &Cluster) {
     let fields: Vec<_> = long.split_whitespace().collect();
     assert_eq!(&fields[1..], ["2", "000000001234abcd", "6", "zz"]);
     let entry = |key: &str, flags: &str| {
-        let answer = run(server, &format!("ls {key} -o json {flags}"))
-            .expect(0)
-            .json();
+        let answer = run(server, &format!("ls {key} -o json {flags}")).expect(0).json();
         answer["entries"].clone()
     };
     let zz = &entry("zz", "-l")[0];
     assert_eq!(zz["mod_revision"].to_string(), fields[0]);
     let of = |lease: Value, size: Value| json!({"kind": "key", "key": "zz", "mod_revision": zz["mod_revision"], "version": 2, "lease": lease, "size": size});
     assert_eq!(*zz, of(json!("000000001234abcd"), json!(6)));
-    assert_eq!(
-        entry("zz", ""),
-        json!([of(zz["lease"].clone(), Value::Null)])
-    );
+    assert_eq!(entry("zz", ""), json!([of(zz["lease"].clone(), Value::Null)]));
     assert_eq!(entry("none", ""), json!([]));
     assert_eq!(
         entry("many/l", "-l"),
@@ -176,10 +159,7 @@ odd/ (9)
     assert!(deep.ends_with("\n    └── 2499\n"));
     let lines = output(server, "tree many/ --depth 1 -o jsonl");
     let last: Value = serde_json::from_str(lines.lines().last().unwrap()).unwrap();
-    assert_eq!(
-        last,
-        json!({"depth": 1, "kind": "directory", "key": "many/small/", "keys": 100})
-    );
+    assert_eq!(last, json!({"depth": 1, "kind": "directory", "key": "many/small/", "keys": 100}));
 }
 
 fn check_du(server: &Cluster) {
@@ -222,10 +202,7 @@ fn check_du(server: &Cluster) {
             row("most_rewritten", "zz", 1, 8, 2),
         ]
     );
-    let names: Vec<_> = used("du odd/ --depth 2")
-        .into_iter()
-        .map(|used| used.1)
-        .collect();
+    let names: Vec<_> = used("du odd/ --depth 2").into_iter().map(|used| used.1).collect();
     assert_eq!(names, ["odd//", "odd/a//", "odd/a/", "odd/z/", "odd/"]);
     assert!(output(server, "du many/ -o table").contains("many/large/"));
     assert!(output(server, "du many/").contains("     2500 "));
@@ -259,9 +236,7 @@ fn compact_between_pages(server: &Cluster) {
     block_on(async {
         let minute = std::time::Duration::from_secs(60);
         let request = GetRequest::of(KeyRange::prefix("long/"));
-        let mut store = Store::open(connection(server, minute), request, minute)
-            .await
-            .unwrap();
+        let mut store = Store::open(connection(server, minute), request, minute).await.unwrap();
         run(server, "put later x").expect(0);
         let revision = store.header().revision + 1;
         run(server, &format!("compaction {revision}")).expect(0);
@@ -295,9 +270,7 @@ fn contradictory_arguments_are_usage_errors() {
     }
     let binary = OsString::from_vec(b"\xff".to_vec());
     run(server, "put x y").expect(0);
-    tool(server, ["put".into(), binary.clone(), "y".into()])
-        .run()
-        .expect(0);
+    tool(server, ["put".into(), binary.clone(), "y".into()]).run().expect(0);
     let found = tool(server, ["ls".into(), binary]).run().expect(0);
     assert_eq!(found.stdout, b"\xff\n");
 }
@@ -339,19 +312,9 @@ fn control_characters_in_listed_keys_are_escaped_on_terminals() {
     let (key, shown) = (b"steers/\x1b[2J\r/x".to_vec(), "steers/\\x1b[2J\\r/");
     write_keys(server, [key].into_iter(), b"value");
     let listing = "get steers/ --prefix --keys-only";
-    for line in [
-        "ls steers/",
-        "ls -l steers/",
-        "ls -r steers/",
-        "du steers/",
-        listing,
-    ] {
+    for line in ["ls steers/", "ls -l steers/", "ls -r steers/", "du steers/", listing] {
         let (output, code) = Terminal::start(tool(server, words(line))).end();
-        assert_eq!(
-            (output.contains(shown), code),
-            (true, 0),
-            "{line}: {output:?}"
-        );
+        assert_eq!((output.contains(shown), code), (true, 0), "{line}: {output:?}");
         let piped = run(server, line).expect(0).stdout;
         let is_as_it_is = piped.windows(5).any(|bytes| bytes == b"\x1b[2J\r");
         assert!(is_as_it_is, "{line}: {piped:?}");

@@ -37,10 +37,7 @@ fn keys(cluster: &Cluster, prefix: &str) -> Keys {
     };
     let kvs = got["kvs"].as_array().unwrap().iter();
     kvs.map(|kv| {
-        let pair = Pair {
-            value: either(kv, "value"),
-            lease: kv["lease"].to_string(),
-        };
+        let pair = Pair { value: either(kv, "value"), lease: kv["lease"].to_string() };
         (either(kv, "key"), pair)
     })
     .collect()
@@ -85,17 +82,10 @@ fn versions_of_keys(member: &Member) -> BTreeMap<String, (String, u64)> {
     let kvs = got["kvs"].as_array().unwrap();
     let text = |value: &serde_json::Value| value.as_str().unwrap().to_owned();
     kvs.iter()
-        .map(|kv| {
-            (
-                text(&kv["key"]),
-                (text(&kv["value"]), kv["version"].as_u64().unwrap()),
-            )
-        })
+        .map(|kv| (text(&kv["key"]), (text(&kv["value"]), kv["version"].as_u64().unwrap())))
         .collect()
 }
 
 fn wait_until_equal(source: &Cluster, destination: &Cluster) {
-    wait_for("equal keys on both sides", || {
-        keys(source, "k/") == keys(destination, "k/")
-    });
+    wait_for("equal keys on both sides", || keys(source, "k/") == keys(destination, "k/"));
 }

@@ -20,30 +20,19 @@ fn put_reads_the_value_from_an_argument_a_file_or_stdin() {
     let server = SERVERS.newest();
     let file = scratch().join("value");
     std::fs::write(&file, "from a file\n").unwrap();
-    tool(server, ["put", "from"])
-        .stdin("from a pipe\n")
-        .run()
-        .expect(0);
+    tool(server, ["put", "from"]).stdin("from a pipe\n").run().expect(0);
     assert_eq!(stdout_of(server, "get from --raw"), "from a pipe\n");
-    tool(server, ["put", "from", "--file", file.to_str().unwrap()])
-        .run()
-        .expect(0);
+    tool(server, ["put", "from", "--file", file.to_str().unwrap()]).run().expect(0);
     assert_eq!(stdout_of(server, "get from --raw"), "from a file\n");
     run(server, "put from -- -5").expect(0);
     assert_eq!(stdout_of(server, "get from --raw"), "-5");
     run(server, "put from --file /dev/null").expect(0);
     run(server, "put from/empty ''").expect(0);
-    assert_eq!(
-        stdout_of(server, "get from --prefix --print-value-only"),
-        "\n\n"
-    );
+    assert_eq!(stdout_of(server, "get from --prefix --print-value-only"), "\n\n");
     let nothing = run(server, "put from").expect(2);
     assert!(nothing.stderr_text().contains("no value"), "{nothing}");
     let missing = run(server, "put from --file /no/such/file").expect(2);
-    assert!(
-        missing.stderr_text().contains("cannot read /no/such/file"),
-        "{missing}"
-    );
+    assert!(missing.stderr_text().contains("cannot read /no/such/file"), "{missing}");
     run(server, "put from value --file /dev/null").expect(2);
     run(server, "put from value --ignore-value").expect(2);
 }
@@ -56,15 +45,9 @@ fn put_can_keep_the_lease_or_the_value() {
         let held = |field: &str| run(server, "get keep/a -o json").json()["kvs"][0][field].clone();
         assert_eq!(held("lease"), lease.as_str());
         run(server, "put keep/a 2 --ignore-lease").expect(0);
-        assert_eq!(
-            (held("lease"), held("value")),
-            (lease.as_str().into(), "2".into())
-        );
+        assert_eq!((held("lease"), held("value")), (lease.as_str().into(), "2".into()));
         run(server, "put keep/a --ignore-value").expect(0);
-        assert_eq!(
-            (held("lease"), held("value")),
-            (serde_json::Value::Null, "2".into())
-        );
+        assert_eq!((held("lease"), held("value")), (serde_json::Value::Null, "2".into()));
         run(server, "put keep/a 3 --lease 1234567").expect(4);
         run(server, "put keep/a 3 --lease xyz").expect(2);
         run(server, "put keep/none --ignore-value").expect(4);
@@ -78,33 +61,17 @@ fn put_writes_only_if_its_conditions_hold() {
         run(server, "put if/a x --if-mod-rev 1").expect(5);
         run(server, "put if/a x --if-value x").expect(5);
         let absent = run(server, "put if/a x --if-value ''").expect(5);
-        assert!(
-            absent.stderr_text().ends_with("'if/a' doesn't exist\n"),
-            "{absent}"
-        );
-        assert_eq!(
-            stdout_of(server, "put if/a 1 --if-absent --if-mod-rev 0"),
-            "OK\n"
-        );
+        assert!(absent.stderr_text().ends_with("'if/a' doesn't exist\n"), "{absent}");
+        assert_eq!(stdout_of(server, "put if/a 1 --if-absent --if-mod-rev 0"), "OK\n");
         let written = revision(server, "if/a");
         let refused = run(server, "put if/a 2 --if-absent --prev-kv").expect(5);
         assert_eq!(refused.stdout_text(), "if/a\n1\n");
         assert!(
-            refused
-                .stderr_text()
-                .contains(&format!("last written by revision {written}")),
+            refused.stderr_text().contains(&format!("last written by revision {written}")),
             "{refused}"
         );
-        run(
-            server,
-            &format!("put if/a 2 --if-value 0 --if-mod-rev {written}"),
-        )
-        .expect(5);
-        run(
-            server,
-            &format!("put if/a 2 --if-value 1 --if-mod-rev {}", written - 1),
-        )
-        .expect(5);
+        run(server, &format!("put if/a 2 --if-value 0 --if-mod-rev {written}")).expect(5);
+        run(server, &format!("put if/a 2 --if-value 1 --if-mod-rev {}", written - 1)).expect(5);
         assert_eq!(stdout_of(server, "get if/a --raw"), "1");
         let line =
             format!("put if/a 2 --if-value 1 --if-mod-rev {written} --prev-kv --lease {lease}");
@@ -126,12 +93,7 @@ fn put_with_a_ttl_grants_a_lease_only_for_the_write() {
         run(server, "put ttl/a 2 --ttl 4321 --if-absent").expect(5);
         let leases = stdout_of(server, "lease list");
         assert!(!leases.contains("4321"), "{leases}");
-        for wrong in [
-            "--ttl 0",
-            "--ttl x",
-            "--ttl 60 --lease 1",
-            "--ttl 60 --ignore-lease",
-        ] {
+        for wrong in ["--ttl 0", "--ttl x", "--ttl 60 --lease 1", "--ttl 60 --ignore-lease"] {
             run(server, &format!("put ttl/a 3 {wrong}")).expect(2);
         }
         assert_eq!(stdout_of(server, "get ttl/a --raw"), "1");
@@ -158,20 +120,11 @@ fn put_in_every_format() {
 fn put_dry_run_shows_the_change_and_writes_nothing() {
     let server = SERVERS.newest();
     run(server, "put dry/a old").expect(0);
-    let shown = run(
-        server,
-        "put dry/a new --ttl 9 --keep-alive --dry-run -o json -- false",
-    );
+    let shown = run(server, "put dry/a new --ttl 9 --keep-alive --dry-run -o json -- false");
     let shown = shown.expect(0).json();
-    assert_eq!(
-        [&shown["old"]["value"], &shown["new"]["value"]],
-        ["old", "new"]
-    );
+    assert_eq!([&shown["old"]["value"], &shown["new"]["value"]], ["old", "new"]);
     run(server, "put dry/a new --if-absent --dry-run").expect(5);
     run(server, "put dry/b --ignore-value --dry-run").expect(4);
-    tool(server, ["txn"])
-        .stdin("\nput dry/a new --dry-run\n\n\n")
-        .run()
-        .expect(2);
+    tool(server, ["txn"]).stdin("\nput dry/a new --dry-run\n\n\n").run().expect(2);
     assert_eq!(stdout_of(server, "get dry/ --prefix"), "dry/a\nold\n");
 }

@@ -28,17 +28,12 @@ fn text(prefix: &str, keys: usize) -> String {
 /// The size at the last commit.
 fn db_size(cluster: &Cluster) -> u64 {
     let status = run(cluster, "endpoint status -o json").expect(0).json();
-    status["endpoints"][0]["status"]["db_size"]
-        .as_u64()
-        .unwrap()
+    status["endpoints"][0]["status"]["db_size"].as_u64().unwrap()
 }
 
 fn assert_full(cluster: &Cluster, stderr: &str) {
     let version = &cluster.version;
-    assert!(
-        stderr.contains("the quota is used up"),
-        "{version}: {stderr}"
-    );
+    assert!(stderr.contains("the quota is used up"), "{version}: {stderr}");
     let size = db_size(cluster);
     // etcd compares the quota with the size at its last commit, which can be some 100 ms old.
     assert!(size < 10 * QUOTA, "{version}: {size} bytes");
@@ -68,15 +63,9 @@ fn import_stops_at_the_quota() {
 fn copy_and_mirror_stop_at_the_quota() {
     static SOURCE: Servers = Servers::new();
     let source = SOURCE.newest();
-    tool(source, ["import", "-"])
-        .stdin(text("k/", KEYS))
-        .run()
-        .expect(0);
+    tool(source, ["import", "-"]).stdin(text("k/", KEYS)).run().expect(0);
     for version in versions() {
-        for words in [
-            &["copy", "k/", "k/", "--to"][..],
-            &["mirror", "--once", "--prefix", "k/"],
-        ] {
+        for words in [&["copy", "k/", "k/", "--to"][..], &["mirror", "--once", "--prefix", "k/"]] {
             let destination = start_with_quota(&version);
             let words = words.iter().copied().chain([&*destination.endpoints[0]]);
             let ended = tool(source, words).run().expect(1);
@@ -100,9 +89,7 @@ fn mirror_of_large_revisions_stops_at_the_quota() {
         let destination = start_with_quota(&version);
         let words = ["mirror", "--prefix", "k/", &destination.endpoints[0]];
         let mirror = Running::start(tool(&source, words));
-        wait_for("the mirror to follow", || {
-            run(&destination, "get k/ --exit-code").code == 0
-        });
+        wait_for("the mirror to follow", || run(&destination, "get k/ --exit-code").code == 0);
         let has_alarm = || !run(&destination, "alarm list").stdout.is_empty();
         // Only a write raises the alarm, and only after a commit has counted the writes before it. Five revisions exceed
         // the quota, so the sixth is refused at the latest.

@@ -81,10 +81,7 @@ fn undelete_from_a_log_output() {
     let start = cluster.mark();
     cluster.run("put app/new value");
     txn("ver(\"app/old\") = \"0\"", "put app/old refused");
-    record(
-        &cluster,
-        "del app/ --prefix --yes\nput jobs/a 1\nput jobs/b 1",
-    );
+    record(&cluster, "del app/ --prefix --yes\nput jobs/a 1\nput jobs/b 1");
     txn("val(\"mode\") = \"a\"", "del jobs/b");
     cluster.run("put tasks/a 1");
     txn("val(\"mode\") = \"a\"", "del tasks/a");

@@ -33,27 +33,14 @@ fn rename_is_atomic_unless_batched() {
         );
         assert_eq!(below(server, "new/"), before);
         assert_eq!(below(server, "old/"), []);
-        let get = |key: &str| {
-            run(server, &format!("get new/{key} -o json"))
-                .expect(0)
-                .json()
-        };
-        assert_eq!(
-            get("a")["kvs"][0]["mod_revision"],
-            get("c/d")["kvs"][0]["mod_revision"]
-        );
-        assert_eq!(
-            stdout_of(server, "rename old/ new/"),
-            "renamed: 0 new, 0 changed, 0 equal\n"
-        );
+        let get = |key: &str| run(server, &format!("get new/{key} -o json")).expect(0).json();
+        assert_eq!(get("a")["kvs"][0]["mod_revision"], get("c/d")["kvs"][0]["mod_revision"]);
+        assert_eq!(stdout_of(server, "rename old/ new/"), "renamed: 0 new, 0 changed, 0 equal\n");
         // More operations than a transaction may have.
         for ten in 0..10 {
             let put = |n: u32| format!("put many/{ten}{n} \"x\"\n");
             let puts: String = (0..10).map(put).collect();
-            tool(server, ["txn"])
-                .stdin(format!("\n{puts}\n\n"))
-                .run()
-                .expect(0);
+            tool(server, ["txn"]).stdin(format!("\n{puts}\n\n")).run().expect(0);
         }
         for dry_run in ["--dry-run", ""] {
             let refused = run(server, &format!("rename many/ moved/ {dry_run}")).expect(1);
@@ -80,10 +67,7 @@ fn rename_adds_no_operations_to_a_full_transaction() {
     let puts: String = (0..140).map(|n| format!("put fit/{n:03} x\n")).collect();
     let puts = tool(&server, ["txn"]).stdin(format!("\n{puts}\n\n"));
     puts.run().expect(0);
-    assert_eq!(
-        stdout_of(&server, "rename fit/ fits/"),
-        "renamed: 140 new, 0 changed, 0 equal\n"
-    );
+    assert_eq!(stdout_of(&server, "rename fit/ fits/"), "renamed: 140 new, 0 changed, 0 equal\n");
 }
 
 #[test]
@@ -99,15 +83,9 @@ fn rename_fails_if_keys_change_meanwhile() {
             rewrite: PrefixRewrite::new("racing/", "raced/"),
             timeout: Duration::from_secs(60),
         };
-        let copies = block_on(preview_rename(&request, &hidden_progress()))
-            .unwrap()
-            .copies
-            .unwrap();
-        let rename = || {
-            block_on(rename_atomically(&connection, &copies, true))
-                .unwrap()
-                .succeeded
-        };
+        let copies =
+            block_on(preview_rename(&request, &hidden_progress())).unwrap().copies.unwrap();
+        let rename = || block_on(rename_atomically(&connection, &copies, true)).unwrap().succeeded;
         run(server, "put raced/b taken").expect(0);
         assert!(!rename());
         run(server, "del raced/b").expect(0);
@@ -154,11 +132,7 @@ fn missing_or_superfluous_slash_is_reported_with_the_line_that_was_meant() {
     for (line, meant) in cases {
         let done = run(server, &format!("{line} --dry-run")).expect(0);
         let suggested = done.stderr_text().split('`').nth(1);
-        assert_eq!(
-            suggested,
-            meant.map(|it| format!("etcdtool {it}")).as_deref(),
-            "{done}"
-        );
+        assert_eq!(suggested, meant.map(|it| format!("etcdtool {it}")).as_deref(), "{done}");
     }
     // A script with a terminal gets no prompt, and the key gets the name that was typed.
     let line = ["mv", "slash/cfg/user", "slash/archive/"];
@@ -175,8 +149,5 @@ fn missing_or_superfluous_slash_is_reported_with_the_line_that_was_meant() {
     let moved = run(server, "mv slash/archive/ slash/new --quiet").expect(0);
     assert!(moved.stderr_text().contains("already moved"), "{moved}");
     let list = moved.stderr_text().rsplit('`').nth(1).unwrap();
-    assert_eq!(
-        stdout_of(server, list.trim_start_matches("etcdtool ")),
-        "slash/newuser\n"
-    );
+    assert_eq!(stdout_of(server, list.trim_start_matches("etcdtool ")), "slash/newuser\n");
 }

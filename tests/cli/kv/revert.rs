@@ -32,21 +32,12 @@ fn revert_restores_changed_deleted_and_new_keys() {
         let undo = undo.to_str().unwrap();
         let done = run(server, &format!("{line} --undo {undo}")).expect(0);
         assert!(done.stdout_text().starts_with("written 3 "), "{done}");
-        assert!(
-            done.stdout_text().ends_with(", 1 of them deleted\n"),
-            "{done}"
-        );
-        assert_eq!(
-            content(server, "r/"),
-            "r/changed old r/deleted old r/same old "
-        );
+        assert!(done.stdout_text().ends_with(", 1 of them deleted\n"), "{done}");
+        assert_eq!(content(server, "r/"), "r/changed old r/deleted old r/same old ");
         run(server, &format!("import {undo}")).expect(0);
         assert_eq!(content(server, "r/"), now);
         run(server, &format!("revert r/changed --rev {before}")).expect(0);
-        assert_eq!(
-            stdout_of(server, "get r/changed --print-value-only"),
-            "old\n"
-        );
+        assert_eq!(stdout_of(server, "get r/changed --print-value-only"), "old\n");
         assert_eq!(count_keys(server, "r/"), 3);
         run(server, "revert r/ --prefix").expect(2);
         let nothing = run(server, &format!("revert r --rev {before}")).expect(0);
@@ -95,15 +86,9 @@ fn printed_undo_is_refused_by_another_cluster() {
         undo.lines().next().unwrap().to_owned()
     };
     let keys = file("guarded.env", "a=1\na=2\n");
-    let import = undo_of(&format!(
-        "import {} --add-prefix app/ --prune",
-        keys.display()
-    ));
+    let import = undo_of(&format!("import {} --add-prefix app/ --prune", keys.display()));
     let del = undo_of("del app --prefix --grep 2");
-    assert!(
-        del.ends_with(" app/a") && !del.contains("--prefix"),
-        "{del}"
-    );
+    assert!(del.ends_with(" app/a") && !del.contains("--prefix"), "{del}");
     // The revisions do not exist there yet.
     run(&other, &import).expect(5);
     for value in ["xx", "yy", "zz"] {
@@ -129,10 +114,7 @@ fn revert_takes_only_the_given_changes_back() {
     let others = [("only/a", "2"), ("only/b", "1"), ("only/c", "1")];
     let others = others.map(|(key, value)| put(server, key, value).to_string());
     put(server, "only/c", "1");
-    let line = format!(
-        "revert only/ --prefix --changes {first},{}",
-        others.join(",")
-    );
+    let line = format!("revert only/ --prefix --changes {first},{}", others.join(","));
     let planned = run(server, &format!("{line} --dry-run")).expect(0);
     assert!(planned.stderr_text().contains("leave 1 key"), "{planned}");
     // The second run finds the keys restored.
@@ -140,17 +122,10 @@ fn revert_takes_only_the_given_changes_back() {
         let done = run(server, &line).expect(5);
         assert!(done.stdout_text().starts_with(written), "{done}");
         assert!(done.stdout_text().ends_with("conflicts 1\n"), "{done}");
-        assert_eq!(
-            content(server, "only/"),
-            "only/a old only/c 1 only/other 1 "
-        );
+        assert_eq!(content(server, "only/"), "only/a old only/c 1 only/other 1 ");
     }
     run(server, &format!("revert only/b --changes {first}")).expect(4);
-    run(
-        server,
-        &format!("revert only/a --changes {first}-999999999"),
-    )
-    .expect(4);
+    run(server, &format!("revert only/a --changes {first}-999999999")).expect(4);
 }
 
 #[test]
@@ -186,10 +161,7 @@ fn revert_of_one_key_asks_after_a_warning_about_the_backups() {
         put(server, "warned", value);
         let created = here("backup create . -o json").run().expect(0).json();
         put(server, "warned", "wrong");
-        folder
-            .path()
-            .join(created["name"].as_str().unwrap())
-            .with_extension("db")
+        folder.path().join(created["name"].as_str().unwrap()).with_extension("db")
     };
     let revert = || Terminal::start(here("revert warned --at now --backups ."));
     back_up("first");
@@ -218,10 +190,7 @@ fn backup_restores_keys_after_a_compaction() {
     run(&server, "del b/1").expect(0);
     run(&server, "compaction --latest").expect(0);
     let compacted = run(&server, "revert b/2").expect(1);
-    assert!(
-        compacted.stderr_text().contains("--from FILE"),
-        "{compacted}"
-    );
+    assert!(compacted.stderr_text().contains("--from FILE"), "{compacted}");
     for changes in [4, 5] {
         let line = format!("revert b/ --prefix --changes {changes}");
         let compacted = run(&server, &line).expect(1);
@@ -229,11 +198,7 @@ fn backup_restores_keys_after_a_compaction() {
     }
     put(&server, "b/2", "new");
     let same = run(&server, "revert b/2").expect(5);
-    assert!(
-        same.stderr_text()
-            .contains("not changed since the compaction"),
-        "{same}"
-    );
+    assert!(same.stderr_text().contains("not changed since the compaction"), "{same}");
     let lost = run(&server, "undelete b/ --prefix").expect(4);
     assert!(lost.stderr_text().contains("--from FILE"), "{lost}");
     run(&server, &format!("undelete b/ --prefix --from {backup}")).expect(0);
@@ -256,10 +221,7 @@ fn revert_leaves_keys_that_changed_during_the_question() {
     terminal.type_line("y");
     let (shown, code) = terminal.end();
     assert_eq!(code, 5, "{shown}");
-    assert!(
-        shown.contains("busy/1: it was changed at revision"),
-        "{shown}"
-    );
+    assert!(shown.contains("busy/1: it was changed at revision"), "{shown}");
     assert_eq!(content(server, "busy/"), "busy/1 other busy/2 old ");
 }
 

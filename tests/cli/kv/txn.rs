@@ -13,10 +13,7 @@ static SERVERS: Servers = Servers::new();
 fn holds(server: &Cluster, condition: &str) -> bool {
     let finished = txn_from_stdin(server, &format!("{condition}\n\n\n\n"));
     let (code, stdout) = (finished.code, finished.stdout_text());
-    assert!(
-        matches!((code, stdout), (0, "SUCCESS\n") | (5, "FAILURE\n")),
-        "{finished}"
-    );
+    assert!(matches!((code, stdout), (0, "SUCCESS\n") | (5, "FAILURE\n")), "{finished}");
     code == 0
 }
 
@@ -28,19 +25,13 @@ fn txn_runs_the_branch_of_its_condition() {
         let done = txn_from_stdin(server, text).expect(0);
         assert_eq!(done.stdout_text(), "SUCCESS\n\nOK\n\nlines/a\none two\n");
         let done = txn_from_stdin(server, text).expect(5);
-        assert_eq!(
-            (done.stdout_text(), done.stderr_text()),
-            ("FAILURE\n\nOK\n", "")
-        );
+        assert_eq!((done.stdout_text(), done.stderr_text()), ("FAILURE\n\nOK\n", ""));
         let done = txn_from_stdin(
             server,
             "\nput lines/a 2 --prev-kv\ndel lines/b lines/z --prev-kv\n\n\n",
         )
         .expect(0);
-        assert_eq!(
-            done.stdout_text(),
-            "SUCCESS\n\nOK\nlines/a\none two\n\n1\nlines/b\nx\n"
-        );
+        assert_eq!(done.stdout_text(), "SUCCESS\n\nOK\nlines/a\none two\n\n1\nlines/b\nx\n");
     });
 }
 
@@ -97,10 +88,7 @@ fn txn_accepts_escaped_bytes() {
     txn_from_stdin(server, "\nput \"esc/\\xff\" \"a\\x00\\n\\u00e9\"\n\n\n").expect(0);
     let got = run(server, "get esc/ --prefix -0").expect(0);
     assert_eq!(got.stdout, b"esc/\xff\0a\0\n\xc3\xa9\0");
-    assert!(holds(
-        server,
-        "val(\"esc/\\xff\") = \"a\\x00\\n\\xc3\\xa9\""
-    ));
+    assert!(holds(server, "val(\"esc/\\xff\") = \"a\\x00\\n\\xc3\\xa9\""));
     let json = file(
         "bytes.json",
         r#"{"compare": [{"key_base64": "ZXNjL/8=", "target": "version", "operator": "=", "value": 1}],
@@ -108,10 +96,7 @@ fn txn_accepts_escaped_bytes() {
     );
     txn_from_file(server, &json, "").expect(0);
     assert_eq!(run(server, "get esc/2 --raw").stdout, b"\xff");
-    let wrong = tool(server, ["txn"])
-        .stdin(b"val(\"\xff\") = \"x\"\n".as_slice())
-        .run()
-        .expect(2);
+    let wrong = tool(server, ["txn"]).stdin(b"val(\"\xff\") = \"x\"\n".as_slice()).run().expect(2);
     assert!(wrong.stderr_text().contains("not UTF-8"), "{wrong}");
 }
 
@@ -137,10 +122,7 @@ fn txn_file_has_lines_or_json() {
     });
     let server = SERVERS.newest();
     let missing = run(server, "txn --file /no/such").expect(2);
-    assert!(
-        missing.stderr_text().contains("cannot read /no/such"),
-        "{missing}"
-    );
+    assert!(missing.stderr_text().contains("cannot read /no/such"), "{missing}");
     run(server, "txn --file /dev/null -i").expect(2);
 }
 
@@ -429,29 +411,16 @@ fn interactive_txn_accepts_a_corrected_line() {
 fn txn_refuses_flags_without_effect() {
     let server = SERVERS.newest();
     run(server, "put guarded yes").expect(0);
-    for line in [
-        "del guarded --dry-run",
-        "del guarded --yes",
-        "get guarded --raw",
-    ] {
-        let refused = tool(server, ["txn"])
-            .stdin(format!("\n{line}\n\n\n"))
-            .run()
-            .expect(2);
-        assert!(
-            refused.stderr_text().contains("has no effect inside"),
-            "{refused}"
-        );
+    for line in ["del guarded --dry-run", "del guarded --yes", "get guarded --raw"] {
+        let refused = tool(server, ["txn"]).stdin(format!("\n{line}\n\n\n")).run().expect(2);
+        assert!(refused.stderr_text().contains("has no effect inside"), "{refused}");
     }
     for everything in ["del \"\" --prefix", "del \"\" --from-key"] {
         let lines = format!("\n{everything}\n\n\n");
         let refused = tool(server, ["txn"]).stdin(lines).run().expect(2);
         assert!(refused.stderr_text().contains("needs --all"), "{refused}");
     }
-    let path = file(
-        "everything.json",
-        r#"{"success": [{"delete": {"key": "", "prefix": true}}]}"#,
-    );
+    let path = file("everything.json", r#"{"success": [{"delete": {"key": "", "prefix": true}}]}"#);
     txn_from_file(server, &path, "").expect(2);
     assert_eq!(run(server, "get guarded --raw").stdout_text(), "yes");
 }

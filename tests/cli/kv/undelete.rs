@@ -24,10 +24,7 @@ fn undelete_restores_the_last_deletion() {
         run(server, "lease revoke 7e57").expect(0);
         let done = run(server, "undelete u/ --prefix").expect(0);
         assert!(done.stdout_text().starts_with("written 3 "), "{done}");
-        let (_, earlier) = done
-            .stderr_text()
-            .split_once("previous one is revision ")
-            .unwrap();
+        let (_, earlier) = done.stderr_text().split_once("previous one is revision ").unwrap();
         let (deletion, _) = earlier.split_once(':').unwrap();
         let now = "u/1 old u/2 new u/3 old u/again new ";
         assert_eq!(content(server, "u/"), now);
@@ -39,10 +36,7 @@ fn undelete_restores_the_last_deletion() {
         run(server, "undelete u/early").expect(0);
         assert_eq!(count_keys(server, "u/"), 6);
         let none = run(server, "undelete u/none").expect(4);
-        assert!(
-            none.stderr_text().contains("no deletion of 'u/none'"),
-            "{none}"
-        );
+        assert!(none.stderr_text().contains("no deletion of 'u/none'"), "{none}");
     });
 }
 
@@ -61,11 +55,7 @@ fn undelete_restores_all_transactions_of_a_deletion() {
         assert_eq!(count_keys(server, "many/"), 0);
         let (_, advice) = unclear.stderr_text().split_once("--rev ").unwrap();
         let (revision, _) = advice.split_once(' ').unwrap();
-        run(
-            server,
-            &format!("undelete many/2 --prefix --rev {revision}"),
-        )
-        .expect(0);
+        run(server, &format!("undelete many/2 --prefix --rev {revision}")).expect(0);
         assert_eq!(count_keys(server, "many/"), 100);
         run(server, "undelete many/ --prefix").expect(0);
         assert_eq!(count_keys(server, "many/"), 999);
@@ -78,10 +68,7 @@ fn undelete_restores_a_deletion_of_small_transactions() {
     let keys = (0..100).map(|number| format!("small/{number}").into_bytes());
     write_keys(&server, keys, b"v");
     let deleted = run(&server, "del small/ --prefix --grep v -o json").expect(0);
-    assert!(
-        deleted.stderr_text().starts_with(r#"{"undo":"etcdtool "#),
-        "{deleted}"
-    );
+    assert!(deleted.stderr_text().starts_with(r#"{"undo":"etcdtool "#), "{deleted}");
     run(&server, "undelete small/ --prefix").expect(0);
     assert_eq!(count_keys(&server, "small/"), 100);
 }
@@ -111,10 +98,7 @@ fn undelete_fails_if_the_key_stays_missing() {
     run(server, "del lacking/dir/key").expect(0);
     for (line, message) in [
         (format!("lacking/dir/key --from {backup}"), "does not have"),
-        (
-            format!("lacking/dir/ --prefix --rev {before}"),
-            "does not have",
-        ),
+        (format!("lacking/dir/ --prefix --rev {before}"), "does not have"),
         (format!("lacking/dir --rev {last}"), "--prefix finds 1 key"),
     ] {
         let missing = run(server, &format!("undelete {line}")).expect(4);

@@ -55,11 +55,7 @@ fn elect_leader_is_shown_in_every_format() {
     assert_eq!(line, json["kvs"][0]);
     assert!(shown("-o yaml").stdout_text().contains("value: me"));
     assert!(shown("-o table").stdout_text().contains(&key));
-    assert!(
-        shown("-w fields")
-            .stdout_text()
-            .contains("\"Value\" : \"me\"\n")
-    );
+    assert!(shown("-w fields").stdout_text().contains("\"Value\" : \"me\"\n"));
     run(server, "elect format --leader -w table").expect(2);
 }
 
@@ -71,18 +67,11 @@ fn elect_exec_runs_the_command_while_leading() {
         let ran = elect_exec(server, "elect exec me", script).run().expect(9);
         let (held, leader) = ran.stdout_text().split_once('\n').unwrap();
         let leader: Value = serde_json::from_str(leader).unwrap();
-        let expected = format!(
-            "{} {}",
-            leader["key"].as_str().unwrap(),
-            leader["create_revision"]
-        );
+        let expected = format!("{} {}", leader["key"].as_str().unwrap(), leader["create_revision"]);
         assert_eq!(held, expected);
         assert_eq!(candidates(server, "exec"), 0);
         let line = words("elect exec me --ttl 5 --exec -- echo --ttl x");
-        assert_eq!(
-            tool(server, line).run().expect(0).stdout_text(),
-            "--ttl x\n"
-        );
+        assert_eq!(tool(server, line).run().expect(0).stdout_text(), "--ttl x\n");
     });
     let read = elect_exec(SERVERS.newest(), "elect exec/input me", "cat").stdin("for the command");
     assert_eq!(read.run().expect(0).stdout_text(), "for the command");
@@ -92,22 +81,13 @@ fn elect_exec_runs_the_command_while_leading() {
 fn elect_proclaim_needs_the_current_leadership() {
     SERVERS.each(|server| {
         let script = "$TOOL elect proclaim second --proclaim && $TOOL elect proclaim --leader";
-        let ran = elect_exec(server, "elect proclaim first", script)
-            .run()
-            .expect(0);
+        let ran = elect_exec(server, "elect proclaim first", script).run().expect(0);
         let lines: Vec<_> = ran.stdout_text().lines().collect();
         assert_eq!((lines[0], lines[2]), ("OK", "second"));
         // Neither another election nor one that has ended.
         let script = "$TOOL elect else --proclaim x; echo $ETCD_LOCK_KEY $ETCD_LOCK_REV";
-        let ended = elect_exec(server, "elect proclaim first", script)
-            .run()
-            .expect(0);
-        assert!(
-            ended
-                .stderr_text()
-                .contains("--proclaim works only in the command"),
-            "{ended}"
-        );
+        let ended = elect_exec(server, "elect proclaim first", script).run().expect(0);
+        assert!(ended.stderr_text().contains("--proclaim works only in the command"), "{ended}");
         let (key, revision) = ended.stdout_text().trim().split_once(' ').unwrap();
         let late = tool(server, words("elect proclaim third --proclaim"))
             .env("ETCD_LOCK_KEY", key)
@@ -134,10 +114,7 @@ fn elect_listen_prints_each_leader_and_proposal() {
         wait_for("a second candidate", || candidates(server, "listen") == 2);
         first.signal(Signal::TERM);
         let (second_key, value) = next();
-        assert!(
-            second_key != key && value == "second",
-            "{second_key} {value}"
-        );
+        assert!(second_key != key && value == "second", "{second_key} {value}");
         let third = tool(server, words("elect listen third --proclaim"));
         let third = third.env("ETCD_LOCK_KEY", &second_key);
         third.env("ETCD_LOCK_REV", second.line()).run().expect(0);
@@ -177,14 +154,10 @@ fn elect_listen_continues_when_its_member_dies() {
     wait_for("a time without events", || quiet.elapsed() > timeout);
     let place = cluster.endpoints.iter().position(|one| *one == endpoint);
     signal(cluster.pids[place.unwrap()], Signal::KILL);
-    wait_for("a leader of the remaining members", || {
-        run(&cluster, "get a").code == 0
-    });
+    wait_for("a leader of the remaining members", || run(&cluster, "get a").code == 0);
     let change = elect_exec(&cluster, "elect outlive second", "exec sleep 60");
     let _second = Running::start(change);
-    wait_for("a second candidate", || {
-        candidates(&cluster, "outlive") == 2
-    });
+    wait_for("a second candidate", || candidates(&cluster, "outlive") == 2);
     leader.signal(Signal::TERM);
     listener.line();
     assert_eq!(listener.line(), "second");
@@ -204,11 +177,7 @@ fn elect_candidate_waits_for_the_wait_duration() {
         wait_for("a second candidate", || candidates(server, "wait") == 2);
         assert_eq!(waiter.signal(Signal::TERM).0, 143);
         assert_eq!(candidates(server, "wait"), 1);
-        let patient = Running::start(elect_exec(
-            server,
-            "elect wait other --wait 1m",
-            "echo lead",
-        ));
+        let patient = Running::start(elect_exec(server, "elect wait other --wait 1m", "echo lead"));
         wait_for("a second candidate", || candidates(server, "wait") == 2);
         leader.signal(Signal::TERM);
         let (code, stdout, _) = patient.end();
@@ -226,10 +195,7 @@ fn lost_leadership_terminates_the_command() {
         etcdctl(&server.version, server, revoke).run().expect(0);
         let (code, _, stderr) = leader.end();
         assert_eq!(code, 8);
-        assert!(
-            stderr.contains("the leadership lost was lost, and sh was terminated"),
-            "{stderr}"
-        );
+        assert!(stderr.contains("the leadership lost was lost, and sh was terminated"), "{stderr}");
     });
 }
 
@@ -272,9 +238,7 @@ fn ends(server: &Cluster, make: impl Fn(&[&str]) -> Program) -> Vec<(i32, String
         let (code, rest, stderr) = running.signal(Signal::TERM);
         assert_eq!(rest, "");
         // etcdctl sometimes logs a failed retry as well.
-        let errors = stderr
-            .lines()
-            .filter(|line| !line.starts_with("{\"level\""));
+        let errors = stderr.lines().filter(|line| !line.starts_with("{\"level\""));
         ends.push((code, errors.collect::<Vec<_>>().join("\n")));
     }
     assert_eq!(candidates(server, "theirs"), 0);

@@ -27,10 +27,7 @@ fn lease_ttl_is_seconds_or_a_duration() {
     let usual = Cluster::start(&server.version, 1, &[USUAL_ELECTIONS]);
     let least = run(&usual, "lease grant 1").expect(0);
     assert!(least.stdout_text().ends_with("granted with TTL(2s)\n"));
-    assert_eq!(
-        least.stderr_text(),
-        "the cluster set the TTL to its minimum of 2s\n"
-    );
+    assert_eq!(least.stderr_text(), "the cluster set the TTL to its minimum of 2s\n");
     for ttl in ["0", "0s", "x", "5x", "''", "-5", "99999999999999999999"] {
         run(server, &format!("lease grant -- {ttl}")).expect(2);
     }

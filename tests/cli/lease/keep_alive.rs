@@ -64,10 +64,8 @@ fn keep_alive_fails_over_to_another_member() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let members = run(&cluster, "member list -o json").json();
     let lease = grant(&cluster, "6");
-    let mut keeping = Running::start(tool(
-        &cluster,
-        ["lease", "keep-alive", &lease, "-o", "jsonl"],
-    ));
+    let mut keeping =
+        Running::start(tool(&cluster, ["lease", "keep-alive", &lease, "-o", "jsonl"]));
     let first: serde_json::Value = serde_json::from_str(&keeping.line()).unwrap();
     let asked = members["members"]
         .as_array()
@@ -75,11 +73,7 @@ fn keep_alive_fails_over_to_another_member() {
         .iter()
         .find(|member| member["id"] == first["header"]["member_id"])
         .unwrap();
-    let place = cluster
-        .endpoints
-        .iter()
-        .position(|url| asked["client_urls"][0] == *url)
-        .unwrap();
+    let place = cluster.endpoints.iter().position(|url| asked["client_urls"][0] == *url).unwrap();
     signal(cluster.pids[place], Signal::STOP);
     // Another member renews the lease now, past its TTL.
     for _ in 0..3 {

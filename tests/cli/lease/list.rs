@@ -51,10 +51,7 @@ fn lease_list_streams_thousands_of_leases() {
         let count = output.matches(&ttl.to_string()).count();
         assert_eq!(count, leases, "{format}");
         if format != "json" {
-            assert!(
-                peak < none + MAX_MEMORY,
-                "{format}: {peak} bytes, and {none} without leases"
-            );
+            assert!(peak < none + MAX_MEMORY, "{format}: {peak} bytes, and {none} without leases");
         }
     }
 }
@@ -64,11 +61,9 @@ fn lease_list_streams_thousands_of_leases() {
 fn lease_list_goes_on_past_a_lease_of_another_user() {
     for deployment in deployments().iter().filter(|it| !it.has_proxy) {
         let server = Cluster::deploy(deployment, &["--auth"]);
-        for line in [
-            "put app/a 1 --ttl 10m",
-            "put other/b 1 --ttl 10m",
-            "user add app:pw --readwrite app/",
-        ] {
+        for line in
+            ["put app/a 1 --ttl 10m", "put other/b 1 --ttl 10m", "user add app:pw --readwrite app/"]
+        {
             run(&server, line).expect(0);
         }
         let as_app = |line| as_user(&server, "app:pw", line).run();

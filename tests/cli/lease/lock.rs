@@ -57,10 +57,7 @@ fn lock_runs_a_command_while_it_holds_the_lock() {
         let path = server.version.program("etcdctl");
         let look = look.replace("etcdctl", path.to_str().unwrap());
         let shown = locked(server, "lock run/b --ttl 30", &look).run().expect(0);
-        assert!(
-            shown.stdout_text().contains("\"Key\" : \"run/b/"),
-            "{shown}"
-        );
+        assert!(shown.stdout_text().contains("\"Key\" : \"run/b/"), "{shown}");
         assert!(shown.stdout_text().contains("\"Version\" : 1"), "{shown}");
     });
 }
@@ -74,26 +71,18 @@ fn lock_status_lists_the_holder_and_then_the_waiting_clients() {
         let mut clients = Vec::new();
         for length in 1..=3 {
             clients.push(Running::start(tool(server, words("lock queue --ttl 600"))));
-            wait_for("the client's key", || {
-                queue_length(server, "queue") == length
-            });
+            wait_for("the client's key", || queue_length(server, "queue") == length);
         }
         let document = status("-o json").expect(0).json();
         crate::schema::check("lock-status", &document);
-        assert!(
-            document["queue"][2]["ttl"].as_i64() > Some(300),
-            "{document}"
-        );
+        assert!(document["queue"][2]["ttl"].as_i64() > Some(300), "{document}");
         let listed = status("").expect(0);
         let lines = Vec::from_iter(listed.stdout_text().lines());
         assert_eq!(lines.len(), 3, "{listed}");
         // The clients get the lock in the listed order.
         for (place, (line, mut client)) in lines.iter().zip(clients).enumerate() {
             let state = if place == 0 { "holder " } else { "waiting " };
-            assert!(
-                line.starts_with(state) && line.ends_with(&client.line()),
-                "{listed}"
-            );
+            assert!(line.starts_with(state) && line.ends_with(&client.line()), "{listed}");
             client.signal(rustix::process::Signal::TERM);
         }
         status("").expect(4);
@@ -108,10 +97,7 @@ fn lock_passes_on_input_and_exit_code() {
     }
     let read = locked(server, "lock input", "cat").stdin("for the command");
     assert_eq!(read.run().expect(0).stdout_text(), "for the command");
-    assert_eq!(
-        queue_length(server, "code") + queue_length(server, "input"),
-        0
-    );
+    assert_eq!(queue_length(server, "code") + queue_length(server, "input"), 0);
 }
 
 #[test]
@@ -127,10 +113,7 @@ fn lock_without_a_command_prints_its_key() {
     let server = SERVERS.newest();
     let mut jsonl = Running::start(tool(server, words("lock shown/jsonl -o jsonl")));
     let shown: Value = serde_json::from_str(&jsonl.line()).unwrap();
-    assert_eq!(
-        (&shown["version"], &shown["value"]),
-        (&1.into(), &"".into())
-    );
+    assert_eq!((&shown["version"], &shown["value"]), (&1.into(), &"".into()));
     let lease = shown["lease"].as_str().unwrap().trim_start_matches('0');
     assert_eq!(shown["key"], format!("shown/jsonl/{lease}"));
     let mut json = Running::start(tool(server, words("lock shown/json -o json")));
@@ -149,9 +132,7 @@ fn lock_names_may_be_binary() {
     let script = OsStr::new("printf %s \"$ETCD_LOCK_KEY\"");
     let words = ["lock", "--"].map(OsStr::new);
     let command = [name, OsStr::new("sh"), OsStr::new("-c"), script];
-    let ran = tool(server, words.into_iter().chain(command))
-        .run()
-        .expect(0);
+    let ran = tool(server, words.into_iter().chain(command)).run().expect(0);
     assert!(ran.stdout.starts_with(b"any/\xff\xc3\xa4 \n/"), "{ran}");
     tool(server, ["lock", "", "true"]).run().expect(0);
 }
@@ -165,9 +146,7 @@ fn waiters_get_the_lock_in_order() {
         for number in 1..=3 {
             let script = format!("echo {number} $ETCD_LOCK_KEY; sleep 0.1");
             waiting.push(Running::start(locked(server, "lock turn", &script)));
-            wait_for("a place in the queue", || {
-                queue_length(server, "turn") == number + 1
-            });
+            wait_for("a place in the queue", || queue_length(server, "turn") == number + 1);
         }
         assert_eq!(holder.signal(rustix::process::Signal::INT).0, 130);
         assert!(is_released(server, &first));
@@ -191,10 +170,7 @@ fn lock_wait_limits_the_waiting_time() {
         ] {
             let line = format!("lock wait --wait {wait}");
             let stderr = stderr_of(locked(server, &line, "echo never"), 5);
-            assert!(
-                stderr.contains(message) && stderr.contains(&key),
-                "{stderr}"
-            );
+            assert!(stderr.contains(message) && stderr.contains(&key), "{stderr}");
             assert_eq!(queue_length(server, "wait"), 1);
         }
         let patient = Running::start(locked(server, "lock wait --wait 1m", "echo mine"));
@@ -202,9 +178,7 @@ fn lock_wait_limits_the_waiting_time() {
         holder.signal(rustix::process::Signal::TERM);
         let (code, stdout, _) = patient.end();
         assert_eq!((code, stdout.as_str()), (0, "mine\n"));
-        locked(server, "lock wait --wait 0", "exit 3")
-            .run()
-            .expect(3);
+        locked(server, "lock wait --wait 0", "exit 3").run().expect(3);
     });
 }
 
@@ -226,10 +200,7 @@ fn lock_mistakes_are_usage_errors() {
     let flag = offline(["lock", "a", "sh", "-c", "true"]);
     let flag = flag.run().expect_unknown(2);
     let stderr = flag.stderr_text();
-    assert!(
-        stderr.contains("write -- before a command with flags"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("write -- before a command with flags"), "{stderr}");
 }
 
 #[test]
@@ -248,9 +219,7 @@ fn transactions_can_depend_on_the_lock() {
         let write =
             r#"printf 'create("%s") > "0"\n\nput fenced yes\n\n\n' $ETCD_LOCK_KEY | "$TOOL" txn"#;
         let with_tool = |program: Program| program.env("TOOL", env!("CARGO_BIN_EXE_etcdtool"));
-        with_tool(locked(server, "lock fence", write))
-            .run()
-            .expect(0);
+        with_tool(locked(server, "lock fence", write)).run().expect(0);
         let late = format!("etcdctl del $ETCD_LOCK_KEY >&2; {write}");
         let late = late.replace("etcdctl", env!("CARGO_BIN_EXE_etcdtool"));
         // 5 if the transaction's condition fails first, 8 if the loss of the lock is noticed first.

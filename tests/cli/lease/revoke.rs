@@ -77,9 +77,7 @@ fn lease_revoke_asks_for_confirmation_if_there_are_keys() {
     terminal.wait_for("[y/N] ");
     terminal.type_line("y");
     assert_eq!(terminal.end().1, 0);
-    wait_for("the end of the keys", || {
-        run(server, "get asked/0 --exit-code").code == 4
-    });
+    wait_for("the end of the keys", || run(server, "get asked/0 --exit-code").code == 4);
     let other = grant_with_keys(server, "unasked/", 3);
     run(server, &format!("lease revoke {other} --yes")).expect(0);
     run(server, "lease revoke 1234 --dry-run").expect(4);
@@ -95,9 +93,7 @@ fn empty_leases_are_revoked_unless_they_have_got_keys() {
     assert!(stdout_of(&server, "lease list --empty -w simple").starts_with("found 21 "));
     run(&server, &format!("put late v --lease {late}")).expect(0);
     let revoke = |flags: &str, input: &str| {
-        tool(&server, words(&format!("lease revoke - {flags}")))
-            .stdin(input)
-            .run()
+        tool(&server, words(&format!("lease revoke - {flags}"))).stdin(input).run()
     };
     revoke("", &format!("{empty}no ID\n")).expect(2);
     revoke("--dry-run", &empty).expect(5);

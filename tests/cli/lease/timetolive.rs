@@ -10,9 +10,7 @@ fn timetolive_takes_a_key_unless_it_is_a_lease_id() {
         for key in ["expiring/ü", "db"] {
             run(server, &format!("put {key} v --lease {lease}")).expect(0);
         }
-        let left = run(server, "lease timetolive expiring/ü -o json")
-            .expect(0)
-            .json();
+        let left = run(server, "lease timetolive expiring/ü -o json").expect(0).json();
         assert_eq!(left["id"], lease);
         assert_eq!(left["granted_ttl"], 1000);
         put(server, "lasting", "v");
@@ -32,9 +30,6 @@ fn lease_list_names_keys_only_on_a_terminal() {
     let server = SERVERS.newest();
     grant_with_keys(server, "named/", 5);
     let (shown, _) = Terminal::start(tool(server, words("lease list")).with_columns(80)).end();
-    assert!(
-        shown.contains("named/2") && shown.contains("… and 2 more"),
-        "{shown}"
-    );
+    assert!(shown.contains("named/2") && shown.contains("… and 2 more"), "{shown}");
     assert!(!stdout_of(server, "lease list -o table").contains("named/"));
 }

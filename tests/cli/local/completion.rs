@@ -63,18 +63,13 @@ fn tab_completes_names(command: &str, load: &str) {
     let server = SERVERS.newest();
     let shell = command.split(' ').next().unwrap();
     for key in ["colours/red", "colours/green", "it's here", "a:b=c"] {
-        tool(server, ["put", &format!("{shell}/{key}"), "1"])
-            .run()
-            .expect(0);
+        tool(server, ["put", &format!("{shell}/{key}"), "1"]).run().expect(0);
     }
     let home = folder(&format!("completion-{shell}"));
     std::fs::write(home.join("ca.pem"), "").unwrap();
     let mut terminal = Shell::start(server, &home, command, load);
     let mut complete = |line: &str, words: &[&str]| terminal.complete(line, words);
-    complete(
-        "etcdtool mem\tupd\tm\t",
-        &["etcdtool", "member", "update", "m1"],
-    );
+    complete("etcdtool mem\tupd\tm\t", &["etcdtool", "member", "update", "m1"]);
     complete("etcdtool --context=p\t", &["etcdtool", "--context=prod"]);
     complete("etcdtool --context p\t", &["etcdtool", "--context", "prod"]);
     let key = format!("{shell}/colours/red");
@@ -83,19 +78,10 @@ fn tab_completes_names(command: &str, load: &str) {
         &["etcdtool", "get", "--prefix", &key],
     );
     let key = format!("{shell}/it's here");
-    complete(
-        &format!("etcdtool get {shell}/i\t"),
-        &["etcdtool", "get", &key],
-    );
-    complete(
-        &format!("etcdtool get \"{shell}/i\t"),
-        &["etcdtool", "get", &key],
-    );
+    complete(&format!("etcdtool get {shell}/i\t"), &["etcdtool", "get", &key]);
+    complete(&format!("etcdtool get \"{shell}/i\t"), &["etcdtool", "get", &key]);
     let key = format!("{shell}/a:b=c");
-    complete(
-        &format!("etcdtool get {shell}/a:b\t"),
-        &["etcdtool", "get", &key],
-    );
+    complete(&format!("etcdtool get {shell}/a:b\t"), &["etcdtool", "get", &key]);
     let path = format!("{}/ca.pem", home.display());
     complete(
         &format!("etcdtool --cacert {}/c\t", home.display()),
@@ -108,10 +94,7 @@ fn tab_completes_names(command: &str, load: &str) {
 
 #[test]
 fn tab_completes_names_in_bash() {
-    tab_completes_names(
-        "bash --norc --noprofile -i",
-        "source <(etcdtool completion bash)",
-    );
+    tab_completes_names("bash --norc --noprofile -i", "source <(etcdtool completion bash)");
 }
 
 #[test]
@@ -134,9 +117,7 @@ fn candidates_within(timeout: &str, program: Program) -> Vec<String> {
     let finished = program.env(TIMEOUT, timeout).run().expect(0);
     assert_eq!(finished.stderr_text(), "");
     let lines = finished.stdout_text().lines();
-    lines
-        .map(|line| line.split('\t').next().unwrap().to_owned())
-        .collect()
+    lines.map(|line| line.split('\t').next().unwrap().to_owned()).collect()
 }
 
 /// A program that completes the line. Its last word is empty after a space.
@@ -167,10 +148,7 @@ fn objects_of_the_cluster_are_candidates() {
         let id = member.as_str().unwrap();
         let complete = |line: &str| candidates(tool(server, request(line)));
         assert_eq!(complete("etcdtool get obj"), ["objects-c", "objects/"]);
-        assert_eq!(
-            complete("etcdtool get objects/"),
-            ["objects/a/", "objects/b"]
-        );
+        assert_eq!(complete("etcdtool get objects/"), ["objects/a/", "objects/b"]);
         assert!(complete("etcdtool get --from backup.db obj").is_empty());
         assert_eq!(complete("etcdtool lock loc"), ["locks/deploy"]);
         assert_eq!(complete("etcdtool elect locks/"), ["locks/deploy"]);
@@ -179,10 +157,7 @@ fn objects_of_the_cluster_are_candidates() {
         assert_eq!(complete("etcdtool user get a"), ["alice"]);
         assert_eq!(complete("etcdtool user grant-role alice r"), ["readers"]);
         assert_eq!(complete("etcdtool move-leader "), ["m1"]);
-        assert_eq!(
-            complete(&format!("etcdtool move-leader {}", &id[..4])),
-            [id]
-        );
+        assert_eq!(complete(&format!("etcdtool move-leader {}", &id[..4])), [id]);
         let program = tool_as("etcdctl", request("etcdctl member remove ")).at(server);
         assert_eq!(candidates(program), [id]);
     });
@@ -211,10 +186,7 @@ fn a_tab_makes_one_request() {
     write_keys(server, keys, b"x");
     let count = || successful_calls(server, "Range");
     let before = count();
-    assert_eq!(
-        candidates(tool(server, request("etcdtool get many/"))).len(),
-        200
-    );
+    assert_eq!(candidates(tool(server, request("etcdtool get many/"))).len(), 200);
     assert_eq!(count(), before + 1);
     let flags = candidates(tool(server, request("etcdtool get --pref")));
     assert_eq!(flags, ["--prefix"]);
@@ -258,10 +230,7 @@ fn password_commands_do_not_run() {
     std::fs::write(home.join("config.toml"), text).unwrap();
     let at_home = |words: Vec<String>| {
         let program = offline(words).env("ETCDTOOL_CONFIG", home.join("config.toml"));
-        let mut command = program
-            .env("XDG_RUNTIME_DIR", &home)
-            .env(TIMEOUT, "1m")
-            .command();
+        let mut command = program.env("XDG_RUNTIME_DIR", &home).env(TIMEOUT, "1m").command();
         command.current_dir(&home).stdout(Stdio::piped());
         command.output().unwrap()
     };
@@ -276,23 +245,12 @@ fn password_commands_do_not_run() {
 fn distant_cluster_needs_a_longer_timeout() {
     let server = SERVERS.newest();
     run(server, "put distant x").expect(0);
-    let proxy = SlowProxy::delaying(
-        &server.endpoints[0],
-        &["dista"],
-        Duration::from_millis(1500),
-    );
+    let proxy = SlowProxy::delaying(&server.endpoints[0], &["dista"], Duration::from_millis(1500));
     // The timeout with the default must not keep TAB from trying a longer one.
     let home = tempfile::tempdir().unwrap();
     let complete = |name: &str, timeout: &str| {
-        let line = request(&format!(
-            "{name} get --endpoints {} dista",
-            proxy.endpoint()
-        ));
-        let program = if name == "etcdtool" {
-            offline(line)
-        } else {
-            tool_as(name, line)
-        };
+        let line = request(&format!("{name} get --endpoints {} dista", proxy.endpoint()));
+        let program = if name == "etcdtool" { offline(line) } else { tool_as(name, line) };
         candidates_within(timeout, program.env("XDG_RUNTIME_DIR", home.path()))
     };
     for default in ["", "soon"] {
@@ -311,9 +269,7 @@ fn silent_cluster_is_not_asked_again_for_a_while() {
     let connections = || {
         let address = listener.local_addr().unwrap().to_string();
         let program = offline(request("etcdtool get "));
-        let program = program
-            .env("ETCDTOOL_ENDPOINTS", address)
-            .env("XDG_RUNTIME_DIR", &home);
+        let program = program.env("ETCDTOOL_ENDPOINTS", address).env("XDG_RUNTIME_DIR", &home);
         assert!(candidates_within("1s", program).is_empty());
         listener.incoming().take_while(Result::is_ok).count()
     };
@@ -321,12 +277,8 @@ fn silent_cluster_is_not_asked_again_for_a_while() {
     assert_eq!(connections(), 0);
     let records = std::fs::read_dir(home.join("etcdtool/unreachable")).unwrap();
     for record in records {
-        let file = std::fs::File::options()
-            .write(true)
-            .open(record.unwrap().path())
-            .unwrap();
-        file.set_modified(SystemTime::now() - Duration::from_secs(31))
-            .unwrap();
+        let file = std::fs::File::options().write(true).open(record.unwrap().path()).unwrap();
+        file.set_modified(SystemTime::now() - Duration::from_secs(31)).unwrap();
     }
     assert_ne!(connections(), 0);
 }
@@ -344,15 +296,8 @@ fn commands_flags_and_values_are_candidates() {
     assert_eq!(complete("etcdtool get --order=a"), ["--order=ascend"]);
     assert_eq!(complete("etcdtool get -o js"), ["json", "jsonl"]);
     assert_eq!(complete("etcdtool endpoint status --cl"), ["--cluster"]);
-    assert_eq!(
-        complete("etcdtool role grant-permission readers w"),
-        ["write"]
-    );
-    assert!(
-        complete("etcdtool member ")
-            .iter()
-            .all(|word| !word.starts_with('-'))
-    );
+    assert_eq!(complete("etcdtool role grant-permission readers w"), ["write"]);
+    assert!(complete("etcdtool member ").iter().all(|word| !word.starts_with('-')));
     assert!(complete("etcdtool member list -").contains(&"--endpoints".into()));
     let drop_in = candidates(tool_as("etcdctl", request("etcdctl ")));
     assert!(drop_in.contains(&"get".into()) && !drop_in.contains(&"playground".into()));

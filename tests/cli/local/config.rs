@@ -91,27 +91,16 @@ fn flag_wins_over_variable_and_variable_over_context() {
     let explain = |flags: &str| offline_line(&format!("config explain -o json {flags}"));
     let endpoints = |program: Program| home.explain(program, "endpoints").0;
     let both = |program: Program| {
-        program
-            .env("ETCDTOOL_ENDPOINTS", "ours:1")
-            .env("ETCDCTL_ENDPOINTS", "etcdctls:1")
+        program.env("ETCDTOOL_ENDPOINTS", "ours:1").env("ETCDCTL_ENDPOINTS", "etcdctls:1")
     };
     assert_eq!(endpoints(explain("--context ''")), "127.0.0.1:2379");
     assert_eq!(endpoints(explain("")), "a:1");
-    assert_eq!(
-        endpoints(explain("").env("ETCDCTL_ENDPOINTS", "etcdctls:1")),
-        "etcdctls:1"
-    );
+    assert_eq!(endpoints(explain("").env("ETCDCTL_ENDPOINTS", "etcdctls:1")), "etcdctls:1");
     let named = |program: Program| program.env("ETCDTOOL_CONTEXT", "b");
-    assert_eq!(
-        endpoints(named(explain("").env("ETCDCTL_ENDPOINTS", "etcdctls:1"))),
-        "b:1"
-    );
+    assert_eq!(endpoints(named(explain("").env("ETCDCTL_ENDPOINTS", "etcdctls:1"))), "b:1");
     assert_eq!(endpoints(named(both(explain("")))), "ours:1");
     assert_eq!(endpoints(both(explain("--context b"))), "b:1");
-    assert_eq!(
-        endpoints(both(explain("--context b --endpoints flag:1"))),
-        "flag:1"
-    );
+    assert_eq!(endpoints(both(explain("--context b --endpoints flag:1"))), "flag:1");
     // A context replaces the domain in a variable of etcdctl.
     let domain = |flags: &str| explain(flags).env("ETCDCTL_DISCOVERY_SRV", "example.com");
     let discovered = |program: Program| home.explain(program, "discovery-srv");
@@ -142,10 +131,7 @@ fn config_explain_names_sources_and_hides_secrets() {
     assert_eq!(of("dial-timeout"), is("1s", "flag", "--dial-timeout"));
     assert_eq!(of("cacert"), is("/etc/hosts", "variable", "ETCDCTL_CACERT"));
     assert_eq!(of("user"), is("root", "context", &format!("{file}:4")));
-    assert_eq!(
-        of("password-command"),
-        is("false", "context", &format!("{file}:5"))
-    );
+    assert_eq!(of("password-command"), is("false", "context", &format!("{file}:5")));
     assert_eq!(of("protected"), is("true", "context", &format!("{file}:6")));
     assert_eq!(of("command-timeout"), is("5s", "default", ""));
     for program in [
@@ -182,11 +168,7 @@ fn endpoint_map_replaces_advertised_addresses() {
             pairs.join(", ")
         );
         let home = Home::with(&format!("map-{version}"), &text);
-        let health = home
-            .run("endpoint health --cluster -o json")
-            .run()
-            .expect(0)
-            .json();
+        let health = home.run("endpoint health --cluster -o json").run().expect(0).json();
         let mut reached: Vec<_> = health["endpoints"]
             .as_array()
             .unwrap()
@@ -209,29 +191,17 @@ fn drop_in_ignores_the_config_file() {
     let line = ["version"];
     home.configure(tool_as("etcdctl", line)).run().expect(0);
     let server = SERVERS.newest();
-    home.configure(tool_as("etcdctl", ["get", "k"]).at(server))
-        .run()
-        .expect(0);
+    home.configure(tool_as("etcdctl", ["get", "k"]).at(server)).run().expect(0);
     for flag in ["--context=a", "--config=b", "--confirm-context=a"] {
-        home.configure(tool_as("etcdctl", ["get", "k", flag]).at(server))
-            .run()
-            .expect_unknown(1);
+        home.configure(tool_as("etcdctl", ["get", "k", flag]).at(server)).run().expect_unknown(1);
     }
-    home.configure(tool_as("etcdctl", ["config", "view"]))
-        .run()
-        .expect_unknown(1);
+    home.configure(tool_as("etcdctl", ["config", "view"])).run().expect_unknown(1);
 }
 
 #[test]
 fn help_and_version_do_not_read_the_config_file() {
     let home = Home::with("unread", "this is no TOML");
-    for line in [
-        "--help",
-        "--version",
-        "help get",
-        "completion bash",
-        "options",
-    ] {
+    for line in ["--help", "--version", "help get", "completion bash", "options"] {
         home.run(line).run().expect(0);
     }
     home.run("get a").run().expect(2);
@@ -254,12 +224,6 @@ fn config_commands_refuse_etcdctl_formats() {
 
 #[test]
 fn tests_do_not_read_the_users_config_file() {
-    let document = offline(words("config explain -o json"))
-        .run()
-        .expect(0)
-        .json();
-    assert!(
-        document["file"].as_str().unwrap().starts_with(NO_HOME),
-        "{document}"
-    );
+    let document = offline(words("config explain -o json")).run().expect(0).json();
+    assert!(document["file"].as_str().unwrap().starts_with(NO_HOME), "{document}");
 }

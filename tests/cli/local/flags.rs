@@ -46,9 +46,7 @@ fn a_flag_takes_the_same_value_in_every_command() {
     let mut values: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for (_, command) in all_commands() {
         for flag in command.get_arguments().filter(|it| !it.is_hide_set()) {
-            let names = flag
-                .get_value_names()
-                .filter(|_| flag.get_action().takes_values());
+            let names = flag.get_value_names().filter(|_| flag.get_action().takes_values());
             let name = names.unwrap_or_default().join(" ").replace("BOOL", "");
             if let Some(long) = flag.get_long() {
                 values.entry(long.to_owned()).or_default().insert(name);
@@ -56,9 +54,7 @@ fn a_flag_takes_the_same_value_in_every_command() {
         }
     }
     values.retain(|_, names| names.len() > 1);
-    let values = values
-        .iter()
-        .map(|(flag, names)| format!("--{flag} {names:?}\n"));
+    let values = values.iter().map(|(flag, names)| format!("--{flag} {names:?}\n"));
     // --prefix, --from-key and --wal mean the same in both forms. etcdctl has --keys as a switch and --ttl in seconds. --to is
     // always the destination, and --exclude always leaves something out of a result.
     insta::assert_snapshot!(values.collect::<String>(), @r#"
@@ -79,9 +75,7 @@ fn prefix_can_precede_or_follow_its_text_in_every_command() {
     let all = commands_with("prefix");
     assert!(all.len() > 25, "{}", all.len());
     for (path, command) in all {
-        let flag = command
-            .get_arguments()
-            .find(|it| it.get_long() == Some("prefix"));
+        let flag = command.get_arguments().find(|it| it.get_long() == Some("prefix"));
         let is_switch = !flag.unwrap().get_action().takes_values();
         let start = match path.as_str() {
             "diff" => "diff old.db".to_owned(),
@@ -102,11 +96,9 @@ fn prefix_can_precede_or_follow_its_text_in_every_command() {
 /// As in `export all.jsonl --prefix $NOT_SET`, which must not succeed without writing the file.
 #[test]
 fn a_file_is_not_taken_for_a_missing_prefix() {
-    for line in [
-        "export all.jsonl --prefix",
-        "diff a.db b.db --prefix",
-        "rename a b --prefix --exact",
-    ] {
+    for line in
+        ["export all.jsonl --prefix", "diff a.db b.db --prefix", "rename a b --prefix --exact"]
+    {
         assert!(!is_accepted(line), "{line}");
     }
 }
@@ -144,10 +136,7 @@ fn wal_is_a_switch_or_takes_the_directory_in_every_command() {
 fn earlier_spellings_keep_their_meaning() {
     for (earlier, current) in [
         ("wait k --match a.*", "wait k --grep a.*"),
-        (
-            "backup list dir --cluster 1f",
-            "backup list dir --cluster-id 1f",
-        ),
+        ("backup list dir --cluster 1f", "backup list dir --cluster-id 1f"),
         ("member promote --wait 2m", "member promote 2m --wait"),
         ("kube check --wait=true", "kube check --wait"),
         ("config list", "config get-contexts"),
@@ -171,12 +160,7 @@ fn an_unknown_flag_is_named_unless_it_could_be_a_password() {
     let error = |line: &str| offline(words(line)).run().stderr_text().to_string();
     assert!(error("put k v --if-absnt").contains("unknown flag --if-absnt"));
     assert!(error("user add ann --admin").contains("unknown flag --admin"));
-    for word in [
-        "--s3cret",
-        "--Secret",
-        "-secret",
-        "--correct-horse-battery-staple",
-    ] {
+    for word in ["--s3cret", "--Secret", "-secret", "--correct-horse-battery-staple"] {
         let error = error(&format!("user passwd ann {word}"));
         assert!(error.contains("unknown flag\n"), "{error}");
     }

@@ -38,15 +38,8 @@ fn every_help_is_short_and_has_examples() {
         for argument in command.get_arguments() {
             let name = argument.get_id();
             let text = argument.get_help().map(ToString::to_string);
-            let width = text
-                .unwrap_or_default()
-                .lines()
-                .next()
-                .map(|line| line.chars().count());
-            check(
-                width.is_some_and(|width| width <= 80),
-                format!("{path}: {name}"),
-            );
+            let width = text.unwrap_or_default().lines().next().map(|line| line.chars().count());
+            check(width.is_some_and(|width| width <= 80), format!("{path}: {name}"));
         }
         if path.is_empty() {
             continue;
@@ -68,11 +61,7 @@ fn every_help_is_short_and_has_examples() {
         let is_narrow = examples.all(|line| line.chars().count() <= 80);
         check(is_narrow, format!("{path}: width of examples"));
     }
-    assert!(
-        wrong.is_empty(),
-        "help texts to shorten:\n{}",
-        wrong.join("\n")
-    );
+    assert!(wrong.is_empty(), "help texts to shorten:\n{}", wrong.join("\n"));
 }
 
 #[test]
@@ -81,14 +70,8 @@ fn help_of_a_command_lists_only_its_own_options() {
         let help = offline(words(line)).env("COLUMNS", "80").run().expect(0);
         let text = help.stdout_text();
         assert!(text.lines().count() <= 70, "{text}");
-        assert!(
-            text.contains("--limit") && !text.contains("--endpoints"),
-            "{text}"
-        );
-        assert!(
-            text.ends_with("\nConnection and output options: etcdtool options\n"),
-            "{text}"
-        );
+        assert!(text.contains("--limit") && !text.contains("--endpoints"), "{text}");
+        assert!(text.ends_with("\nConnection and output options: etcdtool options\n"), "{text}");
         assert_eq!(help.stderr_text(), "");
     }
 }
@@ -120,12 +103,7 @@ fn every_command_is_in_one_group() {
             line.starts_with("  ") && line.split_whitespace().next() == Some(command.get_name())
         });
         let expected = usize::from(!command.is_hide_set() && command.get_name() != "help");
-        assert_eq!(
-            entries.count(),
-            expected,
-            "{} in\n{groups}",
-            command.get_name()
-        );
+        assert_eq!(entries.count(), expected, "{} in\n{groups}", command.get_name());
     }
 }
 
@@ -136,9 +114,7 @@ fn first_help_fits_one_screen_and_its_examples_can_be_run() {
     assert!(text.lines().count() <= 22, "{text}");
     assert!(text.lines().all(|line| line.len() <= 80), "{text}");
     assert_eq!(offline(words("")).run().expect(0).stdout_text(), text);
-    let examples = text
-        .lines()
-        .filter_map(|line| line.strip_prefix("  etcdtool "));
+    let examples = text.lines().filter_map(|line| line.strip_prefix("  etcdtool "));
     let examples: Vec<_> = examples.filter_map(|it| it.split("  ").next()).collect();
     assert!(examples.len() > 10);
     for example in examples {
@@ -166,10 +142,7 @@ fn every_page_of_the_manual_is_listed_with_a_description() {
         let text = shown.stdout_text();
         assert!(text.lines().any(|line| line == title), "{name}: {text}");
         // A link that is left names a file that the user lacks.
-        assert!(
-            !text.contains(".md") && !text.contains("<!--"),
-            "{name}: {text}"
-        );
+        assert!(!text.contains(".md") && !text.contains("<!--"), "{name}: {text}");
         count += 1;
     }
     assert!(count > 15, "{count}");
@@ -184,10 +157,7 @@ fn topics_of_earlier_releases_and_short_ones_are_found() {
     for name in names.split_whitespace() {
         let shown = offline(["help", name]).run().expect(0);
         let own = offline([name, "--help"]).run();
-        assert!(
-            shown.stdout_text().len() > own.stdout_text().len() + 300,
-            "{name}"
-        );
+        assert!(shown.stdout_text().len() > own.stdout_text().len() + 300, "{name}");
     }
     let codes = offline(["help", "exit-codes"]).run();
     let text = codes.stdout_text();
@@ -198,9 +168,7 @@ fn topics_of_earlier_releases_and_short_ones_are_found() {
 #[test]
 fn long_topic_opens_in_the_pager_on_a_terminal() {
     let shown = |topic: &str, pager: &str| {
-        let help = offline(["help", topic])
-            .with_size(24, 80)
-            .env("PAGER", pager);
+        let help = offline(["help", topic]).with_size(24, 80).env("PAGER", pager);
         let (text, code) = Terminal::start(help.env("NO_COLOR", "1")).end();
         assert_eq!(code, 0, "{text}");
         text
@@ -220,13 +188,7 @@ fn long_topic_opens_in_the_pager_on_a_terminal() {
 
 #[test]
 fn a_page_follows_the_help_of_the_command_with_its_name() {
-    let shown = |line: &str| {
-        offline(words(line))
-            .run()
-            .expect(0)
-            .stdout_text()
-            .to_string()
-    };
+    let shown = |line: &str| offline(words(line)).run().expect(0).stdout_text().to_string();
     let (help, both) = (shown("health --help"), shown("help health"));
     assert!(both.starts_with(&help) && both.contains("\nSupport bundles\n"));
     assert_eq!(shown("help which command"), shown("help which-command"));
@@ -238,11 +200,7 @@ fn a_page_follows_the_help_of_the_command_with_its_name() {
 
 #[test]
 fn help_of_etcdctl_has_no_commands_of_etcdtool() {
-    let etcdctl = |line| {
-        crate::support::tool_as("etcdctl", words(line))
-            .run()
-            .expect(0)
-    };
+    let etcdctl = |line| crate::support::tool_as("etcdctl", words(line)).run().expect(0);
     let help = etcdctl("--help");
     assert!(help.stdout_text().contains("  member "), "{help}");
     for ours in ["  kube ", "  backup "] {

@@ -10,9 +10,7 @@ fn text(page: &str) -> String {
     let fonts = ["\\fB", "\\fI", "\\fR", "\\&"];
     let plain = page.replace("\\*(Aq", "'");
     let plain = plain.replace("\\-", "-").replace("\\\\", "\\");
-    fonts
-        .iter()
-        .fold(plain, |text, markup| text.replace(markup, ""))
+    fonts.iter().fold(plain, |text, markup| text.replace(markup, ""))
 }
 
 #[test]
@@ -42,11 +40,7 @@ fn each_command_has_a_page_with_the_options_and_examples_of_its_help() {
         let breaks = modes.collect::<String>().matches(".fi.fi.fi").count();
         assert_eq!(breaks, 0, "{file} breaks the lines of a paragraph:\n{page}");
         // The page of the program explains the options of all commands.
-        assert_eq!(
-            page.contains("\n--endpoints <LIST>"),
-            name.is_empty(),
-            "{page}"
-        );
+        assert_eq!(page.contains("\n--endpoints <LIST>"), name.is_empty(), "{page}");
     }
 }
 

@@ -17,14 +17,7 @@ const PUT_AND_GET: &str = r#""$0" put k v && "$1" get k"#;
 
 /// Arguments that run a shell script with etcdtool as `$0` and the real etcdctl as `$1`.
 fn script<'a>(script: &'a str, etcdctl: &'a str) -> [&'a str; 6] {
-    [
-        "--",
-        "sh",
-        "-c",
-        script,
-        env!("CARGO_BIN_EXE_etcdtool"),
-        etcdctl,
-    ]
+    ["--", "sh", "-c", script, env!("CARGO_BIN_EXE_etcdtool"), etcdctl]
 }
 
 fn etcdctl(version: &Version) -> String {
@@ -48,13 +41,8 @@ fn playground_prints_its_endpoints_and_runs_until_a_signal() {
                 let pid = i32::try_from(member["pid"].as_i64().unwrap()).unwrap();
                 test_kill_process(rustix::process::Pid::from_raw(pid).unwrap()).unwrap();
             }
-            let list = started["environment"]["ETCDCTL_ENDPOINTS"]
-                .as_str()
-                .unwrap();
-            assert!(
-                list.split(',')
-                    .eq(endpoints.iter().map(|url| url.as_str().unwrap()))
-            );
+            let list = started["environment"]["ETCDCTL_ENDPOINTS"].as_str().unwrap();
+            assert!(list.split(',').eq(endpoints.iter().map(|url| url.as_str().unwrap())));
             assert_eq!(folder.processes().len(), size);
 
             running.send(signal);
@@ -73,12 +61,7 @@ fn playground_output_can_be_sourced_by_a_shell() {
     let lines: Vec<String> = lines.take_while(|line| !line.contains("Ctrl-C")).collect();
     assert!(!lines.concat().contains("PLAYGROUND_"), "{lines:?}");
     let script = format!("{}\n{PUT_AND_GET}", lines.join("\n"));
-    let words = [
-        "-c",
-        &script,
-        env!("CARGO_BIN_EXE_etcdtool"),
-        &etcdctl(&version),
-    ];
+    let words = ["-c", &script, env!("CARGO_BIN_EXE_etcdtool"), &etcdctl(&version)];
     let done = crate::support::Program::new("sh", words).run();
     assert_eq!((done.stdout_text(), done.code), ("OK\nk\nv\n", 0), "{done}");
 }
@@ -104,15 +87,7 @@ fn playground_requires_its_user_and_certificate() {
         env -u ETCDTOOL_USER -u ETCDTOOL_PASSWORD -u ETCDCTL_USER -u ETCDCTL_PASSWORD "$0" get k; echo "$?"
         env -u ETCDTOOL_CERT -u ETCDTOOL_KEY -u ETCDCTL_CERT -u ETCDCTL_KEY "$0" get k; echo "$?"
     "#;
-    let words = [
-        "--tls",
-        "--auth",
-        "--",
-        "sh",
-        "-c",
-        script,
-        env!("CARGO_BIN_EXE_etcdtool"),
-    ];
+    let words = ["--tls", "--auth", "--", "sh", "-c", script, env!("CARGO_BIN_EXE_etcdtool")];
     let done = folder.playground(&newest(), &words).run().expect(0);
     assert_eq!(done.stdout_text(), "7\n3\n", "{done}");
 }

@@ -111,13 +111,7 @@ fn help_has_one_word_for_one_thing() {
     for (path, _) in all_commands() {
         let text = help(&format!("{path} --help"), Mode::Native);
         let text = Vec::from_iter(text.split_whitespace()).join(" ");
-        for word in [
-            " folder",
-            "Folder",
-            " the log ",
-            " the log,",
-            "a backup instead",
-        ] {
+        for word in [" folder", "Folder", " the log ", " the log,", "a backup instead"] {
             let is_output = text.contains(&format!("{word}output"));
             assert!(!text.contains(word) || is_output, "{word}: {text}");
         }

@@ -55,10 +55,7 @@ fn nospace_alarm_is_listed_and_disarmed() {
         let problem = "is unhealthy: alarm raised: NOSPACE";
         assert!(unhealthy.stdout_text().contains(problem), "{unhealthy}");
         let used = status["quota_used_percent"].as_f64();
-        assert_eq!(
-            used.is_some_and(|used| used > 90.0),
-            version.at_least(&[3, 6])
-        );
+        assert_eq!(used.is_some_and(|used| used > 90.0), version.at_least(&[3, 6]));
         check("alarm", &run(&server, "alarm list -o json").json());
         let mut seen = Transcript::default();
         for format in ["plain", "table", "json", "jsonl", "yaml"] {
@@ -127,10 +124,7 @@ fn nospace_alarm_is_listed_and_disarmed() {
         let by_name = run(&server, "alarm disarm --member m1").expect(0);
         assert_eq!(by_name.stdout_text(), format!("{member}, m1, NOSPACE\n"));
         let warning = "% of its quota, and will soon raise the alarm again";
-        assert_eq!(
-            by_name.stderr_text().contains(warning),
-            version.at_least(&[3, 6])
-        );
+        assert_eq!(by_name.stderr_text().contains(warning), version.at_least(&[3, 6]));
         fill(&server);
         let all = run(&server, "alarm disarm").expect(0);
         assert_eq!(all.stdout_text(), by_name.stdout_text());

@@ -148,10 +148,7 @@ fn missing_directory_is_created_if_a_person_agrees() {
 fn unattended_job_with_a_terminal_fails_for_a_missing_directory() {
     let folder = tempfile::tempdir().unwrap();
     let directory = folder.path().join("unmounted");
-    assert_eq!(
-        (offered(&directory).end().1, directory.exists()),
-        (2, false)
-    );
+    assert_eq!((offered(&directory).end().1, directory.exists()), (2, false));
 }
 
 #[test]
@@ -195,17 +192,12 @@ fn old_backups_are_removed_after_the_new_one_is_complete() {
         copy(&folder, first, name);
     }
     std::fs::write(folder.path("notes.db"), "not a backup").unwrap();
-    create(server, &folder, "--keep-last 1 --endpoints 127.0.0.1:1")
-        .run()
-        .expect(3);
+    create(server, &folder, "--keep-last 1 --endpoints 127.0.0.1:1").run().expect(3);
     assert_eq!(listed(&folder).len(), 4);
     let second = create(server, &folder, "--keep-last 1 -o json");
     let second = second.run().expect(0).json();
     assert_eq!(second["removed"], serde_json::json!([old, first]));
-    let names: Vec<_> = listed(&folder)
-        .iter()
-        .map(|it| it["name"].clone())
-        .collect();
+    let names: Vec<_> = listed(&folder).iter().map(|it| it["name"].clone()).collect();
     let second = second["name"].as_str().unwrap();
     assert_eq!(names, [other_cluster[0], other_cluster[1], second]);
     assert!(folder.names().contains(&"notes.db".to_owned()));
@@ -226,10 +218,7 @@ fn prune_shows_reasons_and_asks() {
         copy(&folder, created["name"].as_str().unwrap(), name);
     }
     let empty = run("prune", &folder, "--cluster 1").expect(2);
-    assert!(
-        empty.stderr_text().contains("the policy is empty"),
-        "{empty}"
-    );
+    assert!(empty.stderr_text().contains("the policy is empty"), "{empty}");
     let flags = "--cluster 1 --keep-last 1 --keep-daily 1";
     let dry = run("prune", &folder, &format!("{flags} --dry-run")).expect(0);
     let expected = "remove etcd-20260730T100000Z-1\nremove etcd-20260801T100000Z-1\n\
@@ -241,10 +230,7 @@ fn prune_shows_reasons_and_asks() {
     for (answer, code, left) in [("n", 5, 5), ("y", 0, 3)] {
         let mut terminal = Terminal::start(program("prune", &folder, flags));
         let shown = terminal.wait_for("Remove 2 backups of 3? [y/N] ");
-        assert!(
-            shown.contains(names[0]) && !shown.contains(names[2]),
-            "{shown}"
-        );
+        assert!(shown.contains(names[0]) && !shown.contains(names[2]), "{shown}");
         terminal.type_line(answer);
         assert_eq!(terminal.end().1, code);
         assert_eq!(listed(&folder).len(), left);
@@ -275,10 +261,7 @@ fn problems_are_listed_and_do_not_count_as_backups() {
     let list = listed(&folder);
     for (hour, problem) in [
         (1, "the JSON file cannot be used: damaged: EOF"),
-        (
-            2,
-            "it has version 3 of the format, and this etcdtool reads up to version 2",
-        ),
+        (2, "it has version 3 of the format, and this etcdtool reads up to version 2"),
         (3, "the JSON file is missing"),
         (4, "the snapshot is missing"),
         (5, "the snapshot differs from its JSON file"),
@@ -288,9 +271,7 @@ fn problems_are_listed_and_do_not_count_as_backups() {
         assert!(shown.contains(problem), "{backup}");
         assert_eq!(backup["revision"], list[0]["revision"], "{backup}");
     }
-    let status = run("status", &folder, "--cluster 1 -o json")
-        .expect(6)
-        .json();
+    let status = run("status", &folder, "--cluster 1 -o json").expect(6).json();
     assert_eq!(status["clusters"][0]["newest"], list[0]);
     run("prune", &folder, "--cluster 1 --keep-last 1").expect(0);
     assert_eq!(listed(&folder), list);
@@ -310,10 +291,7 @@ fn problems_are_listed_and_do_not_count_as_backups() {
     assert!(damaged.stdout_text().contains("damaged: "), "{damaged}");
     // Now it does not count as a good one.
     let status = run("status", &folder, &format!("--cluster {cluster}")).expect(6);
-    assert!(
-        status.stdout_text().contains("no good backup: damaged: "),
-        "{status}"
-    );
+    assert!(status.stdout_text().contains("no good backup: damaged: "), "{status}");
 }
 
 /// The cluster has lost its data, and has the same ID again. The last backup before that is from a machine whose clock is ahead.
@@ -336,11 +314,7 @@ fn backups_with_a_higher_revision_are_not_replaced() {
     for is_first in [true, false] {
         let created = create(server, &folder, "--keep-last 1 -q").run().expect(0);
         let warning = format!("lower than in {old}: ");
-        assert_eq!(
-            created.stderr_text().contains(&warning),
-            is_first,
-            "{created}"
-        );
+        assert_eq!(created.stderr_text().contains(&warning), is_first, "{created}");
         let backups = listed(&folder);
         assert_eq!(backups.len(), 2);
         assert_eq!(backups[0]["name"], *old);
@@ -361,14 +335,9 @@ fn status_fails_without_a_young_backup() {
     copy(&folder, good, "etcd-20200801T100000Z-1");
     let old = run("status", &folder, "").expect(6);
     assert_eq!(old.stdout_text().lines().count(), 2, "{old}");
-    assert!(
-        old.stdout_text().contains(": older than 26h0m0s\n"),
-        "{old}"
-    );
+    assert!(old.stdout_text().contains(": older than 26h0m0s\n"), "{old}");
     run("status", &folder, "--cluster 2").expect(6);
-    let absent = offline(["backup", "status", "/no/such/folder"])
-        .run()
-        .expect(2);
+    let absent = offline(["backup", "status", "/no/such/folder"]).run().expect(2);
     assert!(absent.stderr_text().contains("no such file"), "{absent}");
     assert!(!absent.stderr_text().contains("mkdir"), "{absent}");
     let create = ["backup", "create", "/no/such/folder"];
@@ -393,10 +362,7 @@ fn interrupted_or_damaged_backup_leaves_no_file() {
     create(&server, &folder, &flags).run().expect(1);
     assert!(folder.names().is_empty());
     // `kill -9` leaves an unfinished file, which a later backup removes.
-    let names = [
-        "etcd-20260801T100000Z-1.db.AbCdEf.part",
-        "other.db.AbCdEf.part",
-    ];
+    let names = ["etcd-20260801T100000Z-1.db.AbCdEf.part", "other.db.AbCdEf.part"];
     for name in names {
         std::fs::write(folder.path(name), "").unwrap();
         set_old(&folder.path(name));
@@ -432,25 +398,15 @@ fn member_without_a_leader_is_not_backed_up() {
 fn status_has_metrics_and_the_time_of_the_last_check() {
     let folder = Folder::new();
     let none = run("status", &folder, "-o metrics").expect(6);
-    assert!(
-        none.stdout_text().contains("\netcdtool_backup_status 0\n"),
-        "{none}"
-    );
-    let created = create(SERVERS.newest(), &folder, "-o json")
-        .run()
-        .expect(0)
-        .json();
+    assert!(none.stdout_text().contains("\netcdtool_backup_status 0\n"), "{none}");
+    let created = create(SERVERS.newest(), &folder, "-o json").run().expect(0).json();
     let (name, record) = (created["name"].as_str().unwrap(), &created["backup"]);
     let metrics = run("status", &folder, "-o metrics").expect(0);
-    for (metric, value) in [
-        ("ok", &1.into()),
-        ("last_good", &1.into()),
-        ("size_bytes", &record["size"]),
-    ] {
-        let line = format!(
-            "\netcdtool_backup_{metric}{{cluster_id={}}} {value}\n",
-            record["cluster_id"]
-        );
+    for (metric, value) in
+        [("ok", &1.into()), ("last_good", &1.into()), ("size_bytes", &record["size"])]
+    {
+        let line =
+            format!("\netcdtool_backup_{metric}{{cluster_id={}}} {value}\n", record["cluster_id"]);
         assert!(metrics.stdout_text().contains(&line), "{line}: {metrics}");
     }
     let (path, checked) = (folder.path(&format!("{name}.json")), "2020-01-01T00:00:00Z");
@@ -458,12 +414,7 @@ fn status_has_metrics_and_the_time_of_the_last_check() {
     record["checked"] = checked.into();
     std::fs::write(&path, record.to_string()).unwrap();
     std::fs::set_permissions(&path, Permissions::from_mode(0o640)).unwrap();
-    let is_old = || {
-        run("status", &folder, "")
-            .expect(0)
-            .stderr_text()
-            .contains(checked)
-    };
+    let is_old = || run("status", &folder, "").expect(0).stderr_text().contains(checked);
     assert!(is_old());
     run("check", &folder, "").expect(0);
     assert!(!is_old());
@@ -474,31 +425,15 @@ fn status_has_metrics_and_the_time_of_the_last_check() {
 fn wrong_names_and_commands_lead_to_the_right_ones() {
     let folder = Folder::new();
     for (line, code, text) in [
-        (
-            "snapshot save plain.db.age",
-            0,
-            "the snapshot is not encrypted",
-        ),
+        ("snapshot save plain.db.age", 0, "the snapshot is not encrypted"),
         ("export s3://backups/keys.jsonl", 2, "writes only files"),
         ("snapshot save s3:b --quiet", 0, "s3://BUCKET/PATH"),
         ("export az:keys.jsonl", 0, "az://CONTAINER/PATH"),
         ("backup create s3:/c", 2, "s3://BUCKET/PATH"),
-        (
-            "backup list etcd-20260801T100000Z-1",
-            2,
-            "take DIRECTORY/NAME",
-        ),
-        (
-            "snapshot restore plain.db.age --members a=http://a:1",
-            0,
-            "not restored yet",
-        ),
+        ("backup list etcd-20260801T100000Z-1", 2, "take DIRECTORY/NAME"),
+        ("snapshot restore plain.db.age --members a=http://a:1", 0, "not restored yet"),
         ("snapshot status https://a/b?sig=c2ln", 2, "sig=(hidden)"),
-        (
-            "snapshot salvage plain.db.age az://backups/keys.jsonl",
-            2,
-            "writes only files",
-        ),
+        ("snapshot salvage plain.db.age az://backups/keys.jsonl", 2, "writes only files"),
     ] {
         let program = tool(SERVERS.newest(), words(line)).in_folder(&folder.path(""));
         let finished = program.run().expect(code);

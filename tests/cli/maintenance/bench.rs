@@ -27,11 +27,7 @@ fn bench_measures_each_load_and_cleans_up() {
             "lease --keep-alives 2 --conns 2",
             "lock --locks 3",
         ] {
-            let prefix = if work.starts_with("lease") {
-                ""
-            } else {
-                "--prefix load/"
-            };
+            let prefix = if work.starts_with("lease") { "" } else { "--prefix load/" };
             let line = format!("bench {work} --total 200 {prefix} -o json");
             let finished = tool(server, words(&line)).run().expect(0);
             let seen = finished.json();
@@ -45,10 +41,8 @@ fn bench_measures_each_load_and_cleans_up() {
             let counted: f64 = buckets.iter().map(|bucket| number(&bucket["count"])).sum();
             assert_eq!(counted, 200.0, "{finished}");
             let parts = seen["parts"].as_array().unwrap();
-            let parts: Vec<_> = parts
-                .iter()
-                .map(|part| (part["name"].clone(), part["count"].clone()))
-                .collect();
+            let parts: Vec<_> =
+                parts.iter().map(|part| (part["name"].clone(), part["count"].clone())).collect();
             assert_eq!(parts, parts_of(work), "{finished}");
             assert_eq!(count_keys(server, "load/"), 0, "{finished}");
         }
@@ -64,9 +58,7 @@ fn parts_of(work: &str) -> Vec<(Value, Value)> {
         _ => &[],
     };
     let values = parts.iter().copied();
-    values
-        .map(|(name, count)| (name.into(), count.into()))
-        .collect()
+    values.map(|(name, count)| (name.into(), count.into())).collect()
 }
 
 #[test]
@@ -142,9 +134,7 @@ fn bench_refuses_a_prefix_in_use_and_warns_of_other_keys() {
     let refused = tool(server, words(&format!("{line} inuse/"))).run();
     refused.expect(5);
     assert_eq!(count_keys(server, "inuse/"), 1);
-    let warned = tool(server, words(&format!("{line} other/")))
-        .run()
-        .expect(0);
+    let warned = tool(server, words(&format!("{line} other/"))).run().expect(0);
     for message in ["warning: the cluster holds ", "writing 5 keys to be read"] {
         assert!(warned.stderr_text().contains(message), "{warned}");
     }
@@ -191,12 +181,7 @@ fn bench_works_with_permission_for_the_prefix_only() {
         let line = format!("bench {work} --total 5 --user some:pw");
         tool(&cluster, words(&line))
     };
-    for work in [
-        "put --prefix load/",
-        "watch --prefix load/",
-        "lease",
-        "lock --prefix load/",
-    ] {
+    for work in ["put --prefix load/", "watch --prefix load/", "lease", "lock --prefix load/"] {
         let measured = bench(work).run().expect(0);
         let warning = "will slow down its other clients";
         assert!(measured.stderr_text().contains(warning), "{measured}");

@@ -58,9 +58,8 @@ fn check_perf_shows_the_result_in_every_format() {
         // On a busy machine it may fail.
         let line = format!("check perf --duration 300ms --prefix format/ {format}");
         let shown = tool(server, words(&line)).run();
-        let text = shown
-            .stdout_text()
-            .replace("FAIL: Throughput too low: ", "PASS: Throughput is ");
+        let text =
+            shown.stdout_text().replace("FAIL: Throughput too low: ", "PASS: Throughput is ");
         assert!(text.contains(expected), "{shown}");
     }
 }
@@ -80,15 +79,9 @@ fn check_datascale_measures_memory() {
         assert_eq!(number("keys"), 10_000, "{finished}");
         let before = number("memory_before_bytes");
         assert!(before > 1 << 20, "{finished}");
-        assert_eq!(
-            number("memory_used_bytes"),
-            number("memory_after_bytes") - before
-        );
+        assert_eq!(number("memory_used_bytes"), number("memory_after_bytes") - before);
         assert!(seen["clean_up"]["compacted_revision"].as_i64() > Some(10_000));
-        assert_eq!(
-            seen["clean_up"]["defragmented"],
-            serde_json::json!(server.endpoints)
-        );
+        assert_eq!(seen["clean_up"]["defragmented"], serde_json::json!(server.endpoints));
         assert_eq!(count_keys(&server, "data/"), 0);
     }
 }
@@ -109,17 +102,13 @@ fn check_datascale_prints_the_same_as_etcdctl() {
     let lines = |text: &str| -> Vec<String> {
         let number = |word: &str| word.parse::<f64>().is_ok() && word != "10000";
         let line = |line: &str| {
-            let words = line
-                .split(' ')
-                .map(|word| if number(word) { "N" } else { word });
+            let words = line.split(' ').map(|word| if number(word) { "N" } else { word });
             words.collect::<Vec<_>>().join(" ")
         };
         text.lines().map(line).collect()
     };
     let line = "check datascale --prefix both/ --auto-compact --auto-defrag";
-    let theirs = etcdctl(&server.version, server, words(line))
-        .run()
-        .expect(0);
+    let theirs = etcdctl(&server.version, server, words(line)).run().expect(0);
     let ours = drop_in(server, words(line)).run().expect(0);
     assert_eq!(lines(ours.stdout_text()), lines(theirs.stdout_text()));
 }
@@ -164,10 +153,7 @@ fn check_perf_warns_of_other_keys() {
     run(server, "put warned x").expect(0);
     let line = "check perf --duration 100ms --prefix warned-of/";
     let warned = tool(server, words(line)).run();
-    assert!(
-        warned.stderr_text().contains("warning: the cluster holds "),
-        "{warned}"
-    );
+    assert!(warned.stderr_text().contains("warning: the cluster holds "), "{warned}");
     let line = format!("{line} --quiet");
     assert_eq!(tool(server, words(&line)).run().stderr_text(), "");
 }

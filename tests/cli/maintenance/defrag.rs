@@ -86,10 +86,7 @@ fn defrag_frees_space_and_shows_sizes() {
         );
         let done = done.json();
         check("defrag", &done[0]);
-        assert_eq!(
-            (&done[0]["state"], &done[0]["name"]),
-            (&"done".into(), &"m1".into())
-        );
+        assert_eq!((&done[0]["state"], &done[0]["name"]), (&"done".into(), &"m1".into()));
         assert_eq!(size(&done[0], "db_size_before"), before);
         assert!(2 * size(&done[0], "db_size_after") < before, "{done}");
         // The member may write internal data right after it.
@@ -100,23 +97,12 @@ fn defrag_frees_space_and_shows_sizes() {
         });
         let plain = run(server, "defrag").expect(0);
         let line = plain.stdout_text();
-        assert!(
-            line.starts_with(&format!("{}, m1, ", server.endpoints[0])),
-            "{plain}"
-        );
-        assert!(
-            line.contains(" MB -> ") && line.contains(", took "),
-            "{plain}"
-        );
-        assert!(
-            plain.stderr_text().contains("m1 (1 of 1): defragmenting "),
-            "{plain}"
-        );
-        for (format, text) in [
-            ("jsonl", "db_size_after"),
-            ("yaml", "db_size_after"),
-            ("table", " DATABASE "),
-        ] {
+        assert!(line.starts_with(&format!("{}, m1, ", server.endpoints[0])), "{plain}");
+        assert!(line.contains(" MB -> ") && line.contains(", took "), "{plain}");
+        assert!(plain.stderr_text().contains("m1 (1 of 1): defragmenting "), "{plain}");
+        for (format, text) in
+            [("jsonl", "db_size_after"), ("yaml", "db_size_after"), ("table", " DATABASE ")]
+        {
             let shown = run(server, &format!("defrag -o {format}")).expect(0);
             assert!(shown.stdout_text().contains(text), "{shown}");
         }
@@ -146,30 +132,19 @@ fn defrag_cluster_takes_the_leader_last_and_stops_at_a_timeout() {
     // One endpoint is enough to find all members.
     let flags = format!("--cluster --endpoints {}", cluster.endpoints[2]);
     for flags in [format!("{flags} --dry-run"), flags] {
-        let rows = run(&cluster, &format!("defrag -o json {flags}"))
-            .expect(0)
-            .json();
+        let rows = run(&cluster, &format!("defrag -o json {flags}")).expect(0).json();
         let rows = rows.as_array().unwrap();
-        let leads: Vec<_> = rows
-            .iter()
-            .map(|row| row["is_leader"].as_bool().unwrap())
-            .collect();
+        let leads: Vec<_> = rows.iter().map(|row| row["is_leader"].as_bool().unwrap()).collect();
         assert_eq!(leads, [false, false, true]);
         assert_eq!(rows[2]["member_id"], leader(&cluster).as_str());
-        let mut names: Vec<_> = rows
-            .iter()
-            .map(|row| row["name"].as_str().unwrap())
-            .collect();
+        let mut names: Vec<_> = rows.iter().map(|row| row["name"].as_str().unwrap()).collect();
         names.sort_unstable();
         assert_eq!(names, ["m1", "m2", "m3"]);
     }
     let slow = run(&cluster, "defrag --cluster --timeout 1ns").expect(5);
     assert_eq!(slow.stdout_text().lines().count(), 1, "{slow}");
     assert!(slow.stderr_text().contains("longer than 1ns"), "{slow}");
-    assert!(
-        slow.stderr_text().contains("hint: not started: m"),
-        "{slow}"
-    );
+    assert!(slow.stderr_text().contains("hint: not started: m"), "{slow}");
     let all = run(&cluster, "defrag --cluster --timeout 1ns --keep-going").expect(5);
     assert_eq!(all.stdout_text().lines().count(), 3, "{all}");
 }
@@ -179,22 +154,13 @@ fn defrag_cluster_starts_only_if_all_members_are_up() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     fragment(&cluster);
     signal(cluster.pids[1], Signal::KILL);
-    wait_for("a leader without it", || {
-        run(&cluster, "put a b --command-timeout 1s").code == 0
-    });
+    wait_for("a leader without it", || run(&cluster, "put a b --command-timeout 1s").code == 0);
     let none = run(&cluster, "defrag --cluster").expect(6);
     assert_eq!(none.stdout_text(), "");
-    assert!(
-        none.stderr_text().contains("none was defragmented"),
-        "{none}"
-    );
+    assert!(none.stderr_text().contains("none was defragmented"), "{none}");
     assert!(none.stderr_text().contains("--keep-going"), "{none}");
     let two = run(&cluster, "defrag --cluster --keep-going -o jsonl").expect(6);
-    assert_eq!(
-        two.stdout_text().matches("\"state\":\"done\"").count(),
-        2,
-        "{two}"
-    );
+    assert_eq!(two.stdout_text().matches("\"state\":\"done\"").count(), 2, "{two}");
 }
 
 /// Whether these bytes have the response to Defragment: an empty message.
@@ -208,18 +174,12 @@ fn defrag_waits_for_the_member_after_a_lost_response() {
     each_alone(|server| {
         fragment(server);
         let proxy = Proxy::filtering(&server.endpoints[0], |chunk, _| {
-            if is_done(chunk) {
-                Action::Disconnect
-            } else {
-                Action::Forward
-            }
+            if is_done(chunk) { Action::Disconnect } else { Action::Forward }
         });
         let line = format!("defrag --endpoints {}", proxy.endpoint());
         let followed = run(server, &line).expect(0);
         assert!(
-            followed
-                .stderr_text()
-                .contains("m1: no response, waiting until it serves reads again"),
+            followed.stderr_text().contains("m1: no response, waiting until it serves reads again"),
             "{followed}"
         );
         let done = followed.stdout_text();
@@ -232,11 +192,7 @@ fn interrupted_defrag_reports_that_the_member_continues() {
     let server = &Cluster::start(&newest(), 2, &[]);
     let proxies = [0, 1].map(|member| {
         Proxy::filtering(&server.endpoints[member], |chunk, _| {
-            if is_done(chunk) {
-                Action::Hold
-            } else {
-                Action::Forward
-            }
+            if is_done(chunk) { Action::Hold } else { Action::Forward }
         })
     });
     let endpoints = proxies.each_ref().map(Proxy::endpoint).join(",");
@@ -246,10 +202,7 @@ fn interrupted_defrag_reports_that_the_member_continues() {
         defrag.wait_for_stderr("defragmenting");
         let (ended, _, stderr) = defrag.signal(number);
         assert_eq!(ended, code);
-        assert!(
-            stderr.contains(" continues in the background: it cannot be stopped"),
-            "{stderr}"
-        );
+        assert!(stderr.contains(" continues in the background: it cannot be stopped"), "{stderr}");
         let others = "interrupted: 1 member was not defragmented; run the same command again";
         assert!(stderr.contains(others), "{stderr}");
     }
@@ -257,12 +210,7 @@ fn interrupted_defrag_reports_that_the_member_continues() {
 
 #[test]
 fn size_without_a_unit_causes_a_warning() {
-    for (free, is_suspect) in [
-        ("20", true),
-        ("20%", false),
-        ("0", false),
-        ("1000000", false),
-    ] {
+    for (free, is_suspect) in [("20", true), ("20%", false), ("0", false), ("1000000", false)] {
         let line = format!("defrag --dry-run --if-free {free}");
         let planned = run(SERVERS.newest(), &line).expect(0);
         let has_warning = planned.stderr_text().contains("add a unit");
@@ -275,17 +223,10 @@ fn single_member_is_defragmented_with_a_warning_if_the_quorum_needs_it() {
     let mut members = Members::start(&newest(), 3, &[]);
     let defrag = |members: &Members| {
         let program = members.tool(["defrag"]);
-        program
-            .env("ETCDTOOL_ENDPOINTS", &members.client_urls[0])
-            .run()
+        program.env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]).run()
     };
     let warning = "no quorum while m1 defragments, because m3 is down";
-    assert!(
-        !defrag(&members)
-            .expect(0)
-            .stderr_text()
-            .contains("no quorum")
-    );
+    assert!(!defrag(&members).expect(0).stderr_text().contains("no quorum"));
     members.kill(2);
     // On a busy machine, the short check can leave the member's state unknown.
     wait_for("the warning", || {

@@ -28,12 +28,7 @@ fn endpoint_commands_exit_with_6_if_one_member_is_down() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     signal(cluster.pids[1], Signal::KILL);
     wait_for("the member's end", || {
-        run(
-            &cluster,
-            &format!("get a --endpoints {}", cluster.endpoints[1]),
-        )
-        .code
-            == 3
+        run(&cluster, &format!("get a --endpoints {}", cluster.endpoints[1])).code == 3
     });
     wait_for("a leader", || run(&cluster, "get a").code == 0);
     let in_order: Vec<_> = cluster
@@ -55,11 +50,7 @@ fn endpoint_commands_exit_with_6_if_one_member_is_down() {
         for format in FORMATS {
             let shown = run(&cluster, &format!("{command} --cluster -o {format}")).expect(6);
             for endpoint in &cluster.endpoints {
-                assert_eq!(
-                    shown.stdout_text().matches(endpoint.as_str()).count(),
-                    1,
-                    "{shown}"
-                );
+                assert_eq!(shown.stdout_text().matches(endpoint.as_str()).count(), 1, "{shown}");
             }
         }
     }
@@ -76,13 +67,7 @@ fn endpoint_health_reports_a_lost_quorum() {
         cluster.endpoints[0]
     );
     let health = rows(&run(&cluster, &line).expect(6));
-    assert_eq!(
-        (
-            health.len(),
-            health.iter().any(|(_, is_healthy)| *is_healthy)
-        ),
-        (3, false)
-    );
+    assert_eq!((health.len(), health.iter().any(|(_, is_healthy)| *is_healthy)), (3, false));
 }
 
 #[test]
@@ -114,12 +99,7 @@ fn unreachable_endpoints_exit_with_3_for_status_and_6_for_health() {
 #[test]
 fn endpoint_without_a_row_in_a_format_of_etcdctl_is_named_on_stderr() {
     let (server, dead) = (SERVERS.newest(), free_url());
-    for line in [
-        "status -w json",
-        "status -w table -q",
-        "hashkv -w fields",
-        "health -w simple",
-    ] {
+    for line in ["status -w json", "status -w table -q", "hashkv -w fields", "health -w simple"] {
         let line = format!("endpoint {line} --endpoints {},{dead}", server.endpoints[0]);
         let shown = run(server, &line).expect(6);
         assert!(!shown.stdout_text().contains(&dead), "{shown}");
@@ -141,10 +121,7 @@ fn endpoint_status_has_version_leader_and_size() {
         assert!(status["db_size"].as_i64().unwrap() > 0);
         for format in FORMATS {
             let shown = run(server, &format!("endpoint status -o {format}")).expect(0);
-            assert!(
-                shown.stdout_text().contains(&server.version.to_string()),
-                "{shown}"
-            );
+            assert!(shown.stdout_text().contains(&server.version.to_string()), "{shown}");
         }
     });
 }

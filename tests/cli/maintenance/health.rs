@@ -28,9 +28,7 @@ fn findings(finished: &Finished, of: &str) -> Vec<(String, String)> {
     let findings = document["findings"].as_array().unwrap().iter();
     let findings = findings.filter(|finding| finding["check"] == of);
     let text = |value: &Value| value.as_str().unwrap().to_owned();
-    findings
-        .map(|finding| (text(&finding["level"]), text(&finding["message"])))
-        .collect()
+    findings.map(|finding| (text(&finding["level"]), text(&finding["message"]))).collect()
 }
 
 /// Fails the test unless the check has one finding, with this level and this text.
@@ -58,21 +56,11 @@ fn cluster_without_problems_is_healthy() {
     assert_eq!(healthy.stderr_text(), "");
     let shown = run(&cluster, "health --sample 0 -o json").expect(0);
     assert_eq!(shown.json()["verdict"], "healthy");
-    expect(
-        &shown,
-        "quorum",
-        "ok",
-        "3 of 3 voters respond, 1 more may fail",
-    );
+    expect(&shown, "quorum", "ok", "3 of 3 voters respond, 1 more may fail");
     expect(&shown, "leader", "ok", " leads in term ");
     expect(&shown, "alarms", "ok", "no alarm is raised");
     expect(&shown, "space", "ok", "% of its quota: ");
-    assert!(
-        findings(&shown, "versions")[0]
-            .1
-            .contains("no known fault as of 20"),
-        "{shown}"
-    );
+    assert!(findings(&shown, "versions")[0].1.contains("no known fault as of 20"), "{shown}");
     let terminal = Terminal::start(tool(&cluster, words("health --sample 0")));
     let shown = terminal.end().0;
     assert!(
@@ -85,17 +73,11 @@ fn cluster_without_problems_is_healthy() {
         "etcdtool_health{verdict=\"unhealthy\"} 0",
         "etcdtool_health_findings{check=\"quorum\",member=\"\",level=\"ok\"} 1",
     ] {
-        assert!(
-            metrics.stdout_text().lines().any(|it| it == line),
-            "{metrics}"
-        );
+        assert!(metrics.stdout_text().lines().any(|it| it == line), "{metrics}");
     }
     run(&cluster, "space -o metrics").expect(2);
     let table = run(&cluster, "health --sample 0 -o table").expect(0);
-    assert!(
-        table.stdout_text().contains("3 of 3 voters respond"),
-        "{table}"
-    );
+    assert!(table.stdout_text().contains("3 of 3 voters respond"), "{table}");
 }
 
 #[test]
@@ -104,17 +86,10 @@ fn members_that_are_down_degrade_the_cluster_until_the_quorum_is_lost() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     signal(cluster.pids[2], Signal::STOP);
     let health = |flags: &str| run(&cluster, &format!("health --sample 0 -o json {flags}"));
-    wait_for("a leader among the others", || {
-        run(&cluster, "get a --command-timeout 1s").code == 0
-    });
+    wait_for("a leader among the others", || run(&cluster, "get a --command-timeout 1s").code == 0);
     let frozen = health("").expect(6);
     assert_eq!(frozen.json()["verdict"], "degraded");
-    expect(
-        &frozen,
-        "quorum",
-        "warn",
-        "2 of 3 voters respond, 0 more may fail",
-    );
+    expect(&frozen, "quorum", "warn", "2 of 3 voters respond, 0 more may fail");
     expect(&frozen, "members", "warn", "m3 does not respond: ");
     health("--fail-on critical").expect(0);
     health("--exit-codes nagios").expect(1);
@@ -129,10 +104,7 @@ fn members_that_are_down_degrade_the_cluster_until_the_quorum_is_lost() {
     expect(&lost, "quorum", "critical", message);
     let plugin = run(&cluster, "health --sample 0 --exit-codes nagios").expect(2);
     let first = plugin.stdout_text().lines().next().unwrap();
-    assert!(
-        first.starts_with("unhealthy: the cluster has no "),
-        "{first}"
-    );
+    assert!(first.starts_with("unhealthy: the cluster has no "), "{first}");
     // The requests that failed are those of the command.
     assert!(findings(&health(""), "requests").is_empty());
     // After the time is up, the state is judged all the same.
@@ -151,10 +123,8 @@ fn health_waits_until_the_cluster_is_healthy() {
     wait_for("the member to be missed", || {
         run(&cluster, "health --sample 0 --exclude versions").code == 6
     });
-    let waiting = Running::start(tool(
-        &cluster,
-        words("health --sample 0 --exclude versions --wait 1m"),
-    ));
+    let waiting =
+        Running::start(tool(&cluster, words("health --sample 0 --exclude versions --wait 1m")));
     std::thread::sleep(std::time::Duration::from_millis(500));
     signal(cluster.pids[2], Signal::CONT);
     let (code, stdout, _) = waiting.end();
@@ -169,12 +139,7 @@ fn unreachable_cluster_has_an_unknown_health() {
     let line = "health --endpoints 127.0.0.1:1 -o json";
     let unknown = offline_line(line).run().expect(6);
     assert_eq!(unknown.json()["verdict"], "unknown");
-    expect(
-        &unknown,
-        "quorum",
-        "unknown",
-        "the members cannot be listed: connect: ",
-    );
+    expect(&unknown, "quorum", "unknown", "the members cannot be listed: connect: ");
     let command = &unknown.json()["findings"][0]["command"];
     assert_eq!(command, "etcdtool --endpoints 127.0.0.1:1 ping");
     // Every failure is unknown for a monitoring system.
@@ -198,21 +163,14 @@ fn full_database_is_critical() {
         };
         let health = || run(&server, "health --sample 0 -o json");
         let is_used = |_: &usize| findings(&health(), "space")[0].0 != "ok";
-        let first = (0..40)
-            .inspect(|&key| assert_eq!(put(key), 0))
-            .find(is_used);
+        let first = (0..40).inspect(|&key| assert_eq!(put(key), 0)).find(is_used);
         let nearly_full = health().expect(6);
         expect(&nearly_full, "alarms", "ok", "no alarm is raised");
         assert!((first.unwrap()..80).any(|key| put(key) != 0));
         let full = health().expect(6);
         assert_eq!(full.json()["verdict"], "unhealthy");
         expect(&full, "space", "critical", "of its quota: ");
-        expect(
-            &full,
-            "alarms",
-            "critical",
-            "m1 has raised the alarm NOSPACE",
-        );
+        expect(&full, "alarms", "critical", "m1 has raised the alarm NOSPACE");
     });
 }
 
@@ -259,14 +217,9 @@ fn different_versions_are_a_warning() {
     assert!(others.stderr_text().ends_with(left_out), "{others}");
     let _newcomer = NewMember::start(&newer, added.stdout_text(), &peer_url);
     let mixed = || run(&cluster, "health --sample 0 -o json");
-    wait_for("the new member", || {
-        findings(&mixed(), "members").is_empty()
-    });
+    wait_for("the new member", || findings(&mixed(), "members").is_empty());
     let reads = findings(&mixed(), "reads");
-    assert!(
-        reads.iter().all(|(_, text)| !text.contains("m2")),
-        "{reads:?}"
-    );
+    assert!(reads.iter().all(|(_, text)| !text.contains("m2")), "{reads:?}");
     let found = findings(&mixed(), "versions");
     let expected = format!("{older} (m1), {newer} (m2)");
     assert!(found[0].1.ends_with(&expected), "{found:?}");
@@ -275,32 +228,16 @@ fn different_versions_are_a_warning() {
 #[test]
 fn address_at_which_nothing_listens_is_named_on_stderr() {
     let url = free_url();
-    let health = offline_line(&format!("health --endpoints {url}"))
-        .run()
-        .expect(6);
-    assert!(
-        health
-            .stderr_text()
-            .contains(&format!("{url}: connection refused")),
-        "{health}"
-    );
+    let health = offline_line(&format!("health --endpoints {url}")).run().expect(6);
+    assert!(health.stderr_text().contains(&format!("{url}: connection refused")), "{health}");
 }
 
 #[test]
 fn wait_reports_a_wrong_password_at_once_and_keeps_waiting() {
     let cluster = Cluster::start(&newest(), 1, &["--auth"]);
     // JSON has no status messages, so only a warning can name the reason.
-    let health = tool(
-        &cluster,
-        [
-            "health",
-            "--wait",
-            "--fail-on=critical",
-            "--sample=0",
-            "-o",
-            "json",
-        ],
-    );
+    let health =
+        tool(&cluster, ["health", "--wait", "--fail-on=critical", "--sample=0", "-o", "json"]);
     let mut terminal = Terminal::start(health.env("ETCDTOOL_PASSWORD", "wrong"));
     terminal.wait_for("invalid user ID or password");
     let passwd = tool(&cluster, ["user", "passwd", "root", "--new-password-stdin"]);

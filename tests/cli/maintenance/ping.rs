@@ -39,9 +39,7 @@ fn failure(endpoint: &Value) -> (&str, &str) {
 
 /// Removes borders and padding, which depend on the width of columns.
 pub(crate) fn without_padding(text: &str) -> String {
-    let lines = text
-        .lines()
-        .filter(|line| !line.starts_with(['┌', '╞', '└']));
+    let lines = text.lines().filter(|line| !line.starts_with(['┌', '╞', '└']));
     let lines = lines.map(|line| {
         if line.starts_with('│') {
             line.split_whitespace().collect::<Vec<_>>().join(" ") + "\n"
@@ -74,12 +72,8 @@ fn ping_succeeds_on_every_version() {
         let endpoint = &answer["endpoints"][0];
         assert_eq!(failure(endpoint), ("", ""));
         let results = endpoint["steps"].as_array().unwrap().iter();
-        let results: Vec<_> = results
-            .map(|step| step["result"].as_str().unwrap())
-            .collect();
-        let expected = [
-            "skipped", "ok", "skipped", "ok", "skipped", "ok", "ok", "ok",
-        ];
+        let results: Vec<_> = results.map(|step| step["result"].as_str().unwrap()).collect();
+        let expected = ["skipped", "ok", "skipped", "ok", "skipped", "ok", "ok", "ok"];
         assert_eq!(results, expected);
         let version = server.version.to_string();
         assert_eq!(endpoint["member"]["version"], version.as_str());
@@ -322,21 +316,14 @@ fn ping_detects_endpoints_of_different_clusters() {
     assert_eq!(answer["endpoints"][0]["well"], true);
     assert_eq!(answer["endpoints"][1]["well"], true);
     let remark = answer["remarks"][0].as_str().unwrap();
-    assert!(
-        remark.starts_with("the endpoints belong to 2 clusters: "),
-        "{remark}"
-    );
+    assert!(remark.starts_with("the endpoints belong to 2 clusters: "), "{remark}");
     for endpoint in [one, other] {
         assert!(remark.contains(endpoint), "{remark}");
     }
     for format in ["plain", "table"] {
-        let shown = offline_line(&format!("ping -o {format} --endpoints {one},{other}"))
-            .run()
-            .expect(6);
-        assert!(
-            shown.stdout_text().contains("belong to 2 clusters"),
-            "{shown}"
-        );
+        let shown =
+            offline_line(&format!("ping -o {format} --endpoints {one},{other}")).run().expect(6);
+        assert!(shown.stdout_text().contains("belong to 2 clusters"), "{shown}");
     }
 }
 
@@ -347,10 +334,7 @@ fn ping_detects_one_member_behind_two_endpoints() {
     let again = url.replace("127.0.0.1", "localhost");
     let answer = ping(&[url, &again], "", 0);
     let remark = answer["remarks"][0].as_str().unwrap();
-    assert!(
-        remark.starts_with("these endpoints have the same member ID, "),
-        "{remark}"
-    );
+    assert!(remark.starts_with("these endpoints have the same member ID, "), "{remark}");
     assert!(remark.ends_with(&format!("{url}, {again}")), "{remark}");
 }
 
@@ -361,26 +345,18 @@ fn ping_count_repeats_and_prints_a_summary() {
     let endpoints = format!("{},{}", server.endpoints[0], refusing.url());
     let line = format!("ping -c 3 -i 1ms --endpoints {endpoints}");
     let plain = offline_line(&line).run().expect(6);
-    let reads = plain
-        .stdout_text()
-        .matches(" linearizable_read ok ")
-        .count();
+    let reads = plain.stdout_text().matches(" linearizable_read ok ").count();
     assert_eq!(reads, 3, "{plain}");
     let sums: Vec<_> = plain.stderr_text().lines().collect();
     assert_eq!(sums.len(), 2, "{plain}");
-    assert!(
-        sums[0].contains(": 3 successful, 0 failed; min/median/max: "),
-        "{plain}"
-    );
+    assert!(sums[0].contains(": 3 successful, 0 failed; min/median/max: "), "{plain}");
     assert!(sums[1].ends_with(": 0 successful, 3 failed"), "{plain}");
     let quiet = offline_line(&format!("{line} -q -o jsonl")).run().expect(6);
     assert_eq!(quiet.stderr_text(), "");
     assert_eq!(quiet.stdout_text().lines().count(), 6, "{quiet}");
     let json = run(server, "ping -c 2 -i 1ms -o json").expect(0).json();
     assert_eq!(json.as_array().unwrap().len(), 2);
-    offline_line(&format!("ping -c 2 -i 1ms --endpoints {}", refusing.url()))
-        .run()
-        .expect(3);
+    offline_line(&format!("ping -c 2 -i 1ms --endpoints {}", refusing.url())).run().expect(3);
     for wrong in ["-c 0", "-c x", "-i 1s", "-c 2 -i 0s", "-c 2 -o table"] {
         run(server, &format!("ping {wrong}")).expect(2);
     }

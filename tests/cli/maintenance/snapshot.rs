@@ -41,9 +41,8 @@ impl Folder {
 
     pub(crate) fn names(&self) -> Vec<String> {
         let entries = std::fs::read_dir(self.0.path()).unwrap();
-        let mut names: Vec<_> = entries
-            .map(|entry| entry.unwrap().file_name().into_string().unwrap())
-            .collect();
+        let mut names: Vec<_> =
+            entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
         names.sort();
         names
     }
@@ -65,20 +64,9 @@ fn restore(version: &Version, file: &Path, folder: &Path) {
     let has_etcdutl = version.at_least(&[3, 5]);
     let program = version.program(if has_etcdutl { "etcdutl" } else { "etcdctl" });
     let mut command = isolated_command(program);
-    command
-        .env("ETCDCTL_API", "3")
-        .args(["snapshot", "restore"]);
-    let status = command
-        .arg(file)
-        .arg("--data-dir")
-        .arg(folder)
-        .output()
-        .unwrap();
-    assert!(
-        status.status.success(),
-        "{}",
-        String::from_utf8_lossy(&status.stderr)
-    );
+    command.env("ETCDCTL_API", "3").args(["snapshot", "restore"]);
+    let status = command.arg(file).arg("--data-dir").arg(folder).output().unwrap();
+    assert!(status.status.success(), "{}", String::from_utf8_lossy(&status.stderr));
 }
 
 #[test]
@@ -112,9 +100,7 @@ fn snapshot_is_complete_and_readable_only_by_its_owner() {
         restore(&server.version, &file, &folder.path("streamed"));
         let plain = save(server, &file, "").run().expect(0);
         assert!(
-            plain
-                .stdout_text()
-                .starts_with(&format!("Snapshot saved at {}\n", file.display())),
+            plain.stdout_text().starts_with(&format!("Snapshot saved at {}\n", file.display())),
             "{plain}"
         );
         for format in ["table", "jsonl", "yaml"] {
@@ -137,18 +123,13 @@ fn restored_snapshot_has_the_keys() {
     let url = free_url();
     let _member = Running::start(EtcdLine::new(&server.version, &data, &url).program());
     let line = format!("get kept --raw --endpoints {url}");
-    wait_for("the restored member", || {
-        run(server, &line).stdout == b"over"
-    });
+    wait_for("the restored member", || run(server, &line).stdout == b"over");
 }
 
 #[test]
 fn snapshot_to_stdout_has_no_other_output() {
     let server = SERVERS.newest();
-    let line = format!(
-        "{} snapshot save - > /dev/full",
-        env!("CARGO_BIN_EXE_etcdtool")
-    );
+    let line = format!("{} snapshot save - > /dev/full", env!("CARGO_BIN_EXE_etcdtool"));
     let full = Program::new("sh", ["-c", &line]).at(server).run().expect(1);
     assert!(full.stderr_text().contains("it is incomplete"), "{full}");
     let folder = Folder::new();
@@ -163,10 +144,7 @@ fn snapshot_to_stdout_has_no_other_output() {
     .enumerate()
     {
         let streamed = Program::new("sh", ["-c", line]).at(server).run().expect(0);
-        assert!(
-            streamed.stderr_text().contains("checksum verified"),
-            "{streamed}"
-        );
+        assert!(streamed.stderr_text().contains("checksum verified"), "{streamed}");
         restore(&newest(), &it, &folder.path(&number.to_string()));
         std::fs::remove_file(&it).unwrap();
     }
@@ -181,13 +159,7 @@ fn snapshot_to_stdout_has_no_other_output() {
 #[test]
 fn snapshot_save_refuses_invalid_paths() {
     let server = SERVERS.newest();
-    for line in [
-        "save",
-        "save a b",
-        "save /",
-        "save /no/such/folder/x",
-        "save ''",
-    ] {
+    for line in ["save", "save a b", "save /", "save /no/such/folder/x", "save ''"] {
         let refused = run(server, &format!("snapshot {line} --endpoints 127.0.0.1:1"));
         refused.expect(2);
     }
@@ -207,10 +179,7 @@ fn snapshot_is_taken_from_a_follower() {
     let chosen = || {
         let saved = save(&cluster, &folder.path("backup.db"), "").run();
         let stderr = normalize(saved.expect(0).stderr_text());
-        assert!(
-            stderr.starts_with("from http://127.0.0.1:[port] at revision 1: "),
-            "{stderr}"
-        );
+        assert!(stderr.starts_with("from http://127.0.0.1:[port] at revision 1: "), "{stderr}");
         let saved = save(&cluster, &folder.path("backup.db"), "-o json").run();
         let saved = saved.expect(0);
         assert_eq!(saved.stderr_text(), "");
@@ -218,36 +187,19 @@ fn snapshot_is_taken_from_a_follower() {
     };
     assert_ne!(chosen(), leader(&cluster));
     signal(cluster.pids[0], Signal::KILL);
-    wait_for("a leader without it", || {
-        run(&cluster, "put a b --command-timeout 1s").code == 0
-    });
+    wait_for("a leader without it", || run(&cluster, "put a b --command-timeout 1s").code == 0);
     let rest = [cluster.endpoints[1].clone(), cluster.endpoints[2].clone()];
     let flags = format!("-o json --endpoints 127.0.0.1:1,{}", rest.join(","));
-    let saved = save(&cluster, &folder.path("backup.db"), &flags)
-        .run()
-        .expect(0);
+    let saved = save(&cluster, &folder.path("backup.db"), &flags).run().expect(0);
     let endpoint = saved.json()["endpoint"].as_str().unwrap().to_owned();
     assert!(rest.contains(&endpoint));
     // It also works without a quorum, when the snapshot may be all that is left of the cluster.
     signal(cluster.pids[1], Signal::KILL);
     let last = format!("--endpoints {}", cluster.endpoints[2]);
-    let alone = || {
-        save(&cluster, &folder.path("backup.db"), &last)
-            .run()
-            .expect(0)
-    };
-    wait_for("the loss to be seen", || {
-        alone().stderr_text().contains("has no leader")
-    });
-    let unreachable = save(
-        &cluster,
-        &folder.path("backup.db"),
-        "--endpoints 127.0.0.1:1,127.0.0.1:2",
-    );
+    let alone = || save(&cluster, &folder.path("backup.db"), &last).run().expect(0);
+    wait_for("the loss to be seen", || alone().stderr_text().contains("has no leader"));
+    let unreachable =
+        save(&cluster, &folder.path("backup.db"), "--endpoints 127.0.0.1:1,127.0.0.1:2");
     let unreachable = unreachable.run().expect(3);
-    assert_eq!(
-        unreachable.stderr_text().matches("cause: ").count(),
-        2,
-        "{unreachable}"
-    );
+    assert_eq!(unreachable.stderr_text().matches("cause: ").count(), 2, "{unreachable}");
 }

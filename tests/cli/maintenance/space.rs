@@ -24,20 +24,13 @@ fn fill(cluster: &Cluster, keys: impl Iterator<Item = String>) {
         let put = tool(cluster, ["put", &key]).stdin(vec![b'v'; 400_000]);
         put.run().code
     };
-    let codes: Vec<_> = keys
-        .take(100)
-        .map(put)
-        .take_while(|code| *code == 0)
-        .collect();
+    let codes: Vec<_> = keys.take(100).map(put).take_while(|code| *code == 0).collect();
     assert!((5..100).contains(&codes.len()), "{codes:?}");
     wait_for("the alarm", || alarms(cluster).contains("NOSPACE"));
 }
 
 fn alarms(cluster: &Cluster) -> String {
-    run(cluster, "alarm list")
-        .expect(0)
-        .stdout_text()
-        .to_owned()
+    run(cluster, "alarm list").expect(0).stdout_text().to_owned()
 }
 
 fn reclaim(cluster: &Cluster, flags: &str) -> Finished {
@@ -66,29 +59,18 @@ fn databases_and_prefixes_are_shown() {
             prefixes.find(|it| it["key"] == "space/rewritten/").unwrap()
         };
         let found = prefix(&run(server, "space --keys -o json").expect(0).json());
-        assert_eq!(
-            (&found["keys"], &found["bytes"]),
-            (&1.into(), &50_017.into())
-        );
+        assert_eq!((&found["keys"], &found["bytes"]), (&1.into(), &50_017.into()));
         assert_eq!(found["written_bytes"], 150_051);
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("backup.db");
         let file = file.to_str().unwrap();
         tool(server, ["snapshot", "save", file]).run().expect(0);
-        let of_file = offline(["space", "--from", file, "-o", "json"])
-            .run()
-            .expect(0)
-            .json();
+        let of_file = offline(["space", "--from", file, "-o", "json"]).run().expect(0).json();
         assert_eq!(prefix(&of_file), found);
-        assert!(
-            of_file["keys"]["old_bytes"].as_u64() >= Some(100_034),
-            "{of_file}"
-        );
-        for (format, quota) in [
-            ("plain", "2.1 GB"),
-            ("table", "2.1 GB"),
-            ("yaml", "quota: 2147483648\n"),
-        ] {
+        assert!(of_file["keys"]["old_bytes"].as_u64() >= Some(100_034), "{of_file}");
+        for (format, quota) in
+            [("plain", "2.1 GB"), ("table", "2.1 GB"), ("yaml", "quota: 2147483648\n")]
+        {
             let shown = run(server, &format!("space --keys -o {format}")).expect(0);
             assert!(shown.stdout_text().contains(quota), "{shown}");
         }
@@ -103,14 +85,8 @@ fn full_cluster_is_writable_after_reclaim() {
         fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
         run(&cluster, "put refused x").expect(1);
         let plan = reclaim(&cluster, "--dry-run").expect(0);
-        assert!(
-            plan.stdout_text().contains("with the prefix 'jobs/'"),
-            "{plan}"
-        );
-        check(
-            "space-reclaim",
-            &reclaim(&cluster, "--dry-run -o json").expect(0).json(),
-        );
+        assert!(plan.stdout_text().contains("with the prefix 'jobs/'"), "{plan}");
+        check("space-reclaim", &reclaim(&cluster, "--dry-run -o json").expect(0).json());
         run(&cluster, "get kept --rev 2").expect(0);
 
         let done = reclaim(&cluster, "--yes -o json").expect(0).json();
@@ -172,13 +148,8 @@ fn unknown_quota_is_never_assumed() {
     let run = |line: &str| member.tool(words(line)).run();
     let unknown = run("space -o json").expect(0).json();
     let sizes = &unknown["databases"][0]["sizes"];
-    assert_eq!(
-        (&sizes["quota"], &sizes["quota_is_assumed"]),
-        (&Value::Null, &true.into())
-    );
-    let known = run(&format!("space -o json --metrics-url {metrics}"))
-        .expect(0)
-        .json();
+    assert_eq!((&sizes["quota"], &sizes["quota_is_assumed"]), (&Value::Null, &true.into()));
+    let known = run(&format!("space -o json --metrics-url {metrics}")).expect(0).json();
     assert_eq!(known["databases"][0]["sizes"]["quota"], QUOTA);
 
     let tool = |line: &str| member.tool(words(line));
@@ -186,12 +157,7 @@ fn unknown_quota_is_never_assumed() {
     let full = full.expect(6);
     assert!(full.stderr_text().contains("still full: m1 uses"), "{full}");
     let disarmed = run("space reclaim --yes").expect(0);
-    assert!(
-        disarmed
-            .stdout_text()
-            .contains("unknown quota\ndisarmed NOSPACE: m1"),
-        "{disarmed}"
-    );
+    assert!(disarmed.stdout_text().contains("unknown quota\ndisarmed NOSPACE: m1"), "{disarmed}");
     let warning = "the quota of m1 is unknown: ";
     assert!(disarmed.stderr_text().contains(warning), "{disarmed}");
 }
@@ -213,10 +179,7 @@ fn largest_prefixes_are_those_of_du() {
     tool(server, ["snapshot", "save", file]).run().expect(0);
     let [space, status] = [
         run(server, "space --keys -o json").expect(0).json(),
-        offline(["snapshot", "status", file, "-o", "json"])
-            .run()
-            .expect(0)
-            .json(),
+        offline(["snapshot", "status", file, "-o", "json"]).run().expect(0).json(),
     ];
     let used = run(server, "du --depth 2 -o json").expect(0).json();
     let used = used["entries"].as_array().unwrap();
@@ -237,12 +200,7 @@ fn largest_prefixes_are_those_of_du() {
 #[test]
 fn deleted_and_grown_keys_are_attributed_beside_larger_present_ones() {
     let cluster = Cluster::start(&newest(), 1, &[]);
-    let write = |key| {
-        tool(&cluster, ["put", key])
-            .stdin(vec![b'v'; 1_000_000])
-            .run()
-            .expect(0)
-    };
+    let write = |key| tool(&cluster, ["put", key]).stdin(vec![b'v'; 1_000_000]).run().expect(0);
     for key in ["present/a", "present/b", "present/c"] {
         write(key);
     }
@@ -303,24 +261,16 @@ fn reclaim_needs_all_members() {
         run(&cluster, &format!("put a {value}")).expect(0);
     }
     signal(cluster.pids[1], Signal::KILL);
-    wait_for("a leader without it", || {
-        run(&cluster, "put a b --command-timeout 1s").code == 0
-    });
+    wait_for("a leader without it", || run(&cluster, "put a b --command-timeout 1s").code == 0);
     let refused = reclaim(&cluster, "--yes").expect(6);
-    assert!(
-        refused.stderr_text().contains("not all members respond"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("not all members respond"), "{refused}");
     // Nothing was compacted.
     run(&cluster, "get a --rev 2").expect(0);
     let space = run(&cluster, "space").expect(6);
     assert!(space.stdout_text().contains("connect: "), "{space}");
     let (shown, _) = Terminal::start(tool(&cluster, ["space"])).end();
     let row = shown.lines().find(|line| line.starts_with("m2 ")).unwrap();
-    assert!(
-        row.contains("unknown") && !row.contains("connect"),
-        "{shown}"
-    );
+    assert!(row.contains("unknown") && !row.contains("connect"), "{shown}");
     assert!(shown.contains("m2: connect: "), "{shown}");
 }
 
@@ -343,9 +293,7 @@ fn hint_for_a_full_learner_is_to_promote_it() {
     // With a quota of its own, it is certainly the learner that raises the alarm.
     let variables = format!("{}ETCD_QUOTA_BACKEND_BYTES={QUOTA}", added.stdout_text());
     let _learner = NewMember::start(&newest(), &variables, &url);
-    wait_for("the learner", || {
-        run(&cluster, "member promote m2 --dry-run").code == 0
-    });
+    wait_for("the learner", || run(&cluster, "member promote m2 --dry-run").code == 0);
     fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
     let full = reclaim(&cluster, "--yes").expect(6);
     assert!(full.stderr_text().contains("'member promote'"), "{full}");

@@ -49,18 +49,12 @@ fn pipe_gets_a_line_per_interval() {
 fn writes_are_counted_by_prefix() {
     SERVERS.each(|server| {
         let mut running = start(server, "top -i 300ms -o jsonl");
-        let writer = start(
-            server,
-            "bench put --clients 2 --duration 60s --prefix top/busy/",
-        );
+        let writer = start(server, "bench put --clients 2 --duration 60s --prefix top/busy/");
         let busy = wait_for_document(&mut running, |document| {
             document["writes"]["prefixes"][0]["key"] == "top/busy/"
         });
         let member = &busy["members"][0];
-        assert!(
-            member["requests_per_second"].as_f64().unwrap() > 1.0,
-            "{busy}"
-        );
+        assert!(member["requests_per_second"].as_f64().unwrap() > 1.0, "{busy}");
         assert!(busy["writes"]["bytes_per_second"].as_f64().unwrap() > 1.0);
         assert_eq!(busy["writes"]["problem"], Value::Null);
         writer.signal(Signal::INT);
@@ -80,10 +74,7 @@ fn writes_are_counted_while_a_member_is_frozen() {
     let name = members.iter().find(|it| watched(it)).unwrap()["name"].as_str();
     let number: usize = name.unwrap().trim_start_matches('m').parse().unwrap();
     signal(cluster.pids[number - 1], Signal::STOP);
-    let writer = start(
-        &cluster,
-        "bench put -y --clients 2 --duration 60s --prefix top/frozen/",
-    );
+    let writer = start(&cluster, "bench put -y --clients 2 --duration 60s --prefix top/frozen/");
     wait_for_document(&mut running, |document| {
         document["writes"]["prefixes"][0]["key"] == "top/frozen/"
     });
@@ -100,17 +91,10 @@ fn closed_pipe_ends_it_quietly() {
 
 #[test]
 fn top_mistakes_are_usage_errors() {
-    for line in [
-        "top -i 1ms",
-        "top -i 0s",
-        "top -c 0",
-        "top --levels 5",
-        "top -o table",
-        "top extra",
-    ] {
-        offline_line(&format!("{line} --endpoints 127.0.0.1:1"))
-            .run()
-            .expect(2);
+    for line in
+        ["top -i 1ms", "top -i 0s", "top -c 0", "top --levels 5", "top -o table", "top extra"]
+    {
+        offline_line(&format!("{line} --endpoints 127.0.0.1:1")).run().expect(2);
     }
     let dead = offline_line("top --endpoints 127.0.0.1:1 -c 1").run();
     assert!(dead.expect(3).stderr_text().contains("refused"));
@@ -125,10 +109,7 @@ fn user_without_permissions_sees_what_is_allowed() {
         let add = tool(&cluster, words("user add guest --new-password-stdin"));
         add.stdin("pw").run().expect(0);
         let line = "top -i 200ms -c 3 -o jsonl --user guest";
-        let shown = tool(&cluster, words(line))
-            .env("ETCDTOOL_PASSWORD", "pw")
-            .run()
-            .expect(0);
+        let shown = tool(&cluster, words(line)).env("ETCDTOOL_PASSWORD", "pw").run().expect(0);
         let last = shown.stdout_text().lines().last().unwrap();
         let last: Value = serde_json::from_str(last).unwrap();
         let problem = last["writes"]["problem"].as_str().unwrap();
@@ -167,10 +148,7 @@ fn wide_view_names_the_cluster_and_has_the_usage_of_each_member() {
     let mut running = start(server, "top -i 200ms -o jsonl");
     let document = wait_for_document(&mut running, |it| it["members"][0]["cpu_cores"].is_number());
     for field in ["memory_bytes", "db_size_in_use"] {
-        assert!(
-            document["members"][0][field].as_u64() > Some(0),
-            "{document}"
-        );
+        assert!(document["members"][0][field].as_u64() > Some(0), "{document}");
     }
     let mut screen = Screen::with_size(tool(server, ["top"]), 50, 200);
     let id = document["cluster_id"].as_str().unwrap();
@@ -199,10 +177,7 @@ fn keys_change_the_view() {
     screen.wait_for_loss("longer or shorter interval");
     screen.resize(12, 50);
     let small = screen.wait_for("q quit");
-    assert!(
-        small.contains("NAME") && !small.contains("VERSION"),
-        "{small}"
-    );
+    assert!(small.contains("NAME") && !small.contains("VERSION"), "{small}");
     screen.press_control('c');
     assert_eq!(screen.end(), 130);
 }

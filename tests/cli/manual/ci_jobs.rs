@@ -33,19 +33,12 @@ fn github(cluster: &Cluster, release: &str) -> Job {
     };
     let job = &parsed("github-actions.yml")["jobs"]["health"];
     let steps = job["steps"].as_array().unwrap();
-    let variables = steps
-        .iter()
-        .chain([job])
-        .filter_map(|it| it["env"].as_object());
+    let variables = steps.iter().chain([job]).filter_map(|it| it["env"].as_object());
     let scripts = Vec::from_iter(steps.iter().map(|step| step["run"].as_str().unwrap()));
     Job {
         script: "RUNNER_TEMP=$(mktemp -d) GITHUB_PATH=$(mktemp)\n".to_owned()
             + &scripts.join("PATH=$(cat \"$GITHUB_PATH\"):$PATH\n"),
-        variables: Vec::from_iter(
-            variables
-                .flatten()
-                .map(|(name, it)| (name.clone(), value(it))),
-        ),
+        variables: Vec::from_iter(variables.flatten().map(|(name, it)| (name.clone(), value(it)))),
     }
 }
 
@@ -67,13 +60,8 @@ impl Job {
     fn program(&self, wait: &str, folder: &Path) -> Program {
         let script = self.script.replace("--wait 5m", &format!("--wait {wait}"));
         let shell = Program::new("bash", ["-eo", "pipefail", "-c", &script]);
-        let shell = shell
-            .in_folder(folder)
-            .env("TMPDIR", folder)
-            .env("CI", "true");
-        self.variables
-            .iter()
-            .fold(shell, |shell, (name, value)| shell.env(name, value))
+        let shell = shell.in_folder(folder).env("TMPDIR", folder).env("CI", "true");
+        self.variables.iter().fold(shell, |shell, (name, value)| shell.env(name, value))
     }
 }
 
@@ -109,14 +97,8 @@ fn ci_jobs_pass_on_a_healthy_cluster_and_name_a_dead_member() {
         kill_process(Pid::from_raw(cluster.pids[2]).unwrap(), Signal::KILL).unwrap();
         for job in &jobs {
             let failed = program(job, "1s").run().expect(6);
-            assert!(
-                failed.stdout_text().contains("cause: m3 is down"),
-                "{failed}"
-            );
-            assert!(
-                last_line(&failed).contains("m3 does not respond"),
-                "{failed}"
-            );
+            assert!(failed.stdout_text().contains("cause: m3 is down"), "{failed}");
+            assert!(last_line(&failed).contains("m3 does not respond"), "{failed}");
         }
     }
 }
@@ -144,9 +126,6 @@ fn ci_jobs_end_with_the_finding_if_there_is_no_cause() {
     for job in [github(&cluster, &release), gitlab(&cluster, &release)] {
         let failed = job.program("1s", folder.path()).run().expect(6);
         assert!(!failed.stdout_text().contains("nothing found"), "{failed}");
-        assert!(
-            last_line(&failed).contains("add a third member"),
-            "{failed}"
-        );
+        assert!(last_line(&failed).contains("add a third member"), "{failed}");
     }
 }

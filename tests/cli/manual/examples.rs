@@ -60,10 +60,7 @@ fn first_command_for_each_symptom_answers_and_changes_nothing() {
         let ran = shell(folder.path(), command).at(&cluster).run();
         // A verdict, or that there are no objects of Kubernetes.
         let is_answer = matches!(ran.code, 0 | 6) && !ran.stdout_text().is_empty();
-        assert!(
-            is_answer || command.contains("kube") && ran.code == 4,
-            "{ran}"
-        );
+        assert!(is_answer || command.contains("kube") && ran.code == 4, "{ran}");
     });
     assert_eq!(put(&cluster, "app/a", "2"), revision + 1);
 }

@@ -118,11 +118,7 @@ fn renewal_writes_into_the_existing_key_file() {
     let existing = fs::File::open(key).unwrap();
     let renew = steps("security", "Renew the certificates");
     shell(&renew[1], folder.path()).run().expect(0);
-    assert!(
-        std::io::read_to_string(existing)
-            .unwrap()
-            .contains("PRIVATE KEY")
-    );
+    assert!(std::io::read_to_string(existing).unwrap().contains("PRIVATE KEY"));
 }
 
 #[test]
@@ -152,20 +148,15 @@ fn expired_certificate_is_renewed_without_a_restart() {
     let check = format!("{} --wait-for-server 1m", renew[3].trim_end());
     let checked = cluster.sh(&check).run().expect(0);
     assert!(checked.stdout_text().contains(" days left"), "{checked}");
-    cluster
-        .sh("cp tls-before.*/member*.pem tls0")
-        .run()
-        .expect(0);
+    cluster.sh("cp tls-before.*/member*.pem tls0").run().expect(0);
     assert!(is_expired());
 }
 
 #[test]
 #[ignore = "slow: many cases"]
 fn certificates_and_their_ca_are_rotated_as_documented() {
-    let (renew, replace) = (
-        steps("security", "Renew the certificates"),
-        steps("security", "Replace the CA"),
-    );
+    let (renew, replace) =
+        (steps("security", "Renew the certificates"), steps("security", "Replace the CA"));
     assert_eq!((renew.len(), replace.len()), (4, 3));
     let mut members = Members::planned(3);
     for url in members.client_urls.iter_mut().chain(&mut members.peer_urls) {
@@ -176,23 +167,14 @@ fn certificates_and_their_ca_are_rotated_as_documented() {
     let setup = "for to in tls0 tls1 tls2 .; do mkdir -p $to; cp ca.pem $to/trusted.pem; done";
     cluster.sh(setup).run().expect(0);
     // These certificates expire sooner than those of the page.
-    let first = Vec::from_iter(
-        renew[..3]
-            .iter()
-            .map(|it| it.replace("-days 365", "-days 40")),
-    );
+    let first = Vec::from_iter(renew[..3].iter().map(|it| it.replace("-days 365", "-days 40")));
     cluster.carry_out(&first);
     (0..3).for_each(|place| cluster.start(place));
-    wait_for("the cluster", || {
-        cluster.sh("etcdtool ping --cluster").run().code == 0
-    });
+    wait_for("the cluster", || cluster.sh("etcdtool ping --cluster").run().code == 0);
 
     cluster.carry_out(&renew);
     for certificate in cluster.certificates() {
-        assert!(
-            certificate["days_left"].as_i64() > Some(360),
-            "{certificate}"
-        );
+        assert!(certificate["days_left"].as_i64() > Some(360), "{certificate}");
     }
 
     for name in ["client.pem", "client-key.pem"] {
@@ -201,18 +183,11 @@ fn certificates_and_their_ca_are_rotated_as_documented() {
     }
     let old_client = "etcdtool get k --cert old-client.pem --key old-client-key.pem";
     cluster.carry_out(&replace[..2]);
-    assert_ne!(
-        cluster.sh(&replace[2]).run().code,
-        0,
-        "the old CA is still needed"
-    );
+    assert_ne!(cluster.sh(&replace[2]).run().code, 0, "the old CA is still needed");
     cluster.carry_out(&renew);
     cluster.sh(old_client).run().expect(0);
     cluster.carry_out([&replace[2], &replace[1]]);
-    cluster
-        .sh("etcdtool put k new --cacert ca.pem")
-        .run()
-        .expect(0);
+    cluster.sh("etcdtool put k new --cacert ca.pem").run().expect(0);
     let refused = cluster.sh(old_client).run().expect(3);
     assert!(refused.stderr_text().contains("certificate"), "{refused}");
 }
@@ -226,25 +201,13 @@ fn keys_are_moved_to_another_cluster_as_documented() {
     let folder = tempfile::tempdir().unwrap();
     let carry_out = |steps: &[String]| {
         let script = steps.concat().replace("old:2379", &old.endpoints[0]);
-        shell(
-            &script.replace("new:2379", &new.endpoints[0]),
-            folder.path(),
-        )
-        .run()
+        shell(&script.replace("new:2379", &new.endpoints[0]), folder.path()).run()
     };
-    write_keys(
-        &old,
-        (0..300).map(|key| format!("app/{key}").into_bytes()),
-        b"v",
-    );
+    write_keys(&old, (0..300).map(|key| format!("app/{key}").into_bytes()), b"v");
     put(&old, "unrelated", "old");
     put(&new, "unrelated", "new");
     carry_out(&steps[..2]).expect(0);
-    for line in [
-        "put app/1 changed",
-        "del app/2",
-        "put app/leased v --ttl 10h",
-    ] {
+    for line in ["put app/1 changed", "del app/2", "put app/leased v --ttl 10h"] {
         run(&old, line).expect(0);
     }
     carry_out(&steps[5..6]).expect(5);
@@ -298,13 +261,8 @@ fn three_members_are_restored_from_a_bucket_as_documented() {
     };
     let mut members = Members::start(&newest(), 3, &[]);
     let folder = members.folder().to_owned();
-    let save = shell(
-        &format!("etcdtool put k saved\n{save}\netcdtool put k later"),
-        &folder,
-    );
-    save.env("ETCDTOOL_ENDPOINTS", members.client_urls.join(","))
-        .run()
-        .expect(0);
+    let save = shell(&format!("etcdtool put k saved\n{save}\netcdtool put k later"), &folder);
+    save.env("ETCDTOOL_ENDPOINTS", members.client_urls.join(",")).run().expect(0);
     for place in 0..3 {
         members.stop(place);
         let url = format!("http://10.0.0.{}:2380", place + 1);
@@ -327,8 +285,6 @@ fn three_members_are_restored_from_a_bucket_as_documented() {
     // Older versions of etcd cause a warning.
     let verify = "etcdtool health --fail-on critical --deep --wait 1m; etcdtool get k";
     let verify = shell(verify, &folder);
-    let verified = verify
-        .env("ETCDTOOL_ENDPOINTS", members.client_urls.join(","))
-        .run();
+    let verified = verify.env("ETCDTOOL_ENDPOINTS", members.client_urls.join(",")).run();
     assert!(verified.expect(0).stdout_text().ends_with("k\nsaved\n"));
 }

@@ -18,13 +18,8 @@ fn files_in(directory: &str) -> Vec<String> {
 }
 
 fn anchor(heading: &str) -> String {
-    let kept = heading
-        .chars()
-        .filter(|it| it.is_alphanumeric() || " -".contains(*it));
-    String::from_iter(kept)
-        .trim()
-        .to_lowercase()
-        .replace(' ', "-")
+    let kept = heading.chars().filter(|it| it.is_alphanumeric() || " -".contains(*it));
+    String::from_iter(kept).trim().to_lowercase().replace(' ', "-")
 }
 
 #[test]
@@ -110,17 +105,7 @@ const MODULES: [(&str, &[&str]); 6] = [
     ("Leases and locks", &["leases"]),
     ("Cluster", &["members", "maintenance", "restore"]),
     ("Auth", &["security"]),
-    (
-        "Maintenance",
-        &[
-            "maintenance",
-            "monitoring",
-            "troubleshooting",
-            "backup",
-            "restore",
-            "undo",
-        ],
-    ),
+    ("Maintenance", &["maintenance", "monitoring", "troubleshooting", "backup", "restore", "undo"]),
 ];
 
 #[test]

@@ -17,12 +17,7 @@ fn is_root() -> bool {
 }
 
 fn namespace_flags() -> [&'static str; 4] {
-    [
-        if is_root() { "-nmpf" } else { "-rnmpf" },
-        "--kill-child",
-        "--mount-proc",
-        "sh",
-    ]
+    [if is_root() { "-nmpf" } else { "-rnmpf" }, "--kill-child", "--mount-proc", "sh"]
 }
 
 struct Site {
@@ -48,9 +43,7 @@ impl Site {
 
     fn start_in(folder: TempDir, incident: &str) -> Self {
         require_etcd(&[3, 7]);
-        let probe = namespace_flags()
-            .into_iter()
-            .chain(["-c", "ip link set lo up"]);
+        let probe = namespace_flags().into_iter().chain(["-c", "ip link set lo up"]);
         if Program::new("unshare", probe).run().code != 0 {
             skip("needs namespaces and ip");
         }
@@ -73,11 +66,7 @@ impl Site {
             r#"PATH=$SITE/bin:$ETCD:$PATH exec nsenter --target {0} {1} --net --mount \
                 --pid=/proc/{0}/ns/pid_for_children bash -c 'cd "$SITE" && . "$0" && eval "$1"' "$MACHINES" "$SCRIPT""#,
             self.namespaces.id(),
-            if is_root() {
-                ""
-            } else {
-                "--user --preserve-credentials"
-            }
+            if is_root() { "" } else { "--user --preserve-credentials" }
         );
         let machines = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cli/manual/machines.sh");
         let program = shell(self.folder.path(), &enter)
@@ -129,17 +118,12 @@ impl Site {
 
     /// Stops all members, runs the printed ways back of these machines in their order, and starts them.
     fn go_back(&self, machines: &[&str], printed: &str) {
-        let lines = printed
-            .split("To go back, stop etcd, and run:\r\n#")
-            .skip(1);
+        let lines = printed.split("To go back, stop etcd, and run:\r\n#").skip(1);
         let lines = Vec::from_iter(lines.filter_map(|rest| rest.lines().next()));
         assert_eq!(lines.len(), machines.len());
         self.run("for m in m?; do on $m 'systemctl stop etcd'; done");
         for (machine, line) in machines.iter().zip(lines) {
-            self.run(&on(
-                machine,
-                &format!("{line} && systemctl start --no-block etcd"),
-            ));
+            self.run(&on(machine, &format!("{line} && systemctl start --no-block etcd")));
         }
     }
 
@@ -199,17 +183,13 @@ fn dead_member_is_replaced() {
     let site = Site::start("start_cluster; settle; crash m3; chmod 640 m3/default/etcd");
     let printed = site.follow(&[find, replace, check].concat());
     site.assert_joined(&["m3"]);
-    assert_eq!(
-        site.run("stat -c %a m3/default/etcd{,.old} | xargs").trim(),
-        "640 640"
-    );
+    assert_eq!(site.run("stat -c %a m3/default/etcd{,.old} | xargs").trim(), "640 640");
     site.run("crash m2");
     assert_eq!(site.value("shop/currency"), "EUR");
 
     site.run(&on("m3", "systemctl stop etcd"));
-    for line in printed
-        .lines()
-        .filter(|line| line.starts_with("  cp ") || line.starts_with("  ls "))
+    for line in
+        printed.lines().filter(|line| line.starts_with("  cp ") || line.starts_with("  ls "))
     {
         site.run(&on("m3", line.trim()));
     }
@@ -298,15 +278,8 @@ fn cluster_continues_without_its_majority() {
     site.follow(&stop);
     site.run("rm -r m2/data/default/member");
 
-    let runbook = [
-        stop,
-        compare,
-        recover.clone(),
-        start.clone(),
-        add.clone(),
-        check.clone(),
-    ]
-    .concat();
+    let runbook =
+        [stop, compare, recover.clone(), start.clone(), add.clone(), check.clone()].concat();
     assert_eq!(runbook.matches("$ ").count(), 9);
     site.follow(&[recover, start, add, check].concat());
     site.assert_joined(&["m2", "m3"]);
@@ -323,21 +296,14 @@ fn five_members_with_tls_and_users_continue_by_the_printed_commands() {
         on m3 'systemctl start etcd'; crash m1 m2 m4 m5; rm -r m2/data/default/member/wal m5/data/default
         test -e m3/data/default/member/snap/db",
     );
-    let printed = site.type_in(
-        "m1",
-        "etcdtool member recover /var/lib/etcd/default --in-place",
-        "[y/N] y",
-    );
+    let printed =
+        site.type_in("m1", "etcdtool member recover /var/lib/etcd/default --in-place", "[y/N] y");
     let step = Regex::new(r"# on (m\d): .*\n(.*)\r").unwrap();
     let mut commands = Vec::from_iter(step.captures_iter(&printed).map(|it| it.extract::<2>().1));
     assert_eq!(commands.len(), 5, "{printed}");
     commands[1..].reverse();
     for [machine, command] in commands {
-        site.type_in(
-            machine,
-            command,
-            if machine == "m1" { "" } else { "[y/N] y" },
-        );
+        site.type_in(machine, command, if machine == "m1" { "" } else { "[y/N] y" });
     }
     site.run("etcdtool health --deep --wait 1m && test $(etcdtool member list -o plain | grep -c 10.0.0) = 5");
     site.assert_joined(&["m2", "m5"]);

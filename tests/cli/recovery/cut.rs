@@ -8,9 +8,7 @@ use super::Logged;
 
 fn crc32c(checksum: u32, bytes: &[u8]) -> u32 {
     let shift = |crc: u32, _| (crc >> 1) ^ (0x82f6_3b78 * (crc & 1));
-    !bytes.iter().fold(!checksum, |crc, byte| {
-        (0..8).fold(crc ^ u32::from(*byte), shift)
-    })
+    !bytes.iter().fold(!checksum, |crc, byte| (0..8).fold(crc ^ u32::from(*byte), shift))
 }
 
 fn append(file: &mut Vec<u8>, kind: u64, checksum: u32, data: &[u8]) {
@@ -46,18 +44,12 @@ impl Logged {
             checksum = crc32c(checksum, data);
             append(&mut file, kind, checksum, data);
         }
-        fs::write(
-            member.join(format!("wal/{:016x}-{start:016x}.wal", 0)),
-            file,
-        )
-        .unwrap();
+        fs::write(member.join(format!("wal/{:016x}-{start:016x}.wal", 0)), file).unwrap();
     }
 
     /// Writes a key, and returns the index of its entry.
     pub(crate) fn mark(&self) -> u64 {
         self.run("put mark value");
-        self.changes("mark").last().unwrap()["index"]
-            .as_u64()
-            .unwrap()
+        self.changes("mark").last().unwrap()["index"].as_u64().unwrap()
     }
 }

@@ -47,17 +47,9 @@ fn a_damaged_log_is_refused_with_the_entry_that_works() {
     let hint = format!("--until-index {index}");
     let texts = ["wrong checksum", &hint];
     assert_ends(logged.replay("old.db new.db --wal damaged"), 6, &texts);
-    assert_ends(
-        logged.tool("undelete k --from damaged --wal").run(),
-        6,
-        &texts,
-    );
+    assert_ends(logged.tool("undelete k --from damaged --wal").run(), 6, &texts);
     let history = logged.tool("history k --from damaged --wal").run();
-    assert!(
-        assert_ends(history, 6, &texts[..1])
-            .stdout_text()
-            .contains("second")
-    );
+    assert!(assert_ends(history, 6, &texts[..1]).stdout_text().contains("second"));
     assert!(!logged.path("new.db").exists());
     let replayed = logged.replay(&format!("old.db new.db --wal damaged {hint} -o json"));
     assert_eq!(replayed.expect(0).json()["revision"], good);
@@ -65,39 +57,19 @@ fn a_damaged_log_is_refused_with_the_entry_that_works() {
     copy(&logged, "differing");
     let database = logged.path("differing/member/snap/db");
     // Free pages have earlier copies of the value.
-    while fs::read(&database)
-        .unwrap()
-        .windows(6)
-        .any(|it| it == b"fourth")
-    {
+    while fs::read(&database).unwrap().windows(6).any(|it| it == b"fourth") {
         damage(&database, b"fourth");
     }
     let replayed = logged.replay("old.db other.db --wal differing");
-    assert_ends(
-        replayed,
-        6,
-        &[&format!("in revision {last}"), "--wal differing/member/wal"],
-    );
+    assert_ends(replayed, 6, &[&format!("in revision {last}"), "--wal differing/member/wal"]);
     assert!(!logged.path("other.db").exists());
     let replayed = logged.replay("old.db other.db --wal differing/member/wal");
     assert_ends(replayed, 0, &["not proven"]);
 
     for (line, code, text) in [
-        (
-            "old.db x.db --wal m1 --until-rev 1",
-            5,
-            "use an earlier snapshot",
-        ),
-        (
-            "old.db x.db --wal m1 --until-rev 99",
-            4,
-            &format!("--until-rev {last} "),
-        ),
-        (
-            "old.db x.db --wal m1 --until-index 99",
-            4,
-            "the write-ahead log has the entries 1 to",
-        ),
+        ("old.db x.db --wal m1 --until-rev 1", 5, "use an earlier snapshot"),
+        ("old.db x.db --wal m1 --until-rev 99", 4, &format!("--until-rev {last} ")),
+        ("old.db x.db --wal m1 --until-index 99", 4, "the write-ahead log has the entries 1 to"),
         ("old.db x.db --wal .", 2, "there is no log"),
         ("old.db old.db --wal m1", 2, "the command reads it"),
     ] {
@@ -118,27 +90,16 @@ fn a_log_that_begins_after_the_backup_is_refused() {
     let last = put(&logged.server, "k", "second");
     logged.flush();
     // Both files are replayed.
-    let replayed = logged
-        .replay("old.db new.db --wal m1 -o json")
-        .expect(0)
-        .json();
-    assert!(
-        replayed["revision"] == last && replayed["verified"] == true,
-        "{replayed}"
-    );
+    let replayed = logged.replay("old.db new.db --wal m1 -o json").expect(0).json();
+    assert!(replayed["revision"] == last && replayed["verified"] == true, "{replayed}");
 
     let files = log_files(&logged, "m1");
     damage(&files[0], b"large");
     logged.replay("recent.db new.db --wal m1").expect(0);
     fs::remove_file(&files[0]).unwrap();
-    let texts = [
-        "does not continue the snapshot",
-        "nothing after revision 1 can be replayed",
-    ];
+    let texts = ["does not continue the snapshot", "nothing after revision 1 can be replayed"];
     assert_ends(logged.replay("old.db new.db --wal m1"), 5, &texts);
-    let undelete = logged
-        .tool("undelete large10 --from m1 --wal --until-index 1")
-        .run();
+    let undelete = logged.tool("undelete large10 --from m1 --wal --until-index 1").run();
     assert_ends(undelete, 4, &["the write-ahead log has no entry 1"]);
 }
 
@@ -169,10 +130,7 @@ fn a_compacted_result_needs_evidence_for_each_key_of_the_backup() {
     };
     assert!(is_verified("base.db", "cut", without_key, &[]));
     assert!(is_verified("base.db", "m1", with_key, &[]));
-    let texts = [
-        "not proven",
-        "1 key of the snapshot, for example 'unconfirmed'",
-    ];
+    let texts = ["not proven", "1 key of the snapshot, for example 'unconfirmed'"];
     assert!(!is_verified("base.db", "cut", with_key, &texts));
     let texts = ["not proven", "no evidence that it continues the snapshot"];
     assert!(!is_verified("early.db", "cut", without_key, &texts));
@@ -185,10 +143,7 @@ fn a_log_of_another_cluster_is_refused() {
     let mut other = Members::start(&newest(), 1, &[]);
     let (backup, data_dir) = (logged.path("other.db"), other.folder().join("m1"));
     other.tool(["put", "k", "old"]).run().expect(0);
-    other
-        .tool(["snapshot", "save", backup.to_str().unwrap()])
-        .run()
-        .expect(0);
+    other.tool(["snapshot", "save", backup.to_str().unwrap()]).run().expect(0);
     let replay = |backup| logged.replay(&format!("{backup} new.db --wal {}", data_dir.display()));
     assert_ends(replay("ours.db"), 5, &["is not in the snapshot"]);
 
@@ -197,17 +152,10 @@ fn a_log_of_another_cluster_is_refused() {
     fs::remove_dir_all(&data_dir).unwrap();
     other.start_one(0, &newest(), &[]);
     for value in ["new", "newer"] {
-        other
-            .tool(["put", "k", value, "--wait-for-server", "60s"])
-            .run()
-            .expect(0);
+        other.tool(["put", "k", value, "--wait-for-server", "60s"]).run().expect(0);
     }
     other.stop(0);
-    assert_ends(
-        replay("other.db"),
-        5,
-        &["has other changes in the snapshot"],
-    );
+    assert_ends(replay("other.db"), 5, &["has other changes in the snapshot"]);
 }
 
 #[test]

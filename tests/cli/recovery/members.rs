@@ -34,8 +34,7 @@ impl Scene {
     /// Runs commands that are separated by semicolons.
     fn run(&self, lines: &str) {
         for line in lines.split("; ") {
-            self.tool(&format!("{line} --wait-for-server 60s"))
-                .expect(0);
+            self.tool(&format!("{line} --wait-for-server 60s")).expect(0);
         }
     }
 
@@ -44,8 +43,7 @@ impl Scene {
     }
 
     fn shell(&self, script: &str) {
-        self.in_folder(Program::new("sh", ["-ec", script]))
-            .expect(0);
+        self.in_folder(Program::new("sh", ["-ec", script])).expect(0);
     }
 
     fn replay(&self, line: &str) -> Finished {
@@ -58,10 +56,7 @@ impl Scene {
     fn assert_verified(&self, line: &str, revision: i64) -> Finished {
         let replayed = self.replay(line).expect(0);
         let result = replayed.json();
-        assert!(
-            result["verified"] == true && result["revision"] == revision,
-            "{replayed}"
-        );
+        assert!(result["verified"] == true && result["revision"] == revision, "{replayed}");
         replayed
     }
 
@@ -289,11 +284,7 @@ fn a_backup_with_a_write_that_the_log_lacks_is_not_proven() {
     assert_eq!(assert_ends(replayed, 0, &texts).json()["verified"], false);
     let undelete =
         scene.tool("undelete app/ --prefix --from m1 --wal --base other.db --certain --dry-run");
-    assert!(
-        !assert_ends(undelete, 0, &texts)
-            .stdout_text()
-            .contains("app/db")
-    );
+    assert!(!assert_ends(undelete, 0, &texts).stdout_text().contains("app/db"));
 }
 
 #[test]
@@ -352,11 +343,7 @@ fn a_compacted_result_is_proven_or_refuted_at_the_last_entry() {
     scene.assert_verified(&format!("old.db new.db --wal m1 --until-index {index}"), 5);
 
     scene.shell("rm new.db; LC_ALL=C sed -i s/original/replaced/g m1/member/snap/db");
-    assert_ends(
-        scene.replay(line),
-        5,
-        &["has other changes in the snapshot"],
-    );
+    assert_ends(scene.replay(line), 5, &["has other changes in the snapshot"]);
     assert!(!scene.members.folder().join("new.db").exists());
 }
 

@@ -52,25 +52,11 @@ impl Workload {
         let lease = *self.random.choice(&self.leases).unwrap();
         match self.random.u8(0..20) {
             0..5 => drop(client.put(key, value, None).await?),
-            5..7 => drop(
-                client
-                    .put(key, value, Some(PutOptions::new().with_lease(lease)))
-                    .await?,
-            ),
-            7 => drop(
-                client
-                    .put(key, "", Some(PutOptions::new().with_ignore_value()))
-                    .await?,
-            ),
+            5..7 => drop(client.put(key, value, Some(PutOptions::new().with_lease(lease))).await?),
+            7 => drop(client.put(key, "", Some(PutOptions::new().with_ignore_value())).await?),
             8..10 => drop(client.delete(key, None).await?),
-            10 => drop(
-                client
-                    .delete(&key[..2], Some(DeleteOptions::new().with_prefix()))
-                    .await?,
-            ),
-            11 => self
-                .leases
-                .push(client.lease_grant(self.random.i64(1..4), None).await?.id()),
+            10 => drop(client.delete(&key[..2], Some(DeleteOptions::new().with_prefix())).await?),
+            11 => self.leases.push(client.lease_grant(self.random.i64(1..4), None).await?.id()),
             12 => client.lease_revoke(lease).await.map(|_| ())?,
             _ => {
                 // A replay with other revisions would take the other branch.
@@ -90,13 +76,9 @@ impl Workload {
 
     async fn run_with_alarm(&mut self, steps: usize) {
         let mut root = self.root();
-        root.alarm(AlarmAction::Activate, AlarmType::Nospace, None)
-            .await
-            .unwrap();
+        root.alarm(AlarmAction::Activate, AlarmType::Nospace, None).await.unwrap();
         self.run(steps).await;
-        root.alarm(AlarmAction::Deactivate, AlarmType::Nospace, None)
-            .await
-            .unwrap();
+        root.alarm(AlarmAction::Deactivate, AlarmType::Nospace, None).await.unwrap();
     }
 
     async fn put(&self, key: &str, lease: i64) -> i64 {
@@ -114,9 +96,7 @@ impl Workload {
     async fn change_members(&self) {
         let (mut root, learner) = (self.root(), MemberAddOptions::new().with_is_learner());
         let added = root.member_add([free_url()], Some(learner)).await.unwrap();
-        root.member_remove(added.member().unwrap().id())
-            .await
-            .unwrap();
+        root.member_remove(added.member().unwrap().id()).await.unwrap();
     }
 
     /// Adds a user who may write `a/`. The anonymous client stays.
@@ -128,14 +108,11 @@ impl Workload {
             root.user_grant_role(name, name).await.unwrap();
         }
         let permission = Permission::read_write("a/").with_prefix();
-        root.role_grant_permission("alice", permission)
-            .await
-            .unwrap();
+        root.role_grant_permission("alice", permission).await.unwrap();
         root.auth_enable().await.unwrap();
         for name in ["alice", "root"] {
             let options = ConnectOptions::new().with_user(name, "secret");
-            self.clients
-                .insert(0, Client::connect([endpoint], Some(options)).await.unwrap());
+            self.clients.insert(0, Client::connect([endpoint], Some(options)).await.unwrap());
         }
     }
 
@@ -192,10 +169,7 @@ fn prove(version: &Version) {
     let logged = Logged::start(version);
     let [early, last] = block_on(write(&logged, seed));
     let replay = |line: &str, expected: Checkpoint| {
-        let replayed = logged
-            .replay(&format!("{line} --wal m1 -o json"))
-            .expect(0)
-            .json();
+        let replayed = logged.replay(&format!("{line} --wal m1 -o json")).expect(0).json();
         check("snapshot-replay", &replayed);
         let file = replayed["file"].as_str().unwrap();
         let hash = logged.run(&format!("hashkv {file} -o json")).json();
@@ -204,24 +178,9 @@ fn prove(version: &Version) {
         replayed
     };
     let status = |file: &str| {
-        let status = logged
-            .run(&format!("snapshot status {file} -o json"))
-            .json();
-        let fields = [
-            "checksum",
-            "keys",
-            "leases",
-            "users",
-            "auth_enabled",
-            "alarms",
-            "members",
-        ];
-        fields.map(|field| {
-            status
-                .get(field)
-                .unwrap_or_else(|| panic!("{field}: {status}"))
-                .clone()
-        })
+        let status = logged.run(&format!("snapshot status {file} -o json")).json();
+        let fields = ["checksum", "keys", "leases", "users", "auth_enabled", "alarms", "members"];
+        fields.map(|field| status.get(field).unwrap_or_else(|| panic!("{field}: {status}")).clone())
     };
 
     // The search for a revision starts etcd several times, and is the same for all versions.

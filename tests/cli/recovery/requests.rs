@@ -8,11 +8,7 @@ use crate::support::{block_on, newest, put, tool, versions, write_keys};
 fn alarm(logged: &Logged, action: AlarmAction) {
     block_on(async {
         let client = Client::connect(&logged.server.endpoints, None).await;
-        client
-            .unwrap()
-            .alarm(action, AlarmType::Nospace, None)
-            .await
-            .unwrap();
+        client.unwrap().alarm(action, AlarmType::Nospace, None).await.unwrap();
     });
 }
 
@@ -23,9 +19,7 @@ fn requests_that_have_failed_are_marked() {
         let txn = |script: String| logged.tool("txn").stdin(script).run();
         let revision = put(&logged.server, "app/a", "first");
         for value in ["second", "stale"] {
-            txn(format!(
-                "mod(\"app/a\") = \"{revision}\"\n\nput app/a {value}\n\n\n"
-            ));
+            txn(format!("mod(\"app/a\") = \"{revision}\"\n\nput app/a {value}\n\n\n"));
         }
         txn("val(\"x\") = \"y\"\n\n\nput app/else value\n\n".to_owned());
         alarm(&logged, AlarmAction::Activate);
@@ -41,14 +35,7 @@ fn requests_that_have_failed_are_marked() {
 
         let changes = logged.changes("app/ --prefix");
         let summary = changes.iter().map(|change| {
-            let fields = [
-                "type",
-                "key",
-                "key_base64",
-                "value",
-                "value_base64",
-                "doubt",
-            ];
+            let fields = ["type", "key", "key_base64", "value", "value_base64", "doubt"];
             let fields = fields.iter().filter_map(|field| change[field].as_str());
             fields.collect::<Vec<_>>().join(" ")
         });
@@ -64,10 +51,7 @@ fn requests_that_have_failed_are_marked() {
             "delete app/",
         ];
         assert_eq!(summary.collect::<Vec<_>>(), expected, "{version}");
-        assert_eq!(
-            logged.changes("app/a").last().unwrap()["range_end"]["key"],
-            "app0"
-        );
+        assert_eq!(logged.changes("app/a").last().unwrap()["range_end"]["key"], "app0");
 
         let restored = logged.tool("undelete app/ --prefix --from m1 --wal").run();
         assert!(!restored.expect(0).stderr_text().contains("warning"));
@@ -78,9 +62,7 @@ fn requests_that_have_failed_are_marked() {
 
         logged.run("del app/a");
         let first = &changes[0]["index"];
-        logged.run(&format!(
-            "undelete app/a --from m1 --wal --until-index {first}"
-        ));
+        logged.run(&format!("undelete app/a --from m1 --wal --until-index {first}"));
         assert_eq!(logged.run("get app/a").stdout_text(), "app/a\nfirst\n");
         let missing = logged.tool("undelete other --from m1 --wal").run();
         assert_ends(missing, 4, &["the write-ahead log has no deletion"]);
@@ -102,11 +84,7 @@ fn check_later_alarm(logged: &Logged) {
     alarm(logged, AlarmAction::Activate);
     logged.flush();
     let line = "undelete k --from flushed.db --wal --wal-dir before/member/wal --dry-run";
-    let likely = assert_ends(
-        logged.tool(line).run(),
-        0,
-        &["does not decide the value of 1 key"],
-    );
+    let likely = assert_ends(logged.tool(line).run(), 0, &["does not decide the value of 1 key"]);
     assert!(likely.stdout_text().contains("+applied"), "{likely}");
     let certain = logged.run(&format!("{line} --certain"));
     assert!(!certain.stdout_text().contains("+applied"), "{certain}");
@@ -118,10 +96,7 @@ fn check_later_alarm(logged: &Logged) {
     logged.run("del other");
     logged.copy_log("after", start);
     let history = logged.run("history k --from after --wal");
-    assert!(
-        history.stdout_text().contains("not applied: alarm"),
-        "{history}"
-    );
+    assert!(history.stdout_text().contains("not applied: alarm"), "{history}");
 }
 
 /// The index of a backup of etcd 3.4 is that of its last write of a key.
@@ -205,22 +180,14 @@ fn users_are_shown_and_passwords_are_not() {
             logged.run(line);
         }
         logged.run("put k allowed --user root:hunter2");
-        logged
-            .tool("put k denied --user bob:hunter2")
-            .run()
-            .expect(7);
+        logged.tool("put k denied --user bob:hunter2").run().expect(7);
         logged.run("snapshot save flushed.db --user root:hunter2");
         let history = logged.run("history '' --prefix --from m1 --wal");
         let lines = history.stdout_text().lines();
-        let lines: Vec<_> = lines
-            .map(|line| line.trim_start_matches(char::is_numeric).trim())
-            .collect();
-        let expected = [
-            "put k (by root)",
-            "allowed",
-            "put k (by bob, if the user had permission)",
-            "denied",
-        ];
+        let lines: Vec<_> =
+            lines.map(|line| line.trim_start_matches(char::is_numeric).trim()).collect();
+        let expected =
+            ["put k (by root)", "allowed", "put k (by bob, if the user had permission)", "denied"];
         assert_eq!(lines, expected, "{version}");
     }
 }
@@ -232,12 +199,7 @@ fn a_deletion_in_several_transactions_is_restored_as_a_whole() {
     write_keys(&logged.server, keys, b"value");
     logged.run("del many/7");
     put(&logged.server, "other", "value");
-    tool(
-        &logged.server,
-        ["del", "many/", "--prefix", "--grep", "value", "--yes"],
-    )
-    .run()
-    .expect(0);
+    tool(&logged.server, ["del", "many/", "--prefix", "--grep", "value", "--yes"]).run().expect(0);
     logged.flush();
     logged.run("undelete many/ --prefix --from m1 --wal");
     assert_eq!(logged.run("count many/ --prefix").stdout_text(), "2999\n");

@@ -86,23 +86,11 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
     carry_out(&members, blocks("From the write-ahead log")[0]);
     let history = carry_out(&members, find);
     let deletion = history.lines().find_map(|line| line.split_once(DELETION));
-    let before = deletion
-        .unwrap()
-        .0
-        .trim_start_matches("entry ")
-        .parse::<u64>()
-        .unwrap()
-        - 1;
-    carry_out(
-        &members,
-        &replay.replace(BEFORE_DELETION, &before.to_string()),
-    );
+    let before = deletion.unwrap().0.trim_start_matches("entry ").parse::<u64>().unwrap() - 1;
+    carry_out(&members, &replay.replace(BEFORE_DELETION, &before.to_string()));
     let at_1402 = "app/color\nblue\napp/size\nlarge\nearlier\nvalue\n";
     carry_out(&members, undelete);
-    assert_eq!(
-        run(&members, "get '' --prefix"),
-        format!("{at_1402}later\nvalue\n")
-    );
+    assert_eq!(run(&members, "get '' --prefix"), format!("{at_1402}later\nvalue\n"));
     members.stop(0);
     let restore = "etcdtool snapshot restore 1402.db --data-dir m1 --bump-revision 1000000000";
     shell(&members, &format!("mv m1 m1.old && {restore}"));
@@ -114,15 +102,9 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
 fn the_log_alone_brings_back_the_keys() {
     let members = after_the_mistake();
     run(&members, "compaction --latest --physical");
-    members
-        .tool(words("undelete app/ --prefix"))
-        .run()
-        .expect(4);
+    members.tool(words("undelete app/ --prefix")).run().expect(4);
     for block in blocks("From the write-ahead log") {
         carry_out(&members, block);
     }
-    assert_eq!(
-        run(&members, "get app/ --prefix"),
-        "app/color\nblue\napp/size\nlarge\n"
-    );
+    assert_eq!(run(&members, "get app/ --prefix"), "app/color\nblue\napp/size\nlarge\n");
 }

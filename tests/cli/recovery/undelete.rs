@@ -19,10 +19,7 @@ fn undecided_keys_are_listed_until_a_backup_decides_them() {
     let start = logged.mark();
     logged.run("put app/new value");
     logged.run("snapshot save base.db");
-    logged
-        .tool("txn")
-        .stdin("ver(\"app/old\") = \"0\"\n\nput app/old refused\n\n\n")
-        .run();
+    logged.tool("txn").stdin("ver(\"app/old\") = \"0\"\n\nput app/old refused\n\n\n").run();
     logged.run("del app/ --prefix --yes");
     logged.copy_log("cut", start);
     let undelete = |flags: &str, texts: &[&str]| {
@@ -36,25 +33,16 @@ fn undecided_keys_are_listed_until_a_backup_decides_them() {
     assert_eq!(found, "app/new value app/old refused");
     let candidates = &guessed.json()["undecided"][0]["candidates"];
     assert_eq!(candidates[0]["value"], "refused");
-    assert_eq!(
-        candidates[1],
-        json!({"exists": true, "index": null, "lease": null})
-    );
+    assert_eq!(candidates[1], json!({"exists": true, "index": null, "lease": null}));
     assert_eq!(undelete("--certain", &["leaving out"]).0, "app/new value");
-    let (found, _) = undelete(
-        "--base gap.db",
-        &["between them are missing", "1 key: app/old"],
-    );
+    let (found, _) = undelete("--base gap.db", &["between them are missing", "1 key: app/old"]);
     assert_eq!(found, "app/new value app/old true");
     let (found, exact) = undelete("--base base.db", &[]);
     assert_eq!(found, "app/new value app/old true app/untouched value");
     assert_eq!(exact.stderr_text(), "");
 
     let other = Logged::start(&newest());
-    other.run(&format!(
-        "snapshot save {}",
-        logged.path("other.db").display()
-    ));
+    other.run(&format!("snapshot save {}", logged.path("other.db").display()));
     let foreign = logged.tool("undelete app/ --prefix --from cut --wal --base other.db");
     assert_ends(foreign.run(), 5, &["does not continue the snapshot"]);
 }
@@ -68,14 +56,8 @@ fn the_last_deletion_is_checked_against_the_log_and_the_cluster() {
     logged.copy_log("behind", 0);
     logged.run("del app/ --prefix --yes");
     logged.copy_log("quiet", 0);
-    let behind = logged
-        .tool("undelete app/ --prefix --from behind --wal")
-        .run();
-    assert_ends(
-        behind,
-        5,
-        &["'app/a' was deleted after the end of the write-ahead log"],
-    );
+    let behind = logged.tool("undelete app/ --prefix --from behind --wal").run();
+    assert_ends(behind, 5, &["'app/a' was deleted after the end of the write-ahead log"]);
     // Without the database, the last entry is not known to be committed.
     logged.run("undelete app/ --prefix --from quiet/member/wal --wal");
     assert_eq!(keys(&logged, "app/"), "app/a 1");
@@ -102,25 +84,12 @@ fn keys_whose_lease_has_ended_are_skipped_or_renewed() {
 
     assert_ends(undelete("--from old.db").run(), 0, &["do not expire"]);
     assert!(lease().is_null());
-    assert_ends(
-        undelete("--from old.db --ended-leases skip").run(),
-        0,
-        &["leaving out 1 key"],
-    );
+    assert_ends(undelete("--from old.db --ended-leases skip").run(), 0, &["leaving out 1 key"]);
     assert_eq!(keys(&logged, "app/"), "app/k v");
-    assert_ends(
-        undelete("--rev 3 --ended-leases renew").run(),
-        0,
-        &["has the TTL"],
-    );
+    assert_ends(undelete("--rev 3 --ended-leases renew").run(), 0, &["has the TTL"]);
     assert_eq!(keys(&logged, "app/"), "app/k v");
-    for source in [
-        "--from old.db",
-        &format!("--from m1 --wal --until-index {index}"),
-    ] {
-        undelete(&format!("{source} --ended-leases renew"))
-            .run()
-            .expect(0);
+    for source in ["--from old.db", &format!("--from m1 --wal --until-index {index}")] {
+        undelete(&format!("{source} --ended-leases renew")).run().expect(0);
         let shown = logged.run(&format!("lease timetolive {}", lease().as_str().unwrap()));
         assert!(shown.stdout_text().contains("TTL(600s)"), "{shown}");
     }

@@ -12,9 +12,7 @@ use super::Logged;
 use crate::support::{Version, block_on, in_parallel, versions};
 
 /// Each workload has the keys with its name as their prefix.
-const WORKLOADS: [&str; 7] = [
-    "swap", "upsert", "value", "version", "fence", "lease", "mixed",
-];
+const WORKLOADS: [&str; 7] = ["swap", "upsert", "value", "version", "fence", "lease", "mixed"];
 /// The average number of requests for each key.
 const REQUESTS_PER_KEY: usize = 8;
 
@@ -44,12 +42,8 @@ impl Clients {
     fn mixed(&mut self, value: &str, depth: usize) -> Txn {
         let key = |random: &mut Rng| format!("mixed/{}", random.usize(..self.keys));
         let random = &mut self.random;
-        let relations = [
-            CompareOp::Equal,
-            CompareOp::NotEqual,
-            CompareOp::Less,
-            CompareOp::Greater,
-        ];
+        let relations =
+            [CompareOp::Equal, CompareOp::NotEqual, CompareOp::Less, CompareOp::Greater];
         let (relation, compared) = (random.choice(relations).unwrap(), key(random));
         let lease = *random.choice(&self.leases).unwrap();
         let condition = match random.u8(..6) {
@@ -73,20 +67,14 @@ impl Clients {
                 _ => put(value, PutOptions::new()),
             }
         });
-        Txn::new()
-            .when([condition])
-            .and_then([then])
-            .or_else([otherwise])
+        Txn::new().when([condition]).and_then([then]).or_else([otherwise])
     }
 
     /// Replaces the holder of the lock, and ends an earlier lease.
     async fn change_leases(&mut self) {
         let lease = self.client.lease_grant(3600, None).await.unwrap().id();
         let options = PutOptions::new().with_lease(lease);
-        self.client
-            .put("lock", lease.to_string(), Some(options))
-            .await
-            .unwrap();
+        self.client.put("lock", lease.to_string(), Some(options)).await.unwrap();
         self.leases.push(lease);
         if self.leases.len() > 4 {
             self.leases.remove(0);
@@ -124,10 +112,7 @@ impl Clients {
             "mixed" => self.mixed(&value, 0),
             "upsert" => {
                 let update = TxnOp::put(key, format!("{value} updated"), None);
-                Txn::new()
-                    .when([condition])
-                    .and_then([write])
-                    .or_else([update])
+                Txn::new().when([condition]).and_then([write]).or_else([update])
             }
             _ => Txn::new().when([condition]).and_then([write]),
         };
@@ -161,9 +146,7 @@ async fn write(logged: &Logged, has_leader: bool) -> ([i64; 5], Vec<Event>) {
     let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
     let steps: usize = number("LOG_STEPS", 400);
     let mut clients = Clients {
-        client: Client::connect(&logged.server.endpoints, None)
-            .await
-            .unwrap(),
+        client: Client::connect(&logged.server.endpoints, None).await.unwrap(),
         random: Rng::with_seed(number("LOG_SEED", 1) as u64),
         keys: steps.div_ceil(WORKLOADS.len() * REQUESTS_PER_KEY),
         reads: BTreeMap::new(),
@@ -171,13 +154,7 @@ async fn write(logged: &Logged, has_leader: bool) -> ([i64; 5], Vec<Event>) {
         has_leader,
     };
     let mut marks = [0; 5];
-    let parts = [
-        ("gap", 2),
-        ("cut", 1),
-        ("backup", 1),
-        ("early", 3),
-        ("last", 3),
-    ];
+    let parts = [("gap", 2), ("cut", 1), ("backup", 1), ("early", 3), ("last", 3)];
     for (revision, (mark, tenths)) in marks.iter_mut().zip(parts) {
         *revision = clients.run(steps * tenths / 10, mark).await;
         logged.run(&format!("snapshot save {mark}.db"));
@@ -199,37 +176,22 @@ async fn write(logged: &Logged, has_leader: bool) -> ([i64; 5], Vec<Event>) {
 /// The keys that `undelete` restores to an empty cluster, and the values of the candidates of the undecided ones.
 fn restored(logged: &Logged, flags: &str) -> (Keys, BTreeMap<String, Vec<serde_json::Value>>) {
     logged.run("del '' --prefix --all --yes");
-    let output = logged
-        .run(&format!("undelete '' --prefix {flags} -o json"))
-        .json();
+    let output = logged.run(&format!("undelete '' --prefix {flags} -o json")).json();
     crate::schema::check("undelete", &output);
     let text = |value: &serde_json::Value| value.as_str().unwrap().to_owned();
     let keys = logged.run("get '' --prefix -o json").json();
     let keys = keys["kvs"].as_array().unwrap().iter();
     let undecided = output["undecided"].as_array().unwrap().iter();
-    let undecided = undecided.map(|it| {
-        (
-            text(&it["key"]),
-            it["candidates"].as_array().unwrap().clone(),
-        )
-    });
-    (
-        keys.map(|kv| (text(&kv["key"]), text(&kv["value"])))
-            .collect(),
-        undecided.collect(),
-    )
+    let undecided =
+        undecided.map(|it| (text(&it["key"]), it["candidates"].as_array().unwrap().clone()));
+    (keys.map(|kv| (text(&kv["key"]), text(&kv["value"]))).collect(), undecided.collect())
 }
 
 /// Each decided outcome of `history` agrees with the watch, from the revision `exact` on.
 fn check_history(logged: &Logged, flags: &str, events: &[Event], exact: i64) {
-    let history = logged
-        .run(&format!("history '' --prefix {flags} -o json"))
-        .json();
-    let written = BTreeSet::from_iter(
-        events
-            .iter()
-            .filter_map(|it| Some((&*it.1, it.2.as_deref()?))),
-    );
+    let history = logged.run(&format!("history '' --prefix {flags} -o json")).json();
+    let written =
+        BTreeSet::from_iter(events.iter().filter_map(|it| Some((&*it.1, it.2.as_deref()?))));
     let mut revisions = BTreeSet::new();
     for change in history["changes"].as_array().unwrap() {
         let (key, value) = (change["key"].as_str().unwrap(), change["value"].as_str());
@@ -242,21 +204,15 @@ fn check_history(logged: &Logged, flags: &str, events: &[Event], exact: i64) {
             revisions.insert(revision);
         }
     }
-    let missing = events
-        .iter()
-        .find(|it| it.0 > exact && !revisions.contains(&it.0));
+    let missing = events.iter().find(|it| it.0 > exact && !revisions.contains(&it.0));
     assert_eq!(missing, None, "{flags}");
 }
 
 fn compare((version, has_leader): &(Version, bool)) {
     let logged = Logged::start(version);
     let ([_, cut, backup, early, last], events) = block_on(write(&logged, *has_leader));
-    let indexes = Vec::from_iter(
-        logged
-            .changes("mark")
-            .iter()
-            .map(|it| it["index"].as_u64().unwrap()),
-    );
+    let indexes =
+        Vec::from_iter(logged.changes("mark").iter().map(|it| it["index"].as_u64().unwrap()));
     logged.copy_log("whole", 0);
     logged.copy_log("cut", indexes[1]);
     // The flags, and the revision from which each key is decided.
@@ -269,24 +225,16 @@ fn compare((version, has_leader): &(Version, bool)) {
     ];
     for (flags, exact) in sources {
         check_history(&logged, flags, &events, exact.unwrap_or(last));
-        let (revision, index) = if *has_leader {
-            (early, indexes[3])
-        } else {
-            (last, indexes[4])
-        };
+        let (revision, index) = if *has_leader { (early, indexes[3]) } else { (last, indexes[4]) };
         let (keys, undecided) = restored(&logged, &format!("{flags} --until-index {index}"));
         let mut expected = BTreeMap::new();
         for (revision, key, value) in events.iter().filter(|it| it.0 <= revision) {
             expected.insert(key, (*revision, value.as_ref()));
         }
         let context = format!("{version}, leader {has_leader}, {flags}");
+        assert!(exact.is_none() || undecided.is_empty(), "{context}: {undecided:?}");
         assert!(
-            exact.is_none() || undecided.is_empty(),
-            "{context}: {undecided:?}"
-        );
-        assert!(
-            keys.keys()
-                .all(|key| expected.contains_key(key) || undecided.contains_key(key)),
+            keys.keys().all(|key| expected.contains_key(key) || undecided.contains_key(key)),
             "{context}"
         );
         // For each workload: the keys that the log has written, the decided ones, and the right ones.
@@ -297,9 +245,7 @@ fn compare((version, has_leader): &(Version, bool)) {
                 Some(candidates) => {
                     let fits = |it: &serde_json::Value| {
                         it["exists"] == value.is_some()
-                            && it
-                                .get("value")
-                                .is_none_or(|it| it == value.unwrap().as_str())
+                            && it.get("value").is_none_or(|it| it == value.unwrap().as_str())
                     };
                     assert!(
                         candidates.iter().any(fits),
@@ -309,9 +255,8 @@ fn compare((version, has_leader): &(Version, bool)) {
                 None if found.is_none() && exact.is_none() && revision <= cut => {}
                 None => assert_eq!(found, value, "{context}: {key}"),
             }
-            if let Some((workload, _)) = key
-                .split_once('/')
-                .filter(|_| revision > cut && value.is_some())
+            if let Some((workload, _)) =
+                key.split_once('/').filter(|_| revision > cut && value.is_some())
             {
                 let [all, decided, right] = counts.entry(workload).or_default();
                 *all += 1;
@@ -320,14 +265,7 @@ fn compare((version, has_leader): &(Version, bool)) {
             }
         }
         println!("{context}: [keys, certain, right] {counts:?}");
-        assert!(
-            counts
-                .values()
-                .map(|[_, decided, _]| decided)
-                .sum::<usize>()
-                > 0,
-            "{context}"
-        );
+        assert!(counts.values().map(|[_, decided, _]| decided).sum::<usize>() > 0, "{context}");
     }
 }
 

@@ -25,15 +25,7 @@ const RELEASED: &[&str] = &[
 /// Bytes are in exactly one of `NAME` and `NAME_base64`.
 const BYTES: [&str; 3] = ["key", "value", "range_end"];
 /// Other names for success. An object with one of them has `ok`, too.
-const SUCCESS: [&str; 7] = [
-    "healthy",
-    "well",
-    "passed",
-    "sound",
-    "success",
-    "succeeded",
-    "is_ok",
-];
+const SUCCESS: [&str; 7] = ["healthy", "well", "passed", "sound", "success", "succeeded", "is_ok"];
 /// Other names for the reason of a failure. An object with one of them has `error`, too.
 const FAILURE: [&str; 4] = ["problem", "failure", "err", "error_message"];
 /// The documents of checks, besides those whose names have the word `check`.
@@ -61,9 +53,7 @@ fn violation(object: &Value, name: &str) -> Option<&'static str> {
     let mut required = object["required"].as_array().into_iter().flatten();
     let is_bytes = BYTES.contains(&name.trim_end_matches("_base64"));
     let is_id = ["id", "lease", "leader"].contains(&name) || name.ends_with("_id");
-    let is_snake_case = name
-        .bytes()
-        .all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+    let is_snake_case = name.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'_'));
     Some(match name {
         _ if !is_snake_case => "names are in snake_case",
         _ if !is_bytes && !required.any(|it| it == name) => "each field is always present",
@@ -92,12 +82,7 @@ fn collect(schema: &Value, owner: &str, found: &mut BTreeSet<(String, &'static s
     }
     let choices = ["anyOf", "oneOf", "allOf"].map(|keyword| schema[keyword].as_array());
     let parts = ["items", "additionalProperties"].map(|keyword| schema.get(keyword));
-    for part in choices
-        .into_iter()
-        .flatten()
-        .flatten()
-        .chain(parts.into_iter().flatten())
-    {
+    for part in choices.into_iter().flatten().flatten().chain(parts.into_iter().flatten()) {
         collect(part, owner, found);
     }
 }
@@ -116,15 +101,10 @@ fn outputs_follow_the_conventions() {
             assert!(schema["properties"]["ok"].is_object(), "{name} has no `ok`");
         }
     }
-    let new = found
-        .iter()
-        .filter(|(field, _)| !RELEASED.contains(&field.as_str()));
+    let new = found.iter().filter(|(field, _)| !RELEASED.contains(&field.as_str()));
     assert_eq!(Vec::from_iter(new), Vec::<&(String, &str)>::new());
     for field in RELEASED {
-        assert!(
-            found.iter().any(|it| it.0 == *field),
-            "{field} is no exception"
-        );
+        assert!(found.iter().any(|it| it.0 == *field), "{field} is no exception");
     }
 }
 
@@ -144,9 +124,5 @@ fn each_convention_is_checked() {
         json!({"properties": fields, "required": required, "$defs": {"Part": {"items": part}}});
     let mut found = BTreeSet::new();
     collect(&schema, "Root", &mut found);
-    assert_eq!(
-        BTreeSet::from_iter(found.iter().map(|it| it.1)).len(),
-        7,
-        "{found:?}"
-    );
+    assert_eq!(BTreeSet::from_iter(found.iter().map(|it| it.1)).len(), 7, "{found:?}");
 }

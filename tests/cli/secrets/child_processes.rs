@@ -20,18 +20,13 @@ fn commands_get_no_secrets() {
     let path = file("secret-childs", &format!("{password}\n"));
     let path = path.display().to_string();
     let at = |words: &[&str]| offline(words).env("ETCDTOOL_ENDPOINTS", guarded.endpoint_list());
-    at(&["put", "k", "v", "--user", "root", "--password-file", &path])
-        .run()
-        .expect(0);
+    at(&["put", "k", "v", "--user", "root", "--password-file", &path]).run().expect(0);
     let root = format!("root:{password}");
     for (flags, input) in [
         (vec!["--user", &root], ""),
         (vec!["--user", "root", "--password", &password], ""),
         (vec!["--user", "root", "--password-file", &path], ""),
-        (
-            vec!["--user", "root", "--password-stdin"],
-            password.as_str(),
-        ),
+        (vec!["--user", "root", "--password-stdin"], password.as_str()),
     ] {
         for command in [
             vec!["lock", "child"],
@@ -41,16 +36,9 @@ fn commands_get_no_secrets() {
             let is_watch = command[0] == "watch";
             let script = format!("{SHOW}{}", if is_watch { "kill $PPID" } else { "" });
             let exec = ["--", "sh", "-c", &script];
-            let exec = if command.contains(&"--exec") {
-                &exec[1..]
-            } else {
-                &exec[..]
-            };
+            let exec = if command.contains(&"--exec") { &exec[1..] } else { &exec[..] };
             let (program, rest) = command.split_at(
-                command
-                    .iter()
-                    .position(|&word| word == "--exec")
-                    .unwrap_or(command.len()),
+                command.iter().position(|&word| word == "--exec").unwrap_or(command.len()),
             );
             let line = [program, &flags[..], rest, exec].concat();
             let finished = at(&line).stdin(input).run();
@@ -71,22 +59,13 @@ fn playground_members_get_no_secrets() {
     let finished = offline(line.into_iter().chain([etcd.as_os_str()]).chain(command))
         .env("NOT_OURS", "1")
         .env("ETCDTOOL_PASSWORD", secrets.create("others-password"))
-        .env(
-            "ETCDCTL_USER",
-            format!("root:{}", secrets.create("others-user")),
-        )
+        .env("ETCDCTL_USER", format!("root:{}", secrets.create("others-user")))
         .env("ETCDTOOL_AUTH_JWT_TOKEN", secrets.create("others-token"))
-        .env(
-            "ETCDTOOL_DEST_PASSWORD",
-            secrets.create("others-destination"),
-        )
+        .env("ETCDTOOL_DEST_PASSWORD", secrets.create("others-destination"))
         .run()
         .expect(0);
     let shown = finished.stdout_text();
-    assert!(
-        shown.contains("--listen-peer-urls") && shown.contains("NOT_OURS=1"),
-        "{finished}"
-    );
+    assert!(shown.contains("--listen-peer-urls") && shown.contains("NOT_OURS=1"), "{finished}");
     assert!(!shown.contains("ETCDTOOL_PASSWORD="), "{finished}");
     assert_absent(&secrets.0, &finished.stdout);
 }

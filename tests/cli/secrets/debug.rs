@@ -43,14 +43,7 @@ fn debug_text_has_no_secrets() {
         vec!["user", "add", &new],
         vec!["user", "add", "alice", "--new-user-password", &new],
         vec!["make-mirror", "127.0.0.1:1", "--dest-user", &dest],
-        vec![
-            "make-mirror",
-            "127.0.0.1:1",
-            "--dest-user",
-            "a",
-            "--dest-password",
-            &dest,
-        ],
+        vec!["make-mirror", "127.0.0.1:1", "--dest-user", "a", "--dest-password", &dest],
     ];
     let user = format!("root:{}", secrets.create("debug-user"));
     let identities = [
@@ -66,19 +59,14 @@ fn debug_text_has_no_secrets() {
     for mode in [Mode::Native, Mode::Etcdctl] {
         let environment = Environment::new(mode, variables.clone());
         let nothing = Environment::new(mode, []);
-        for (command, identity) in commands
-            .iter()
-            .flat_map(|c| identities.iter().map(move |i| (c, i)))
+        for (command, identity) in
+            commands.iter().flat_map(|c| identities.iter().map(move |i| (c, i)))
         {
             let line = ["etcdtool"].iter().chain(command).chain(identity);
             let Parsed::Run(cli) = parse(line.map(Into::into).collect(), mode, false) else {
                 panic!("{command:?} is no command");
             };
-            let environment = if identity.is_empty() {
-                &environment
-            } else {
-                &nothing
-            };
+            let environment = if identity.is_empty() { &environment } else { &nothing };
             let settings = Settings::resolve(&cli.options, environment, mode);
             let settings = settings.unwrap();
             assert!(settings.connection.identity.is_some());
@@ -111,9 +99,7 @@ fn token_cache_has_no_passwords() {
 }
 
 fn files_below(folder: &Path) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(folder)
-        .unwrap()
-        .map(|entry| entry.unwrap().path());
+    let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let (folders, mut files): (Vec<_>, Vec<_>) = entries.partition(|path| path.is_dir());
     files.extend(folders.iter().flat_map(|folder| files_below(folder)));
     files

@@ -27,11 +27,7 @@ pub(crate) struct Pair {
 impl Pair {
     /// The flags that use it as the client certificate.
     pub(crate) fn flags(&self) -> String {
-        format!(
-            "--cert {} --key {}",
-            self.cert.display(),
-            self.key.display()
-        )
+        format!("--cert {} --key {}", self.cert.display(), self.key.display())
     }
 }
 
@@ -49,15 +45,11 @@ pub(crate) fn certificate(names: &[&str], common_name: &str) -> CertificateParam
     let mut params = CertificateParams::new(names).unwrap();
     params.distinguished_name = rcgen::DistinguishedName::new();
     if !common_name.is_empty() {
-        params
-            .distinguished_name
-            .push(DnType::CommonName, common_name);
+        params.distinguished_name.push(DnType::CommonName, common_name);
     }
     params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
-    params.extended_key_usages = vec![
-        ExtendedKeyUsagePurpose::ServerAuth,
-        ExtendedKeyUsagePurpose::ClientAuth,
-    ];
+    params.extended_key_usages =
+        vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
     params
 }
 
@@ -98,10 +90,7 @@ impl Authority {
         std::fs::create_dir_all(folder).unwrap();
         std::fs::write(folder.join("ca.pem"), issuer.pem()).unwrap();
         std::fs::write(folder.join("ca-key.pem"), issuer.key().serialize_pem()).unwrap();
-        Self {
-            issuer,
-            folder: folder.to_owned(),
-        }
+        Self { issuer, folder: folder.to_owned() }
     }
 
     /// The path of a file in the authority's folder.

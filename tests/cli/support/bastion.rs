@@ -31,10 +31,7 @@ impl Bastion {
             skip("needs sshd");
         }
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let bastion = Self {
-            folder: tempfile::tempdir().unwrap(),
-            connections: Arc::default(),
-        };
+        let bastion = Self { folder: tempfile::tempdir().unwrap(), connections: Arc::default() };
         bastion.write_files(listener.local_addr().unwrap().port());
         let words = enter.iter().chain(&AS_DAEMON).map(ToString::to_string);
         let words: Vec<_> = words.collect();

@@ -44,12 +44,7 @@ fn connect(
     reporter: Reporter,
 ) -> Connection {
     let parse = |text: &&str| Endpoint::parse(text, false).unwrap();
-    Connection::new(
-        endpoints.iter().map(parse).collect(),
-        Arc::new(settings),
-        deadline,
-        reporter,
-    )
+    Connection::new(endpoints.iter().map(parse).collect(), Arc::new(settings), deadline, reporter)
 }
 
 /// Connections to the cluster as the user in its environment variables. They share one log-in.
@@ -148,23 +143,16 @@ pub(crate) const LARGE_SIZE: usize = 200_000;
 /// Writes the [`LARGE`] keys.
 pub(crate) fn write_large(server: &Cluster, prefix: &str) {
     block_on(async {
-        let mut kv = connection(server, Duration::from_secs(120))
-            .kv()
-            .await
-            .unwrap();
+        let mut kv = connection(server, Duration::from_secs(120)).kv().await.unwrap();
         for number in LARGE {
             let value = "v".repeat(LARGE_SIZE);
-            kv.put(format!("{prefix}{number}"), value, None)
-                .await
-                .unwrap();
+            kv.put(format!("{prefix}{number}"), value, None).await.unwrap();
         }
     });
 }
 
 pub(crate) fn block_on<F: Future>(work: F) -> F::Output {
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.unwrap().block_on(work)
 }
 
@@ -174,8 +162,6 @@ pub(crate) fn grant_leases(server: &Cluster, leases: usize, ttl: i64) {
         let connection = connection(server, Duration::from_secs(600));
         let grants = (0..leases).map(|_| grant_lease(&connection, ttl, 0));
         let grants = stream::iter(grants).buffer_unordered(256);
-        grants
-            .for_each(async |granted| drop(granted.unwrap()))
-            .await;
+        grants.for_each(async |granted| drop(granted.unwrap())).await;
     });
 }

@@ -74,16 +74,8 @@ impl Cluster {
         let text = |value: &Value| value.as_str().unwrap().to_owned();
         Self {
             version: version.clone(),
-            endpoints: started["endpoints"]
-                .as_array()
-                .unwrap()
-                .iter()
-                .map(text)
-                .collect(),
-            pids: members
-                .iter()
-                .map(|member| member["pid"].as_i64().unwrap() as i32)
-                .collect(),
+            endpoints: started["endpoints"].as_array().unwrap().iter().map(text).collect(),
+            pids: members.iter().map(|member| member["pid"].as_i64().unwrap() as i32).collect(),
             environment: started["environment"]
                 .as_object()
                 .unwrap()
@@ -100,15 +92,9 @@ impl Cluster {
         if !deployment.has_proxy {
             return cluster;
         }
-        let (member, url) = (
-            cluster.endpoint_list(),
-            cluster.start_proxy(&deployment.version, &[]),
-        );
-        for value in cluster
-            .environment
-            .values_mut()
-            .chain(&mut cluster.endpoints)
-        {
+        let (member, url) =
+            (cluster.endpoint_list(), cluster.start_proxy(&deployment.version, &[]));
+        for value in cluster.environment.values_mut().chain(&mut cluster.endpoints) {
             *value = value.replace(&member, &url);
         }
         cluster
@@ -119,11 +105,7 @@ impl Cluster {
     pub(crate) fn assert_only_proxy_warning(&self, stderr: &str) {
         let proxies = self.processes.lock().unwrap().len() - 1;
         let warnings = stderr.matches("is etcd's gRPC proxy").count();
-        assert_eq!(
-            (stderr.lines().count(), warnings),
-            (proxies, proxies),
-            "{stderr}"
-        );
+        assert_eq!((stderr.lines().count(), warnings), (proxies, proxies), "{stderr}");
     }
 
     /// Starts `etcd grpc-proxy` in front of the members, and returns its URL.
@@ -189,9 +171,7 @@ thread_local! {
 
 impl Servers {
     pub(crate) const fn new() -> Self {
-        Self {
-            started: Mutex::new(BTreeMap::new()),
-        }
+        Self { started: Mutex::new(BTreeMap::new()) }
     }
 
     /// Runs the test on each of [`versions`]. The tests of a file share the servers, so each test uses keys of its own.
@@ -241,11 +221,7 @@ impl Shared {
         drop(all);
         let shared = Self {
             cluster: Cluster::deploy(deployment, &[]),
-            usage: Mutex::new(Usage {
-                users: 1,
-                since: Instant::now(),
-                is_stopped: false,
-            }),
+            usage: Mutex::new(Usage { users: 1, since: Instant::now(), is_stopped: false }),
         };
         // Tests hold `'static` references.
         let shared = Box::leak(Box::new(shared));
@@ -296,14 +272,7 @@ pub(crate) fn start_grpc_proxy(
             .stdin(Stdio::null())
             .stderr(Stdio::null());
     });
-    let ready = [
-        "get",
-        "ready",
-        "--wait-for-server",
-        "60s",
-        "--endpoints",
-        &url,
-    ];
+    let ready = ["get", "ready", "--wait-for-server", "60s", "--endpoints", &url];
     super::offline(ready).run().expect(0);
     (url, proxy)
 }

@@ -41,11 +41,6 @@ pub(crate) fn isolated_command(program: impl AsRef<OsStr>) -> Command {
             command.env(name, value);
         }
     }
-    command.envs([
-        ("HOME", NO_HOME),
-        ("LANG", "C.UTF-8"),
-        ("TERM", "xterm"),
-        ("TZ", "UTC0"),
-    ]);
+    command.envs([("HOME", NO_HOME), ("LANG", "C.UTF-8"), ("TERM", "xterm"), ("TZ", "UTC0")]);
     command
 }

@@ -14,18 +14,9 @@ pub(crate) struct EtcdLine(Vec<OsString>);
 impl EtcdLine {
     /// A member that serves clients at this URL, and peers at any free port.
     pub(crate) fn new(version: &Version, data: &Path, client_url: &str) -> Self {
-        Self(vec![
-            version.program("etcd").into(),
-            "--data-dir".into(),
-            data.into(),
-        ])
-        .flags([
-            "--listen-client-urls",
-            client_url,
-            "--advertise-client-urls",
-            client_url,
-        ])
-        .flags(["--listen-peer-urls", "http://127.0.0.1:0"])
+        Self(vec![version.program("etcd").into(), "--data-dir".into(), data.into()])
+            .flags(["--listen-client-urls", client_url, "--advertise-client-urls", client_url])
+            .flags(["--listen-peer-urls", "http://127.0.0.1:0"])
     }
 
     /// Makes it one of the members `m1`, `m2` and so on of a new cluster, which have these peer URLs.
@@ -38,17 +29,11 @@ impl EtcdLine {
     }
 
     pub(crate) fn peer_url(self, url: &str) -> Self {
-        self.flags([
-            "--listen-peer-urls",
-            url,
-            "--initial-advertise-peer-urls",
-            url,
-        ])
+        self.flags(["--listen-peer-urls", url, "--initial-advertise-peer-urls", url])
     }
 
     pub(crate) fn flags(mut self, flags: impl IntoIterator<Item: AsRef<OsStr>>) -> Self {
-        self.0
-            .extend(flags.into_iter().map(|flag| flag.as_ref().to_owned()));
+        self.0.extend(flags.into_iter().map(|flag| flag.as_ref().to_owned()));
         self
     }
 
@@ -61,10 +46,7 @@ impl EtcdLine {
     pub(crate) fn spawn_by(&self, words: &[&str], log: impl Into<Stdio>) -> Child {
         spawn(|command| {
             command.args(words).args(&self.0);
-            command
-                .stdin(Stdio::null())
-                .stdout(Stdio::null())
-                .stderr(log);
+            command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log);
         })
     }
 }

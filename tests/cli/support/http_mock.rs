@@ -117,9 +117,7 @@ fn serve(
     let (mut input, mut head) = (BufReader::new(client), String::new());
     while input.read_line(&mut head)? > "\r\n".len() {}
     let head = head.trim_end();
-    let length = head
-        .lines()
-        .find_map(|it| it.strip_prefix("content-length: "));
+    let length = head.lines().find_map(|it| it.strip_prefix("content-length: "));
     let mut body = vec![0; length.map_or(0, |it| it.parse().unwrap())];
     input.read_exact(&mut body)?;
     let reply = reply(head);

@@ -34,11 +34,7 @@ impl Member {
         let folder = tempfile::tempdir_in(scratch());
         let url = free_url();
         let mut member = Self {
-            url: if flags.contains(&AUTO_TLS) {
-                url.replace("http:", "https:")
-            } else {
-                url
-            },
+            url: if flags.contains(&AUTO_TLS) { url.replace("http:", "https:") } else { url },
             peer_url: free_url(),
             version: version.clone(),
             flags: flags.iter().map(ToString::to_string).collect(),
@@ -80,11 +76,7 @@ impl Member {
     pub(crate) fn restart(&mut self) {
         let line = EtcdLine::new(&self.version, &self.folder.join("data"), &self.url)
             .peer_url(&self.peer_url)
-            .flags([
-                "--initial-cluster",
-                &format!("default={}", self.peer_url),
-                FAST_PASSWORDS,
-            ])
+            .flags(["--initial-cluster", &format!("default={}", self.peer_url), FAST_PASSWORDS])
             .flags(FAST_ELECTIONS.iter().filter(|_| IS_TEST))
             .flags(self.version.no_fsync())
             .flags(&self.flags);
@@ -131,15 +123,8 @@ impl Member {
         std::fs::remove_dir_all(&data).unwrap();
         let (snapshot, data) = (snapshot.to_str().unwrap(), data.to_str().unwrap());
         let members = format!("default={}", self.peer_url);
-        let line = [
-            "snapshot",
-            "restore",
-            snapshot,
-            "--data-dir",
-            data,
-            "--initial-cluster",
-            &members,
-        ];
+        let line =
+            ["snapshot", "restore", snapshot, "--data-dir", data, "--initial-cluster", &members];
         let flags = [
             "--initial-advertise-peer-urls",
             &self.peer_url,

@@ -82,10 +82,7 @@ impl Members {
         version: &Version,
         flags: &[&str],
     ) {
-        let log = File::options()
-            .create(true)
-            .append(true)
-            .open(self.log(place));
+        let log = File::options().create(true).append(true).open(self.log(place));
         let data = self.folder.join(format!("m{}", place + 1));
         let line = EtcdLine::new(version, &data, &self.client_urls[place])
             .member(place, &self.peer_urls)
@@ -121,9 +118,7 @@ impl Members {
     /// Waits until a member ends by itself.
     pub(crate) fn wait_for_end(&mut self, place: usize) {
         let process = RefCell::new(self.processes[place].as_mut().unwrap());
-        wait_for("the member to end", || {
-            process.borrow_mut().try_wait().unwrap().is_some()
-        });
+        wait_for("the member to end", || process.borrow_mut().try_wait().unwrap().is_some());
         self.processes[place] = None;
     }
 

@@ -12,9 +12,7 @@ pub(crate) fn peak_memory(process: u32) -> u64 {
     let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
     let kilobytes = peak.and_then(|peak| peak.trim().strip_suffix(" kB"));
-    kilobytes.map_or(0, |kilobytes| {
-        kilobytes.trim().parse::<u64>().unwrap() << 10
-    })
+    kilobytes.map_or(0, |kilobytes| kilobytes.trim().parse::<u64>().unwrap() << 10)
 }
 
 /// Runs the program with its output in `file`; returns its peak memory in bytes.

@@ -30,9 +30,7 @@ pub(crate) fn calls_with_code(cluster: &Cluster, method: &str, code: &str) -> u6
 /// The value of a metric, at an address without TLS. The name includes the labels.
 pub(crate) fn metric(endpoint: &str, name: &str) -> f64 {
     let metrics = metrics(endpoint);
-    let mut values = metrics
-        .lines()
-        .filter_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    let mut values = metrics.lines().filter_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     values.next().unwrap().parse().unwrap()
 }
 

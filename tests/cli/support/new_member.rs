@@ -35,11 +35,7 @@ impl NewMember {
                 .stdout(Stdio::null())
                 .stderr(Stdio::null());
         });
-        Self {
-            client_url,
-            folder,
-            process,
-        }
+        Self { client_url, folder, process }
     }
 }
 

@@ -11,9 +11,7 @@ pub(crate) fn in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R 
     let worker = || {
         let places = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
         let items = places.map_while(|place| Some((place, items.get(place)?)));
-        items
-            .map(|(place, item)| (place, work(item)))
-            .collect::<Vec<_>>()
+        items.map(|(place, item)| (place, work(item))).collect::<Vec<_>>()
     };
     let mut results: Vec<_> = thread::scope(|scope| {
         let workers = [(); WORKERS].map(|()| scope.spawn(worker));

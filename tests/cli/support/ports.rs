@@ -20,10 +20,7 @@ struct Reserved {
     unused: Range<u16>,
 }
 
-static RESERVED: Mutex<Reserved> = Mutex::new(Reserved {
-    blocks: Vec::new(),
-    unused: 0..0,
-});
+static RESERVED: Mutex<Reserved> = Mutex::new(Reserved { blocks: Vec::new(), unused: 0..0 });
 
 impl Reserved {
     /// Goes on to a new block, or to the one that was used longest ago.

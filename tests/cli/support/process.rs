@@ -80,11 +80,7 @@ impl Running {
         let mut child = KilledOnDrop(command.spawn().unwrap());
         let stdout = BufReader::new(Pipe::new(child.0.stdout.take().unwrap()));
         let stderr = BufReader::new(Pipe::new(child.0.stderr.take().unwrap()));
-        Self {
-            child,
-            stdout,
-            stderr,
-        }
+        Self { child, stdout, stderr }
     }
 
     /// Reads the next line of stdout, without its end.
@@ -135,11 +131,7 @@ impl Running {
 
     /// Closes the program's stdout, as `head` does, and waits for its end; returns the exit code and stderr.
     pub(crate) fn close_stdout(self) -> (i32, String) {
-        let Self {
-            mut child,
-            stdout,
-            mut stderr,
-        } = self;
+        let Self { mut child, stdout, mut stderr } = self;
         drop(stdout);
         end(&mut child, &mut stderr)
     }
@@ -217,10 +209,7 @@ pub(super) fn wait_while_running(process: &Child, what: &str, condition: impl Fn
         if condition() {
             return true;
         }
-        assert!(
-            status.is_none(),
-            "etcd has ended during the wait for {what}"
-        );
+        assert!(status.is_none(), "etcd has ended during the wait for {what}");
         false
     });
 }

@@ -93,10 +93,7 @@ impl Program {
     ) -> Self {
         let mut command = isolated_command(program);
         command.args(arguments);
-        Self {
-            command,
-            stdin: Vec::new(),
-        }
+        Self { command, stdin: Vec::new() }
     }
 
     /// Adds the cluster's environment variables.
@@ -159,13 +156,7 @@ impl Program {
             return self;
         }
         let capabilities = "-dac_override,-dac_read_search";
-        self.started_by(&[
-            "setpriv",
-            "--bounding-set",
-            capabilities,
-            "--inh-caps",
-            capabilities,
-        ])
+        self.started_by(&["setpriv", "--bounding-set", capabilities, "--inh-caps", capabilities])
     }
 
     /// Runs the program through another one, whose command line begins with `words`.
@@ -228,21 +219,14 @@ impl Program {
         if [0, 5, 6].contains(&code(output.status)) {
             self.log_command();
         }
-        Finished {
-            line,
-            code: code(output.status),
-            stdout: output.stdout,
-            stderr: output.stderr,
-        }
+        Finished { line, code: code(output.status), stdout: output.stdout, stderr: output.stderr }
     }
 }
 
 /// The exit code as a shell reports it: 128 plus the signal's number after a signal.
 pub(super) fn code(status: ExitStatus) -> i32 {
     use std::os::unix::process::ExitStatusExt;
-    status
-        .code()
-        .unwrap_or_else(|| 128 + status.signal().unwrap())
+    status.code().unwrap_or_else(|| 128 + status.signal().unwrap())
 }
 
 /// A program that has ended. Its `Display` form has the command line, the exit code, stdout and stderr.
@@ -283,28 +267,20 @@ impl Finished {
 
     fn is_unknown(&self) -> bool {
         let error = String::from_utf8_lossy(&self.stderr);
-        ["unknown flag", "unknown command"]
-            .iter()
-            .any(|it| error.contains(it))
+        ["unknown flag", "unknown command"].iter().any(|it| error.contains(it))
     }
 
     /// The exit code, stdout and stderr.
     pub(crate) fn snapshot(&self) -> String {
-        let (out, err) = (
-            String::from_utf8_lossy(&self.stdout),
-            String::from_utf8_lossy(&self.stderr),
-        );
+        let (out, err) =
+            (String::from_utf8_lossy(&self.stdout), String::from_utf8_lossy(&self.stderr));
         format!("code: {}\n--- stdout\n{out}--- stderr\n{err}", self.code)
     }
 }
 
 impl fmt::Display for Finished {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let words: Vec<_> = self
-            .line
-            .iter()
-            .map(|word| word.to_string_lossy())
-            .collect();
+        let words: Vec<_> = self.line.iter().map(|word| word.to_string_lossy()).collect();
         write!(f, "$ {}\n{}", words.join(" "), self.snapshot())
     }
 }

@@ -30,9 +30,7 @@ pub(crate) fn parse_samples(text: &str) -> BTreeMap<String, f64> {
             assert_eq!(kind == "counter", name.ends_with("_total"), "{line}");
             kind.clone_into(&mut family.1);
         } else {
-            let [sample, value] = words[..] else {
-                panic!("no sample: {line}")
-            };
+            let [sample, value] = words[..] else { panic!("no sample: {line}") };
             let (name, label) = sample.split_once('{').unwrap_or((sample, "a=\"b\"}"));
             let label = label.strip_suffix("\"}").unwrap();
             let (label, of) = label.split_once("=\"").unwrap();

@@ -43,9 +43,8 @@ impl Proxy {
         endpoints: &[impl AsRef<str>],
         filters: impl Fn(u16) -> (Filter, Filter) + Send + 'static,
     ) -> Self {
-        let members = endpoints
-            .iter()
-            .map(|it| it.as_ref().trim_start_matches("http://").to_owned());
+        let members =
+            endpoints.iter().map(|it| it.as_ref().trim_start_matches("http://").to_owned());
         let members: Vec<_> = members.collect();
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap();

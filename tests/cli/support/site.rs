@@ -94,11 +94,7 @@ impl Site {
                 _ => own.clone(),
             };
             let is_old = layout == Layout::MixedVersions && place == 0;
-            let version = if is_old {
-                &installed(&[3, 6, 11])
-            } else {
-                version
-            };
+            let version = if is_old { &installed(&[3, 6, 11]) } else { version };
             site.start_member(
                 place,
                 version,
@@ -182,19 +178,13 @@ impl Site {
         let authority = Authority::new(members.folder(), "etcd-ca");
         let server = authority.sign("server", &certificate(NAMES, "server"));
         let client = authority.sign("client", &certificate(&[], "root"));
-        let (ca, cert, key) = (
-            authority.file("ca.pem"),
-            server.cert.display(),
-            server.key.display(),
-        );
+        let (ca, cert, key) =
+            (authority.file("ca.pem"), server.cert.display(), server.key.display());
         let ca = ca.display();
         let flags = ["", "peer-"].map(|it| {
             format!(" --{it}cert-file={cert} --{it}key-file={key} --{it}trusted-ca-file={ca} --{it}client-cert-auth")
         });
-        (
-            flags.concat(),
-            format!(" {} {}", authority.flag(), client.flags()),
-        )
+        (flags.concat(), format!(" {} {}", authority.flag(), client.flags()))
     }
 
     fn enable_authentication(&self) {

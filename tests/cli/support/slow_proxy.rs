@@ -39,9 +39,8 @@ impl SlowProxy {
     }
 
     fn start(endpoints: &[impl AsRef<str>], texts: &[&str], delay: Duration) -> Self {
-        let members = endpoints
-            .iter()
-            .map(|it| it.as_ref().trim_start_matches("http://").to_owned());
+        let members =
+            endpoints.iter().map(|it| it.as_ref().trim_start_matches("http://").to_owned());
         let target = Arc::new(Target {
             members: members.collect(),
             calls: AtomicUsize::new(0),

@@ -14,12 +14,7 @@ static SPAWNER: OnceLock<Mutex<Sender<Request>>> = OnceLock::new();
 /// Starts the program that `build` adds to the command line of `etcdtool bound-to-parent`.
 pub(crate) fn spawn(build: impl FnOnce(&mut Command)) -> Child {
     let mut command = super::isolated_command(env!("CARGO_BIN_EXE_etcdtool"));
-    command.args([
-        "bound-to-parent",
-        "--ask",
-        &std::process::id().to_string(),
-        "--",
-    ]);
+    command.args(["bound-to-parent", "--ask", &std::process::id().to_string(), "--"]);
     super::child_output::capture(&mut command);
     build(&mut command);
     let spawner = SPAWNER.get_or_init(|| {

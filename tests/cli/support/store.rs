@@ -106,10 +106,7 @@ impl Store {
             ("AWS_ENDPOINT_URL", &format!("{scheme}://{address}")),
             ("AWS_ACCESS_KEY_ID", USER),
             ("AWS_SECRET_ACCESS_KEY", PASSWORD),
-            (
-                "AWS_CA_BUNDLE",
-                &authority.unwrap_or_default().to_string_lossy(),
-            ),
+            ("AWS_CA_BUNDLE", &authority.unwrap_or_default().to_string_lossy()),
         ]);
         let store = Self {
             name,
@@ -147,10 +144,7 @@ impl Store {
                 name: "azurite",
                 root: "az://backups".to_owned(),
                 variables: owned(&[
-                    (
-                        "AZURE_STORAGE_ENDPOINT",
-                        &format!("http://{address}/{USER}"),
-                    ),
+                    ("AZURE_STORAGE_ENDPOINT", &format!("http://{address}/{USER}")),
                     ("AZURE_STORAGE_ACCOUNT", USER),
                     ("AZURE_STORAGE_KEY", &key),
                 ]),
@@ -211,9 +205,7 @@ impl Store {
         let program = variables.fold(program, |program, (name, value)| {
             program.env(name, value.replace(&direct, &relay.url))
         });
-        program
-            .env("AWS_MAX_ATTEMPTS", "2")
-            .env("AZURE_MAX_ATTEMPTS", "2")
+        program.env("AWS_MAX_ATTEMPTS", "2").env("AZURE_MAX_ATTEMPTS", "2")
     }
 
     /// An object or a prefix in the bucket.

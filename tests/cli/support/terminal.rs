@@ -42,12 +42,7 @@ impl Terminal {
                 && sender.send(buffer[..size].to_vec()).is_ok()
             {}
         });
-        Self {
-            child,
-            master,
-            output,
-            unread: Vec::new(),
-        }
+        Self { child, master, output, unread: Vec::new() }
     }
 
     /// Waits for the text; returns the output before it.

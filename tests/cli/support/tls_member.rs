@@ -37,24 +37,13 @@ impl TlsMember {
         let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
         let cluster = Cluster::start(version, 1, &arguments);
         wait_for("the TLS port", || accepts_tls(&tls));
-        Self {
-            cluster,
-            tls,
-            tls6,
-            plain,
-        }
+        Self { cluster, tls, tls6, plain }
     }
 }
 
 /// The plain port is ready first; for the TLS port etcd reads the certificate files once more.
 fn accepts_tls(address: &str) -> bool {
-    let line = [
-        "get",
-        "k",
-        "--insecure-skip-tls-verify",
-        "-q",
-        "--endpoints",
-    ];
+    let line = ["get", "k", "--insecure-skip-tls-verify", "-q", "--endpoints"];
     let finished = offline(line.into_iter().chain([address])).run();
     finished.code == 0 || finished.stderr_text().contains("client certificate")
 }

@@ -37,8 +37,7 @@ pub(crate) fn run(server: &Cluster, line: &str) -> Finished {
 
 /// The arguments of a command line; `''` is an empty one.
 pub(crate) fn words(line: &str) -> impl Iterator<Item = &str> {
-    line.split_whitespace()
-        .map(|word| if word == "''" { "" } else { word })
+    line.split_whitespace().map(|word| if word == "''" { "" } else { word })
 }
 
 /// Replaces IDs, ports, terms and times, which differ between runs.
@@ -118,11 +117,7 @@ fn widen_ids(table: &mut [Vec<String>]) {
                 // Cells as wide as their column have no padding.
                 line.splice(start..end, columns(&format!(" {} ", cell.trim())));
             } else {
-                let filling = if line[0] == "│" {
-                    " "
-                } else {
-                    &line[end - 1]
-                };
+                let filling = if line[0] == "│" { " " } else { &line[end - 1] };
                 let filling = filling.to_owned();
                 let missing = DIGITS.saturating_sub(longest);
                 line.splice(end..end, std::iter::repeat_n(filling, missing));

@@ -144,10 +144,7 @@ pub(crate) fn deployments() -> Vec<Deployment> {
 
 /// The newest version behind its proxy.
 pub(crate) fn behind_proxy() -> Deployment {
-    Deployment {
-        version: newest(),
-        has_proxy: true,
-    }
+    Deployment { version: newest(), has_proxy: true }
 }
 
 /// The newest installed version of this series that is not older: `installed(&[3, 6, 11])` is an etcd 3.6.
@@ -241,10 +238,7 @@ fn all_installed() -> Vec<Version> {
         .filter_map(|entry| version(entry.unwrap().path()))
         .collect();
     found.sort();
-    assert!(
-        !found.is_empty(),
-        "no etcd is installed; run 'make etcd' first"
-    );
+    assert!(!found.is_empty(), "no etcd is installed; run 'make etcd' first");
     found
 }
 
@@ -255,8 +249,5 @@ fn dotted(numbers: &[u32]) -> String {
 fn version(folder: PathBuf) -> Option<Version> {
     let name = folder.file_name()?.to_str()?;
     let numbers = name.split('.').map(|number| number.parse().ok());
-    Some(Version {
-        numbers: numbers.collect::<Option<_>>()?,
-        folder,
-    })
+    Some(Version { numbers: numbers.collect::<Option<_>>()?, folder })
 }

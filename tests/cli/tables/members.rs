@@ -23,9 +23,7 @@ fn cluster() -> Members {
     for (place, name) in names().enumerate() {
         members.start_one(place, &newest(), &[&format!("--name={name}"), &peers]);
     }
-    wait_for("all members", || {
-        members.tool(words("endpoint health")).run().code == 0
-    });
+    wait_for("all members", || members.tool(words("endpoint health")).run().code == 0);
     members
 }
 
@@ -33,14 +31,10 @@ fn cluster() -> Members {
 fn dead_member_costs_no_columns_and_hidden_ones_are_announced() {
     let mut members = cluster();
     members.stop(0);
-    wait_for("a leader", || {
-        members.tool(words("put k v")).run().code == 0
-    });
+    wait_for("a leader", || members.tool(words("put k v")).run().code == 0);
     // Without a scheme, an endpoint is spelled differently from the member's client URL.
     let bare = members.client_urls.join(",").replace("http://", "");
-    let health = members
-        .tool(words("endpoint health"))
-        .env("ETCDTOOL_ENDPOINTS", bare);
+    let health = members.tool(words("endpoint health")).env("ETCDTOOL_ENDPOINTS", bare);
     assert!(screen(health, 80).contains(NAMES[2]));
     for (line, kept) in [
         ("member list", "STATUS"),
@@ -60,10 +54,7 @@ fn dead_member_costs_no_columns_and_hidden_ones_are_announced() {
             println!("$ etcdtool {line}\n{shown}");
             assert!(shown.lines().all(|it| it.width() <= columns), "{shown}");
             assert!(heading(&shown).contains(kept), "{shown}");
-            let rows = shown
-                .lines()
-                .skip_while(|it| !it.starts_with("NAME "))
-                .skip(1);
+            let rows = shown.lines().skip_while(|it| !it.starts_with("NAME ")).skip(1);
             let names = rows.take(3).map(|row| row.split(' ').next().unwrap());
             assert_eq!(names.collect::<Vec<_>>(), NAMES, "{shown}");
             if line.starts_with("endpoint") {
@@ -74,10 +65,7 @@ fn dead_member_costs_no_columns_and_hidden_ones_are_announced() {
                 .split_whitespace()
                 .filter(|it| !["ALARMS", "COMPACTED", "STORAGE"].contains(it))
                 .all(|it| heading(&shown).contains(it));
-            assert!(
-                is_complete || shown.contains("(-o wide shows all)"),
-                "{shown}"
-            );
+            assert!(is_complete || shown.contains("(-o wide shows all)"), "{shown}");
         }
     }
 }
@@ -88,10 +76,7 @@ fn unstarted_member_keeps_its_id_and_its_peer_url() {
     let add = format!("member add new --learner --peer-urls {NEW_PEER} -o json");
     let added = members.tool(words(&add)).run().expect(0).json();
     let shown = screen(members.tool(words("member list")), 80);
-    assert!(
-        shown.contains(added["member"]["id"].as_str().unwrap()),
-        "{shown}"
-    );
+    assert!(shown.contains(added["member"]["id"].as_str().unwrap()), "{shown}");
     assert!(shown.contains(NEW_PEER), "{shown}");
     assert!(shown.lines().all(|it| it.width() <= 80), "{shown}");
 }

@@ -87,19 +87,12 @@ fn tables(shown: &str, varying: &[&str]) -> String {
 
 fn record(server: &Cluster, folder: &Path, commands: &[(&str, &[&str])]) -> String {
     let recorded = commands.iter().map(|(line, varying)| {
-        let program = tool(server, words(line))
-            .in_folder(folder)
-            .env("XDG_CONFIG_HOME", folder);
-        let program = program
-            .env("NO_COLOR", "1")
-            .env("ETCDTOOL_COMMAND_TIMEOUT", "50s");
+        let program = tool(server, words(line)).in_folder(folder).env("XDG_CONFIG_HOME", folder);
+        let program = program.env("NO_COLOR", "1").env("ETCDTOOL_COMMAND_TIMEOUT", "50s");
         // Messages and progress bars are no part of a table.
         let program = program.started_by(&["sh", "-c", "exec \"$@\" 2> messages", "sh"]);
         let (shown, _) = Terminal::start(program.with_columns(250)).end();
-        println!(
-            "{line}:\n{shown}{}",
-            std::fs::read_to_string(folder.join("messages")).unwrap()
-        );
+        println!("{line}:\n{shown}{}", std::fs::read_to_string(folder.join("messages")).unwrap());
         format!("$ etcdtool {line}\n{}\n", tables(&shown, varying))
     });
     recorded.collect()
@@ -108,17 +101,11 @@ fn record(server: &Cluster, folder: &Path, commands: &[(&str, &[&str])]) -> Stri
 #[test]
 #[ignore = "slow: runs the load tests"]
 fn tables_have_one_style() {
-    let (server, folder) = (
-        Cluster::start(&newest_since(&[3, 7]), 1, &[]),
-        tempfile::tempdir().unwrap(),
-    );
+    let (server, folder) =
+        (Cluster::start(&newest_since(&[3, 7]), 1, &[]), tempfile::tempdir().unwrap());
     let folder = folder.path();
     std::fs::create_dir(folder.join("backups")).unwrap();
-    let here = |line| {
-        tool(&server, words(line))
-            .in_folder(folder)
-            .env("XDG_CONFIG_HOME", folder)
-    };
+    let here = |line| tool(&server, words(line)).in_folder(folder).env("XDG_CONFIG_HOME", folder);
     for line in [
         "lease grant 1h --id a1",
         "lease grant 1h --id b2",

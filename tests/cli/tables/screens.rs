@@ -31,9 +31,7 @@ fn server_with_data() -> Cluster {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&file, value).unwrap();
         let path = file.path().to_str().unwrap();
-        tool(&server, ["put", key, "--file", path, "--lease", lease])
-            .run()
-            .expect(0);
+        tool(&server, ["put", key, "--file", path, "--lease", lease]).run().expect(0);
     }
     run(&server, "del /service/pg/salt").expect(0);
     server
@@ -119,17 +117,11 @@ fn pipes_and_plain_text_keep_the_lines_of_etcdctl() {
         assert_eq!(screen(tool(&server, words(&line)), 80), expected);
     }
     // A variable applies to all commands, so it must not turn the lines of a script's watch into a table.
-    let watch = tool(
-        &server,
-        words("watch /service/pg/leader --rev 2 --timeout 2s"),
-    );
+    let watch = tool(&server, words("watch /service/pg/leader --rev 2 --timeout 2s"));
     let watched = watch.env("ETCDTOOL_OUTPUT", "table").run().expect(0);
     assert_eq!(watched.stdout_text(), format!("PUT\n{expected}"));
     let table = stdout_of(&server, "get /service/pg/ --prefix -o table");
-    assert_eq!(
-        stdout_of(&server, "get /service/pg/ --prefix -o wide"),
-        table
-    );
+    assert_eq!(stdout_of(&server, "get /service/pg/ --prefix -o wide"), table);
     assert!(table.contains(CONFIG) && !table.contains("TTL"), "{table}");
 }
 
@@ -140,9 +132,7 @@ fn watch_says_once_that_its_table_cuts_values() {
     let mut terminal = Terminal::start(watch.env("NO_COLOR", "1").with_columns(80));
     terminal.wait_for("long values are cut (-o wide shows all)");
     for value in [CONFIG, "last"] {
-        tool(&server, ["put", "/service/pg/config", value])
-            .run()
-            .expect(0);
+        tool(&server, ["put", "/service/pg/config", value]).run().expect(0);
     }
     assert!(!terminal.wait_for("last").contains("-o wide"));
 }
@@ -150,10 +140,7 @@ fn watch_says_once_that_its_table_cuts_values() {
 #[test]
 fn overwritten_value_is_never_cut() {
     let server = server_with_data();
-    let put = tool(
-        &server,
-        words("put /service/pg/config new --prev-kv -o table"),
-    );
+    let put = tool(&server, words("put /service/pg/config new --prev-kv -o table"));
     let shown = screen(put, 80);
     assert!(shown.contains(CONFIG), "{shown}");
     let put = tool(&server, words("put /service/pg/failover new --prev-kv"));
@@ -164,15 +151,9 @@ fn overwritten_value_is_never_cut() {
 fn transaction_that_writes_never_suggests_a_second_run() {
     let server = server_with_data();
     let requests = file("writing.txn", "\nput k v\nget /service/pg/config\n\n\n");
-    let txn = tool(
-        &server,
-        ["txn", "-o", "table", "--file", requests.to_str().unwrap()],
-    );
+    let txn = tool(&server, ["txn", "-o", "table", "--file", requests.to_str().unwrap()]);
     let shown = screen(txn, 80);
-    assert!(
-        shown.contains(CONFIG) && !shown.contains("-o wide"),
-        "{shown}"
-    );
+    assert!(shown.contains(CONFIG) && !shown.contains("-o wide"), "{shown}");
 }
 
 #[test]
@@ -182,10 +163,7 @@ fn wide_list_of_leases_has_all_keys() {
         run(&server, &format!("put {key} v --lease a1")).expect(0);
     }
     let shown = screen(tool(&server, words("lease list")), 160);
-    assert!(
-        shown.contains("… and 2 more (-o wide shows all)"),
-        "{shown}"
-    );
+    assert!(shown.contains("… and 2 more (-o wide shows all)"), "{shown}");
     let shown = screen(tool(&server, words("lease list -o wide")), 160);
     assert!(shown.ends_with(" z\n"), "{shown}");
 }
@@ -206,18 +184,12 @@ fn each_lease_is_looked_up_once_and_never_for_the_past() {
 fn result_that_is_too_long_for_a_table_has_headings() {
     let server = Cluster::start(&newest(), 1, &[]);
     let keys: String = (1000..2001).map(|n| format!("k{n}=v\n")).collect();
-    tool(&server, words("import - --format env"))
-        .stdin(keys)
-        .run()
-        .expect(0);
+    tool(&server, words("import - --format env")).stdin(keys).run().expect(0);
     let shown = screen(tool(&server, words("get k --prefix")), 80);
     assert!(shown.contains("k1000\n  v\nk1001\n"), "{shown}");
     assert_eq!(shown.matches("\n  v\n").count(), 1001);
     let shown = screen(tool(&server, words("get k --prefix --limit 2")), 80);
-    assert_eq!(
-        shown,
-        "KEY     VALUE\nk1000   v\nk1001   v\n2 of 1001 keys (--limit)\n"
-    );
+    assert_eq!(shown, "KEY     VALUE\nk1000   v\nk1001   v\n2 of 1001 keys (--limit)\n");
 }
 
 #[test]
@@ -241,15 +213,10 @@ fn terminal_names_the_real_server_version_and_revoked_prefix() {
     let folder = tempfile::tempdir().unwrap();
     let save = tool(&server, words("snapshot save s.db")).in_folder(folder.path());
     let status = run(&server, "endpoint status -o json").expect(0).json();
-    let version = status["endpoints"][0]["status"]["version"]
-        .as_str()
-        .unwrap();
+    let version = status["endpoints"][0]["status"]["version"].as_str().unwrap();
     assert!(screen(save, 80).contains(&format!("Server version {version}\n")));
     run(&server, "role add r").expect(0);
     run(&server, "role grant-permission r read /y/ --prefix").expect(0);
     let revoke = tool(&server, words("role revoke-permission r /y/ --prefix"));
-    assert_eq!(
-        screen(revoke, 80),
-        "Permission on /y/* (prefix) is revoked from role r\n"
-    );
+    assert_eq!(screen(revoke, 80), "Permission on /y/* (prefix) is revoked from role r\n");
 }

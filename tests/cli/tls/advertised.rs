@@ -60,18 +60,13 @@ fn plain_advertised_addresses_get_no_password() {
         assert!(health.stdout_text().contains(&finding), "{health}");
     }
     let plan = run("member add m3 --peer-urls http://127.0.0.1:1 --dry-run").expect(0);
-    assert!(
-        plan.stdout_text().contains("up, but not reached from here"),
-        "{plan}"
-    );
+    assert!(plan.stdout_text().contains("up, but not reached from here"), "{plan}");
     let map = format!("--endpoint-map {address}=http://{address}");
     let refused = run("ping --cluster");
     assert!(refused.to_string().contains(&map), "{refused}");
 
     // The member, and not the user, would choose to do without TLS.
-    run(&format!(
-        "endpoint status --cluster --endpoint-map {address}={address}"
-    ));
+    run(&format!("endpoint status --cluster --endpoint-map {address}={address}"));
     let status = "endpoint status --cluster --command-timeout 500ms";
     let allowed = format!("{status} {at_one} {map}");
     let allowed = tool(&cluster, words(&allowed)).run();

@@ -59,11 +59,9 @@ fn tls_on_one_side_only_has_its_own_message() {
             ] {
                 check_row(&server, flags, "plain-port");
             }
-            for flags in [
-                "--endpoints {tls}",
-                "--endpoints http://{tls}",
-                "--endpoints http://{tls} {ca}",
-            ] {
+            for flags in
+                ["--endpoints {tls}", "--endpoints http://{tls}", "--endpoints http://{tls} {ca}"]
+            {
                 check_row(&server, flags, "tls-port");
             }
         }
@@ -76,19 +74,13 @@ fn refused_client_certificates_have_their_own_messages() {
     for version in versions() {
         // TLS 1.3 reports a refused client certificate after the handshake, TLS 1.2 during it.
         let newest_etcd = version == newest();
-        let kinds: &[&[&str]] = if newest_etcd {
-            &[&[], &["--tls-max-version=TLS1.2"]]
-        } else {
-            &[&[]]
-        };
+        let kinds: &[&[&str]] =
+            if newest_etcd { &[&[], &["--tls-max-version=TLS1.2"]] } else { &[&[]] };
         for flags in kinds {
             let server = TlsServer::start(&version, "ours", true, flags);
             let at = "--endpoints https://{tls} {ca}";
             let ours = server.authority.sign("ours", &certificate(&[], ""));
-            server
-                .get(&format!("{at} {}", ours.flags()))
-                .run()
-                .expect(0);
+            server.get(&format!("{at} {}", ours.flags())).run().expect(0);
             check_row(&server, at, "no-client-certificate");
             let stranger = Authority::new(&server.folder.join("stranger"), "a stranger");
             let strangers = stranger.sign("ours", &certificate(&[], ""));
@@ -126,15 +118,8 @@ fn revoked_client_certificate_has_its_own_message() {
         let revoked = server.authority.sign("revoked", &params);
         let fine = server.authority.sign("fine", &certificate(&[], ""));
         let at = "--endpoints https://{tls} {ca}";
-        server
-            .get(&format!("{at} {}", fine.flags()))
-            .run()
-            .expect(0);
-        check_row(
-            &server,
-            &format!("{at} {}", revoked.flags()),
-            "revoked-client-certificate",
-        );
+        server.get(&format!("{at} {}", fine.flags())).run().expect(0);
+        check_row(&server, &format!("{at} {}", revoked.flags()), "revoked-client-certificate");
     }
 }
 

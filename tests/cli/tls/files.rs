@@ -45,10 +45,7 @@ impl Setup {
     /// The exit codes of the original etcdctl and of ours are the same.
     #[track_caller]
     fn compare(&self, line: &str, is_accepted: bool) {
-        let programs = [
-            offline_etcdctl(&newest(), words(line)),
-            tool_as("etcdctl", words(line)),
-        ];
+        let programs = [offline_etcdctl(&newest(), words(line)), tool_as("etcdctl", words(line))];
         let [original, ours] = programs.map(|program| self.here(program).run());
         assert_eq!(original.code == 0, is_accepted, "{original}");
         ours.expect(original.code);
@@ -63,13 +60,10 @@ fn refusal(program: Program) -> (String, String) {
 #[test]
 fn der_base64_and_byte_order_marks_are_read() {
     let setup = Setup::new("encodings");
-    for (index, (name, command)) in [
-        ("ca.pem", "x509"),
-        ("client.pem", "x509"),
-        ("client-key.pem", "pkey"),
-    ]
-    .into_iter()
-    .enumerate()
+    for (index, (name, command)) in
+        [("ca.pem", "x509"), ("client.pem", "x509"), ("client-key.pem", "pkey")]
+            .into_iter()
+            .enumerate()
     {
         setup.openssl(&format!("{command} -in {name} -outform DER -out der"));
         let der = std::fs::read(setup.0.authority.file("der")).unwrap();
@@ -100,9 +94,7 @@ fn hints_convert_pkcs12_and_keys_with_other_encryption() {
     let convert = |hint: &str| {
         let (_, command) = hint.split_once(": `openssl ").unwrap();
         let command = command.trim_end_matches('`');
-        setup.openssl(&format!(
-            "{command} -passin pass:secret -passout pass:secret"
-        ));
+        setup.openssl(&format!("{command} -passin pass:secret -passout pass:secret"));
         let converted = setup.get("NEWFILE", "").env(PASSPHRASE, "secret");
         converted.run().expect(0);
     };
@@ -121,19 +113,10 @@ fn hints_convert_pkcs12_and_keys_with_other_encryption() {
     let both = setup.line(["ca.pem", "NEWFILE", "NEWFILE"]);
     let both = setup.here(offline_line(&both)).env(PASSPHRASE, "secret");
     both.run().expect(0);
-    for command in [
-        "ec -aes256",
-        "pkcs8 -topk8 -scrypt",
-        "pkcs8 -topk8 -v1 PBE-SHA1-3DES",
-    ] {
-        setup.openssl(&format!(
-            "{command} -in client-key.pem -passout pass:secret -out other.pem"
-        ));
+    for command in ["ec -aes256", "pkcs8 -topk8 -scrypt", "pkcs8 -topk8 -v1 PBE-SHA1-3DES"] {
+        setup.openssl(&format!("{command} -in client-key.pem -passout pass:secret -out other.pem"));
         let (cause, hint) = refusal(setup.get("other.pem", "").without_terminal());
-        assert!(
-            cause.ends_with("the encryption of the key is not supported"),
-            "{cause}"
-        );
+        assert!(cause.ends_with("the encryption of the key is not supported"), "{cause}");
         convert(&hint);
     }
 }
@@ -141,12 +124,7 @@ fn hints_convert_pkcs12_and_keys_with_other_encryption() {
 #[test]
 fn passphrase_comes_from_a_variable_a_file_a_command_or_a_prompt() {
     let setup = Setup::new("passphrase");
-    for flags in [
-        "-outform DER",
-        "-v2 des3",
-        "-v2 aes128 -v2prf hmacWithSHA1",
-        "-v2 aes256",
-    ] {
+    for flags in ["-outform DER", "-v2 des3", "-v2 aes128 -v2prf hmacWithSHA1", "-v2 aes256"] {
         setup.openssl(&format!(
             "pkcs8 -topk8 -in client-key.pem {flags} -passout pass:secret -out locked"
         ));
@@ -163,14 +141,8 @@ fn passphrase_comes_from_a_variable_a_file_a_command_or_a_prompt() {
     let from_file = setup.get("locked", "--key-passphrase-file passphrase");
     from_file.env(PASSPHRASE, "wrong").run().expect(0);
 
-    setup.write(
-        "config.toml",
-        "[contexts.a]\nkey-passphrase-command = ['cat', 'passphrase']\n",
-    );
-    setup
-        .get("locked", "--config config.toml --context a")
-        .run()
-        .expect(0);
+    setup.write("config.toml", "[contexts.a]\nkey-passphrase-command = ['cat', 'passphrase']\n");
+    setup.get("locked", "--config config.toml --context a").run().expect(0);
 
     let mut terminal = Terminal::start(setup.get("locked", "--wait-for-server 30s"));
     terminal.wait_for("Passphrase of locked: ");
@@ -180,9 +152,7 @@ fn passphrase_comes_from_a_variable_a_file_a_command_or_a_prompt() {
     assert!(code == 0 && !shown.contains("secret"), "{shown}");
 
     let copy = "copy k --dest-cacert ca.pem --dest-cert client.pem --dest-key locked";
-    let copy = setup.0.fill(&format!(
-        "{copy} other --endpoints {{plain}} --to {{tls}} --dry-run"
-    ));
+    let copy = setup.0.fill(&format!("{copy} other --endpoints {{plain}} --to {{tls}} --dry-run"));
     let mut terminal = Terminal::start(setup.here(offline_line(&copy)));
     terminal.wait_for("Passphrase of locked: ");
     terminal.wait_for_hidden_input();
@@ -192,11 +162,7 @@ fn passphrase_comes_from_a_variable_a_file_a_command_or_a_prompt() {
 
     let explain = || offline_line("config explain --cert client.pem --key locked");
     setup.here(explain()).without_terminal().run().expect(0);
-    let explained = setup
-        .here(explain())
-        .env(PASSPHRASE, "secret")
-        .run()
-        .expect(0);
+    let explained = setup.here(explain()).env(PASSPHRASE, "secret").run().expect(0);
     assert!(!explained.stdout_text().contains("secret"), "{explained}");
 
     setup.compare(&setup.line(["ca.pem", "client.pem", "locked"]), false);
@@ -209,9 +175,7 @@ fn ec_key_may_lack_its_public_part() {
         for name in ["other", "own"] {
             setup.openssl(&format!("req -new -newkey ec -pkeyopt ec_paramgen_curve:{curve} -nodes -subj /O=test -keyout full -out request"));
             setup.openssl(&format!("ec -in full -no_public -out {name}.sec1"));
-            setup.openssl(&format!(
-                "pkcs8 -topk8 -nocrypt -in {name}.sec1 -out {name}.pkcs8"
-            ));
+            setup.openssl(&format!("pkcs8 -topk8 -nocrypt -in {name}.sec1 -out {name}.pkcs8"));
         }
         // With an extension it has version 3, which can be compared with the key.
         setup.write("extensions", "extendedKeyUsage=clientAuth");
@@ -232,9 +196,6 @@ fn size_of_an_unsupported_rsa_key_is_named() {
     setup.openssl("genrsa -traditional -primes 4 -out large 6144");
     for (key, bits) in [("small", 1024), ("large", 6144)] {
         let (cause, _) = refusal(setup.get(key, ""));
-        assert!(
-            cause.ends_with(&format!("found RSA with {bits} bits")),
-            "{cause}"
-        );
+        assert!(cause.ends_with(&format!("found RSA with {bits} bits")), "{cause}");
     }
 }

@@ -9,10 +9,7 @@ use crate::support::{Pair, certificate, newest, openssl};
 fn signed(server: &TlsServer, name: &str, line: &str) -> Pair {
     let folder = server.authority.file("");
     openssl(&folder, &line.replace("{key}", &format!("{name}-key.pem")));
-    openssl(
-        &folder,
-        &format!("req -new -key {name}-key.pem -subj /O=test -out {name}.csr"),
-    );
+    openssl(&folder, &format!("req -new -key {name}-key.pem -subj /O=test -out {name}.csr"));
     openssl(
         &folder,
         &format!(
@@ -37,11 +34,7 @@ fn client_keys_of_every_type_and_format_work() {
             "genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out {key}",
             "-----BEGIN PRIVATE KEY-----",
         ),
-        (
-            "rsa1",
-            "genrsa -traditional -out {key} 2048",
-            "-----BEGIN RSA PRIVATE KEY-----",
-        ),
+        ("rsa1", "genrsa -traditional -out {key} 2048", "-----BEGIN RSA PRIVATE KEY-----"),
         (
             "p256",
             "genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out {key}",
@@ -72,16 +65,8 @@ fn client_keys_of_every_type_and_format_work() {
             "ecparam -name secp521r1 -genkey -noout -out {key}",
             "-----BEGIN EC PRIVATE KEY-----",
         ),
-        (
-            "params",
-            "ecparam -name secp384r1 -genkey -out {key}",
-            "-----BEGIN EC PARAMETERS-----",
-        ),
-        (
-            "ed25519",
-            "genpkey -algorithm ED25519 -out {key}",
-            "-----BEGIN PRIVATE KEY-----",
-        ),
+        ("params", "ecparam -name secp384r1 -genkey -out {key}", "-----BEGIN EC PARAMETERS-----"),
+        ("ed25519", "genpkey -algorithm ED25519 -out {key}", "-----BEGIN PRIVATE KEY-----"),
     ] {
         let pair = signed(&server, name, line);
         assert_eq!(head(&pair.key), first, "{name}");
@@ -93,12 +78,7 @@ fn client_keys_of_every_type_and_format_work() {
         let one = server.folder.join("one.pem");
         std::fs::write(&one, key + &cert).unwrap();
         let one = one.display();
-        server
-            .get(&format!(
-                "--endpoints {{tls}} {{ca}} --cert {one} --key {one}"
-            ))
-            .run()
-            .expect(0);
+        server.get(&format!("--endpoints {{tls}} {{ca}} --cert {one} --key {one}")).run().expect(0);
     }
 }
 
@@ -109,26 +89,11 @@ fn server_keys_of_every_type_are_verified() {
     for (name, line) in [
         ("rsa", "-newkey rsa:2048 -sha256"),
         ("rsa384", "-newkey rsa:3072 -sha384"),
-        (
-            "p256",
-            "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -sha256",
-        ),
-        (
-            "p384",
-            "-newkey ec -pkeyopt ec_paramgen_curve:P-384 -sha384",
-        ),
-        (
-            "p521",
-            "-newkey ec -pkeyopt ec_paramgen_curve:P-521 -sha512",
-        ),
-        (
-            "p521-384",
-            "-newkey ec -pkeyopt ec_paramgen_curve:P-521 -sha384",
-        ),
-        (
-            "p521-256",
-            "-newkey ec -pkeyopt ec_paramgen_curve:P-521 -sha256",
-        ),
+        ("p256", "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -sha256"),
+        ("p384", "-newkey ec -pkeyopt ec_paramgen_curve:P-384 -sha384"),
+        ("p521", "-newkey ec -pkeyopt ec_paramgen_curve:P-521 -sha512"),
+        ("p521-384", "-newkey ec -pkeyopt ec_paramgen_curve:P-521 -sha384"),
+        ("p521-256", "-newkey ec -pkeyopt ec_paramgen_curve:P-521 -sha256"),
         ("ed25519", "-newkey ed25519"),
     ] {
         let folder = server.authority.file("");
@@ -152,10 +117,7 @@ fn server_keys_of_every_type_are_verified() {
             ),
         );
         let file = |what: &str| -> PathBuf { folder.join(format!("{name}{what}.pem")) };
-        server.use_certificate(&Pair {
-            cert: file(""),
-            key: file("-key"),
-        });
+        server.use_certificate(&Pair { cert: file(""), key: file("-key") });
         let trusted = format!("--endpoints {{tls}} --cacert {}", file("-ca").display());
         server.get(&trusted).run().expect(0);
         // An authority with the same name and another key is not trusted.
@@ -165,15 +127,9 @@ fn server_keys_of_every_type_are_verified() {
                 "req -x509 {line} -nodes -days 1 -subj /CN={name} -keyout {name}-no-key.pem -out {name}-no.pem"
             ),
         );
-        let namesake = format!(
-            "--endpoints {{tls}} -o json --cacert {}",
-            file("-no").display()
-        );
+        let namesake = format!("--endpoints {{tls}} -o json --cacert {}", file("-no").display());
         let (cause, _) = cause_and_hint(&server.get(&namesake).run().expect(3));
-        assert!(
-            cause.starts_with("tls: the server's certificate is"),
-            "{name}: {cause}"
-        );
+        assert!(cause.starts_with("tls: the server's certificate is"), "{name}: {cause}");
     }
 }
 
@@ -183,16 +139,9 @@ fn unusable_certificate_files_are_usage_errors() {
     let ours = server.authority.sign("ours", &certificate(&[], ""));
     let other = server.authority.sign("other", &certificate(&[], ""));
     let folder = server.authority.file("");
-    openssl(
-        &folder,
-        "ecparam -name secp256k1 -genkey -noout -out odd.pem",
-    );
+    openssl(&folder, "ecparam -name secp256k1 -genkey -noout -out odd.pem");
     std::fs::write(folder.join("empty.pem"), "").unwrap();
-    std::fs::write(
-        folder.join("torn.pem"),
-        "-----BEGIN CERTIFICATE-----\nAAAA\n",
-    )
-    .unwrap();
+    std::fs::write(folder.join("torn.pem"), "-----BEGIN CERTIFICATE-----\nAAAA\n").unwrap();
     std::fs::write(
         folder.join("garbage.pem"),
         "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
@@ -203,28 +152,16 @@ fn unusable_certificate_files_are_usage_errors() {
     let key = |key: &str| format!("--cert {cert} --key {key}");
     for (flags, words) in [
         (key(&file("odd.pem")), "it is not supported: expected RSA"),
-        (
-            key(&file("empty.pem")),
-            "it holds no private key in PEM or DER",
-        ),
+        (key(&file("empty.pem")), "it holds no private key in PEM or DER"),
         (key(&cert), "it holds no private key in PEM or DER"),
-        (
-            key(&other.key.display().to_string()),
-            "it is another certificate's key",
-        ),
+        (key(&other.key.display().to_string()), "it is another certificate's key"),
         (key(&file("none.pem")), "no such file or directory"),
         (
             format!("--cert {} --key {}", ours.key.display(), ours.key.display()),
             "it holds no certificate in PEM or DER",
         ),
-        (
-            format!("--cacert {}", file("empty.pem")),
-            "it holds no certificate in PEM or DER",
-        ),
-        (
-            format!("--cacert {}", file("torn.pem")),
-            "incomplete or damaged",
-        ),
+        (format!("--cacert {}", file("empty.pem")), "it holds no certificate in PEM or DER"),
+        (format!("--cacert {}", file("torn.pem")), "incomplete or damaged"),
         (format!("--cacert {}", file("garbage.pem")), "is malformed"),
     ] {
         for scheme in ["https", "http"] {
@@ -233,10 +170,7 @@ fn unusable_certificate_files_are_usage_errors() {
                 .run()
                 .expect(2);
             let (cause, _) = cause_and_hint(&failed);
-            assert!(
-                cause.starts_with("settings: ") && cause.contains(words),
-                "{flags}: {cause}"
-            );
+            assert!(cause.starts_with("settings: ") && cause.contains(words), "{flags}: {cause}");
         }
     }
 }

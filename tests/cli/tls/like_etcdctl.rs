@@ -199,13 +199,7 @@ fn trusted_authority_signs_only_within_its_limits() {
 #[test]
 fn intermediate_needs_the_key_usage_for_signing() {
     let setup = Setup::new("middle-usage", &[]);
-    setup.sign(
-        "middle",
-        "ca",
-        P256,
-        &format!("{AUTHORITY} keyUsage=digitalSignature"),
-        "",
-    );
+    setup.sign("middle", "ca", P256, &format!("{AUTHORITY} keyUsage=digitalSignature"), "");
     setup.serve("middle", ADDRESS);
     setup.is_refused("'CN=middle', which lacks the key usage keyCertSign");
 }
@@ -227,10 +221,7 @@ fn expired_root_is_refused_until_it_is_renewed() {
     // OpenSSL before 3.2 writes version 1, which has no extensions.
     setup.openssl("x509 -req -in request -signkey ca.key -out ca.pem");
     let line = setup.line("https://{tls}");
-    let code = setup
-        .original(&format!("{line} --command-timeout 1s"))
-        .run()
-        .code;
+    let code = setup.original(&format!("{line} --command-timeout 1s")).run().code;
     assert_eq!(offline_line(&line).run().code == 0, code == 0);
 }
 
@@ -241,10 +232,7 @@ fn wildcard_may_have_one_label_after_it() {
     setup.serve("ca", "subjectAltName=DNS:*.etcd,DNS:*");
     setup.is_accepted_at(&setup.host("Etcd-0.etcd"));
     for name in ["etcd", "a.b.etcd", "a.other", "a.etcd.other"] {
-        setup.is_refused_at(
-            &setup.host(name),
-            &format!("not for {name}, but for *, *.etcd"),
-        );
+        setup.is_refused_at(&setup.host(name), &format!("not for {name}, but for *, *.etcd"));
     }
     setup.root(P256, "-addext nameConstraints=critical,excluded;DNS:etcd");
     setup.serve("ca", "subjectAltName=DNS:*.etcd");
@@ -254,10 +242,7 @@ fn wildcard_may_have_one_label_after_it() {
 #[test]
 fn host_name_may_end_in_a_number() {
     let setup = Setup::new("digits", &[]);
-    setup.serve(
-        "ca",
-        "subjectAltName=DNS:1811400001,DNS:etcd.1,DNS:127.0.0.1",
-    );
+    setup.serve("ca", "subjectAltName=DNS:1811400001,DNS:etcd.1,DNS:127.0.0.1");
     setup.is_accepted_at(&setup.host("1811400001"));
     setup.is_accepted_at(&setup.host("etcd.1"));
     setup.is_refused_at(&setup.host("1811400002"), "is not for 1811400002, but");
@@ -305,10 +290,7 @@ fn policies_may_be_critical() {
 #[test]
 fn changed_extension_breaks_the_signature() {
     let setup = Setup::new("changed", &[]);
-    setup.serve(
-        "ca",
-        &format!("{ADDRESS} certificatePolicies=1.2.3.4.5.6.7"),
-    );
+    setup.serve("ca", &format!("{ADDRESS} certificatePolicies=1.2.3.4.5.6.7"));
     setup.openssl("x509 -in server.pem -outform DER -out server.der");
     let file = setup.0.folder.join("server.der");
     let mut der = std::fs::read(&file).unwrap();
@@ -325,12 +307,9 @@ fn authority_may_use_sha_512_or_rsa_with_1024_bits() {
     // An older etcdctl can be built with a Go that accepts the weak algorithms.
     require_etcd(&[3, 6]);
     let setup = Setup::new("algorithms", &[]);
-    for (key, hash) in [
-        (P256, "-sha512"),
-        (P384, "-sha512"),
-        ("rsa:1024", "-sha256"),
-        ("rsa:1024", "-sha512"),
-    ] {
+    for (key, hash) in
+        [(P256, "-sha512"), (P384, "-sha512"), ("rsa:1024", "-sha256"), ("rsa:1024", "-sha512")]
+    {
         setup.root(key, "");
         setup.serve_key("ca", P256, ADDRESS, hash);
         setup.is_accepted();

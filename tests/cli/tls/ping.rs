@@ -83,10 +83,7 @@ fn ping_shows_an_untrusted_chain() {
         let detail = step(&unknown, "tls")["detail"].as_str().unwrap();
         assert_eq!(detail, "not trusted by the system's authorities");
         let other = Authority::new(&server.folder.join("other"), "another");
-        refused(
-            &ping(&server, &format!("{at} {}", other.flag()), 3),
-            "an unknown authority",
-        );
+        refused(&ping(&server, &format!("{at} {}", other.flag()), 3), "an unknown authority");
 
         let show = |params: &CertificateParams| {
             server.use_certificate(&server.authority.sign("wrong", params));
@@ -98,10 +95,7 @@ fn ping_shows_an_untrusted_chain() {
         assert_eq!(shown["not_after"], "2002-01-01T00:00:00Z");
         assert!(shown["days_left"].as_i64().unwrap() < -8000, "{shown}");
         let early = show(&dated(2998, 2999));
-        assert_eq!(
-            refused(&early, "is not valid before")["subject"],
-            "CN=dated"
-        );
+        assert_eq!(refused(&early, "is not valid before")["subject"], "CN=dated");
         let named = show(&certificate(&["other.example"], ""));
         let shown = refused(&named, "is not for 127.0.0.1, but for other.example");
         assert_eq!(shown["names"], json!(["other.example"]));
@@ -111,10 +105,7 @@ fn ping_shows_an_untrusted_chain() {
         let unchecked = ping(&server, &format!("{at} --insecure-skip-tls-verify"), 0);
         assert_eq!(unchecked["tls"]["trusted"], Value::Null);
         assert_eq!(unchecked["tls"]["trusting"], "anybody");
-        assert_eq!(
-            unchecked["tls"]["chain"][0]["names"],
-            json!(["other.example"])
-        );
+        assert_eq!(unchecked["tls"]["chain"][0]["names"], json!(["other.example"]));
     }
 }
 
@@ -125,16 +116,10 @@ fn ping_shows_a_required_client_certificate() {
         let at = "--endpoints https://{tls} {ca}";
         let without = ping(&server, at, 3);
         let tls = step(&without, "tls");
-        assert_eq!(
-            tls["error"]["message"],
-            "the server requires a client certificate"
-        );
+        assert_eq!(tls["error"]["message"], "the server requires a client certificate");
         assert_eq!(without["tls"]["client_certificate_asked"], true);
         assert_eq!(without["tls"]["client_certificate"], Value::Null);
-        assert_eq!(
-            without["tls"]["client_authorities"],
-            json!(["CN=the authority"])
-        );
+        assert_eq!(without["tls"]["client_authorities"], json!(["CN=the authority"]));
         assert_eq!(without["tls"]["trusted"], true);
         let detail = tls["detail"].as_str().unwrap();
         assert!(
@@ -145,18 +130,12 @@ fn ping_shows_a_required_client_certificate() {
         let with = ping(&server, &format!("{at} {}", ours.flags()), 0);
         assert_eq!(with["tls"]["client_certificate"]["subject"], "CN=me");
         let detail = step(&with, "tls")["detail"].as_str().unwrap();
-        assert!(
-            detail.contains("requested a client certificate and received it"),
-            "{detail}"
-        );
+        assert!(detail.contains("requested a client certificate and received it"), "{detail}");
         let stranger = Authority::new(&server.folder.join("stranger"), "a stranger");
         let theirs = stranger.sign("ours", &certificate(&[], "me"));
         let refused = ping(&server, &format!("{at} {}", theirs.flags()), 3);
         assert_eq!(step(&refused, "tls")["result"], "failed");
-        assert_eq!(
-            refused["tls"]["client_certificate"]["issuer"],
-            "CN=a stranger"
-        );
+        assert_eq!(refused["tls"]["client_certificate"]["issuer"], "CN=a stranger");
     }
 }
 
@@ -194,16 +173,10 @@ fn ping_accepts_unix_sockets() {
 
 /// Replaces the folder, days and hexadecimal numbers, which differ between runs.
 fn normalized(server: &TlsServer, finished: &Finished) -> String {
-    let text = finished
-        .snapshot()
-        .replace(&server.folder.display().to_string(), "[folder]");
+    let text = finished.snapshot().replace(&server.folder.display().to_string(), "[folder]");
     let text = without_padding(&text);
     let words = text.split(' ').collect::<Vec<_>>();
-    let days = |index: usize| {
-        words
-            .get(index + 1)
-            .is_some_and(|next| next.starts_with("day"))
-    };
+    let days = |index: usize| words.get(index + 1).is_some_and(|next| next.starts_with("day"));
     let words = words.iter().enumerate();
     let words = words.map(|(index, word)| if days(index) { "[days]" } else { word });
     normalize(&words.collect::<Vec<_>>().join(" "))

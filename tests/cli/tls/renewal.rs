@@ -43,14 +43,9 @@ fn waiting_commands_name_each_cause_and_continue_with_renewed_files() {
     let native = |line: &str| offline_line(&format!("{line} {flags}")).in_folder(&folder);
     let drop_in =
         |line: &str| tool_as("etcdctl", words(&format!("{line} {flags}"))).in_folder(&folder);
-    native("put a/k first --wait-for-server 60s")
-        .run()
-        .expect(0);
-    let mut watches = [
-        native("watch a/k --rev 1 -o jsonl"),
-        drop_in("watch a/k --rev 1 -w json"),
-    ]
-    .map(Running::start);
+    native("put a/k first --wait-for-server 60s").run().expect(0);
+    let mut watches = [native("watch a/k --rev 1 -o jsonl"), drop_in("watch a/k --rev 1 -w json")]
+        .map(Running::start);
     for watch in &mut watches {
         watch.line();
     }
@@ -100,11 +95,7 @@ fn files_that_are_ahead_of_the_member_do_not_end_a_watch() {
     };
     let put = || native("put k v --wait-for-server 60s", "ca.pem", "client.pem").run();
     put().expect(0);
-    let mut watch = Running::start(native(
-        "watch k --rev 1 -o jsonl",
-        "trusted.pem",
-        "shown.pem",
-    ));
+    let mut watch = Running::start(native("watch k --rev 1 -o jsonl", "trusted.pem", "shown.pem"));
     watch.line();
 
     // Another authority, and a certificate whose key is still missing. OpenSSL before 3.2 writes version 1.

@@ -35,9 +35,8 @@ fn schemes_and_flags_select_tls_like_in_etcdctl() {
             // For unix:// the flags decide about TLS.
             works("--endpoints unix://{folder}/tls.sock {ca} --tls-server-name localhost");
         }
-        let variables = server
-            .get("--endpoints {tls}")
-            .env("ETCDTOOL_CACERT", server.authority.file("ca.pem"));
+        let variables =
+            server.get("--endpoints {tls}").env("ETCDTOOL_CACERT", server.authority.file("ca.pem"));
         variables.run().expect(0);
     }
 }
@@ -45,18 +44,14 @@ fn schemes_and_flags_select_tls_like_in_etcdctl() {
 #[test]
 fn system_authorities_are_trusted_without_cacert() {
     let server = TlsServer::start(&newest(), "system", false, &[]);
-    for flags in [
-        "--endpoints https://{tls}",
-        "--endpoints {tls} --insecure-transport=false",
-    ] {
+    for flags in ["--endpoints https://{tls}", "--endpoints {tls} --insecure-transport=false"] {
         let here = server.get(flags);
         let here = here.env("SSL_CERT_FILE", server.authority.file("ca.pem"));
         here.run().expect(0);
         let empty = folder("empty");
         let nowhere = server.get(&format!("{flags} -o json"));
-        let nowhere = nowhere
-            .env("SSL_CERT_FILE", empty.join("none.pem"))
-            .env("SSL_CERT_DIR", &empty);
+        let nowhere =
+            nowhere.env("SSL_CERT_FILE", empty.join("none.pem")).env("SSL_CERT_DIR", &empty);
         let (cause, hint) = super::cause_and_hint(&nowhere.run().expect(2));
         assert!(cause.starts_with("settings: "), "{cause}");
         assert!(hint.contains("--cacert"), "{hint}");
@@ -68,27 +63,17 @@ fn auto_tls_certificates_are_trusted_with_cacert() {
     for version in versions() {
         let folder = folder(&format!("auto-tls-{version}"));
         let data = folder.join("data");
-        let flags = [
-            "--auto-tls".to_owned(),
-            format!("--data-dir={}", data.display()),
-        ];
+        let flags = ["--auto-tls".to_owned(), format!("--data-dir={}", data.display())];
         let server = TlsMember::start(&version, &folder, &flags);
         let own = data.join("fixtures/client");
         let [cert, key] = ["cert.pem", "key.pem"].map(|name| own.join(name).display().to_string());
         let at = format!("get k --endpoints https://{}", server.tls);
-        offline_line(&format!("{at} --cacert {cert}"))
-            .run()
-            .expect(0);
-        offline_line(&format!("{at} --insecure-skip-tls-verify -q"))
-            .run()
-            .expect(0);
+        offline_line(&format!("{at} --cacert {cert}")).run().expect(0);
+        offline_line(&format!("{at} --insecure-skip-tls-verify -q")).run().expect(0);
         // The certificate has a P-521 key.
-        offline_line(&format!("{at} --cacert {cert} --cert {cert} --key {key}"))
-            .run()
-            .expect(0);
-        let wrong = offline_line(&format!(
-            "{at} --cacert {cert} --tls-server-name other.example -o json"
-        ));
+        offline_line(&format!("{at} --cacert {cert} --cert {cert} --key {key}")).run().expect(0);
+        let wrong =
+            offline_line(&format!("{at} --cacert {cert} --tls-server-name other.example -o json"));
         let (cause, _) = super::cause_and_hint(&wrong.run().expect(3));
         assert!(cause.contains("not for other.example"), "{cause}");
     }
@@ -113,29 +98,18 @@ fn server_certificate_as_cacert_is_trusted_within_its_dates_and_names() {
     let four = server.authority.sign("four", &authoritys);
     for pair in [&one, &two, &three, &four] {
         server.use_certificate(pair);
-        let trusted = format!(
-            "--endpoints https://{{tls}} --cacert {} -o json",
-            pair.cert.display()
-        );
+        let trusted =
+            format!("--endpoints https://{{tls}} --cacert {} -o json", pair.cert.display());
         server.get(&trusted).run().expect(0);
         let other = server.get(&format!("{trusted} --tls-server-name other.example"));
         let (cause, _) = super::cause_and_hint(&other.run().expect(3));
-        assert!(
-            cause.contains("not for other.example, but for 127.0.0.1"),
-            "{cause}"
-        );
+        assert!(cause.contains("not for other.example, but for 127.0.0.1"), "{cause}");
     }
     // A certificate with the same name and another key is not trusted.
     server.use_certificate(&self_signed(&server, "impostor", &authoritys));
-    let trusted = format!(
-        "--endpoints https://{{tls}} --cacert {} -o json",
-        one.cert.display()
-    );
+    let trusted = format!("--endpoints https://{{tls}} --cacert {} -o json", one.cert.display());
     let (cause, _) = super::cause_and_hint(&server.get(&trusted).run().expect(3));
-    assert!(
-        cause.starts_with("tls: the server's certificate is"),
-        "{cause}"
-    );
+    assert!(cause.starts_with("tls: the server's certificate is"), "{cause}");
     for (name, from, until, words) in [
         ("old", 2001, 2002, "has expired on 2002-01-01"),
         ("young", 2998, 2999, "is not valid before 2998-01-01"),
@@ -145,10 +119,8 @@ fn server_certificate_as_cacert_is_trusted_within_its_dates_and_names() {
             params.not_after = rcgen::date_time_ymd(until, 1, 1);
             let pair = self_signed(&server, name, &params);
             server.use_certificate(&pair);
-            let trusted = format!(
-                "--endpoints https://{{tls}} --cacert {} -o json",
-                pair.cert.display()
-            );
+            let trusted =
+                format!("--endpoints https://{{tls}} --cacert {} -o json", pair.cert.display());
             let (cause, _) = super::cause_and_hint(&server.get(&trusted).run().expect(3));
             assert!(cause.contains(words), "{cause}");
         }
@@ -164,10 +136,7 @@ fn intermediate_certificate_may_come_from_server_or_cacert() {
     server.use_certificate(&pair);
     // The server does not send the intermediate certificate.
     server.get("--endpoints {tls} {ca}").run().expect(3);
-    server
-        .get(&format!("--endpoints {{tls}} {}", between.flag()))
-        .run()
-        .expect(0);
+    server.get(&format!("--endpoints {{tls}} {}", between.flag())).run().expect(0);
     let leaf = std::fs::read_to_string(&pair.cert).unwrap();
     std::fs::write(&pair.cert, leaf + &between.pem()).unwrap();
     server.use_certificate(&pair);
@@ -188,16 +157,9 @@ fn insecure_skip_tls_verify_disables_verification_with_a_warning() {
     server.use_certificate(&self_signed(&server, "old", &old));
     let line = "--endpoints {tls} --insecure-skip-tls-verify";
     let warned = server.get(line).run().expect(0);
-    assert!(
-        warned
-            .stderr_text()
-            .starts_with("warning: the server certificate is not verified")
-    );
+    assert!(warned.stderr_text().starts_with("warning: the server certificate is not verified"));
     let variable = server.get("--endpoints https://{tls}");
-    let warned = variable
-        .env("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "true")
-        .run()
-        .expect(0);
+    let warned = variable.env("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "true").run().expect(0);
     assert!(warned.stderr_text().starts_with("warning: "));
     for silent in [
         server.get(&format!("{line} --quiet")),
@@ -207,33 +169,22 @@ fn insecure_skip_tls_verify_disables_verification_with_a_warning() {
         assert_eq!(silent.run().expect(0).stderr_text(), "");
     }
     server.get(&format!("{line}=false")).run().expect(3);
-    server
-        .get("--endpoints https://{tls} --insecure-transport")
-        .run()
-        .expect(3);
+    server.get("--endpoints https://{tls} --insecure-transport").run().expect(3);
 }
 
 #[test]
 fn tls_server_name_replaces_the_expected_name() {
     let server = TlsServer::start(&newest(), "names", false, &[]);
-    let other = server
-        .authority
-        .sign("other", &certificate(&["*.corp.example", "10.0.0.1"], ""));
+    let other = server.authority.sign("other", &certificate(&["*.corp.example", "10.0.0.1"], ""));
     server.use_certificate(&other);
-    let named = |name: &str| {
-        server.get(&format!(
-            "--endpoints {{tls}} {{ca}} --tls-server-name {name}"
-        ))
-    };
+    let named =
+        |name: &str| server.get(&format!("--endpoints {{tls}} {{ca}} --tls-server-name {name}"));
     named("a.corp.example").run().expect(0);
     named("10.0.0.1").run().expect(0);
     named("a.b.corp.example").run().expect(3);
     server.get("--endpoints {tls} {ca}").run().expect(3);
     let variable = server.get("--endpoints {tls} {ca}");
-    variable
-        .env("ETCDTOOL_TLS_SERVER_NAME", "b.corp.example")
-        .run()
-        .expect(0);
+    variable.env("ETCDTOOL_TLS_SERVER_NAME", "b.corp.example").run().expect(0);
     // An invalid host name.
     named("no/name").run().expect(3);
 }

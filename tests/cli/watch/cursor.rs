@@ -72,9 +72,7 @@ fn cursor_has_the_raft_term_of_the_last_event() {
     // The restarted member leads in another term.
     member.end(Signal::KILL);
     member.restart();
-    wait_for("the member to take keys again", || {
-        member.tool(["put", "k", "v"]).run().code == 0
-    });
+    wait_for("the member to take keys again", || member.tool(["put", "k", "v"]).run().code == 0);
     assert_eq!(lines(&mut running, 3), ["PUT", "k", "v"]);
     assert_eq!(running.signal(Signal::TERM).0, 143);
     assert!(term() > began, "{began}, then {}", term());
@@ -164,16 +162,11 @@ fn cursor_moves_after_a_successful_command() {
 }
 
 fn ran(text: &str) -> Vec<&str> {
-    text.lines()
-        .filter_map(|line| line.strip_prefix("ran "))
-        .collect()
+    text.lines().filter_map(|line| line.strip_prefix("ran ")).collect()
 }
 
 fn assert_refused(finished: &Finished, message: &str) {
-    assert!(
-        finished.stderr_text().contains(message),
-        "{message}: {finished}"
-    );
+    assert!(finished.stderr_text().contains(message), "{message}: {finished}");
     assert_eq!(finished.stdout_text(), "", "{finished}");
 }
 
@@ -207,10 +200,7 @@ fn cursor_of_another_watch_is_refused() {
     std::fs::write(&cursor, "{}").unwrap();
     let broken = watch(server, "watch mine", &cursor).run().expect(2);
     assert_refused(&broken, "it is not a cursor file");
-    assert!(
-        broken.stderr_text().contains("remove this one to start"),
-        "{broken}"
-    );
+    assert!(broken.stderr_text().contains("remove this one to start"), "{broken}");
 }
 
 #[test]
@@ -227,12 +217,8 @@ fn cursor_mistakes_are_usage_errors() {
         ("watch k -w table", &cursor),
     ];
     for (line, cursor) in cases {
-        let words = words(line).chain([
-            "--endpoints",
-            "127.0.0.1:1",
-            "--cursor",
-            cursor.to_str().unwrap(),
-        ]);
+        let words =
+            words(line).chain(["--endpoints", "127.0.0.1:1", "--cursor", cursor.to_str().unwrap()]);
         crate::support::offline(words).run().expect(2);
     }
     let typed = crate::support::offline(words("watch -i --endpoints 127.0.0.1:1"));
@@ -254,9 +240,7 @@ fn cursor_moves_on_while_no_watched_key_changes() {
         let running = Running::start(watch(&server, "watch quiet", &cursor));
         wait_for("the cursor", || cursor.exists());
         let last = (0..5).fold(0, |_, _| put(&server, "loud", "x"));
-        wait_for("the cursor to move on", || {
-            next_revision(&cursor) == last + 1
-        });
+        wait_for("the cursor to move on", || next_revision(&cursor) == last + 1);
         run(&server, "compaction --latest").expect(0);
         let (code, shown, _) = running.signal(Signal::TERM);
         assert_eq!((code, shown.as_str()), (143, ""));
@@ -378,11 +362,7 @@ fn several_prefixes_have_a_cursor_each() {
         while seen.len() < 2 {
             let event: Value = serde_json::from_str(&running.line()).unwrap();
             let key = event["kv"]["key"].as_str().unwrap_or_default();
-            let event = (
-                key.to_owned(),
-                event["type"].clone(),
-                event["synthetic"].clone(),
-            );
+            let event = (key.to_owned(), event["type"].clone(), event["synthetic"].clone());
             // The command prints the event again.
             if event.1 != "gap" && !seen.contains(&event) {
                 seen.push(event);
@@ -430,10 +410,7 @@ fn watch_continues_if_a_proxy_shares_it() {
         let mut other = Running::start(tool(server, words(&line)));
         assert_eq!(other.line(), "PUT");
         let next = put(server, "shared/a/1", "1");
-        let (folder, line) = (
-            folder(),
-            format!("watch shared/a/ shared/b/ --prefix --rev {next}"),
-        );
+        let (folder, line) = (folder(), format!("watch shared/a/ shared/b/ --prefix --rev {next}"));
         let mut both = Running::start(watch(server, &line, &folder.path().join("at.json")));
         assert_eq!(lines(&mut both, 3), ["PUT", "shared/a/1", "1"]);
         put(server, "shared/b/2", "2");
@@ -451,10 +428,7 @@ fn only_selects_events_and_is_part_of_the_cursor() {
         put(server, "only/b", "2");
         let line = format!("watch only/ --prefix --rev {first} --only");
         let mut puts = Running::start(tool(server, words(&format!("{line} put"))));
-        assert_eq!(
-            lines(&mut puts, 6),
-            ["PUT", "only/a", "1", "PUT", "only/b", "2"]
-        );
+        assert_eq!(lines(&mut puts, 6), ["PUT", "only/a", "1", "PUT", "only/b", "2"]);
         let deletions = || Running::start(watch(server, &format!("{line} delete"), &cursor));
         let mut running = deletions();
         assert_eq!(lines(&mut running, 3), ["DELETE", "only/a", ""]);
@@ -480,10 +454,6 @@ fn only_is_not_combined_with_flags_that_need_the_other_events() {
     run(&server, "compaction --latest").expect(0);
     for (flags, can_resync) in [("", true), ("--only put", false), ("--match k", false)] {
         let ended = run(&server, &format!("watch k --rev 1 {flags}")).expect(1);
-        assert_eq!(
-            ended.stderr_text().contains("--resync"),
-            can_resync,
-            "{ended}"
-        );
+        assert_eq!(ended.stderr_text().contains("--resync"), can_resync, "{ended}");
     }
 }

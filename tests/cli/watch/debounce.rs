@@ -113,11 +113,7 @@ fn waiting_events_get_their_run_before_the_watch_fails_and_after_a_resync() {
 
 #[test]
 fn debounce_needs_a_command_and_a_duration() {
-    for line in [
-        "k --debounce 1s",
-        "k --debounce 0s -- true",
-        "-i --debounce 1s -- true",
-    ] {
+    for line in ["k --debounce 1s", "k --debounce 0s -- true", "-i --debounce 1s -- true"] {
         run(SERVERS.newest(), &format!("watch {line}")).expect(2);
     }
 }

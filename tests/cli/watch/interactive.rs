@@ -30,10 +30,7 @@ fn interactive_watch_runs_several_watches() {
         };
         assert_eq!(key(running.line()), "several/a");
         let second = put(server, "several/b", "1");
-        write(
-            &mut stdin,
-            &format!("watch 'several/b' several/c --rev={second}\n"),
-        );
+        write(&mut stdin, &format!("watch 'several/b' several/c --rev={second}\n"));
         assert_eq!(key(running.line()), "several/b");
         put(server, "several/c", "unseen");
         put(server, "several/a", "2");
@@ -68,12 +65,7 @@ fn progress_command_reports_every_watch() {
         let (mut running, mut stdin) = start(server, "watch -i");
         write(&mut stdin, "watch progress/a\nwatch progress/b\nprogress\n");
         let output = lines(&mut running, 2);
-        assert!(
-            output
-                .iter()
-                .all(|line| line.starts_with("progress notify: ")),
-            "{output:?}"
-        );
+        assert!(output.iter().all(|line| line.starts_with("progress notify: ")), "{output:?}");
     });
 }
 
@@ -86,24 +78,15 @@ fn commands_of_different_watches_run_concurrently() {
     let gate = tempfile::tempdir().unwrap().keep();
     let open = gate.join("open").display().to_string();
     let wait = format!("until [ -e {open} ]; do sleep 0.01; done; echo waited");
-    write(
-        &mut stdin,
-        &format!("watch side/slow --rev {first} -- sh -c '{wait}'\n"),
-    );
+    write(&mut stdin, &format!("watch side/slow --rev {first} -- sh -c '{wait}'\n"));
     assert_eq!(lines(&mut running, 3), ["PUT", "side/slow", "1"]);
     let second = put(server, "side/quick", "1");
     put(server, "side/slow", "2");
-    write(
-        &mut stdin,
-        &format!("watch side/quick --rev {second} -- touch {open}\n"),
-    );
+    write(&mut stdin, &format!("watch side/quick --rev {second} -- touch {open}\n"));
     assert_eq!(lines(&mut running, 4), ["PUT", "side/quick", "1", "waited"]);
     // Events that arrived in the meantime are not lost.
     assert_eq!(lines(&mut running, 4), ["PUT", "side/slow", "2", "waited"]);
-    write(
-        &mut stdin,
-        &format!("watch side/quick --rev {second} -- sh -c 'exit 42'\n"),
-    );
+    write(&mut stdin, &format!("watch side/quick --rev {second} -- sh -c 'exit 42'\n"));
     assert_eq!(running.end().0, 42);
     std::fs::remove_dir_all(gate).unwrap();
 }
@@ -123,9 +106,7 @@ fn mistake_ends_a_piped_but_not_a_typed_watch() {
         ("watch \"\\q\"", "unknown escape"),
         ("watch a -o json", "unknown flag -o"),
     ] {
-        let ended = tool(server, ["watch", "-i"])
-            .stdin(format!("{line}\n"))
-            .run();
+        let ended = tool(server, ["watch", "-i"]).stdin(format!("{line}\n")).run();
         assert_eq!(ended.code, 2, "{line}: {ended}");
         assert!(ended.stderr_text().contains(message), "{line}: {ended}");
     }
@@ -155,10 +136,7 @@ fn watch_ended_by_the_server_leaves_the_others_running() {
     put(&server, "gone", "4");
     assert_eq!(lines(&mut running, 3), ["PUT", "gone", "4"]);
     let (_, _, stderr) = running.signal(Signal::TERM);
-    assert!(
-        stderr.contains("revision 2 was compacted, the oldest one is 4"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("revision 2 was compacted, the oldest one is 4"), "{stderr}");
     let alone = tool(&server, ["watch", "-i"]).stdin("watch gone --rev 2\n");
     alone.run().expect(1);
 }

@@ -24,21 +24,14 @@ impl Restorable {
     fn start() -> Self {
         let (member, folder) = (Member::start(&newest(), &[]), Folder::new());
         let it = Self { member, folder };
-        for line in [
-            "put app/a old",
-            "snapshot save old.db",
-            "put app/a new",
-            "put app/lost 1",
-        ] {
+        for line in ["put app/a old", "snapshot save old.db", "put app/a new", "put app/lost 1"] {
             it.run(line).expect(0);
         }
         it
     }
 
     fn tool(&self, line: &str) -> Program {
-        self.member
-            .tool(words(line))
-            .in_folder(&self.folder.path(""))
+        self.member.tool(words(line)).in_folder(&self.folder.path(""))
     }
 
     fn run(&self, line: &str) -> Finished {
@@ -65,10 +58,7 @@ fn watch_notices_a_restore_that_raises_the_revision() {
     assert_ends(it.run(line), 2, &["was the cluster restored"]);
     let mut running = Running::start(it.tool(&format!("{line} --resync -o jsonl")));
     let events = lines(&mut running, 3).concat();
-    assert!(
-        events.contains(r#""old""#) && events.contains("app/lost"),
-        "{events}"
-    );
+    assert!(events.contains(r#""old""#) && events.contains("app/lost"), "{events}");
 }
 
 #[test]
@@ -84,18 +74,13 @@ fn watch_and_mirror_notice_the_way_back_to_data_that_is_ahead() {
     let mut watch = Running::start(it.tool(watch));
     let line = format!("mirror {} --prefix app/ --prune", copy.endpoint_list());
     let mirror = Running::start(it.tool(&line));
-    wait_for("the start", || {
-        count_keys(&copy, "app/") == 1 && it.folder.path("at.keys").exists()
-    });
+    wait_for("the start", || count_keys(&copy, "app/") == 1 && it.folder.path("at.keys").exists());
     it.run("put app/order paid").expect(0);
     assert_eq!(lines(&mut watch, 3)[2], "paid");
     wait_for("the mirror", || count_keys(&copy, "app/order") == 1);
     it.member.exchange_data(&old);
     let (code, _, stderr) = watch.end();
-    assert!(
-        code == 1 && stderr.contains("has other keys at revision 3"),
-        "{stderr}"
-    );
+    assert!(code == 1 && stderr.contains("has other keys at revision 3"), "{stderr}");
     let (code, _, stderr) = mirror.end();
     assert_eq!((code, count_keys(&copy, "app/order")), (5, 1), "{stderr}");
 }
@@ -112,12 +97,7 @@ fn stopped_watch_and_mirror_notice_the_way_back_also_after_a_compaction() {
     it.run("compact 9 --yes").expect(0);
     let old = it.folder.path("old");
     it.member.exchange_data(&old);
-    for line in [
-        "put other 1",
-        "put other 1",
-        "put app/order paid",
-        "put app/a 1",
-    ] {
+    for line in ["put other 1", "put other 1", "put app/order paid", "put app/a 1"] {
         it.run(line).expect(0);
     }
     let watch = "watch app/ --prefix --cursor at --rev 2";
@@ -144,21 +124,15 @@ fn mirror_deletes_no_key_that_a_raised_restore_has_lost() {
     let line = format!("mirror {} --prefix app/ --prune", copy.endpoint_list());
     it.run(&format!("{line} --once")).expect(0);
     it.restore();
-    assert_ends(
-        it.run(&format!("{line} --once")),
-        5,
-        &["--prune would delete"],
-    );
+    assert_ends(it.run(&format!("{line} --once")), 5, &["--prune would delete"]);
     assert_eq!(count_keys(&copy, "app/"), 2);
 }
 
 #[test]
 fn running_mirror_deletes_no_key_that_a_raised_restore_has_lost() {
     let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
-    let mirror = Running::start(it.tool(&format!(
-        "mirror {} --prefix app/ --prune",
-        copy.endpoint_list()
-    )));
+    let mirror =
+        Running::start(it.tool(&format!("mirror {} --prefix app/ --prune", copy.endpoint_list())));
     wait_for("the copy", || count_keys(&copy, "app/") == 2);
     it.run("put app/watched 1").expect(0);
     wait_for("the watch", || count_keys(&copy, "app/") == 3);
@@ -172,10 +146,8 @@ fn first_comparison_deletes_no_key_that_a_raised_restore_has_lost() {
     let (mut it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
     put(&copy, "app/lost", "1");
     // The response with the keys of the source waits for the restore, and is lost.
-    let (is_held, is_restored) = (
-        Arc::new(AtomicBool::new(false)),
-        Arc::new(AtomicBool::new(false)),
-    );
+    let (is_held, is_restored) =
+        (Arc::new(AtomicBool::new(false)), Arc::new(AtomicBool::new(false)));
     let flags = (Arc::clone(&is_held), Arc::clone(&is_restored));
     let source = Proxy::filtering(&it.member.url, move |chunk, _| {
         if !String::from_utf8_lossy(chunk).contains("app/lost") {
@@ -201,10 +173,7 @@ fn first_comparison_deletes_no_key_that_a_raised_restore_has_lost() {
 #[test]
 fn mirror_with_a_file_notices_a_raised_restore_of_its_destination() {
     let (source, mut copy) = (Cluster::start(&newest(), 1, &[]), Restorable::start());
-    let line = format!(
-        "mirror {} --prefix m/ --checkpoint-file at",
-        copy.member.url
-    );
+    let line = format!("mirror {} --prefix m/ --checkpoint-file at", copy.member.url);
     let folder = copy.folder.path("");
     let mirror = || Running::start(tool(&source, words(&line)).in_folder(&folder));
     let has =
@@ -223,10 +192,7 @@ fn mirror_with_a_file_notices_a_raised_restore_of_its_destination() {
 fn mirror_with_a_file_notices_a_destination_that_is_empty_again() {
     let (source, mut copy) = (Cluster::start(&newest(), 1, &[]), Restorable::start());
     copy.member.restart_empty();
-    let line = format!(
-        "mirror {} --prefix m/ --checkpoint-file at",
-        copy.member.url
-    );
+    let line = format!("mirror {} --prefix m/ --checkpoint-file at", copy.member.url);
     let folder = copy.folder.path("");
     let mirror = || Running::start(tool(&source, words(&line)).in_folder(&folder));
     put(&source, "m/1", "v");
@@ -242,13 +208,10 @@ fn mirror_with_a_file_notices_a_destination_that_is_empty_again() {
 fn running_watch_and_mirror_save_the_present_surplus() {
     let (it, copy) = (Restorable::start(), Cluster::start(&newest(), 1, &[]));
     let _watch = Running::start(it.tool("watch app/ --prefix --cursor at"));
-    let _mirror = Running::start(it.tool(&format!(
-        "mirror {} --prefix app/ --checkpoint-file to",
-        copy.endpoint_list()
-    )));
-    wait_for("the start", || {
-        it.folder.path("at").exists() && count_keys(&copy, "app/") == 2
-    });
+    let _mirror = Running::start(
+        it.tool(&format!("mirror {} --prefix app/ --checkpoint-file to", copy.endpoint_list())),
+    );
+    wait_for("the start", || it.folder.path("at").exists() && count_keys(&copy, "app/") == 2);
     let surpluses = || {
         [("at", "min_surplus"), ("to", "source_surplus")].map(|(file, field)| {
             let saved: serde_json::Value =
@@ -261,10 +224,7 @@ fn running_watch_and_mirror_save_the_present_surplus() {
     it.run("lease grant 600").expect(0);
     wait_for("the surplus", || {
         it.run("put app/a again").expect(0);
-        surpluses()
-            .iter()
-            .zip(before)
-            .all(|(now, before)| *now > before)
+        surpluses().iter().zip(before).all(|(now, before)| *now > before)
     });
 }
 
@@ -273,9 +233,8 @@ fn running_watch_and_mirror_save_the_present_surplus() {
 fn watch_behind_the_proxy_notices_an_empty_start() {
     let mut it = Restorable::start();
     let (proxy, mut process) = start_grpc_proxy(&newest(), &it.member.url, &[]);
-    let mut watch = Running::start(it.tool(&format!(
-        "watch app/ --prefix --cursor at --endpoints {proxy}"
-    )));
+    let mut watch =
+        Running::start(it.tool(&format!("watch app/ --prefix --cursor at --endpoints {proxy}")));
     watch.wait_for_stderr("gRPC proxy");
     it.member.restart_empty();
     let (code, _, stderr) = watch.end();
@@ -286,23 +245,15 @@ fn watch_behind_the_proxy_notices_an_empty_start() {
 #[test]
 #[ignore = "slow: thousands of revisions"]
 fn no_event_is_lost_behind_the_proxy_beside_another_client() {
-    let (mut source, copy) = (
-        Cluster::start(&newest(), 1, &[]),
-        Cluster::start(&newest(), 1, &[]),
-    );
+    let (mut source, copy) = (Cluster::start(&newest(), 1, &[]), Cluster::start(&newest(), 1, &[]));
     let proxy = source.start_proxy(&newest(), &[]);
     let start = |line: &str| {
-        Running::start(tool(
-            &source,
-            words(&format!("{line} --prefix app/ --endpoints {proxy}")),
-        ))
+        Running::start(tool(&source, words(&format!("{line} --prefix app/ --endpoints {proxy}"))))
     };
     let watch = |flags: &str| {
         Running::start(tool(
             &source,
-            words(&format!(
-                "watch app/ --prefix -o jsonl --endpoints {proxy} {flags}"
-            )),
+            words(&format!("watch app/ --prefix -o jsonl --endpoints {proxy} {flags}")),
         ))
     };
     let mut other = watch("--only delete");
@@ -319,19 +270,10 @@ fn no_event_is_lost_behind_the_proxy_beside_another_client() {
     write_revisions(&source, "app/busy", 1100);
     assert!(other.line().contains("app/first"));
 
-    assert_eq!(
-        lines(&mut watch(&format!("--rev {first}")), 2603).len(),
-        2603
-    );
-    assert!(
-        watch(&format!("--rev {first} --only delete"))
-            .line()
-            .contains("app/first")
-    );
+    assert_eq!(lines(&mut watch(&format!("--rev {first}")), 2603).len(), 2603);
+    assert!(watch(&format!("--rev {first} --only delete")).line().contains("app/first"));
     let _mirror = start(&line);
-    wait_for("a key of the second batch", || {
-        count_keys(&copy, "app/middle") == 1
-    });
+    wait_for("a key of the second batch", || count_keys(&copy, "app/middle") == 1);
 }
 
 /// An empty start with these writes, whose old data is ahead and compacted at revision 3. Returns the path of the old data.
@@ -353,10 +295,7 @@ fn abandoned(writes: [&str; 3]) -> (Restorable, PathBuf) {
 fn mirror_notices_the_way_back_by_a_new_key_whose_revision_is_compacted() {
     let (mut it, old) = abandoned(["put app/new 1", "put other 1", "put other 1"]);
     let copy = Cluster::start(&newest(), 1, &[]);
-    let mirror = format!(
-        "mirror {} --prefix app/ --once --prune",
-        copy.endpoint_list()
-    );
+    let mirror = format!("mirror {} --prefix app/ --once --prune", copy.endpoint_list());
     it.run(&mirror).expect(0);
     it.member.exchange_data(&old);
     assert_ends(it.run(&mirror), 5, &["--prune would delete"]);

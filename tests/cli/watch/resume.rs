@@ -19,13 +19,7 @@ fn revision(put: &Finished) -> i64 {
 }
 
 fn put(server: &Cluster, key: &str, value: &str) -> i64 {
-    revision(
-        &run(
-            server,
-            &format!("put {key} {value} -o json --command-timeout 20s"),
-        )
-        .expect(0),
-    )
+    revision(&run(server, &format!("put {key} {value} -o json --command-timeout 20s")).expect(0))
 }
 
 /// Writes a key, and retries while a restarted member has no leader.
@@ -43,11 +37,7 @@ fn put_after_restart(member: &Member, user: &[&str], key: &str, value: &str) -> 
 /// Starts a member with authentication.
 fn start_with_auth(version: &Version, flags: &[&str]) -> Member {
     let member = Member::start(version, flags);
-    for line in [
-        "user add root:pw",
-        "user grant-role root root",
-        "auth enable",
-    ] {
+    for line in ["user add root:pw", "user grant-role root root", "auth enable"] {
         member.tool(line.split(' ')).run().expect(0);
     }
     member
@@ -127,10 +117,7 @@ fn watch_gives_up_on_a_frozen_member_in_time() {
 fn watch_resumes_after_the_loss_of_the_leader() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let first = put(&cluster, "k", "1");
-    let line = format!(
-        "watch k --rev {first} -v --endpoints {}",
-        cluster.endpoints[0]
-    );
+    let line = format!("watch k --rev {first} -v --endpoints {}", cluster.endpoints[0]);
     let mut running = Running::start(tool(&cluster, words(&line)));
     expect(&mut running, &["PUT", "k", "1"]);
     for pid in &cluster.pids[1..] {
@@ -179,14 +166,7 @@ fn watch_ends_after_a_change_of_the_password() {
     let mut member = start_with_auth(&newest(), &[]);
     let words = ["watch", "-i", "--user", "root:pw"];
     let (running, _stdin) = start_watch(member.tool(words), "watch k");
-    let change = [
-        "user",
-        "passwd",
-        "root",
-        "--interactive=false",
-        "--user",
-        "root:pw",
-    ];
+    let change = ["user", "passwd", "root", "--interactive=false", "--user", "root:pw"];
     member.tool(change).stdin("other\n").run().expect(0);
     member.end(Signal::KILL);
     member.restart();
@@ -204,14 +184,7 @@ fn watch_resumes_after_repeated_disconnects() {
         let numbers = 0..24;
         let mut first = 0;
         for number in numbers.clone() {
-            let line = [
-                "put",
-                &format!("n/{number:02}"),
-                "--file",
-                "/dev/stdin",
-                "-o",
-                "json",
-            ];
+            let line = ["put", &format!("n/{number:02}"), "--file", "/dev/stdin", "-o", "json"];
             let put = tool(&cluster, line).stdin(value.clone()).run().expect(0);
             let revision = put.json()["header"]["revision"].as_i64().unwrap();
             first = if first == 0 { revision } else { first };
@@ -225,16 +198,10 @@ fn watch_resumes_after_repeated_disconnects() {
             // The first four connections are closed before all events have arrived.
             let count = counted.load(Ordering::SeqCst);
             let is_cut = count <= 4 && before > count * 1_500_000;
-            if is_cut {
-                Action::Disconnect
-            } else {
-                Action::Forward
-            }
+            if is_cut { Action::Disconnect } else { Action::Forward }
         });
-        let line = format!(
-            "watch n/ --prefix --rev {first} -o jsonl --endpoints {}",
-            proxy.endpoint()
-        );
+        let line =
+            format!("watch n/ --prefix --rev {first} -o jsonl --endpoints {}", proxy.endpoint());
         let mut running = Running::start(tool(&cluster, words(&line)));
         for number in numbers {
             let event: Value = serde_json::from_str(&running.line()).unwrap();

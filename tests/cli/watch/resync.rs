@@ -67,10 +67,7 @@ impl Stopped {
 
     fn watch(&self, server: &Cluster, flags: &str) -> Running {
         let line = format!("watch s/ --prefix --resync {flags} --cursor");
-        Running::start(tool(
-            server,
-            words(&line).chain([self.cursor().to_str().unwrap()]),
-        ))
+        Running::start(tool(server, words(&line).chain([self.cursor().to_str().unwrap()])))
     }
 }
 
@@ -81,12 +78,7 @@ fn json(running: &mut Running) -> Value {
 /// The next event's type, key and value, and whether it is synthetic.
 fn event(running: &mut Running) -> Value {
     let event = json(running);
-    json!([
-        event["type"],
-        event["kv"]["key"],
-        event["kv"]["value"],
-        event["synthetic"]
-    ])
+    json!([event["type"], event["kv"]["key"], event["kv"]["value"], event["synthetic"]])
 }
 
 #[test]
@@ -115,11 +107,7 @@ fn resync_reports_changes_since_the_cursor() {
         );
         let deleted = json(&mut running);
         assert_eq!(
-            (
-                &deleted["type"],
-                &deleted["kv"]["key"],
-                &deleted["kv"]["mod_revision"]
-            ),
+            (&deleted["type"], &deleted["kv"]["key"], &deleted["kv"]["mod_revision"]),
             (&"delete".into(), &"s/before".into(), &now.into())
         );
         for expected in [
@@ -175,10 +163,7 @@ fn resync_marks_synthetic_events_in_every_format() {
     text += &document.signal(Signal::TERM).1;
     let document: Value = serde_json::from_str(&text).unwrap();
     assert_eq!(document[0]["gap"]["from_revision"], from);
-    assert_eq!(
-        (&document[0]["events"], &document[1]["gap"]),
-        (&json!([]), &Value::Null)
-    );
+    assert_eq!((&document[0]["events"], &document[1]["gap"]), (&json!([]), &Value::Null));
     let events = document[1]["events"].as_array().unwrap();
     assert!(
         events.len() == 2 && events.iter().all(|event| event["synthetic"] == true),
@@ -207,14 +192,8 @@ fn resync_marks_synthetic_events_in_every_format() {
     .map(str::to_owned);
     let mut commands = Running::start(tool(&server, line));
     let output = lines(&mut commands, 9);
-    let ran: Vec<_> = output
-        .iter()
-        .filter(|line| line.starts_with("ran"))
-        .collect();
-    assert_eq!(
-        ran,
-        [r#"ran "DELETE" "s/gone" true"#, r#"ran "PUT" "s/new" true"#]
-    );
+    let ran: Vec<_> = output.iter().filter(|line| line.starts_with("ran")).collect();
+    assert_eq!(ran, [r#"ran "DELETE" "s/gone" true"#, r#"ran "PUT" "s/new" true"#]);
     put(&server, "s/live", "1");
     assert_eq!(lines(&mut commands, 4)[3], r#"ran "PUT" "s/live""#);
 }
@@ -228,10 +207,7 @@ fn resync_of_no_keys_reports_only_a_gap() {
     compact(&server);
     let mut running = stopped.watch(&server, "");
     let line = running.line();
-    assert!(
-        line.starts_with("gap: revisions ") && line.ends_with(" are missing"),
-        "{line}"
-    );
+    assert!(line.starts_with("gap: revisions ") && line.ends_with(" are missing"), "{line}");
     put(&server, "s/first", "1");
     assert_eq!(lines(&mut running, 3), ["PUT", "s/first", "1"], "{now}");
 }
@@ -247,15 +223,10 @@ fn cursor_at_a_compacted_revision_exits_with_1_without_resync() {
         let now = compact(&server);
         for flags in ["", "--exit-on-compaction"] {
             let line = format!("watch s/ --prefix {flags} --cursor");
-            let ended = tool(
-                &server,
-                words(&line).chain([stopped.cursor().to_str().unwrap()]),
-            );
+            let ended = tool(&server, words(&line).chain([stopped.cursor().to_str().unwrap()]));
             let ended = ended.run().expect(1);
-            let expected = format!(
-                "revision {} was compacted, the oldest one is {now}",
-                stopped.next
-            );
+            let expected =
+                format!("revision {} was compacted, the oldest one is {now}", stopped.next);
             assert!(ended.stderr_text().contains(&expected), "{ended}");
             assert!(ended.stderr_text().contains("hint: --resync"), "{ended}");
         }
@@ -277,26 +248,18 @@ fn resync_reports_deletions_at_the_compacted_revision() {
             let cursor = stopped.cursor();
             let words = ["watch", "s/", "--prefix", "--cursor"];
             // The failing command ends the watch if an event arrives.
-            let words = words
-                .into_iter()
-                .chain([cursor.to_str().unwrap(), "--", "false"]);
+            let words = words.into_iter().chain([cursor.to_str().unwrap(), "--", "false"]);
             let ended = tool(&server, words).run().expect(1);
             let expected = format!("the deletions of revision {} were compacted", stopped.next);
             assert!(ended.stderr_text().contains(&expected), "{ended}");
-            let hint = format!(
-                "start with another cursor file and --rev {}",
-                stopped.next + 1
-            );
+            let hint = format!("start with another cursor file and --rev {}", stopped.next + 1);
             assert!(ended.stderr_text().contains(&hint), "{ended}");
         }
         let mut running = stopped.watch(&server, "-o jsonl");
         if !is_sent {
             assert_eq!(json(&mut running)["from_revision"], stopped.next);
         }
-        assert_eq!(
-            event(&mut running),
-            json!(["delete", "s/gone", "", !is_sent])
-        );
+        assert_eq!(event(&mut running), json!(["delete", "s/gone", "", !is_sent]));
         assert_eq!(event(&mut running), json!(["put", "s/new", "1", !is_sent]));
     }
 }

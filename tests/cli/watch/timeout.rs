@@ -40,12 +40,7 @@ fn command_runs_for_each_event_that_was_shown() {
     let slow = "sleep 2; echo done";
     let behind = watch("", slow).expect(0);
     assert_eq!(behind.stdout_text(), format!("{a}done\n"));
-    assert!(
-        behind
-            .stderr_text()
-            .contains("warning: the timeout expired"),
-        "{behind}"
-    );
+    assert!(behind.stderr_text().contains("warning: the timeout expired"), "{behind}");
     for (event, is_behind) in [(a, true), (b, false)] {
         let resumed = watch("--cursor at.json", slow).expect(0);
         assert_eq!(resumed.stdout_text(), format!("{event}done\n"));
@@ -66,14 +61,8 @@ fn timeout_without_a_working_watch_exits_with_3() {
         assert_eq!(watch.line(), "PUT");
         member.signal(fault);
         let (code, _, stderr) = watch.end();
-        assert!(
-            code == 3 && stderr.contains("without a working watch"),
-            "{stderr}"
-        );
-        for line in [
-            "watch k --timeout 100ms",
-            "watch k --timeout 100ms --resync",
-        ] {
+        assert!(code == 3 && stderr.contains("without a working watch"), "{stderr}");
+        for line in ["watch k --timeout 100ms", "watch k --timeout 100ms --resync"] {
             member.tool(words(line)).run().expect(3);
         }
     }
@@ -82,10 +71,7 @@ fn timeout_without_a_working_watch_exits_with_3() {
 #[test]
 #[ignore = "timed: the watch must begin within its timeout"]
 fn resync_is_completed_after_the_timeout() {
-    let (cluster, folder) = (
-        Cluster::start(&newest(), 1, &[]),
-        tempfile::tempdir().unwrap(),
-    );
+    let (cluster, folder) = (Cluster::start(&newest(), 1, &[]), tempfile::tempdir().unwrap());
     let watch = || {
         let line = words("watch r/ s/ --prefix --cursor at.json --resync --timeout 1s -- sh -c");
         let watch = tool(&cluster, line.chain(["sleep 0.7; echo done"]));
@@ -109,11 +95,7 @@ fn past_events_arrive_despite_a_short_timeout() {
     let line = format!("watch short --rev {first} --timeout 80ms");
     // Exit code 3 is right if the watch has not begun by then.
     let ended = run(server, &line);
-    assert_eq!(
-        ended.code == 0,
-        ended.stdout_text() == "PUT\nshort\n1\n",
-        "{ended}"
-    );
+    assert_eq!(ended.code == 0, ended.stdout_text() == "PUT\nshort\n1\n", "{ended}");
 }
 
 #[test]
@@ -124,10 +106,7 @@ fn cursor_of_a_quiet_prefix_survives_a_compaction() {
     let folder = tempfile::tempdir().unwrap();
     let watch = || {
         let line = words("watch quiet/ --prefix --cursor at.json --timeout 500ms");
-        tool(&cluster, line)
-            .in_folder(folder.path())
-            .run()
-            .expect(0)
+        tool(&cluster, line).in_folder(folder.path()).run().expect(0)
     };
     watch();
     let last = (0..5).map(|_| put(&cluster, "other", "v")).max().unwrap();
@@ -145,11 +124,7 @@ fn history_that_is_cut_off_is_reported() {
     write_revisions(&cluster, "long", 20_000);
     let cut = run(&cluster, "watch long --rev 1 --timeout 500ms -o jsonl").expect(0);
     assert!(cut.stdout_text().lines().count() < 20_000);
-    assert!(
-        cut.stderr_text().contains("still waiting"),
-        "{}",
-        cut.stderr_text()
-    );
+    assert!(cut.stderr_text().contains("still waiting"), "{}", cut.stderr_text());
 }
 
 /// The member needs a while to read these values before it sends the first one.
@@ -164,21 +139,14 @@ fn silence_before_a_large_history_is_not_taken_for_its_end() {
     let ended = run(&cluster, "watch large --rev 1 --timeout 200ms").expect(0);
     let events = ended.stdout_text().matches("PUT\n").count();
     let has_warned = ended.stderr_text().contains("still waiting");
-    assert!(
-        events == 150 || has_warned,
-        "{events} events: {}",
-        ended.stderr_text()
-    );
+    assert!(events == 150 || has_warned, "{events} events: {}", ended.stderr_text());
 }
 
 #[test]
 fn timeout_needs_a_duration_and_one_watch() {
     for line in ["watch k --timeout 0s", "watch -i --timeout 1s"] {
         let refused = run(SERVERS.newest(), line).expect(2);
-        assert!(
-            refused.stderr_text().contains("--timeout <DURATION>"),
-            "{refused}"
-        );
+        assert!(refused.stderr_text().contains("--timeout <DURATION>"), "{refused}");
     }
 }
 

@@ -28,9 +28,7 @@ fn wait_ends_at_once_if_the_condition_holds() {
         }
         let found = run(server, "wait now -o json").expect(0).json();
         assert_eq!(found["kv"]["value"], "version-12");
-        let none = run(server, "wait now/not --absent -o json")
-            .expect(0)
-            .json();
+        let none = run(server, "wait now/not --absent -o json").expect(0).json();
         assert!(none["kv"].is_null() && none["header"]["revision"].is_i64());
     });
 }
@@ -63,12 +61,7 @@ fn wait_exits_with_5_after_the_timeout() {
         let expected = format!("error: timed out after 200ms: {state}\n");
         assert_eq!(ended.stderr_text(), expected);
     }
-    for line in [
-        "late --absent --value 2",
-        "late --match (",
-        "late --timeout x",
-        "",
-    ] {
+    for line in ["late --absent --value 2", "late --match (", "late --timeout x", ""] {
         run(server, &format!("wait {line}")).expect(2);
     }
     run(server, "wait never --timeout 1s --endpoints 127.0.0.1:1").expect(3);
@@ -85,9 +78,7 @@ fn wait_ends_with_the_change() {
     ] {
         let reads = successful_calls(&server, "Range");
         let waiting = Running::start(tool(&server, words(&format!("wait {line}"))));
-        wait_for("the first read", || {
-            successful_calls(&server, "Range") > reads
-        });
+        wait_for("the first read", || successful_calls(&server, "Range") > reads);
         run(&server, change).expect(0);
         let (code, shown, _) = waiting.end();
         let first = shown.lines().next().unwrap_or_default();
@@ -101,11 +92,7 @@ fn wait_with_changes(server: &'static Cluster, key: &str, changes: &'static [&st
     let once = Arc::new(Once::new());
     let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
         if chunk.windows(14).any(|part| part == b"before-the-gap") {
-            once.call_once(|| {
-                changes
-                    .iter()
-                    .for_each(|line| drop(run(server, line).expect(0)))
-            });
+            once.call_once(|| changes.iter().for_each(|line| drop(run(server, line).expect(0))));
         }
         Action::Forward
     });
@@ -132,10 +119,7 @@ fn wait_counts_the_keys_of_a_prefix_after_each_revision() {
         let server = &Cluster::deploy(&deployment, &[]);
         put(server, "many/a", "1");
         put(server, "many/b", "1");
-        assert_eq!(
-            run(server, "wait many/ --prefix").expect(0).stdout_text(),
-            "2\n"
-        );
+        assert_eq!(run(server, "wait many/ --prefix").expect(0).stdout_text(), "2\n");
         let late = run(server, "wait many/ --prefix --count 3 --timeout 0s").expect(5);
         assert!(late.stderr_text().contains("'many/' has 2 keys"), "{late}");
         let start = |flags: &str| {
@@ -148,10 +132,7 @@ fn wait_counts_the_keys_of_a_prefix_after_each_revision() {
         };
         let result = |waiting: Running| {
             let found: serde_json::Value = serde_json::from_str(&waiting.end().1).unwrap();
-            (
-                found["count"].as_i64(),
-                found["header"]["revision"].as_i64(),
-            )
+            (found["count"].as_i64(), found["header"]["revision"].as_i64())
         };
         let (three, none) = (start("--count 3"), start("--absent"));
         put(server, "many/a", "2");
@@ -161,12 +142,9 @@ fn wait_counts_the_keys_of_a_prefix_after_each_revision() {
         run(server, "del many/ --prefix").expect(0);
         assert_eq!(result(none).0, Some(0));
     }
-    for flags in [
-        "--count 3",
-        "--prefix --count 0",
-        "--prefix --value a",
-        "--prefix --count 1 --absent",
-    ] {
+    for flags in
+        ["--count 3", "--prefix --count 0", "--prefix --value a", "--prefix --count 1 --absent"]
+    {
         run(SERVERS.newest(), &format!("wait many/ {flags}")).expect(2);
     }
 }
@@ -174,18 +152,14 @@ fn wait_counts_the_keys_of_a_prefix_after_each_revision() {
 #[test]
 fn wait_survives_a_restart_of_the_member() {
     let mut member = Member::start(&newest(), &[]);
-    wait_for("the member", || {
-        member.tool(["put", "k", "1"]).run().code == 0
-    });
+    wait_for("the member", || member.tool(["put", "k", "1"]).run().code == 0);
     let mut waiting = Running::start(member.tool(words("wait k --value 2 -v")));
     // For the first read, and for the watch.
     waiting.wait_for_stderr("connected to");
     waiting.wait_for_stderr("connected to");
     member.end(Signal::KILL);
     member.restart();
-    wait_for("the member", || {
-        member.tool(["put", "k", "2"]).run().code == 0
-    });
+    wait_for("the member", || member.tool(["put", "k", "2"]).run().code == 0);
     assert_eq!((waiting.line(), waiting.line()), ("k".into(), "2".into()));
     assert_eq!(waiting.end().0, 0);
 }
@@ -197,9 +171,7 @@ fn wait_without_a_quorum_ends_with_its_timeout() {
         signal(pid, Signal::KILL);
     }
     let line = "wait k --timeout 1s --command-timeout 1m";
-    wait_for("the quorum to be lost", || {
-        run(&cluster, "get k --command-timeout 1s").code == 3
-    });
+    wait_for("the quorum to be lost", || run(&cluster, "get k --command-timeout 1s").code == 3);
     // With the command timeout, the test would time out.
     run(&cluster, line).expect(3);
 }
@@ -217,8 +189,5 @@ fn wait_exits_with_3_if_the_cluster_is_gone_at_the_timeout() {
     });
     let line = format!("wait gone --timeout 3s --endpoints {}", proxy.endpoint());
     let failed = run(server, &line).expect(3);
-    assert!(
-        failed.stderr_text().contains("timed out after 3s: "),
-        "{failed}"
-    );
+    assert!(failed.stderr_text().contains("timed out after 3s: "), "{failed}");
 }

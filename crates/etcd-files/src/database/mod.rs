@@ -234,9 +234,7 @@ impl<'a> Bucket<'a> {
     pub fn get(&self, key: &[u8]) -> Result<Option<&'a [u8]>, Damage> {
         let (_, leaf) = self.descend(|branch| branch.child_with(key))?;
         let mut entries = leaf.entries();
-        Ok(entries
-            .find(|(found, _)| *found == key)
-            .map(|(_, value)| value))
+        Ok(entries.find(|(found, _)| *found == key).map(|(_, value)| value))
     }
 
     /// Iterates over the pages, each branch before its children. Stops at the first damage.

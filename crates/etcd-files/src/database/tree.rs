@@ -48,14 +48,7 @@ impl<'a> Leaves<'a> {
         kind: EntryKind,
         used: PageSet,
     ) -> Self {
-        Self {
-            database,
-            root: Some(root),
-            kind,
-            path: Vec::new(),
-            order: Order::default(),
-            used,
-        }
+        Self { database, root: Some(root), kind, path: Vec::new(), order: Order::default(), used }
     }
 
     /// The pages that have been read, and those that were in the set before.

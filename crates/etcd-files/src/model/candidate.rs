@@ -138,10 +138,7 @@ impl Candidate {
     pub(super) fn having_had(&self, revision: i64) -> Option<Self> {
         let is_last_put = revision > self.earlier;
         let max = if is_last_put { revision } else { i64::MAX };
-        Some(Self {
-            modified: self.modified.within(revision, max)?,
-            ..self.clone()
-        })
+        Some(Self { modified: self.modified.within(revision, max)?, ..self.clone() })
     }
 
     /// Whether this state is consistent with a stored record, or with a missing key if `record` is `None`.

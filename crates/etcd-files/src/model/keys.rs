@@ -99,10 +99,7 @@ impl Keys {
 
     /// Like [`named`](Self::named), but omits most keys that are certainly absent.
     pub(super) fn live(&self, start: &[u8], end: &[u8]) -> Vec<&[u8]> {
-        let base = self
-            .base
-            .as_deref()
-            .filter(|_| !self.is_cleared(start, end));
+        let base = self.base.as_deref().filter(|_| !self.is_cleared(start, end));
         within((start, end), self.live.range::<[u8], _>(from(start)), base)
     }
 

@@ -60,12 +60,7 @@ pub struct Origin {
 impl Origin {
     /// An origin about which nothing is known.
     pub fn unknown(trusts_clients: bool) -> Self {
-        Self {
-            revision: Span::POSITIVE,
-            alarms: Vec::new(),
-            has_auth: false,
-            trusts_clients,
-        }
+        Self { revision: Span::POSITIVE, alarms: Vec::new(), has_auth: false, trusts_clients }
     }
 }
 
@@ -109,16 +104,10 @@ pub enum Reason {
 }
 
 impl Verdict {
-    const APPLIED: Self = Self {
-        applied: Truth::Yes,
-        reason: None,
-    };
+    const APPLIED: Self = Self { applied: Truth::Yes, reason: None };
 
     fn requiring(self, holds: Truth, reason: Reason) -> Self {
-        self.and(Self {
-            applied: holds,
-            reason: (holds != Truth::Yes).then_some(reason),
-        })
+        self.and(Self { applied: holds, reason: (holds != Truth::Yes).then_some(reason) })
     }
 
     fn and(self, other: Self) -> Self {
@@ -170,20 +159,14 @@ impl Model {
     /// Models a cluster whose keys are unknown. If there is an `outdated` backup of unknown age, its keys count as most likely.
     pub fn new(origin: Origin, outdated: Option<Arc<Base>>) -> Self {
         Self {
-            ttls: outdated
-                .as_ref()
-                .map(|it| it.ttls.clone())
-                .unwrap_or_default(),
+            ttls: outdated.as_ref().map(|it| it.ttls.clone()).unwrap_or_default(),
             keys: Keys::new(outdated, false, origin.revision.max),
             revision: origin.revision,
             made: Span::exactly(0),
             leases: HashMap::new(),
             ended: HashSet::new(),
             alarms: origin.alarms.clone(),
-            auth: Auth {
-                may_be_enabled: origin.has_auth,
-                ..Auth::default()
-            },
+            auth: Auth { may_be_enabled: origin.has_auth, ..Auth::default() },
             expected: HashMap::new(),
             origin,
         }
@@ -204,10 +187,8 @@ impl Model {
         self.revision = Span::exactly(base.revision);
         // etcd 3.4 records only the index of its last key write, so later requests are applied again here, although the backup
         // already has their leases and lacks the alarms that they disarm.
-        self.alarms
-            .retain(|(_, is_active)| *is_active == Truth::Yes);
-        self.alarms
-            .extend(base.alarms.iter().map(|it| (*it, Truth::Yes)));
+        self.alarms.retain(|(_, is_active)| *is_active == Truth::Yes);
+        self.alarms.extend(base.alarms.iter().map(|it| (*it, Truth::Yes)));
         self.leases = base.ttls.keys().map(|id| (*id, Truth::Yes)).collect();
         self.ttls.extend(&base.ttls);
         self.auth.may_be_enabled = base.has_auth;
@@ -257,11 +238,7 @@ impl Model {
     /// Adds a database's alarms and authentication state to the origin. If the database `is_later` than the last request, its
     /// alarms may have been raised since then, so they count as unlikely.
     pub fn learn_settings(&mut self, alarms: &[Alarm], has_auth: bool, is_later: bool) {
-        let is_older = if is_later {
-            Truth::Unlikely
-        } else {
-            Truth::Likely
-        };
+        let is_older = if is_later { Truth::Unlikely } else { Truth::Likely };
         for alarm in alarms {
             self.expect_alarm(*alarm, is_older);
         }
@@ -407,13 +384,7 @@ impl Model {
             let new = old.iter().flat_map(|old| {
                 let is_deleted = applied.min((old.lease == Some(lease)).into());
                 let cases = is_deleted.cases().iter();
-                cases.map(|is_deleted| {
-                    if *is_deleted {
-                        old.deleted(index)
-                    } else {
-                        old.clone()
-                    }
-                })
+                cases.map(|is_deleted| if *is_deleted { old.deleted(index) } else { old.clone() })
             });
             let new = merge(new);
             outcomes.push((key, new));

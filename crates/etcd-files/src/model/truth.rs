@@ -23,11 +23,7 @@ impl Truth {
 
     /// Combines the results of two possible cases. If they differ, the result is uncertain and leans towards `self`.
     pub(super) fn or_perhaps(self, other: Self) -> Self {
-        if self == other {
-            self
-        } else {
-            self.clamp(Self::Unlikely, Self::Likely)
-        }
+        if self == other { self } else { self.clamp(Self::Unlikely, Self::Likely) }
     }
 
     /// The result of `if self { then } else { otherwise }`.

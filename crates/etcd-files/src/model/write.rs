@@ -53,11 +53,9 @@ impl Model {
         report: &mut Report<'_>,
     ) {
         let (conditions, success, failure) = match operation {
-            Operation::Txn {
-                conditions,
-                success,
-                failure,
-            } => (&conditions[..], &success[..], &failure[..]),
+            Operation::Txn { conditions, success, failure } => {
+                (&conditions[..], &success[..], &failure[..])
+            }
             _ => (&[][..], slice::from_ref(operation), &[][..]),
         };
         self.observe(conditions, success);
@@ -128,12 +126,8 @@ impl Model {
         }
         for operation in success {
             if let Operation::Delete { key, end: [] }
-            | Operation::Put {
-                key, value: None, ..
-            }
-            | Operation::Put {
-                key, lease: None, ..
-            } = operation
+            | Operation::Put { key, value: None, .. }
+            | Operation::Put { key, lease: None, .. } = operation
                 && self.keys.is_unknown(key)
             {
                 self.keys.prefer(key, |it| it.exists);
@@ -218,23 +212,14 @@ impl Model {
                     require(Truth::Likely, Reason::Condition);
                     continue;
                 }
-                Operation::Txn {
-                    ref conditions,
-                    ref success,
-                    ref failure,
-                } => {
+                Operation::Txn { ref conditions, ref success, ref failure } => {
                     let holds = all(conditions.iter().map(|it| self.keys.meet(it)));
                     self.add_steps(success, runs.requiring(holds, Reason::Condition), to);
                     self.add_steps(failure, runs.requiring(!holds, Reason::Otherwise), to);
                     continue;
                 }
             };
-            to.steps.push(Step {
-                operation,
-                runs,
-                keys,
-                changes,
-            });
+            to.steps.push(Step { operation, runs, keys, changes });
         }
     }
 
@@ -314,10 +299,7 @@ fn assume(
 
 /// Whether a NOSPACE alarm blocks the request. A put in either branch counts; a nested put only in recent etcd versions.
 fn needs_space(operation: &Operation<'_>) -> Truth {
-    let Operation::Txn {
-        success, failure, ..
-    } = operation
-    else {
+    let Operation::Txn { success, failure, .. } = operation else {
         return matches!(operation, Operation::Put { .. }).into();
     };
     let operations = success.iter().chain(failure).map(|it| match it {

@@ -23,10 +23,7 @@ pub(crate) struct Builder {
 
 impl Builder {
     pub(crate) fn with_fanout(fanout: usize) -> Self {
-        Self {
-            fanout,
-            ..Self::default()
-        }
+        Self { fanout, ..Self::default() }
     }
 
     /// The file without a checksum at the end.
@@ -75,8 +72,7 @@ impl Builder {
     pub(crate) fn add_free_pages(&mut self, content: impl FnOnce(u64) -> Vec<u8>) {
         let first = (2 + self.pages.len() / PAGE) as u64;
         self.pages.extend(content(first));
-        self.pages
-            .resize(self.pages.len().next_multiple_of(PAGE), 0);
+        self.pages.resize(self.pages.len().next_multiple_of(PAGE), 0);
         if let Some(free) = &mut self.free {
             free.extend(first..(2 + self.pages.len() / PAGE) as u64);
         }
@@ -128,12 +124,7 @@ pub(crate) fn page(id: u64, page_kind: u16, kind: u32, entries: &[(Vec<u8>, Vec<
         page.extend(numbers.iter().flat_map(|number| number.to_ne_bytes()));
         position = position + key.len() + value.len() - 16;
     }
-    page.extend(
-        entries
-            .iter()
-            .flat_map(|(key, value)| [key, value])
-            .flatten(),
-    );
+    page.extend(entries.iter().flat_map(|(key, value)| [key, value]).flatten());
     page
 }
 
@@ -152,11 +143,9 @@ pub(crate) fn branch(children: &[(Vec<u8>, u64)]) -> Vec<u8> {
 
 /// Writes the checksum of a page that describes a transaction.
 pub(crate) fn sign(meta: &mut [u8]) {
-    let hash = meta[16..72]
-        .iter()
-        .fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| {
-            (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01B3)
-        });
+    let hash = meta[16..72].iter().fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| {
+        (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01B3)
+    });
     meta[72..80].copy_from_slice(&hash.to_ne_bytes());
 }
 

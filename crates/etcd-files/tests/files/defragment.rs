@@ -81,9 +81,7 @@ fn failure_changes_nothing() {
     std::fs::write(&path, &content).unwrap();
     let etcd = File::open(&path).unwrap();
     etcd.lock().unwrap();
-    let Err(Error::Io(error)) = defragment(&path, &RUN) else {
-        panic!("the file is in use")
-    };
+    let Err(Error::Io(error)) = defragment(&path, &RUN) else { panic!("the file is in use") };
     assert_eq!(error.kind(), ErrorKind::WouldBlock);
     drop(etcd);
     let cancelled = defragment(&path, &AtomicBool::new(true));

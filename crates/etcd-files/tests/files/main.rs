@@ -1,10 +1,6 @@
 //! Databases that are written for the test, sound and damaged ones.
 
-#![allow(
-    clippy::indexing_slicing,
-    clippy::unwrap_used,
-    reason = "a panic is a failed test"
-)]
+#![allow(clippy::indexing_slicing, clippy::unwrap_used, reason = "a panic is a failed test")]
 
 mod build;
 mod damage;

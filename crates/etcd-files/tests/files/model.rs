@@ -9,11 +9,7 @@ fn put(key: &[u8]) -> Operation<'_> {
 }
 
 fn apply(model: &mut Model, (user, auth_revision): (&[u8], u64), action: Action<'_>) {
-    let request = Request {
-        user,
-        auth_revision,
-        action,
-    };
+    let request = Request { user, auth_revision, action };
     model.apply(1, &request, true, &mut |_, _| {});
 }
 
@@ -36,10 +32,7 @@ fn writes_without_a_user_are_likely_while_authentication_is_probably_disabled() 
 #[test]
 fn a_deletion_covers_earlier_puts_of_its_transaction() {
     let mut model = Model::of_new_cluster(true);
-    let delete = Operation::Delete {
-        key: b"b",
-        end: &[0],
-    };
+    let delete = Operation::Delete { key: b"b", end: &[0] };
     let txn = Operation::Txn {
         conditions: Vec::new(),
         success: vec![put(b"a"), put(b"b"), delete, put(b"c")],
@@ -57,13 +50,7 @@ fn repeated_deletions_of_a_range_skip_the_deleted_keys() {
     for number in 0..50_000 {
         let key = format!("a/{number}");
         write(&mut model, put(key.as_bytes()));
-        write(
-            &mut model,
-            Operation::Delete {
-                key: b"a/",
-                end: b"a0",
-            },
-        );
+        write(&mut model, Operation::Delete { key: b"a/", end: b"a0" });
         assert_eq!(model.keys().exists(key.as_bytes()), Truth::No);
     }
 }

@@ -50,10 +50,8 @@ fn changes_are_written_and_the_rest_stays() {
         })
         .unwrap();
         edit.append("key", b"\x01last", b"value").unwrap();
-        edit.update("c", |entries| assert!(entries.is_empty()))
-            .unwrap();
-        edit.write(&File::options().write(true).open(&path).unwrap())
-            .unwrap();
+        edit.update("c", |entries| assert!(entries.is_empty())).unwrap();
+        edit.write(&File::options().write(true).open(&path).unwrap()).unwrap();
 
         expected[0].retain(|(key, _)| key[3] % 2 == 0);
         expected[0].push((b"new".to_vec(), vec![1; 3000]));
@@ -73,10 +71,7 @@ fn changes_are_written_and_the_rest_stays() {
 fn backup(folder: &Path) -> PathBuf {
     let key = |revision: i64| format!("key-{revision}").into_bytes();
     let records = (2..500).map(|revision| record(revision, &key(revision), Some(b"value")));
-    let old = (
-        b"1".to_vec(),
-        br#"{"id":1,"peerURLs":["http://old:1"]}"#.to_vec(),
-    );
+    let old = (b"1".to_vec(), br#"{"id":1,"peerURLs":["http://old:1"]}"#.to_vec());
     let removed = (b"2".to_vec(), b"removed".to_vec());
     let index = (b"consistent_index".to_vec(), 777_u64.to_be_bytes().to_vec());
     let database = Builder::with_fanout(10).build(&[
@@ -93,11 +88,7 @@ fn backup(folder: &Path) -> PathBuf {
 
 fn cluster() -> NewCluster {
     let member = |name: &str, port| (name.to_owned(), vec![format!("http://127.0.0.1:{port}")]);
-    let members = [
-        member("m1", 23791),
-        member("m2", 23793),
-        member("m3", 23795),
-    ];
+    let members = [member("m1", 23791), member("m2", 23793), member("m3", 23795)];
     NewCluster::new(members, "etcd-cluster").unwrap()
 }
 
@@ -120,15 +111,8 @@ fn restored_directory_belongs_to_the_new_cluster() {
     let source = MappedFile::open(backup(folder.path())).unwrap();
     let cluster = cluster();
     // As etcdutl computes them.
-    let ids: Vec<_> = cluster
-        .members()
-        .iter()
-        .map(|it| format!("{:x}", it.id))
-        .collect();
-    assert_eq!(
-        ids,
-        ["54944d8e6137cb1d", "ac7c97ef0ec193b0", "ed2646efc84bb3df"]
-    );
+    let ids: Vec<_> = cluster.members().iter().map(|it| format!("{:x}", it.id)).collect();
+    assert_eq!(ids, ["54944d8e6137cb1d", "ac7c97ef0ec193b0", "ed2646efc84bb3df"]);
     let data_dir = folder.path().join("new/m1");
     let restore = Restore {
         cluster: &cluster,
@@ -198,10 +182,7 @@ fn log_can_be_anywhere() {
         };
         restore.run(&source, &AtomicBool::new(false)).unwrap();
         assert!(wal_dir.join(log).is_file() && data_dir.join("member/snap/db").is_file());
-        assert!(
-            names(&root).iter().all(|name| !name.contains("part")),
-            "{number}"
-        );
+        assert!(names(&root).iter().all(|name| !name.contains("part")), "{number}");
         let again = restore.run(&source, &AtomicBool::new(false));
         assert!(matches!(again, Err(RestoreError::NotEmpty(_))));
     }
@@ -226,53 +207,24 @@ fn failure_leaves_nothing_behind() {
     let run = |restore: Restore<'_>, content: &[u8], is_cancelled| {
         fs::write(&path, content).unwrap();
         let source = MappedFile::open(&path).unwrap();
-        let error = restore
-            .run(&source, &AtomicBool::new(is_cancelled))
-            .unwrap_err();
+        let error = restore.run(&source, &AtomicBool::new(is_cancelled)).unwrap_err();
         assert_eq!(names(folder.path()), ["backup.db"], "{error}");
         error
     };
     let mut flipped = sound.clone();
     let value = sound.windows(5).position(|it| it == b"value").unwrap();
     flipped[value] ^= 1;
-    assert!(matches!(
-        run(restore, &flipped, false),
-        RestoreError::WrongChecksum
-    ));
+    assert!(matches!(run(restore, &flipped, false), RestoreError::WrongChecksum));
     let without = &sound[..sound.len() - 32];
-    assert!(matches!(
-        run(restore, without, false),
-        RestoreError::NoChecksum
-    ));
-    assert!(matches!(
-        run(restore, &sound[..PAGE], false),
-        RestoreError::Damaged(_)
-    ));
-    assert!(matches!(
-        run(restore, &sound, true),
-        RestoreError::Cancelled
-    ));
-    let too_high = Restore {
-        bump_revision: i64::MAX as u64,
-        ..restore
-    };
-    assert!(matches!(
-        run(too_high, &sound, false),
-        RestoreError::RevisionTooHigh
-    ));
-    let unknown = Restore {
-        name: "m4",
-        ..restore
-    };
-    assert!(matches!(
-        run(unknown, &sound, false),
-        RestoreError::UnknownMember
-    ));
+    assert!(matches!(run(restore, without, false), RestoreError::NoChecksum));
+    assert!(matches!(run(restore, &sound[..PAGE], false), RestoreError::Damaged(_)));
+    assert!(matches!(run(restore, &sound, true), RestoreError::Cancelled));
+    let too_high = Restore { bump_revision: i64::MAX as u64, ..restore };
+    assert!(matches!(run(too_high, &sound, false), RestoreError::RevisionTooHigh));
+    let unknown = Restore { name: "m4", ..restore };
+    assert!(matches!(run(unknown, &sound, false), RestoreError::UnknownMember));
     let nowhere = folder.path().join("missing/../data");
-    let nowhere = Restore {
-        data_dir: &nowhere,
-        ..restore
-    };
+    let nowhere = Restore { data_dir: &nowhere, ..restore };
     assert!(matches!(run(nowhere, &sound, false), RestoreError::Io(_)));
 }
 
@@ -336,23 +288,15 @@ fn members_need_names_and_urls_of_their_own() {
         let ids = members.into_iter().map(|member| (member.name, member.id));
         Some(ids.collect::<BTreeMap<_, _>>())
     };
-    let both = ids(vec![
-        member("a", &["http://b:1", "http://a:1"]),
-        member("b", &["http://c:1"]),
-    ]);
-    let sorted = ids(vec![
-        member("b", &["http://c:1"]),
-        member("a", &["http://a:1", "http://b:1"]),
-    ]);
+    let both = ids(vec![member("a", &["http://b:1", "http://a:1"]), member("b", &["http://c:1"])]);
+    let sorted =
+        ids(vec![member("b", &["http://c:1"]), member("a", &["http://a:1", "http://b:1"])]);
     assert!(both.is_some() && both == sorted);
     for wrong in [
         vec![],
         vec![member("a", &[])],
         vec![member("a", &["http://a:1"]), member("a", &["http://b:1"])],
-        vec![
-            member("a", &["http://a:1"]),
-            member("b", &["http://b:1", "http://a:1"]),
-        ],
+        vec![member("a", &["http://a:1"]), member("b", &["http://b:1", "http://a:1"])],
     ] {
         assert_eq!(ids(wrong), None);
     }

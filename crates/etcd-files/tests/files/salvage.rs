@@ -17,9 +17,7 @@ fn keys(file: &[u8]) -> Vec<(String, String)> {
     let index = Salvage::read(file).unwrap().index;
     let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
     let records = (0..index.len()).map(|number| index.record(file, number).unwrap());
-    records
-        .map(|record| (text(record.key), text(record.value)))
-        .collect()
+    records.map(|record| (text(record.key), text(record.value))).collect()
 }
 
 #[test]
@@ -45,11 +43,7 @@ fn only_keys_on_damaged_pages_are_lost() {
         }
         let salvage = Salvage::read(&file).unwrap();
         let loss = Loss { damaged, changes };
-        assert_eq!(
-            (salvage.loss, salvage.index.len()),
-            (loss, left),
-            "{pages:?}"
-        );
+        assert_eq!((salvage.loss, salvage.index.len()), (loss, left), "{pages:?}");
     }
     let mut file = database();
     file.truncate(7 * PAGE + 500);
@@ -75,28 +69,16 @@ fn older_copies_are_read_only_where_changes_are_missing() {
         let mut builder = Builder::with_fanout(2);
         builder.add_unused_leaf(&[old(1, "gone"), old(4, "lost"), old(5, "changed")]);
         let new = |revision, key: &str| record(revision, key.as_bytes(), Some(b"new"));
-        let records = [
-            (2, "a"),
-            (3, "b"),
-            (6, "lost"),
-            (7, "changed"),
-            (8, "changed"),
-            (9, "c"),
-        ];
+        let records = [(2, "a"), (3, "b"), (6, "lost"), (7, "changed"), (8, "changed"), (9, "c")];
         let records = records.map(|(revision, key)| new(revision, key));
         builder.build(&[("key", records.to_vec())])
     };
     let text = |keys: &[(&str, &str)]| {
-        let keys = keys
-            .iter()
-            .map(|(key, value)| (key.to_string(), value.to_string()));
+        let keys = keys.iter().map(|(key, value)| (key.to_string(), value.to_string()));
         keys.collect::<Vec<_>>()
     };
     let new = [("a", "new"), ("b", "new"), ("c", "new"), ("changed", "new")];
-    assert_eq!(
-        keys(&database()),
-        text(&[&new[..], &[("lost", "new")]].concat())
-    );
+    assert_eq!(keys(&database()), text(&[&new[..], &[("lost", "new")]].concat()));
     // Page 2 is the copy, and page 4 the leaf with the revisions 6 and 7.
     let mut file = database();
     file[4 * PAGE..][..PAGE].fill(0);

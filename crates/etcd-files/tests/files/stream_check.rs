@@ -121,27 +121,16 @@ fn stream_and_file_have_the_same_result() {
     for seed in 0..number / 20 {
         let random = &mut Rng::with_seed(seed);
         let intact = database(random);
-        assert_eq!(
-            check_stream(&intact, random),
-            Ok(check_file(&intact).unwrap()),
-            "seed {seed}"
-        );
+        assert_eq!(check_stream(&intact, random), Ok(check_file(&intact).unwrap()), "seed {seed}");
         for _ in 0..20 {
             let mut file = intact.clone();
             (0..random.u8(1..3)).for_each(|_| damage(&mut file, random));
             let result = check_stream(&file, random);
-            assert_eq!(
-                result.clone().ok(),
-                check_file(&file),
-                "seed {seed}: {result:?}"
-            );
+            assert_eq!(result.clone().ok(), check_file(&file), "seed {seed}: {result:?}");
             rejected += u64::from(result.is_err());
         }
     }
-    assert!(
-        (number / 3..number * 9 / 10).contains(&rejected),
-        "{rejected} of {number}"
-    );
+    assert!((number / 3..number * 9 / 10).contains(&rejected), "{rejected} of {number}");
 }
 
 #[test]

@@ -51,10 +51,7 @@ fn mistakes_have_their_line_and_show_no_secret() {
     for (file, reason) in cases {
         let error = check_file(&file).unwrap_err();
         assert!(error.contains(reason), "{reason}: {error}");
-        assert!(
-            !error.contains("s3cr3t") && !error.contains(HASH),
-            "{error}"
-        );
+        assert!(!error.contains("s3cr3t") && !error.contains(HASH), "{error}");
     }
 }
 
@@ -83,9 +80,7 @@ fn booleans_have_three_spellings() {
     let parse = |yes: &str, no: &str| {
         let roles = format!("roles: {{r: {{read: [{{all: {yes}}}]}}}}");
         let users = format!("users: {{a: {{no_password: {yes}}}, b: {{no_password: {no}}}}}");
-        let file = AuthFile::parse(&format!("{roles}\n{users}"))
-            .unwrap()
-            .definitions;
+        let file = AuthFile::parse(&format!("{roles}\n{users}")).unwrap().definitions;
         let users = file.users.values();
         let passwords = users.map(|it| matches!(it.password, Some(PasswordSource::NoPassword)));
         (Vec::from_iter(passwords), file.roles["r"].len())

@@ -6,32 +6,22 @@ fn parse(text: &str) -> Definitions {
 }
 
 fn pruning() -> Options {
-    Options {
-        prunes: true,
-        ..Options::default()
-    }
+    Options { prunes: true, ..Options::default() }
 }
 
 fn with_passwords(users: &[&str]) -> Options {
     let password = |user: &&str| ((*user).to_owned(), Password::Plain("pw".into()));
-    Options {
-        passwords: users.iter().map(password).collect(),
-        ..Options::default()
-    }
+    Options { passwords: users.iter().map(password).collect(), ..Options::default() }
 }
 
 fn lines(plan: &Plan) -> Vec<String> {
     let line = |change: &Change| match change {
         Change::AddRole(role) => format!("+ role {role}"),
         Change::DeleteRole(role) => format!("- role {role}"),
-        Change::Grant {
-            role, keys, access, ..
-        } => {
+        Change::Grant { role, keys, access, .. } => {
             format!("+ {role}: {} {}", access.name(), printable(&keys.key))
         }
-        Change::Revoke {
-            role, keys, access, ..
-        } => {
+        Change::Revoke { role, keys, access, .. } => {
             format!("- {role}: {} {}", access.name(), printable(&keys.key))
         }
         Change::AddUser(user, _) => format!("+ user {user}"),
@@ -52,10 +42,7 @@ fn unlisted_users_and_roles_are_deleted_only_by_pruning_and_root_never() {
     let current = parse("{roles: {root: , r: }, users: {root: {roles: [root]}, bob: }}");
     let empty = "{roles: {}, users: {}}";
     assert!(changes(&current, empty, Options::default()).is_empty());
-    assert_eq!(
-        changes(&current, empty, pruning()),
-        ["- user bob", "- role r"]
-    );
+    assert_eq!(changes(&current, empty, pruning()), ["- user bob", "- role r"]);
 }
 
 #[test]
@@ -79,30 +66,16 @@ fn role_root_is_added_once_for_its_users() {
 fn plan_that_may_demote_the_caller_is_refused() {
     let current = parse("users: {admin: {roles: [root]}, other: {roles: [root]}}");
     let user = |name: &str| Caller::User(name.to_owned());
-    for wanted in [
-        "users: {other: {roles: [root]}}",
-        "users: {admin: , other: {roles: [root]}}",
-    ] {
+    for wanted in ["users: {other: {roles: [root]}}", "users: {admin: , other: {roles: [root]}}"] {
         for (caller, is_refused) in [
             (user("admin"), true),
             (Caller::Token, true),
             (user("other"), false),
             (Caller::Anonymous, false),
         ] {
-            let result = plan(
-                &current,
-                &parse(wanted),
-                Options {
-                    caller,
-                    ..pruning()
-                },
-            );
+            let result = plan(&current, &parse(wanted), Options { caller, ..pruning() });
             let kind = result.err().map(|error| error.kind());
-            assert_eq!(
-                kind,
-                is_refused.then_some(Kind::ConditionNotMet),
-                "{wanted}"
-            );
+            assert_eq!(kind, is_refused.then_some(Kind::ConditionNotMet), "{wanted}");
         }
     }
 }
@@ -114,10 +87,7 @@ fn passwords_of_the_caller_and_of_possible_owners_of_a_token_change_last() {
         (Caller::Token, ["~ c", "~ a", "~ b"]),
         (Caller::User("a".to_owned()), ["~ c", "~ b", "~ a"]),
     ] {
-        let options = Options {
-            caller,
-            ..with_passwords(&["a", "b", "c"])
-        };
+        let options = Options { caller, ..with_passwords(&["a", "b", "c"]) };
         assert_eq!(changes(&parse(file), file, options), expected);
     }
 }
@@ -181,10 +151,7 @@ fn permission_in_a_temporary_role_survives_an_export_and_another_file() {
     assert_eq!(other, ["+ role b"]);
     let exported = interrupted().for_file();
     let restored = plan(&interrupted(), &exported, Options::default()).unwrap();
-    let (revoked, deleted) = (
-        format!("- alice: {temporary}"),
-        format!("- role {temporary}"),
-    );
+    let (revoked, deleted) = (format!("- alice: {temporary}"), format!("- role {temporary}"));
     assert_eq!(lines(&restored), ["+ a: read k", &revoked, &deleted]);
 }
 
@@ -212,19 +179,13 @@ fn pending_role_stays_until_its_user_has_a_password() {
     let file = "users: {bob: }";
     let (current, deleted) = with_pending_bob(file);
     assert!(changes(&current, file, pruning()).is_empty());
-    assert_eq!(
-        changes(&current, file, with_passwords(&["bob"])),
-        ["~ bob", &deleted]
-    );
+    assert_eq!(changes(&current, file, with_passwords(&["bob"])), ["~ bob", &deleted]);
 }
 
 #[test]
 fn pending_role_is_deleted_after_its_user_and_before_a_new_one() {
     let (current, deleted) = with_pending_bob("users: {bob: }");
-    assert_eq!(
-        changes(&current, "users: {}", pruning()),
-        ["- user bob", &deleted]
-    );
+    assert_eq!(changes(&current, "users: {}", pruning()), ["- user bob", &deleted]);
     let (current, deleted) = with_pending_bob("users: {}");
     assert_eq!(
         changes(&current, "users: {bob: }", with_passwords(&["bob"])),

@@ -31,10 +31,7 @@ type Outcomes = BTreeMap<&'static str, u32>;
 fn users_keep_their_access_and_a_second_run_completes() {
     let mut outcomes = Outcomes::new();
     for_each_seed(2000, |rng| {
-        let mut cluster = Cluster {
-            store: random_store(rng),
-            unfinished: BTreeSet::new(),
-        };
+        let mut cluster = Cluster { store: random_store(rng), unfinished: BTreeSet::new() };
         for _ in 0..3 {
             let mut job = Job::random(rng, &cluster);
             loop {
@@ -71,9 +68,7 @@ impl Cluster {
 
     fn permissions(&self, role: &str) -> Permissions {
         let stored = self.store.roles[role].iter().map(|stored| {
-            let access = Access::ALL
-                .into_iter()
-                .find(|access| bits(*access) == stored.access);
+            let access = Access::ALL.into_iter().find(|access| bits(*access) == stored.access);
             let number = i32::from(access.unwrap().permission_type());
             (number, stored.key.clone(), stored.end.clone())
         });
@@ -84,18 +79,10 @@ impl Cluster {
         let roles = self.store.roles.keys();
         let users = self.store.users.iter().map(|(name, user)| {
             let roles = user.roles.clone();
-            (
-                name.clone(),
-                User {
-                    roles,
-                    ..User::default()
-                },
-            )
+            (name.clone(), User { roles, ..User::default() })
         });
         Definitions {
-            roles: roles
-                .map(|role| (role.clone(), self.permissions(role)))
-                .collect(),
+            roles: roles.map(|role| (role.clone(), self.permissions(role))).collect(),
             users: users.collect(),
         }
     }
@@ -175,9 +162,7 @@ impl Job {
     fn random(rng: &mut Rng, cluster: &Cluster) -> Self {
         let store = &cluster.store;
         let (file, prunes, updates) = (random_file(rng, store), rng.bool(), rng.u8(..4) == 0);
-        let allowed = USERS
-            .into_iter()
-            .filter(|user| store.authorize(user).is_ok());
+        let allowed = USERS.into_iter().filter(|user| store.authorize(user).is_ok());
         let user = rng.choice(Vec::from_iter(allowed)).unwrap();
         let caller = match rng.u8(..4) {
             0 => Caller::Token,
@@ -254,10 +239,7 @@ impl Job {
             roles.any(|(role, permissions)| role.starts_with(TEMPORARY) && !permissions.is_empty());
         for (outcome, has_occurred) in [
             ("mixed permissions", self.has_warned),
-            (
-                "resumed with a random password",
-                !cluster.unfinished.is_empty(),
-            ),
+            ("resumed with a random password", !cluster.unfinished.is_empty()),
             ("resumed with a permission in a temporary role", is_kept),
         ] {
             *outcomes.entry(outcome).or_default() += u32::from(has_occurred);
@@ -267,11 +249,7 @@ impl Job {
             return "interrupted";
         }
         self.check_result(cluster);
-        if self.was_interrupted {
-            "completed after an interruption"
-        } else {
-            "completed"
-        }
+        if self.was_interrupted { "completed after an interruption" } else { "completed" }
     }
 
     /// Sends the requests as the command does. Returns none if it is interrupted.
@@ -292,10 +270,7 @@ impl Job {
 
     fn send_all(&self, requests: Vec<Request>, cluster: &mut Cluster, rng: &mut Rng) -> Option<()> {
         for request in requests {
-            let response = cluster
-                .store
-                .authorize(self.user)
-                .and_then(|()| cluster.send(&request));
+            let response = cluster.store.authorize(self.user).and_then(|()| cluster.send(&request));
             assert_eq!(response, Ok(()), "etcd refuses {request:?}");
             if let Request::Grant(role, ..) = &request
                 && rng.u8(..8) == 0
@@ -308,11 +283,7 @@ impl Job {
             self.check_access(cluster, &request);
             cluster.check_pending_roles();
             // The states with a temporary role are rare and the most dangerous.
-            let has_temporary = cluster
-                .store
-                .roles
-                .keys()
-                .any(|role| role.starts_with(TEMPORARY));
+            let has_temporary = cluster.store.roles.keys().any(|role| role.starts_with(TEMPORARY));
             if rng.u8(..if has_temporary { 5 } else { 30 }) == 0 {
                 return None;
             }
@@ -323,11 +294,7 @@ impl Job {
     fn check_access(&self, cluster: &Cluster, request: &Request) {
         for (place, now) in cluster.access().into_iter().enumerate() {
             let (user, before, after) = (USERS[place], self.before[place], self.after[place]);
-            assert_eq!(
-                before & after & !now,
-                0,
-                "{user} loses access by {request:?}"
-            );
+            assert_eq!(before & after & !now, 0, "{user} loses access by {request:?}");
             assert!(
                 self.has_warned || now & !(before | after) == 0,
                 "{user} gains access by {request:?}, without a warning"
@@ -337,44 +304,22 @@ impl Job {
 
     fn check_result(&self, cluster: &Cluster) {
         let (store, described) = (&cluster.store, &self.described);
-        assert_eq!(
-            cluster.access(),
-            self.after,
-            "the access differs from the file"
-        );
-        assert!(
-            store.users.keys().eq(described.users.keys()),
-            "the users differ"
-        );
+        assert_eq!(cluster.access(), self.after, "the access differs from the file");
+        assert!(store.users.keys().eq(described.users.keys()), "the users differ");
         for (name, user) in &store.users {
             assert_eq!(user.roles, described.users[name].roles, "roles of {name}");
-            assert_eq!(
-                user.password, described.users[name].password,
-                "password of {name}"
-            );
+            assert_eq!(user.password, described.users[name].password, "password of {name}");
         }
         for (role, permissions) in &self.file.roles {
-            assert_eq!(
-                cluster.permissions(role),
-                *permissions,
-                "permissions of {role}"
-            );
-            assert!(
-                !store.roles.contains_key(&keeping_role(role)),
-                "{role} is unfinished"
-            );
+            assert_eq!(cluster.permissions(role), *permissions, "permissions of {role}");
+            assert!(!store.roles.contains_key(&keeping_role(role)), "{role} is unfinished");
         }
         let is_listed = |role: &&String| *role != ROOT && !role.starts_with(&pending_role(""));
         let roles = |store: &Store| Vec::from_iter(store.roles.keys().filter(is_listed).cloned());
         assert_eq!(roles(store), roles(described), "the roles differ");
-        let mut pending = store
-            .roles
-            .keys()
-            .filter_map(|role| role.strip_prefix(&pending_role("")));
-        assert!(
-            pending.all(|user| cluster.unfinished.contains(user)),
-            "a pending role is left"
-        );
+        let mut pending =
+            store.roles.keys().filter_map(|role| role.strip_prefix(&pending_role("")));
+        assert!(pending.all(|user| cluster.unfinished.contains(user)), "a pending role is left");
         let further = self.plan(cluster, false).unwrap().changes;
         assert!(further.is_empty(), "a further run makes {further:?}");
     }

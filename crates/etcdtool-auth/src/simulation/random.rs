@@ -29,22 +29,13 @@ pub(super) fn bits(access: Access) -> u32 {
 }
 
 pub(super) fn permission(keys: &Keys, access: Access) -> Permission {
-    Permission {
-        key: keys.key.clone(),
-        end: keys.end.clone(),
-        access: bits(access),
-    }
+    Permission { key: keys.key.clone(), end: keys.end.clone(), access: bits(access) }
 }
 
 fn random_grant(rng: &mut Rng) -> (Keys, Access) {
     let (key, end) = rng.choice(RANGES).unwrap();
     let (key, end) = (key.to_vec(), end.to_vec());
-    let access = rng.choice([
-        Access::Read,
-        Access::Write,
-        Access::Readwrite,
-        Access::Readwrite,
-    ]);
+    let access = rng.choice([Access::Read, Access::Write, Access::Readwrite, Access::Readwrite]);
     (Keys { key, end }, access.unwrap())
 }
 
@@ -62,9 +53,7 @@ pub(super) fn random_store(rng: &mut Rng) -> Store {
     }
     for user in USERS {
         if rng.u8(..4) > 0 {
-            store
-                .add_user(user, (rng.u8(..4) > 0).then_some("first"))
-                .unwrap();
+            store.add_user(user, (rng.u8(..4) > 0).then_some("first")).unwrap();
             for role in random_roles(rng, user, |role| store.roles.contains_key(role)) {
                 store.grant_role(user, &role).unwrap();
             }
@@ -88,10 +77,7 @@ pub(super) fn random_store(rng: &mut Rng) -> Store {
 fn random_roles(rng: &mut Rng, user: &str, exists: impl Fn(&str) -> bool) -> Vec<String> {
     let is_admin = rng.u8(..6) < if user == ROOT { 5 } else { 1 };
     let roles = ROLES.into_iter().filter(|role| exists(role) && rng.bool());
-    roles
-        .chain(is_admin.then_some(ROOT))
-        .map(str::to_owned)
-        .collect()
+    roles.chain(is_admin.then_some(ROOT)).map(str::to_owned).collect()
 }
 
 /// A file that often keeps the keys of the cluster's permissions. The name of a variable stands for its password.
@@ -126,14 +112,7 @@ pub(super) fn random_file(rng: &mut Rng, store: &Store) -> Definitions {
         };
         let roles = random_roles(rng, name, |role| file.roles.contains_key(role));
         let roles = roles.into_iter().collect();
-        file.users.insert(
-            name.to_owned(),
-            User {
-                roles,
-                password,
-                line: 0,
-            },
-        );
+        file.users.insert(name.to_owned(), User { roles, password, line: 0 });
     }
     file
 }
@@ -151,28 +130,19 @@ pub(super) fn described_state(before: &Store, file: &Definitions, prunes: bool) 
         after.users.retain(|name, _| name == ROOT);
     }
     for (role, permissions) in &file.roles {
-        let permissions = permissions
-            .iter()
-            .map(|(keys, access)| permission(keys, *access));
+        let permissions = permissions.iter().map(|(keys, access)| permission(keys, *access));
         after.roles.insert(role.clone(), permissions.collect());
         // The file replaces the permission that an interrupted run has left there.
         after.roles.remove(&keeping_role(role));
     }
     for (name, user) in &file.users {
         let stays_root = name == ROOT && before.is_admin(ROOT);
-        let roles = user
-            .roles
-            .iter()
-            .cloned()
-            .chain(stays_root.then(|| ROOT.to_owned()));
+        let roles = user.roles.iter().cloned().chain(stays_root.then(|| ROOT.to_owned()));
         let (roles, password) = (roles.collect(), None);
-        after
-            .users
-            .insert(name.clone(), store::User { roles, password });
+        after.users.insert(name.clone(), store::User { roles, password });
     }
     for user in after.users.values_mut() {
-        user.roles
-            .retain(|role| role == ROOT || after.roles.contains_key(role));
+        user.roles.retain(|role| role == ROOT || after.roles.contains_key(role));
     }
     after
 }

@@ -64,12 +64,7 @@ impl Store {
             return (1 << (2 * keys.len())) - 1;
         }
         let mut bits = 0;
-        for role in self
-            .users
-            .get(user)
-            .into_iter()
-            .flat_map(|user| &user.roles)
-        {
+        for role in self.users.get(user).into_iter().flat_map(|user| &user.roles) {
             for permission in &self.roles[role] {
                 for (place, key) in keys.iter().enumerate() {
                     if permission.contains(key) {

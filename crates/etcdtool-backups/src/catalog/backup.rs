@@ -84,15 +84,10 @@ impl Backup {
     /// The cluster's position at the time of the backup, as far as it was recorded.
     pub(crate) fn position(&self) -> Position {
         let revision = self.revision.unwrap_or_default();
-        let mut position = self
-            .raft
-            .unwrap_or_default()
-            .at(self.name.cluster, revision);
+        let mut position = self.raft.unwrap_or_default().at(self.name.cluster, revision);
         // Backups from earlier releases do not record the surplus (raft index minus revision). Assume raft index 0 as a lower
         // bound, so that a later restore that bumps the revision can still be detected.
-        position.min_surplus = position
-            .min_surplus
-            .or(self.revision.map(i64::saturating_neg));
+        position.min_surplus = position.min_surplus.or(self.revision.map(i64::saturating_neg));
         position
     }
 
@@ -118,9 +113,7 @@ impl Backup {
 
     /// The store's error, unless it is a refusal. A refusal, as for an archived object, is permanent and is not retried.
     pub fn outage(&self) -> Option<&Error> {
-        self.failure
-            .as_ref()
-            .filter(|it| it.kind() != Kind::Refused)
+        self.failure.as_ref().filter(|it| it.kind() != Kind::Refused)
     }
 
     /// Whether it is good, or its state is unknown because the store failed to return it.
@@ -147,14 +140,10 @@ impl Backup {
     /// Whether it is half a backup, left by an interrupted job or a lifecycle rule, and `all` has a newer good one. Lifecycle
     /// rules remove the oldest snapshots first, so a snapshot that is missing between others counts as lost instead.
     pub fn is_leftover(&self, all: &[Self]) -> bool {
-        let own = all
-            .iter()
-            .filter(|it| it.name.cluster == self.name.cluster && !it.is_piped);
+        let own = all.iter().filter(|it| it.name.cluster == self.name.cluster && !it.is_piped);
         let is_record = |it: &Self| it.remnant == Some(Remnant::Record);
         let is_expired = own.clone().all(|it| it.name > self.name || is_record(it));
-        let is_replaced = own
-            .clone()
-            .any(|it| it.name > self.name && it.problem.is_none());
+        let is_replaced = own.clone().any(|it| it.name > self.name && it.problem.is_none());
         is_replaced && (is_expired || self.problem.as_deref() == Some(NO_RECORD))
     }
 
@@ -357,9 +346,7 @@ impl Location {
         };
         let mut names = Vec::from_iter(self.files()?.into_keys());
         names.retain(|name| {
-            let target = name
-                .strip_suffix(".part")
-                .and_then(|name| name.rsplit_once('.'));
+            let target = name.strip_suffix(".part").and_then(|name| name.rsplit_once('.'));
             let path = directory.join(name);
             let modified = path.metadata().and_then(|metadata| metadata.modified());
             let age = modified.ok().and_then(|modified| modified.elapsed().ok());

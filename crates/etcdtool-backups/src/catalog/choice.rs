@@ -10,10 +10,7 @@ impl Catalog {
     /// The backups that the store refuses to return and that are older than all good ones, as in an archive. If they belong to
     /// another cluster, that cluster was a predecessor and does not share the location with the current one.
     fn archived(&self) -> impl Iterator<Item = &Backup> {
-        let oldest = self
-            .backups
-            .iter()
-            .position(|it| it.unusable_reason().is_none());
+        let oldest = self.backups.iter().position(|it| it.unusable_reason().is_none());
         let older = self.backups.iter().take(oldest.unwrap_or_default());
         older.filter(|it| it.failure.is_some() && it.outage().is_none())
     }
@@ -43,10 +40,8 @@ impl Catalog {
     ) -> Result<Option<u64>> {
         let named = named.filter(|name| self.clusters().contains(&name.cluster));
         if let Some((name, flag)) = named.zip(flag).filter(|(name, flag)| name.cluster != *flag) {
-            return Err(
-                Error::usage(format!("{name} is not a backup of cluster {flag:x}"))
-                    .hint("remove --cluster-id and --last-file"),
-            );
+            return Err(Error::usage(format!("{name} is not a backup of cluster {flag:x}"))
+                .hint("remove --cluster-id and --last-file"));
         }
         Ok(flag.or(named.map(|name| name.cluster)))
     }

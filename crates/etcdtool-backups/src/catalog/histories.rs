@@ -29,10 +29,7 @@ pub(crate) fn number_histories_with(
     confirmed_predecessor: impl Fn(BackupName) -> Option<BackupName>,
 ) {
     let mut clusters = BTreeMap::<u64, Past>::new();
-    for backup in backups
-        .iter_mut()
-        .filter(|it| it.has_record || it.shows_history())
-    {
+    for backup in backups.iter_mut().filter(|it| it.has_record || it.shows_history()) {
         let past = clusters.entry(backup.name.cluster).or_default();
         past.number = past.number.max(backup.recorded_history);
         if let Some(last) = past.last.as_ref().filter(|_| backup.shows_history()) {

@@ -34,12 +34,7 @@ pub struct LastWrites {
 impl LastWrites {
     /// An empty sample of the revisions up to `revision`.
     pub fn up_to(revision: i64, with_values: bool) -> Self {
-        Self {
-            revision,
-            with_values,
-            short_hashes: [ABSENT; REVISIONS].join(" "),
-            updates: 0,
-        }
+        Self { revision, with_values, short_hashes: [ABSENT; REVISIONS].join(" "), updates: 0 }
     }
 
     /// An empty sample of the same revisions, to be filled from another snapshot.
@@ -56,12 +51,7 @@ impl LastWrites {
             return;
         };
         let mut hash = Context::new(&SHA256);
-        for number in [
-            main,
-            record.create_revision,
-            record.version,
-            record.value.len() as i64,
-        ] {
+        for number in [main, record.create_revision, record.version, record.value.len() as i64] {
             hash.update(&number.to_be_bytes());
         }
         hash.update(record.key);
@@ -91,31 +81,24 @@ impl LastWrites {
     /// client can write the same keys in another history.
     pub(crate) fn shares_writes_after(&self, revision: i64, other: &Self) -> bool {
         let others = Vec::from_iter(other.first_writes());
-        let shared = self
-            .first_writes()
-            .filter(|it| it.0 > revision && others.contains(it));
+        let shared = self.first_writes().filter(|it| it.0 > revision && others.contains(it));
         shared.count() >= MIN_MATCHES
     }
 
     /// Whether the two have different writes under one revision, which proves that they have different histories.
     pub(crate) fn contradicts(&self, other: &Self) -> bool {
         let others = Vec::from_iter(other.first_writes());
-        self.first_writes()
-            .any(|own| others.iter().any(|it| it.0 == own.0 && it.1 != own.1))
+        self.first_writes().any(|own| others.iter().any(|it| it.0 == own.0 && it.1 != own.1))
     }
 
     /// The revisions whose first write is hashed with its value, each with that hash. Known updates are left out, because a
     /// heartbeat can be the same in two histories.
     fn first_writes(&self) -> impl Iterator<Item = (i64, &str)> {
         let words = self.short_hashes.split(' ').take(REVISIONS).enumerate();
-        words
-            .filter(|(age, _)| self.updates & (1 << age) == 0)
-            .filter_map(|(age, word)| {
-                let digits = word
-                    .get(..2)
-                    .filter(|it| *it != ABSENT && self.hashes_value(age, 0))?;
-                Some((self.revision.saturating_sub(age as i64), digits))
-            })
+        words.filter(|(age, _)| self.updates & (1 << age) == 0).filter_map(|(age, word)| {
+            let digits = word.get(..2).filter(|it| *it != ABSENT && self.hashes_value(age, 0))?;
+            Some((self.revision.saturating_sub(age as i64), digits))
+        })
     }
 
     /// Whether the hash of a write includes its value. `age` counts revisions backwards.
@@ -156,10 +139,7 @@ mod tests {
         for (index, (main, key, value)) in records.iter().enumerate() {
             let earlier = records[..index].iter().filter(|record| record.0 == *main);
             writes.add(&Record {
-                revision: Revision {
-                    main: *main,
-                    sub: earlier.count() as i64,
-                },
+                revision: Revision { main: *main, sub: earlier.count() as i64 },
                 is_deletion: false,
                 key: key.as_bytes(),
                 value: value.as_bytes(),
@@ -191,10 +171,7 @@ mod tests {
     fn heartbeats_do_not_show_the_same_history() {
         for (version, is_evidence) in [(1, true), (7, false)] {
             let own = LastWrites::up_to(100, true);
-            let mut samples = Samples {
-                earlier: Some(own.emptied()),
-                own,
-            };
+            let mut samples = Samples { earlier: Some(own.emptied()), own };
             for main in 90..=100 {
                 samples.add(&Record {
                     revision: Revision { main, sub: 0 },
@@ -213,28 +190,16 @@ mod tests {
 
     #[test]
     fn only_another_write_under_the_same_revision_is_a_difference() {
-        let saved = writes(&[
-            (36, "a", "1"),
-            (37, "b", "1"),
-            (37, "b2", "1"),
-            (100, "c", "1"),
-        ]);
+        let saved = writes(&[(36, "a", "1"), (37, "b", "1"), (37, "b2", "1"), (100, "c", "1")]);
         for (later, difference) in [
-            (
-                &[(100, "c", "1"), (37, "b", "1"), (101, "d", "1")][..],
-                None,
-            ),
+            (&[(100, "c", "1"), (37, "b", "1"), (101, "d", "1")][..], None),
             (&[(36, "other", "1"), (50, "new", "1")], None),
             (&[(37, "other", "1")], Some(37)),
             (&[(37, "b", "1"), (37, "other", "1")], Some(37)),
             (&[(37, "b", "2")], None),
             (&[(37, "b", "longer"), (100, "c", "2")], Some(100)),
         ] {
-            assert_eq!(
-                saved.last_difference(&writes(later)),
-                difference,
-                "{later:?}"
-            );
+            assert_eq!(saved.last_difference(&writes(later)), difference, "{later:?}");
         }
     }
 }

@@ -162,24 +162,14 @@ impl Location {
                     let (size, mut end) = (file.metadata()?.len(), Vec::new());
                     file.seek(SeekFrom::Start(start(size)))?;
                     file.take(Stored::END as u64).read_to_end(&mut end)?;
-                    Ok(Stored {
-                        size,
-                        end,
-                        ..Stored::default()
-                    })
+                    Ok(Stored { size, end, ..Stored::default() })
                 })))
             }
             // Do not read an empty object, because a request for an empty range fails.
             (Self::Bucket(_), Some(Some(0))) => Ok(Found::Content(Stored::default())),
             (Self::Bucket(bucket), Some(&Some(size))) => {
                 let end = bucket.join(file).read_range(start(size)..size);
-                of_object(end.map(|end| {
-                    Found::Content(Stored {
-                        size,
-                        end,
-                        ..Stored::default()
-                    })
-                }))
+                of_object(end.map(|end| Found::Content(Stored { size, end, ..Stored::default() })))
             }
             (Self::Bucket(_), _) => Ok(Found::Missing),
         }

@@ -104,11 +104,7 @@ impl Catalog {
     pub fn new(location: &Location, mut backups: Vec<Backup>, files: Files) -> Self {
         backups.sort_by_key(|backup| backup.name);
         number_histories(&mut backups);
-        Self {
-            location: location.clone(),
-            backups,
-            files,
-        }
+        Self { location: location.clone(), backups, files }
     }
 
     /// The newest good backup.
@@ -126,9 +122,7 @@ impl Catalog {
             return Ok(None);
         }
         let backup = Backup::read(location, name, &files);
-        let is_named = [backup.file(), name.to_string()]
-            .iter()
-            .any(|it| it == snapshot);
+        let is_named = [backup.file(), name.to_string()].iter().any(|it| it == snapshot);
         Ok((!backup.is_piped && is_named).then_some(backup))
     }
 
@@ -152,8 +146,7 @@ impl Catalog {
     /// Drops the backups after `last` from the catalog.
     pub fn end_with(&mut self, last: BackupName) {
         self.backups.retain(|it| it.name <= last);
-        self.files
-            .retain(|file, _| BackupName::of_file(file).is_none_or(|name| name <= last));
+        self.files.retain(|file, _| BackupName::of_file(file).is_none_or(|name| name <= last));
     }
 
     /// Leaves out the backups of other clusters, if one is named.
@@ -161,8 +154,7 @@ impl Catalog {
     pub fn of_cluster(mut self, cluster: Option<u64>) -> Self {
         let is_selected = |name: BackupName| cluster.is_none_or(|id| name.cluster == id);
         self.backups.retain(|it| is_selected(it.name));
-        self.files
-            .retain(|file, _| BackupName::of_file(file).is_none_or(is_selected));
+        self.files.retain(|file, _| BackupName::of_file(file).is_none_or(is_selected));
         self
     }
 
@@ -222,10 +214,7 @@ impl Catalog {
             [] => return None,
             [(name, problem)] => format!("{name} has a problem: {problem}"),
             [.., (name, problem)] => {
-                format!(
-                    "{} backups have a problem, such as {name}: {problem}",
-                    problems.len()
-                )
+                format!("{} backups have a problem, such as {name}: {problem}", problems.len())
             }
         })
     }
@@ -250,15 +239,10 @@ impl Catalog {
             BackupName::of_file(file).is_some_and(|name| names.binary_search(&name).is_ok())
         };
         // An unfinished snapshot, a description of one, or a folder of a bucket.
-        let is_other = |file: &str| {
-            [".part", ".json", ".sha256", "/"]
-                .iter()
-                .any(|end| file.ends_with(end))
-        };
+        let is_other =
+            |file: &str| [".part", ".json", ".sha256", "/"].iter().any(|end| file.ends_with(end));
         let files = self.files.keys().map(String::as_str);
-        files
-            .filter(|file| !is_listed(file) && !is_other(file))
-            .collect()
+        files.filter(|file| !is_listed(file) && !is_other(file)).collect()
     }
 
     /// The locations one level further down that have backups.

@@ -104,10 +104,7 @@ impl FromStr for BackupName {
 fn parse(text: &str) -> Option<BackupName> {
     let (time, cluster) = text.strip_prefix("etcd-")?.split_once('-')?;
     Some(BackupName {
-        time: time
-            .parse::<Timestamp>()
-            .ok()
-            .filter(|it| it.subsec_nanosecond() == 0)?,
+        time: time.parse::<Timestamp>().ok().filter(|it| it.subsec_nanosecond() == 0)?,
         cluster: u64::from_str_radix(cluster, 16).ok()?,
     })
 }

@@ -37,10 +37,7 @@ impl RetentionPolicy {
         listing.number_histories(&mut backups);
         // Verification also checks the pages of unchecked backups from earlier releases, which can make more backups removable.
         // So also plan as if all were checked.
-        let as_checked = |backup: &Backup| Backup {
-            checked: Some(0),
-            ..backup.clone()
-        };
+        let as_checked = |backup: &Backup| Backup { checked: Some(0), ..backup.clone() };
         let if_checked = self.apply(backups.iter().map(as_checked).collect());
         let kept = self.apply(backups);
         let mut needed = Vec::from_iter(successors(&if_checked).chain(successors(&kept)));
@@ -48,9 +45,7 @@ impl RetentionPolicy {
         // Once a change file is removed, its revisions exist only in the next snapshot, so verify that snapshot too.
         let files = plan.changes.iter().filter(|file| file.last > file.after);
         needed.extend(files.filter_map(|file| {
-            let mut good = plan
-                .kept()
-                .filter(|it| it.problem.is_none() && !it.is_piped);
+            let mut good = plan.kept().filter(|it| it.problem.is_none() && !it.is_piped);
             let next = good.find(|it| {
                 // Compare the times as well, because an earlier history reuses the same revisions.
                 let is_later = it.name.time.as_second() + OVERLAP >= file.until / 1000;
@@ -82,11 +77,7 @@ impl RetentionPolicy {
         listing.number_histories(&mut backups);
         let mut plan = self.with_changes(self.apply(backups), listing);
         // Always keep the new backup, because it is not the newest by name if the clock was set back.
-        for kept in plan
-            .backups
-            .iter_mut()
-            .filter(|kept| kept.backup.name == new)
-        {
+        for kept in plan.backups.iter_mut().filter(|kept| kept.backup.name == new) {
             kept.reasons.push("new".to_owned());
         }
         Ok(plan)
@@ -116,10 +107,10 @@ fn confirm_new_neighbours(backups: &mut [Kept]) {
         let previous = last.insert((backup.name.cluster, backup.history), backup.name);
         predecessors.extend(previous.map(|previous| (backup.name, previous)));
     }
-    let mut after = Vec::from_iter(kept.iter().map(|backup| Backup {
-        recorded_history: backup.history,
-        ..Backup::clone(backup)
-    }));
+    let mut after = Vec::from_iter(
+        kept.iter()
+            .map(|backup| Backup { recorded_history: backup.history, ..Backup::clone(backup) }),
+    );
     number_histories_with(&mut after, |name| predecessors.get(&name).copied());
     for (backup, after) in kept.into_iter().zip(after) {
         backup.confirmed_predecessor = after.confirmed_predecessor;
@@ -181,15 +172,10 @@ impl PrunePlan {
     }
 
     pub fn warning(&self, location: &Location) -> Option<Message> {
-        let unchecked = self
-            .backups
-            .iter()
-            .filter(|kept| kept.reasons == [UNCHECKED]);
+        let unchecked = self.backups.iter().filter(|kept| kept.reasons == [UNCHECKED]);
         let count = Some(unchecked.count()).filter(|count| *count > 0)?;
         let backups = counted(count, "backup", "backups");
-        let check = Suggestion::local("backup check")
-            .arg(location)
-            .words("--all");
+        let check = Suggestion::local("backup check").arg(location).words("--all");
         Some(message!(
             "keeping {backups} beyond the policy, because a build before 1.0.0 has not checked the pages of the next one; `{}` does that",
             check

@@ -19,11 +19,7 @@ const HOUR: i64 = 3600;
 const DAY: i64 = 24 * HOUR;
 /// In 2020, so that the real clock has no effect.
 const START: i64 = 1_600_000_000;
-const FETCHED: Fetched = Fetched {
-    size: 4096,
-    sha256: [7; 32],
-    version: String::new(),
-};
+const FETCHED: Fetched = Fetched { size: 4096, sha256: [7; 32], version: String::new() };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Content {
@@ -51,10 +47,7 @@ struct Objects {
 impl Objects {
     /// Whether nothing but a full read could show a fault.
     fn looks_good(&self) -> bool {
-        let has_record = self
-            .record
-            .as_ref()
-            .is_some_and(|(record, _)| record.damage.is_none());
+        let has_record = self.record.as_ref().is_some_and(|(record, _)| record.damage.is_none());
         has_record && self.is_complete() && !self.is_archived && !self.is_denied
     }
 
@@ -90,16 +83,8 @@ impl World<'_> {
     fn catalog(&self) -> Catalog {
         let mut files = Files::new();
         for (name, objects) in &self.bucket {
-            let size = if objects.is_complete() {
-                FETCHED.size
-            } else {
-                100
-            };
-            files.extend(
-                objects
-                    .snapshot
-                    .map(|_| (name.snapshot(Form::PLAIN), Some(size))),
-            );
+            let size = if objects.is_complete() { FETCHED.size } else { 100 };
+            files.extend(objects.snapshot.map(|_| (name.snapshot(Form::PLAIN), Some(size))));
             files.extend(objects.record.as_ref().map(|_| (name.record(), Some(300))));
         }
         let read = |(&name, objects): (&BackupName, &Objects)| {
@@ -130,10 +115,7 @@ impl World<'_> {
     }
 
     fn upload(&mut self, snapshot: Option<Content>, is_foreign: bool) -> BackupName {
-        let name = BackupName {
-            time: Timestamp::from_second(self.now).unwrap(),
-            cluster: 1,
-        };
+        let name = BackupName { time: Timestamp::from_second(self.now).unwrap(), cluster: 1 };
         let objects = Objects {
             history: self.history,
             revision: self.revision,
@@ -174,10 +156,7 @@ impl World<'_> {
         objects.is_denied = self.rng.u8(..30) == 0;
         let is_good = objects.looks_good();
         let catalog = self.catalog();
-        match self
-            .policy
-            .prune_after(name, &catalog, &Self::listing(&catalog))
-        {
+        match self.policy.prune_after(name, &catalog, &Self::listing(&catalog)) {
             Ok(plan) => self.run(&plan, &catalog, Some(name)),
             Err(error) => assert!(!is_good, "{name} is good: {error}"),
         }
@@ -188,10 +167,7 @@ impl World<'_> {
         let catalog = self.catalog();
         let (mut backups, mut verified) = (catalog.backups().to_vec(), BTreeSet::new());
         let plan = loop {
-            let name = match self
-                .policy
-                .prune(&backups, &verified, &Self::listing(&catalog))
-            {
+            let name = match self.policy.prune(&backups, &verified, &Self::listing(&catalog)) {
                 PruneStep::Verify(name) => name,
                 PruneStep::Remove(plan) => break plan,
             };
@@ -243,23 +219,14 @@ impl World<'_> {
                     !objects.is_denied && !objects.is_damaged(),
                     "{name} is removed on a guess"
                 );
-                assert!(
-                    !self.running.contains_key(&name),
-                    "{name} of a running job is removed"
-                );
+                assert!(!self.running.contains_key(&name), "{name} of a running job is removed");
                 let has_successor = later.any(|(other, it)| {
                     it.history == objects.history && !removed.contains(other) && is_proven(it)
                 });
-                assert!(
-                    has_successor,
-                    "{name} is removed without a confirmed successor"
-                );
+                assert!(has_successor, "{name} is removed without a confirmed successor");
                 // Only good backups displace a good one.
                 let has_last = self.successors(name).len() >= self.policy.last as usize;
-                assert!(
-                    has_last || !objects.looks_good(),
-                    "{name} is among the last good ones"
-                );
+                assert!(has_last || !objects.looks_good(), "{name} is among the last good ones");
                 continue;
             }
             let is_blocked = objects.is_denied || later.any(|(_, it)| it.is_denied);
@@ -267,10 +234,7 @@ impl World<'_> {
                 || self.successors(name).last() > Some(&(name.time.as_second() + DAY));
             let is_ours = !objects.is_foreign && !objects.is_damaged();
             let is_due = is_ours && is_abandoned && !is_blocked && self.is_replaced(name);
-            assert!(
-                !is_due || new == Some(name),
-                "{name} is not removed: {objects:?}"
-            );
+            assert!(!is_due || new == Some(name), "{name} is not removed: {objects:?}");
             let is_half = objects.record.is_none() || objects.snapshot.is_none();
             has_loss |= is_half || objects.is_damaged() || objects.is_denied;
         }
@@ -294,10 +258,7 @@ impl World<'_> {
     }
 
     fn change_one_backup(&mut self) {
-        let finished = self
-            .bucket
-            .iter_mut()
-            .filter(|(name, _)| !self.running.contains_key(name));
+        let finished = self.bucket.iter_mut().filter(|(name, _)| !self.running.contains_key(name));
         let Some((_, objects)) = self.rng.choice(Vec::from_iter(finished)) else {
             return;
         };
@@ -307,10 +268,7 @@ impl World<'_> {
             2 if objects.is_complete() => objects.snapshot = Some(Content::Decayed),
             3 => objects.is_denied = true,
             // `backup check` writes the JSON file again.
-            _ => objects
-                .record
-                .iter_mut()
-                .for_each(|(_, written)| *written = self.now),
+            _ => objects.record.iter_mut().for_each(|(_, written)| *written = self.now),
         }
     }
 
@@ -330,10 +288,7 @@ impl World<'_> {
             4..7 => self.prune(),
             7 => self.expire(old),
             8..10 => {
-                let old = self
-                    .bucket
-                    .iter_mut()
-                    .filter(|(name, _)| name.time.as_second() < old);
+                let old = self.bucket.iter_mut().filter(|(name, _)| name.time.as_second() < old);
                 old.for_each(|(_, it)| it.is_archived = true);
             }
             10..13 => self.bucket.values_mut().for_each(|it| it.is_denied = false),
@@ -341,16 +296,12 @@ impl World<'_> {
             // A restore of the cluster.
             14 => (self.history, self.revision) = (self.history + 1, 1),
             // A person deletes what the warnings name.
-            15..17 => self
-                .bucket
-                .retain(|_, it| !it.is_damaged() && !it.is_foreign),
+            15..17 => self.bucket.retain(|_, it| !it.is_damaged() && !it.is_foreign),
             _ => self.start_job(),
         }
-        self.bucket
-            .retain(|_, it| it.snapshot.is_some() || it.record.is_some());
+        self.bucket.retain(|_, it| it.snapshot.is_some() || it.record.is_some());
         // A job whose snapshot was not stored has nothing that another one could remove.
-        self.running
-            .retain(|name, _| self.bucket.contains_key(name));
+        self.running.retain(|name, _| self.bucket.contains_key(name));
     }
 }
 

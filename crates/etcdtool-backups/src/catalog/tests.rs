@@ -10,9 +10,7 @@ fn catalog(backups: &str) -> Catalog {
         let fields = Vec::from_iter(word.split(':'));
         let kind = fields.get(4).copied();
         Backup {
-            name: format!("etcd-19700101T{}0000Z-{}", fields[0], fields[1])
-                .parse()
-                .unwrap(),
+            name: format!("etcd-19700101T{}0000Z-{}", fields[0], fields[1]).parse().unwrap(),
             is_piped: kind == Some("piped"),
             has_record: kind != Some("bare"),
             revision: fields[2].parse().ok(),
@@ -75,15 +73,10 @@ fn backups_from_before_a_restore_are_told_apart() {
     let newest = timeline.last_before(None).unwrap();
     assert_eq!(newest.previous().unwrap().revision, 5);
     assert_eq!(newest.last_before_restore().unwrap().revision, 20);
-    let at = |revision| etcdtool_client::cluster::Position {
-        revision,
-        ..Default::default()
-    };
+    let at = |revision| etcdtool_client::cluster::Position { revision, ..Default::default() };
     assert!(!timeline.is_before_restore(newest.chosen, Some(&at(8))));
     assert!(timeline.is_before_restore(newest.chosen, Some(&at(7))));
-    let kept = timeline
-        .since_last_restore(|it| Ok(it.revision != 8))
-        .unwrap();
+    let kept = timeline.since_last_restore(|it| Ok(it.revision != 8)).unwrap();
     assert!(matches!(kept.times(), [only] if only.revision == 5));
 }
 
@@ -91,20 +84,11 @@ fn backups_from_before_a_restore_are_told_apart() {
 fn only_a_json_file_excludes_a_snapshot() {
     let mut catalog = catalog("01:a:10:0 02:b:20:0 03:b:30:0:bare 04:a:5:1 05:a:6:1:piped");
     let others = ["own.db", "own.db.part", "own.db.sha256"];
-    catalog
-        .files
-        .extend(others.map(|file| (file.to_owned(), None)));
+    catalog.files.extend(others.map(|file| (file.to_owned(), None)));
     let storage = Storage::files_only(&etcdtool_client::base::Reporter::silent());
     let found = catalog.snapshots(0xa, &storage);
     let names = Vec::from_iter(found.addresses.iter().map(|it| it.split().unwrap().1));
-    assert_eq!(
-        names,
-        [
-            "etcd-19700101T030000Z-b.db",
-            "etcd-19700101T040000Z-a.db",
-            "own.db"
-        ]
-    );
+    assert_eq!(names, ["etcd-19700101T030000Z-b.db", "etcd-19700101T040000Z-a.db", "own.db"]);
     assert_eq!(found.before_restore, 1);
 }
 
@@ -171,8 +155,6 @@ fn later_name_with_a_lower_revision_is_skipped_and_named() {
 #[test]
 fn newer_snapshot_without_a_json_file_is_named() {
     let mut catalog = catalog("01:a:10:0");
-    catalog
-        .files
-        .insert("etcd-19700101T020000Z-a.db.zst".to_owned(), None);
+    catalog.files.insert("etcd-19700101T020000Z-a.db.zst".to_owned(), None);
     assert_eq!(catalog.skipped(catalog.backups()[0].name, None).len(), 1);
 }

@@ -56,11 +56,7 @@ impl ClusterSpan {
         for (cluster, time) in files {
             match spans.iter_mut().find(|it| it.cluster == cluster) {
                 Some(span) => span.last = time,
-                None => spans.push(Self {
-                    cluster,
-                    first: time,
-                    last: time,
-                }),
+                None => spans.push(Self { cluster, first: time, last: time }),
             }
         }
         spans
@@ -116,11 +112,7 @@ impl Timeline {
         let count = self.0.partition_point(|it| it.name.is_until(time));
         let (before, after) = self.0.split_at(count);
         let (chosen, earlier) = before.split_last()?;
-        Some(Choice {
-            chosen,
-            earlier,
-            next: after.first(),
-        })
+        Some(Choice { chosen, earlier, next: after.first() })
     }
 
     /// Whether the cluster was restored after `backup`, so that the same revision numbers now mean other changes. `now` is the
@@ -198,11 +190,7 @@ mod tests {
 
     #[test]
     fn time_selects_a_predecessor_but_no_cluster_that_shares_the_location() {
-        let span = |(cluster, first, last)| ClusterSpan {
-            cluster,
-            first,
-            last,
-        };
+        let span = |(cluster, first, last)| ClusterSpan { cluster, first, last };
         let restored = [(1, 10, 20), (2, 30, 40)].map(span);
         let shared = [(1, 10, 35), (2, 30, 40)].map(span);
         for (spans, connected, at, expected) in [

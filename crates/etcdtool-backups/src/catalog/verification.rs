@@ -36,11 +36,8 @@ impl Backup {
                     return Ok(Verdict::Damaged(error.reason()));
                 }
                 Err(error) => {
-                    let message = format!(
-                        "cannot check the pages of {}: {}",
-                        self.name,
-                        error.message()
-                    );
+                    let message =
+                        format!("cannot check the pages of {}: {}", self.name, error.message());
                     storage.reporter().warn(&message);
                 }
             }
@@ -83,8 +80,7 @@ impl Backup {
         match verdict {
             Verdict::Good => {
                 let damage = self.damage.take();
-                self.problem
-                    .take_if(|problem| Some(&*problem) == damage.as_ref());
+                self.problem.take_if(|problem| Some(&*problem) == damage.as_ref());
                 self.checked = Some(time::now());
             }
             Verdict::Unchanged => {}
@@ -102,11 +98,7 @@ impl Backup {
         if let Err(error) = recorded {
             // Some stores remove the old object when a write fails, so check that the JSON file still exists.
             let record = self.name.record();
-            if self.has_record
-                && location
-                    .files()
-                    .is_ok_and(|files| !files.contains_key(&record))
-            {
+            if self.has_record && location.files().is_ok_and(|files| !files.contains_key(&record)) {
                 let warning =
                     format!("the store has lost {record} in a failed write: save a new backup");
                 reporter.warn_always(&warning);

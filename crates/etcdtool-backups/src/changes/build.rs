@@ -96,10 +96,7 @@ impl Route {
         let base = Backend::parse(file).map_err(|it| self.failed(it.into()))?;
         let mut extension = Extension::new(&base).map_err(|it| self.failed(it))?;
         if Some(extension.revision()) != self.base.revision {
-            return Err(damaged(
-                snapshot.path(),
-                "its revision differs from its JSON file",
-            ));
+            return Err(damaged(snapshot.path(), "its revision differs from its JSON file"));
         }
         let (mut ttls, mut next) = (HashMap::new(), None);
         let read = self.folder.read_each(&self.files, storage, |content| {
@@ -158,10 +155,7 @@ fn append(revision: &ReceivedRevision, extension: &mut Extension) -> std::io::Re
     for (sub, event) in (0..).zip(&revision.events) {
         let Some(kv) = &event.kv else { continue };
         extension.add(&Record {
-            revision: Revision {
-                main: revision.revision,
-                sub,
-            },
+            revision: Revision { main: revision.revision, sub },
             is_deletion: event.r#type == DELETE,
             key: &kv.key,
             value: &kv.value,

@@ -100,12 +100,8 @@ impl Content {
     fn fits(&self, file: &ChangeFile) -> bool {
         let head = |it: &Self| (it.cluster, it.parent, it.after, it.until, it.snapshot);
         let is_whole = |it: &ReceivedRevision| {
-            let has_revision = |event: &Event| {
-                event
-                    .kv
-                    .as_ref()
-                    .is_some_and(|kv| kv.mod_revision == it.revision)
-            };
+            let has_revision =
+                |event: &Event| event.kv.as_ref().is_some_and(|kv| kv.mod_revision == it.revision);
             !it.events.is_empty() && it.events.iter().all(has_revision)
         };
         let whole = self.revisions().take_while(is_whole).map(|it| it.revision);
@@ -166,11 +162,7 @@ impl Batch {
         SavedLeases { ttls, listed }: SavedLeases,
         encoding: &Encoding,
     ) -> Result<Vec<u8>> {
-        let head = Content {
-            ttls,
-            listed,
-            ..Content::head(file)
-        };
+        let head = Content { ttls, listed, ..Content::head(file) };
         let head = [FORMAT, VERSION, &head.encode_to_vec()].concat();
         let mut encoder = Encoder::new(encoding)?;
         let mut bytes = encoder.add(head).map_err(anyhow::Error::from)?;

@@ -130,9 +130,7 @@ impl ChangeFolder {
         mut handle: impl FnMut(Content) -> Result<ControlFlow<()>>,
     ) -> Result<()> {
         let total = Some(files.len() as u64);
-        let progress = storage
-            .reporter()
-            .progress("reading changes", total, Unit::Items);
+        let progress = storage.reporter().progress("reading changes", total, Unit::Items);
         for files in files.chunks(AT_ONCE) {
             for content in at_once(files, |file| self.read(file, storage)) {
                 progress.advance(1);
@@ -151,9 +149,7 @@ impl ChangeFolder {
         storage: &Storage,
     ) -> Result<Vec<(u64, Error)>> {
         let total = Some(files.len() as u64);
-        let progress = storage
-            .reporter()
-            .progress("reading changes", total, Unit::Items);
+        let progress = storage.reporter().progress("reading changes", total, Unit::Items);
         let mut damaged = Vec::new();
         for files in files.chunks(AT_ONCE) {
             let results = at_once(files, |file| self.read(file, storage).map(drop));
@@ -197,17 +193,12 @@ impl ChangeFolder {
                     "--identity needs a private key for one of the public keys of --encrypt-to";
                 Error::usage(format!("no key decrypts {address}")).hint(hint)
             };
-            let plain = storage
-                .identities()?
-                .ok_or_else(no_key)?
-                .decrypt(bytes.as_slice());
+            let plain = storage.identities()?.ok_or_else(no_key)?.decrypt(bytes.as_slice());
             let plain = read_all(plain.map_err(undecodable)?.ok_or_else(no_key)?);
             bytes = plain.map_err(undecodable)?;
         }
         if file.form.is_compressed {
-            let plain = Compression::Zstd
-                .decoder(bytes.as_slice(), |_| true)
-                .and_then(read_all);
+            let plain = Compression::Zstd.decoder(bytes.as_slice(), |_| true).and_then(read_all);
             bytes = plain.map_err(undecodable)?;
         }
         let content = Content::parse(file, bytes.into()).ok_or_else(|| {

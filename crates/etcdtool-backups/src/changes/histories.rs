@@ -16,8 +16,7 @@ impl ChangeListing {
 
     /// Drops the files written in or after the second of the backup `last`.
     pub fn end_with(&mut self, last: BackupName) {
-        self.files
-            .retain(|it| it.until < last.time.as_millisecond());
+        self.files.retain(|it| it.until < last.time.as_millisecond());
     }
 
     /// The clusters that have files, in the order of their first ones.
@@ -30,10 +29,7 @@ impl ChangeFile {
     /// A hint with the `--last-file` flag that selects the history up to this file.
     pub fn choice(&self) -> String {
         let time = date_and_time(self.until / 1000);
-        format!(
-            "--last-file {:016x} selects the changes up to {time}",
-            self.id
-        )
+        format!("--last-file {:016x} selects the changes up to {time}", self.id)
     }
 }
 
@@ -48,8 +44,7 @@ impl Changes {
 
     /// Whether the files lead to a revision, in any history.
     pub fn has_revision(&self, revision: i64) -> bool {
-        self.spans()
-            .any(|(_, it)| (it.first_revision..=it.last_revision).contains(&revision))
+        self.spans().any(|(_, it)| (it.first_revision..=it.last_revision).contains(&revision))
     }
 
     /// The file before this one in its history.
@@ -59,9 +54,7 @@ impl Changes {
             Some(parent) => self.node(parent).filter(|parent| {
                 parent.file.last == node.file.after || !self.backups_show_restore(parent, node)
             }),
-            None => self
-                .before_loss(node)
-                .or_else(|| self.before_resumption(node)),
+            None => self.before_loss(node).or_else(|| self.before_resumption(node)),
         }
     }
 
@@ -89,13 +82,8 @@ impl Changes {
     /// Whether the backups put two files into different histories.
     fn backups_show_restore(&self, last: &Node, first: &Node) -> bool {
         // The snapshot that reveals a restore is named only after the new history's first file, so search forwards.
-        let mut later = self
-            .nodes
-            .iter()
-            .skip_while(|it| it.file.id != first.file.id);
-        let history = later
-            .find_map(|it| self.snapshot_of(it))
-            .map(|it| it.history);
+        let mut later = self.nodes.iter().skip_while(|it| it.file.id != first.file.id);
+        let history = later.find_map(|it| self.snapshot_of(it)).map(|it| it.history);
         self.history_of(last).is_some_and(|it| Some(it) < history)
     }
 
@@ -103,9 +91,7 @@ impl Changes {
     fn is_restored_after(&self, node: &Node, position: Option<&Position>) -> bool {
         let present = self.backups.iter().rfind(|it| it.has_record);
         position.is_some_and(|it| it.has_left(&node.file.position()))
-            || self
-                .history_of(node)
-                .is_some_and(|it| Some(it) < present.map(|it| it.history))
+            || self.history_of(node).is_some_and(|it| Some(it) < present.map(|it| it.history))
     }
 
     /// The history up to a file; empty without one.
@@ -117,9 +103,8 @@ impl Changes {
         nodes.reverse();
         let left_out = nodes.first().and_then(|first| {
             let earlier = || self.nodes.iter().take_while(|it| it.time < first.time);
-            let last = earlier()
-                .last()
-                .filter(|_| earlier().any(|it| it.file.last > it.file.after))?;
+            let last =
+                earlier().last().filter(|_| earlier().any(|it| it.file.last > it.file.after))?;
             Some((
                 last.file,
                 self.is_restored_between(last, first) && !self.is_rollback_assumed(last, first),
@@ -142,10 +127,9 @@ impl Changes {
     /// The history up to the newest file. Empty if the cluster was restored after that.
     pub fn present_lineage(&self, position: Option<&Position>) -> Lineage {
         match self.nodes.last() {
-            Some(newest) if self.is_restored_after(newest, position) => Lineage {
-                left_out: Some((newest.file, true)),
-                ..self.lineage(None)
-            },
+            Some(newest) if self.is_restored_after(newest, position) => {
+                Lineage { left_out: Some((newest.file, true)), ..self.lineage(None) }
+            }
             newest => self.lineage(newest.map(|it| it.file)),
         }
     }
@@ -158,20 +142,13 @@ impl Changes {
     ) -> Option<ChangeFile> {
         // With two followers, the newest file may belong to the other follower, so compare times and not links.
         let present = self.present_lineage(position);
-        if present
-            .files
-            .first()
-            .is_some_and(|it| it.until <= route.end.until)
-        {
+        if present.files.first().is_some_and(|it| it.until <= route.end.until) {
             return None;
         }
         let start = self.index_of(route.end.id)?;
         let (mut ids, mut last) = (HashSet::from([route.end.id]), start);
         for (index, node) in self.nodes.iter().enumerate().skip(start + 1) {
-            if self
-                .before(node)
-                .is_some_and(|it| ids.contains(&it.file.id))
-            {
+            if self.before(node).is_some_and(|it| ids.contains(&it.file.id)) {
                 ids.insert(node.file.id);
                 last = index;
             }

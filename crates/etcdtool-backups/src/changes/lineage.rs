@@ -99,10 +99,7 @@ impl Lineage {
     /// A copy that skips the files up to revision `skipped` when reading.
     #[must_use]
     pub fn after(&self, skipped: i64) -> Self {
-        Self {
-            skipped,
-            ..self.clone()
-        }
+        Self { skipped, ..self.clone() }
     }
 
     pub fn last_file(&self) -> Option<ChangeFile> {
@@ -134,10 +131,7 @@ impl Lineage {
                 && file.until < at.saturating_mul(1000)
                 && file.after <= route.end.last
         });
-        let file = confirmed
-            .nth(1)
-            .map(|(_, file)| file)
-            .or(self.files.first());
+        let file = confirmed.nth(1).map(|(_, file)| file).or(self.files.first());
         file.map_or(0, |it| it.after)
     }
 
@@ -172,20 +166,15 @@ impl Lineage {
         storage: &Storage,
         mut handle: impl FnMut(Event, Receipt) -> Result<()>,
     ) -> Result<bool> {
-        let files = self
-            .files
-            .iter()
-            .filter(|it| it.last > it.after.max(self.skipped));
+        let files = self.files.iter().filter(|it| it.last > it.after.max(self.skipped));
         let files = Vec::from_iter(files.copied());
         let (mut done, mut has_damage) = (0, false);
         loop {
             let rest = files.get(done..).unwrap_or_default();
             let read = self.folder.read_each(rest, storage, |content| {
                 for revision in content.revisions() {
-                    let receipt = Receipt {
-                        time: revision.time,
-                        is_late: revision.late_since != 0,
-                    };
+                    let receipt =
+                        Receipt { time: revision.time, is_late: revision.late_since != 0 };
                     for mut event in revision.events {
                         if let Some(kv) = event.kv.take().filter(|it| range.contains(&it.key)) {
                             // Copy the key and the value, because a slice would keep the whole file in memory.
@@ -204,10 +193,8 @@ impl Lineage {
                     (done, has_damage) = (done + 1, true);
                 }
                 (Err(_), Some(first)) if self.folder.is_gone(first, storage) => {
-                    let gone = files
-                        .iter()
-                        .skip(done)
-                        .take_while(|it| self.folder.is_gone(it, storage));
+                    let gone =
+                        files.iter().skip(done).take_while(|it| self.folder.is_gone(it, storage));
                     let (count, last) = gone.fold((0, first), |(count, _), it| (count + 1, it));
                     warn_of_gap(
                         first.after,

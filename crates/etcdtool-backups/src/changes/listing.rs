@@ -26,10 +26,7 @@ impl ChangeListing {
     /// Falls back to a full listing unless the location has one history and the nearby files form a single chain that reaches
     /// `at`.
     pub fn around(catalog: &Catalog, at: i64) -> Result<Self> {
-        let histories = catalog
-            .backups()
-            .iter()
-            .map(|it| (it.name.cluster, it.history));
+        let histories = catalog.backups().iter().map(|it| (it.name.cluster, it.history));
         let histories = Vec::from_iter(BTreeSet::from_iter(histories));
         let (&[(cluster, _)], Some(starts)) = (&*histories, starts_around(catalog, at)) else {
             return Self::of(catalog);
@@ -37,10 +34,7 @@ impl ChangeListing {
         let mut listing = Self::read(ChangeFolder::of(catalog.location()), false)?;
         (listing.files, listing.is_followed) = (listing.folder.list_some(&starts)?, true);
         let mut pairs = listing.files.iter().zip(listing.files.iter().skip(1));
-        let target = Target {
-            at: Some(at),
-            ..Target::default()
-        };
+        let target = Target { at: Some(at), ..Target::default() };
         let route = Changes::new(&listing, catalog.backups(), cluster).route(target);
         if pairs.all(|(file, next)| next.parent == file.id) && matches!(route, Ok(Some(_))) {
             return Ok(listing);
@@ -50,12 +44,7 @@ impl ChangeListing {
 
     pub fn read(folder: ChangeFolder, is_followed: bool) -> Result<Self> {
         let files = is_followed.then(|| folder.list()).transpose()?;
-        Ok(Self {
-            folder,
-            is_followed,
-            files: files.unwrap_or_default(),
-            time: time::now(),
-        })
+        Ok(Self { folder, is_followed, files: files.unwrap_or_default(), time: time::now() })
     }
 }
 
@@ -70,36 +59,20 @@ fn is_followed(catalog: &Catalog) -> bool {
 /// The range starts three snapshots before `at`, because a snapshot may first appear in a change file's name long after the
 /// snapshot began, and because a damaged snapshot requires a fallback to the previous one.
 fn starts_around(catalog: &Catalog, at: i64) -> Option<Vec<String>> {
-    let good = catalog
-        .backups()
-        .iter()
-        .rev()
-        .filter(|it| it.problem.is_none() && !it.is_piped);
+    let good = catalog.backups().iter().rev().filter(|it| it.problem.is_none() && !it.is_piped);
     let first = good.filter(|it| it.name.is_until(Some(at))).take(3).last();
     let first = first.filter(|_| is_followed(catalog) && catalog.location().is_bucket())?;
     let from = first.name.time.as_second() - MAX_CLOCK_DIFFERENCE;
     let to = at.saturating_add(MAX_CLOCK_DIFFERENCE);
     let is_few = |(unit, _): &(i64, &str)| to / unit - from / unit < MAX_REQUESTS;
-    let (unit, format) = [(HOUR, "%Y%m%dT%H"), (DAY, "%Y%m%d")]
-        .into_iter()
-        .find(is_few)?;
-    let start = |number| {
-        Some(
-            Timestamp::from_second(number * unit)
-                .ok()?
-                .strftime(format)
-                .to_string(),
-        )
-    };
+    let (unit, format) = [(HOUR, "%Y%m%dT%H"), (DAY, "%Y%m%d")].into_iter().find(is_few)?;
+    let start =
+        |number| Some(Timestamp::from_second(number * unit).ok()?.strftime(format).to_string());
     (from / unit..=to / unit).map(start).collect()
 }
 
 impl Changes {
     pub fn read(catalog: &Catalog, cluster: u64) -> Result<Self> {
-        Ok(Self::new(
-            &ChangeListing::of(catalog)?,
-            catalog.backups(),
-            cluster,
-        ))
+        Ok(Self::new(&ChangeListing::of(catalog)?, catalog.backups(), cluster))
     }
 }

@@ -134,14 +134,10 @@ impl Changes {
     }
 
     fn link(&self, file: ChangeFile, parent: Option<usize>) -> Node {
-        let previous = parent.filter(|it| {
-            self.node(*it)
-                .is_some_and(|it| it.file.last == file.readable_after())
-        });
+        let previous = parent
+            .filter(|it| self.node(*it).is_some_and(|it| it.file.last == file.readable_after()));
         let is_continued = |backup: &Backup| {
-            let mut starts = self
-                .back_from(previous)
-                .map(|(_, it)| it.file.readable_after());
+            let mut starts = self.back_from(previous).map(|(_, it)| it.file.readable_after());
             backup.revision.is_some_and(|revision| {
                 revision <= file.last
                     && (file.readable_after() <= revision || starts.any(|it| it <= revision))
@@ -193,12 +189,8 @@ impl Changes {
                 Some(previous) => (previous.file.until, node.file.after.saturating_add(1)),
                 None => (node.file.until, self.snapshot_of(node)?.revision?),
             };
-            let span = Period {
-                from,
-                to: node.file.until,
-                first_revision,
-                last_revision: node.file.last,
-            };
+            let span =
+                Period { from, to: node.file.until, first_revision, last_revision: node.file.last };
             Some((index, span))
         })
     }
@@ -222,9 +214,8 @@ impl Changes {
         let jumps = self.nodes.iter().enumerate();
         let jumps = jumps.filter_map(|(index, node)| self.set_back_from(node).and(Some(index)));
         let jumps = Vec::from_iter(jumps);
-        let spans = self
-            .spans()
-            .map(|(index, span)| (jumps.partition_point(|jump| *jump <= index), span));
+        let spans =
+            self.spans().map(|(index, span)| (jumps.partition_point(|jump| *jump <= index), span));
         let mut spans = Vec::from_iter(spans);
         spans.sort_by_key(|(clock, span)| (*clock, span.from));
         spans.dedup_by(|(next_clock, next), (clock, period)| {
@@ -239,14 +230,10 @@ impl Changes {
         });
         // Start no earlier than the first backup, because a restore needs a backup from before its target, and a backup's name
         // can be ahead of the clock.
-        let first = self
-            .snapshots()
-            .next()
-            .map_or(0, |(second, _)| second * 1000);
-        Vec::from_iter(spans.into_iter().map(|(_, period)| Period {
-            from: period.from.max(first),
-            ..period
-        }))
+        let first = self.snapshots().next().map_or(0, |(second, _)| second * 1000);
+        Vec::from_iter(
+            spans.into_iter().map(|(_, period)| Period { from: period.from.max(first), ..period }),
+        )
     }
 
     /// A warning if the newest changes cannot be restored.
@@ -266,9 +253,7 @@ impl Changes {
         let Some(index) = self.nodes.iter().rposition(|node| node.file.id == id) else {
             return !self.future.contains(&id);
         };
-        let named = self
-            .back_from(Some(index))
-            .find_map(|(_, node)| node.file.snapshot);
+        let named = self.back_from(Some(index)).find_map(|(_, node)| node.file.snapshot);
         let is_unread = |backup: &Backup| Some(backup.name) == named && backup.failure.is_some();
         self.node(index).is_some_and(|node| node.base.is_none())
             && !self.backups.iter().any(is_unread)
@@ -277,9 +262,7 @@ impl Changes {
     /// The number of the cluster's history when a file was written.
     fn history_of(&self, node: &Node) -> Option<u32> {
         let is_earlier = |it: &Backup| it.name.time.as_millisecond() <= node.time;
-        let earlier = self
-            .backups
-            .get(..self.backups.partition_point(is_earlier))?;
+        let earlier = self.backups.get(..self.backups.partition_point(is_earlier))?;
         let last = earlier.iter().rfind(|it| it.has_record);
         last.map(|it| it.history)
     }

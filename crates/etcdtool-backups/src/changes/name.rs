@@ -46,11 +46,7 @@ pub struct ChangeFile {
 impl ChangeFile {
     /// The revision after which a reader can get all revisions up to `last`.
     pub(super) fn readable_after(&self) -> i64 {
-        if self.is_damaged {
-            self.last
-        } else {
-            self.after
-        }
+        if self.is_damaged { self.last } else { self.after }
     }
 
     /// A lower bound of the cluster's position when the file was written.
@@ -66,11 +62,7 @@ impl ChangeFile {
     /// The position at which a history's first file begins. The follower has verified no link to an earlier file, so the lower
     /// bound of the surplus can also serve as the upper bound.
     pub(super) fn start(&self) -> Position {
-        Position {
-            revision: self.after,
-            max_surplus: Some(self.surplus),
-            ..self.position()
-        }
+        Position { revision: self.after, max_surplus: Some(self.surplus), ..self.position() }
     }
 
     /// Whether this file starts a new chain at the last revision of `before`, with no evidence of different events there.
@@ -85,18 +77,8 @@ impl ChangeFile {
     pub fn parse(name: &str) -> Option<Self> {
         let (fields, suffix) = name.split_once(EXTENSION)?;
         let fields = Vec::from_iter(fields.split('_'));
-        let [
-            until,
-            cluster,
-            after,
-            last,
-            parent,
-            id,
-            fingerprint,
-            surplus,
-            snapshot,
-            auth_marker,
-        ] = *fields
+        let [until, cluster, after, last, parent, id, fingerprint, surplus, snapshot, auth_marker] =
+            *fields
         else {
             return None;
         };
@@ -122,26 +104,11 @@ impl ChangeFile {
 
 impl fmt::Display for ChangeFile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            cluster,
-            after,
-            last,
-            parent,
-            id,
-            fingerprint,
-            surplus,
-            auth_marker,
-            ..
-        } = self;
+        let Self { cluster, after, last, parent, id, fingerprint, surplus, auth_marker, .. } = self;
         let until = Timestamp::from_millisecond(self.until).unwrap_or_default();
         let until = format!("{until:.3}").replace(['-', ':'], "");
-        let snapshot = self
-            .snapshot
-            .map(|it| it.timestamp().replace(['-', ':'], ""));
-        let (snapshot, suffix) = (
-            snapshot.as_deref().unwrap_or(NO_SNAPSHOT),
-            self.form.suffix(),
-        );
+        let snapshot = self.snapshot.map(|it| it.timestamp().replace(['-', ':'], ""));
+        let (snapshot, suffix) = (snapshot.as_deref().unwrap_or(NO_SNAPSHOT), self.form.suffix());
         write!(
             f,
             "{until}_{cluster:x}_{after}_{last}_{parent:016x}_{id:016x}_{fingerprint:08x}_{surplus}_{snapshot}_{auth_marker}{EXTENSION}{suffix}"

@@ -64,9 +64,7 @@ impl Catalog {
         // too.
         let by_changes = || {
             let since = last.or(self.backups().last())?.name;
-            let left = changes?
-                .files_since(since)
-                .filter(|file| now.has_left(&file.position()));
+            let left = changes?.files_since(since).filter(|file| now.has_left(&file.position()));
             let evidence = match left.map(|file| file.last).max()? {
                 saved if revision < saved => {
                     format!("the revision is {revision}, and the saved changes reach {saved}")
@@ -143,9 +141,8 @@ impl ChangeListing {
         for cluster in BTreeSet::from_iter(backups.iter().map(|it| it.name.cluster)) {
             let files = self.files.iter().filter(|file| file.cluster == cluster);
             let files = Vec::from_iter(files.copied());
-            let own = backups
-                .iter_mut()
-                .filter(|it| it.name.cluster == cluster && it.shows_history());
+            let own =
+                backups.iter_mut().filter(|it| it.name.cluster == cluster && it.shows_history());
             let mut own = Vec::from_iter(own);
             for (last, first) in breaks(&files) {
                 separate(&mut own, last, first);
@@ -191,10 +188,7 @@ fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) 
     let is_missed = old
         .zip(backups.get(new))
         .is_some_and(|(old, new)| old.history == new.history && new.raft.is_some());
-    for start in BTreeSet::from([unclear, new])
-        .into_iter()
-        .filter(|_| is_missed)
-    {
+    for start in BTreeSet::from([unclear, new]).into_iter().filter(|_| is_missed) {
         for backup in backups.iter_mut().skip(start) {
             backup.history = backup.history.saturating_add(1);
         }

@@ -34,10 +34,7 @@ impl Catalog {
         let mut spans = Vec::<Span<'_>>::new();
         for backup in self.backups().iter().filter(|it| it.problem.is_none()) {
             let key = |it: &Backup| (it.name.cluster, it.history);
-            match spans
-                .iter_mut()
-                .find(|(first, _)| key(first) == key(backup))
-            {
+            match spans.iter_mut().find(|(first, _)| key(first) == key(backup)) {
                 Some((_, last)) => *last = backup,
                 None => spans.push((backup, backup)),
             }
@@ -76,9 +73,7 @@ impl Catalog {
     ) -> String {
         let file =
             Changes::new(listing, self.backups(), last.name.cluster).last_file_after(last.name);
-        let end = file
-            .map_or(0, |it| it.until / 1000)
-            .max(last.name.time.as_second());
+        let end = file.map_or(0, |it| it.until / 1000).max(last.name.time.as_second());
         let choice = match (selection, file) {
             (Selection::File, Some(file)) => format!("--last-file {:016x} selects it", file.id),
             (Selection::Restore, Some(file)) => format!(
@@ -88,10 +83,6 @@ impl Catalog {
             (Selection::File, None) => format!("--last-file {} selects it", last.name),
             _ => format!("--at {} selects its last backup", last.name),
         };
-        format!(
-            "was saved from {} to {}: {choice}",
-            first.name.timestamp(),
-            date_and_time(end)
-        )
+        format!("was saved from {} to {}: {choice}", first.name.timestamp(), date_and_time(end))
     }
 }

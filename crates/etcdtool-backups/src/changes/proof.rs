@@ -77,11 +77,8 @@ impl Changes {
             found.read.contains(&file.id)
                 && found.damaged.contains(&file.id) != recorded.contains(&file.id)
         });
-        let record = |file: &ChangeFile| {
-            listing
-                .folder
-                .record_check(file, found.damaged.contains(&file.id))
-        };
+        let record =
+            |file: &ChangeFile| listing.folder.record_check(file, found.damaged.contains(&file.id));
         if let Err(error) = changed.try_for_each(record) {
             let message = format!("cannot record the result, so the status ignores it: {error}");
             storage.reporter().warn_always(&message);
@@ -121,9 +118,7 @@ impl Changes {
         }
         if problems.is_empty() && !later.is_empty() {
             let files = counted(later.len(), "file", "files");
-            storage
-                .reporter()
-                .status(&format!("{files} of changes: no damage"));
+            storage.reporter().status(&format!("{files} of changes: no damage"));
         }
         problems.dedup();
         Ok(found)
@@ -150,14 +145,9 @@ impl Changes {
         found: &mut Findings,
         storage: &Storage,
     ) -> Result<()> {
-        let mut earlier = self
-            .back_from(Some(end))
-            .filter_map(|(_, it)| self.snapshot_of(it));
+        let mut earlier = self.back_from(Some(end)).filter_map(|(_, it)| self.snapshot_of(it));
         let base = earlier.find(|it| it.name != next.name && it.revision <= next.revision);
-        let target = Target {
-            revision: next.revision,
-            ..Target::default()
-        };
+        let target = Target { revision: next.revision, ..Target::default() };
         let Some(route) = base.and_then(|base| self.route_from(base, end, target)) else {
             storage.reporter().status(&format!(
                 "{} is not compared: no saved changes lead to it from an earlier snapshot",
@@ -169,9 +159,8 @@ impl Changes {
         found.read.extend(route.files_up_to_target());
         let built = Backend::parse(&built).map_err(|it| route.failed(it.into()))?;
         let snapshot = next.snapshot(self.folder.backups(), storage);
-        let difference = snapshot.read(Verify::PagesRead, |it: &Backend<'_>| {
-            it.first_difference(&built)
-        })?;
+        let difference =
+            snapshot.read(Verify::PagesRead, |it: &Backend<'_>| it.first_difference(&built))?;
         let (base, next) = (route.base.name, next.name);
         if let Some(revision) = difference {
             let files = route.files.iter();
@@ -181,9 +170,7 @@ impl Changes {
                 format!("{base} with its changes differs from {next} in revision {revision}");
             return Err(Error::new(Kind::Unhealthy, message));
         }
-        storage
-            .reporter()
-            .status(&format!("{base} with its changes matches {next}"));
+        storage.reporter().status(&format!("{base} with its changes matches {next}"));
         Ok(())
     }
 

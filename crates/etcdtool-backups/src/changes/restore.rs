@@ -74,9 +74,7 @@ impl<'a> ChosenBackup<'a> {
                 "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
             ));
         }
-        if let Some(route) = route
-            .as_ref()
-            .filter(|_| !is_by_time && target.file.is_none())
+        if let Some(route) = route.as_ref().filter(|_| !is_by_time && target.file.is_none())
             && let Some(last) = changes.last_before_restore(route, None)
         {
             warnings.push(format!(
@@ -97,9 +95,7 @@ impl<'a> ChosenBackup<'a> {
             ));
         }
         // A follower that missed both a restore and its rollback continues its old chain, so point to those files.
-        if let Some(file) = self
-            .before_restore
-            .and_then(|before| changes.last_file_after(before))
+        if let Some(file) = self.before_restore.and_then(|before| changes.last_file_after(before))
             && route.is_none()
             && is_latest
             && file.until / 1000 > name.time.as_second()
@@ -110,10 +106,7 @@ impl<'a> ChosenBackup<'a> {
             ));
         }
         if let Some(Route { base, .. }) = &route
-            && base
-                .etcd_version
-                .as_ref()
-                .is_some_and(|version| version.starts_with("3.4."))
+            && base.etcd_version.as_ref().is_some_and(|version| version.starts_with("3.4."))
         {
             warnings.push(format!(
                 "the users and roles are as of {}: etcd 3.4 does not report changes to them",

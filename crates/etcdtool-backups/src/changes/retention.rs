@@ -50,10 +50,8 @@ impl Changes {
         let Some(newest) = restorable.or(self.nodes.last()) else {
             return Vec::new();
         };
-        let mut plan = Vec::from_iter(
-            plan.iter_mut()
-                .filter(|it| it.backup.name.cluster == cluster),
-        );
+        let mut plan =
+            Vec::from_iter(plan.iter_mut().filter(|it| it.backup.name.cluster == cluster));
         // Keep all files if the store failed to return a backup, because that snapshot may be the only base for some changes.
         let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
         let starts = self.starts(&plan);
@@ -73,11 +71,8 @@ impl Changes {
         let (mut kept, mut restorable) = (HashSet::new(), HashSet::new());
         // The reasons to keep snapshots, keyed by the index of the file that names the snapshot.
         let mut needed = HashMap::new();
-        for (index, node) in self
-            .nodes
-            .iter()
-            .enumerate()
-            .filter(|(index, it)| is_wanted(*index, it))
+        for (index, node) in
+            self.nodes.iter().enumerate().filter(|(index, it)| is_wanted(*index, it))
         {
             kept.insert(index);
             let Some(base) = node.base else { continue };
@@ -149,10 +144,7 @@ impl Changes {
 
     /// For each history, the time from which its oldest kept snapshot can be continued.
     fn starts(&self, plan: &[&mut Kept]) -> HashMap<u32, i64> {
-        let named = self
-            .nodes
-            .iter()
-            .filter_map(|it| Some((it.file.snapshot?, it.time)));
+        let named = self.nodes.iter().filter_map(|it| Some((it.file.snapshot?, it.time)));
         let named = BTreeMap::from_iter(named);
         let mut starts = HashMap::new();
         for Kept { backup, reasons } in plan.iter().map(|it| &**it) {

@@ -56,10 +56,7 @@ impl Changes {
     /// Finds the snapshot and the files that lead to `target`. Returns `None` if a snapshot alone is the best result. Fails if
     /// the target is in a gap.
     pub fn route(&self, target: Target) -> Result<Option<Route>> {
-        if self
-            .snapshots()
-            .any(|(_, it)| Some(it.name) == target.backup)
-        {
+        if self.snapshots().any(|(_, it)| Some(it.name) == target.backup) {
             return Ok(None);
         }
         let end = match (target.file, target.revision, target.at) {
@@ -87,13 +84,9 @@ impl Changes {
         let bases = self.back_from(Some(end)).filter_map(|(index, node)| {
             let is_early = Some(index) < jump || time.is_none_or(|time| node.file.until <= time);
             let is_before = |it: &&Backup| {
-                target
-                    .since
-                    .or(target.revision)
-                    .is_none_or(|limit| it.revision <= Some(limit))
+                target.since.or(target.revision).is_none_or(|limit| it.revision <= Some(limit))
             };
-            self.snapshot_of(node)
-                .filter(|it| is_early && is_before(it))
+            self.snapshot_of(node).filter(|it| is_early && is_before(it))
         });
         let mut routes = bases.map(|base| self.route_from(base, end, target));
         let mut route = routes.next()??;
@@ -111,19 +104,10 @@ impl Changes {
     /// A warning if the clock has shown the target's time twice.
     fn repeated_time(&self, end: usize, target: Target) -> Option<String> {
         let time = target.at?.saturating_mul(1000);
-        let (jump, from, to) = self
-            .nodes
-            .iter()
-            .enumerate()
-            .rev()
-            .find_map(|(index, node)| {
-                let before = self.set_back_from(node)?;
-                (node.file.until..=before).contains(&time).then_some((
-                    index,
-                    before,
-                    node.file.until,
-                ))
-            })?;
+        let (jump, from, to) = self.nodes.iter().enumerate().rev().find_map(|(index, node)| {
+            let before = self.set_back_from(node)?;
+            (node.file.until..=before).contains(&time).then_some((index, before, node.file.until))
+        })?;
         let [from, to] = [from, to].map(|time| date_and_time(time / 1000));
         let occurrence = if end < jump { "first" } else { "second" };
         let mut warning = format!(
@@ -145,18 +129,14 @@ impl Changes {
         let mut files = Vec::from_iter(files.filter(|it| it.last > it.after));
         files.reverse();
         let named = || {
-            self.back_from(Some(end))
-                .map(|(_, node)| node.file)
-                .filter(|it| it.auth_marker != 0)
+            self.back_from(Some(end)).map(|(_, node)| node.file).filter(|it| it.auth_marker != 0)
         };
         let own = named().find(|it| it.snapshot == Some(base.name));
         let has_newer_users =
             own.is_some_and(|own| named().any(|it| it.auth_marker > own.auth_marker));
         let mut warnings = Vec::from_iter(self.repeated_time(end, target));
         warnings.extend(has_newer_users.then(|| NEWER_USERS.to_owned()));
-        let untimed = self
-            .last_jump(end, target)
-            .map_or(0, |(_, node)| node.file.after);
+        let untimed = self.last_jump(end, target).map_or(0, |(_, node)| node.file.after);
         let end = self.node(end)?.file;
         let later = self.snapshots();
         let later = later.filter(|(second, it)| it.name > base.name && Some(*second) <= target.at);
@@ -235,9 +215,7 @@ impl Changes {
 
     fn file_with_time(&self, at: i64) -> Result<Option<usize>> {
         let time = at.saturating_mul(1000);
-        let spans = self
-            .spans()
-            .filter(|(_, it)| (it.from..=it.to).contains(&time));
+        let spans = self.spans().filter(|(_, it)| (it.from..=it.to).contains(&time));
         // If two followers cover the time, prefer the shorter span, because the other follower may have had an outage.
         if let Some((index, _)) = spans.min_by_key(|(_, it)| it.to - it.from) {
             return Ok(Some(index));
@@ -257,10 +235,7 @@ impl Changes {
             return Err(error);
         }
         let periods = self.periods();
-        let periods = periods
-            .iter()
-            .map(Period::seconds)
-            .filter(|(from, to)| from <= to);
+        let periods = periods.iter().map(Period::seconds).filter(|(from, to)| from <= to);
         let ends = periods.flat_map(<[i64; 2]>::from);
         let times = Vec::from_iter(ends.chain(self.snapshots().map(|(second, _)| second)));
         let before = times.iter().filter(|it| **it < at).max();
@@ -280,17 +255,12 @@ impl Changes {
         let has_it = |it: &Period| (it.first_revision..=it.last_revision).contains(&revision);
         let found = Vec::from_iter(self.spans().filter(|(_, it)| has_it(it)));
         let Some(&(index, last)) = found.last() else {
-            let ends = self
-                .spans()
-                .filter(|(_, it)| it.first_revision <= it.last_revision);
+            let ends = self.spans().filter(|(_, it)| it.first_revision <= it.last_revision);
             let ends =
                 Vec::from_iter(ends.flat_map(|(_, it)| [it.first_revision, it.last_revision]));
             let before = ends.iter().filter(|it| **it < revision).max();
             let after = ends.iter().filter(|it| **it > revision).min();
-            let flags = before
-                .into_iter()
-                .chain(after)
-                .map(|it| format!("--rev {it}"));
+            let flags = before.into_iter().chain(after).map(|it| format!("--rev {it}"));
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
             return Err(self.gap(message, flags));
         };
@@ -318,10 +288,7 @@ impl Changes {
         let error = Error::new(Kind::NotFound, message);
         let status = Suggestion::local("backup status").operand(self.folder.backups().to_string());
         match Vec::from_iter(nearest).as_slice() {
-            [] => error.hint(message!(
-                "run `{}` to see the periods that can be restored",
-                status
-            )),
+            [] => error.hint(message!("run `{}` to see the periods that can be restored", status)),
             [flag] => error.hint(format!("the nearest state is {flag}")),
             flags => error.hint(format!("the nearest states are {}", flags.join(" and "))),
         }
@@ -393,9 +360,7 @@ impl Route {
     /// The IDs of the files that [`Route::build`] reads for a revision.
     pub(super) fn files_up_to_target(&self) -> impl Iterator<Item = u64> {
         let files = self.files.iter();
-        files
-            .filter(|it| Some(it.after) < self.target.revision)
-            .map(|it| it.id)
+        files.filter(|it| Some(it.after) < self.target.revision).map(|it| it.id)
     }
 
     pub(super) fn is_beyond(&self, received: &ReceivedRevision) -> bool {

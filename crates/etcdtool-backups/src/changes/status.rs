@@ -85,10 +85,7 @@ impl Changes {
         let mut in_outage = Vec::with_capacity(self.nodes.len());
         for node in &self.nodes {
             let parent = node.parent.and_then(|parent| self.node(parent));
-            let (from, to) = (
-                parent.map_or(0, |parent| parent.file.until),
-                node.file.until,
-            );
+            let (from, to) = (parent.map_or(0, |parent| parent.file.until), node.file.until);
             let is_late = to - from == RECEIVED_LATE
                 || node.parent.and_then(|parent| in_outage.get(parent)) == Some(&true);
             in_outage.push(is_late && matches!(to - from, UNCONFIRMED | RECEIVED_LATE));
@@ -106,9 +103,8 @@ impl Changes {
             }
             is_joined
         });
-        let seconds = times
-            .into_iter()
-            .map(|(doubt, from, to)| ((from + 999) / 1000, to / 1000, doubt));
+        let seconds =
+            times.into_iter().map(|(doubt, from, to)| ((from + 999) / 1000, to / 1000, doubt));
         let mut seconds = Vec::from_iter(seconds.filter(|(from, to, _)| from <= to));
         seconds.sort_unstable();
         seconds

@@ -14,10 +14,7 @@ use crate::catalog::{
 use crate::store::is_archived;
 
 fn name(second: i64) -> BackupName {
-    BackupName {
-        time: Timestamp::from_second(second).unwrap(),
-        cluster: 1,
-    }
+    BackupName { time: Timestamp::from_second(second).unwrap(), cluster: 1 }
 }
 
 struct Stored {
@@ -29,9 +26,7 @@ struct Stored {
 fn stored(files: &[&str]) -> Stored {
     let mut backups = Vec::new();
     let files = files.iter().map(|text| {
-        let numbers = text
-            .split(['<', ' ', '+'])
-            .flat_map(|word| word.split(".."));
+        let numbers = text.split(['<', ' ', '+']).flat_map(|word| word.split(".."));
         let numbers = Vec::from_iter(numbers.filter_map(|word| word.parse::<f64>().ok()));
         let (second, last) = (numbers[2] as i64, numbers[4] as i64);
         let snapshot = text.contains('+').then(|| name(second));
@@ -60,12 +55,7 @@ fn stored(files: &[&str]) -> Stored {
     let folder = ChangeFolder::of(&location);
     Stored {
         catalog: Catalog::new(&location, backups, Files::new()),
-        listing: ChangeListing {
-            folder,
-            is_followed: true,
-            files,
-            time: 10_000,
-        },
+        listing: ChangeListing { folder, is_followed: true, files, time: 10_000 },
     }
 }
 
@@ -75,16 +65,11 @@ impl Stored {
     }
 
     fn status(&self, now: i64) -> ChangeStatus {
-        self.changes()
-            .status(now, Some(Duration::from_secs(30)))
-            .unwrap()
+        self.changes().status(now, Some(Duration::from_secs(30))).unwrap()
     }
 
     fn route(&self, at: Option<i64>) -> Route {
-        let target = Target {
-            at,
-            ..Target::default()
-        };
+        let target = Target { at, ..Target::default() };
         self.changes().route(target).unwrap().unwrap()
     }
 
@@ -97,10 +82,7 @@ impl Stored {
         else {
             panic!("all backups are verified");
         };
-        (
-            removed(&plan),
-            plan.changes.iter().map(|file| file.id).collect(),
-        )
+        (removed(&plan), plan.changes.iter().map(|file| file.id).collect())
     }
 }
 
@@ -113,9 +95,7 @@ fn policy(last: u32, changes: Option<u64>) -> RetentionPolicy {
 }
 
 fn removed(plan: &PrunePlan) -> Vec<i64> {
-    plan.removed()
-        .map(|backup| backup.name.time.as_second())
-        .collect()
+    plan.removed().map(|backup| backup.name.time.as_second()).collect()
 }
 
 fn seconds(status: &ChangeStatus) -> Vec<(i64, i64)> {
@@ -137,10 +117,7 @@ fn lost_file_is_a_gap_up_to_the_next_snapshot() {
     assert_eq!(seconds(&location.status(320)), [(100, 310)]);
     location.listing.files.remove(3);
     assert_eq!(seconds(&location.status(320)), [(100, 200), (300, 310)]);
-    let target = Target {
-        at: Some(250),
-        ..Target::default()
-    };
+    let target = Target { at: Some(250), ..Target::default() };
     let error = location.changes().route(target).err().unwrap();
     assert_eq!(
         error.message(),
@@ -157,27 +134,14 @@ fn status_is_good_only_near_the_newest_changes() {
 
 #[test]
 fn status_names_an_outage() {
-    let files = [
-        "1<0 100 2..2 +",
-        "2<1 100.002 2..5",
-        "3<2 100.003 5..6",
-        "4<3 150 6..6",
-        "5<4 160 6..7",
-    ];
-    assert_eq!(
-        stored(&files).status(160).inexact,
-        [(100, 150, Doubt::Outage)]
-    );
+    let files =
+        ["1<0 100 2..2 +", "2<1 100.002 2..5", "3<2 100.003 5..6", "4<3 150 6..6", "5<4 160 6..7"];
+    assert_eq!(stored(&files).status(160).inexact, [(100, 150, Doubt::Outage)]);
 }
 
 #[test]
 fn time_that_has_occurred_twice_is_named_with_the_other_state() {
-    let files = [
-        "1<0 100 2..2 +",
-        "2<1 400 2..3",
-        "3<2 110 3..3",
-        "4<3 120 3..5",
-    ];
+    let files = ["1<0 100 2..2 +", "2<1 400 2..3", "3<2 110 3..3", "4<3 120 3..5"];
     let location = stored(&files);
     let status = location.status(125);
     assert_eq!(seconds(&status), [(100, 400), (110, 120)]);
@@ -186,11 +150,7 @@ fn time_that_has_occurred_twice_is_named_with_the_other_state() {
     assert_eq!(location.route(None).end.id, 4);
     assert!(location.route(Some(105)).warnings.is_empty());
     let is_beyond = |revision, time| {
-        let received = content::ReceivedRevision {
-            revision,
-            time,
-            ..Default::default()
-        };
+        let received = content::ReceivedRevision { revision, time, ..Default::default() };
         location.route(Some(115)).is_beyond(&received)
     };
     assert!(!is_beyond(3, 399_000) && !is_beyond(4, 114_999) && is_beyond(4, 115_000));
@@ -227,16 +187,9 @@ fn limit_for_changes_keeps_the_latest_state_before_a_gap() {
 
 #[test]
 fn snapshot_of_changed_users_is_kept() {
-    let location = stored(&[
-        "1<0 100 2..2 +4",
-        "2<1 200 2..3 +4",
-        "3<2 300 3..4 +6",
-        "4<3 400 4..5 +6",
-    ]);
-    let policy = RetentionPolicy {
-        yearly: 3,
-        ..RetentionPolicy::default()
-    };
+    let location =
+        stored(&["1<0 100 2..2 +4", "2<1 200 2..3 +4", "3<2 300 3..4 +6", "4<3 400 4..5 +6"]);
+    let policy = RetentionPolicy { yearly: 3, ..RetentionPolicy::default() };
     let plan = policy.prune_after(name(400), &location.catalog, &location.listing);
     assert_eq!(removed(&plan.unwrap()), [200]);
 }
@@ -256,12 +209,7 @@ fn retention_leaves_no_hole_after_two_followers() {
     assert_eq!(old, [1]);
     location.listing.files.remove(0);
     let changes = location.changes();
-    assert!(
-        changes
-            .nodes
-            .iter()
-            .all(|node| changes.before_loss(node).is_none())
-    );
+    assert!(changes.nodes.iter().all(|node| changes.before_loss(node).is_none()));
 }
 
 #[test]
@@ -282,12 +230,7 @@ fn backup_is_removed_only_after_its_successor_is_verified() {
 fn new_backup_must_be_readable_and_is_never_removed() {
     let Stored { catalog, listing } = stored(&THREE_SNAPSHOTS);
     let after = |second| policy(1, None).prune_after(name(second), &catalog, &listing);
-    assert!(
-        after(400)
-            .unwrap_err()
-            .message()
-            .contains("cannot be read back")
-    );
+    assert!(after(400).unwrap_err().message().contains("cannot be read back"));
     assert_eq!(removed(&after(300).unwrap()), [100, 200]);
     assert_eq!(removed(&after(200).unwrap()), [100]);
 }
@@ -311,11 +254,7 @@ fn lineage_has_one_history_and_skips_the_files_before_a_period() {
     let present = changes.present_lineage(None);
     assert!(present.has(9) && !present.has(7) && present.restored_after().is_some());
     assert_eq!(changes.earlier_file_with(12, None).unwrap().id, 5);
-    assert!(
-        changes
-            .last_before_restore(&stored.route(Some(85)), None)
-            .is_none()
-    );
+    assert!(changes.last_before_restore(&stored.route(Some(85)), None).is_none());
     let last = changes.last_before_restore(&route, None);
     assert_eq!(last.unwrap().id, 7);
     let earlier = changes.lineage(last);
@@ -337,22 +276,14 @@ fn changes_are_removed_only_after_the_next_snapshot_was_verified() {
         changes: Some(Duration::from_secs(1)),
         ..RetentionPolicy::default()
     };
-    let step = policy.prune(
-        location.catalog.backups(),
-        &BTreeSet::new(),
-        &location.listing,
-    );
+    let step = policy.prune(location.catalog.backups(), &BTreeSet::new(), &location.listing);
     assert!(matches!(step, PruneStep::Verify(next) if next == name(2000)));
 }
 
 #[test]
 fn changes_stay_with_the_damaged_snapshot_of_an_earlier_history() {
-    let mut location = stored(&[
-        "1<0 100 5..5 +",
-        "2<1 110 5..9",
-        "3<2 120 9..12",
-        "4<0 5000 1..1 +",
-    ]);
+    let mut location =
+        stored(&["1<0 100 5..5 +", "2<1 110 5..9", "3<2 120 9..12", "4<0 5000 1..1 +"]);
     let mut backups = location.catalog.backups().to_vec();
     backups[0].problem = Some("damaged".to_owned());
     backups[1].recorded_history = 1;
@@ -377,10 +308,7 @@ fn refusing_the_first(files: &[&str], code: &str) -> Stored {
 
 #[test]
 fn archived_snapshot_is_no_gap() {
-    let target = Target {
-        at: Some(105),
-        ..Target::default()
-    };
+    let target = Target { at: Some(105), ..Target::default() };
     let location = refusing_the_first(&THREE_SNAPSHOTS, "InvalidObjectState");
     let error = location.changes().route(target).err().unwrap();
     assert!(is_archived(&error), "{error}");
@@ -390,9 +318,7 @@ fn archived_snapshot_is_no_gap() {
 fn json_file_in_the_archive_of_azure_does_not_fail_a_prune() {
     for (code, is_judged) in [("BlobArchived", true), ("AuthorizationFailure", false)] {
         let Stored { catalog, listing } = refusing_the_first(&THREE_SNAPSHOTS, code);
-        let plan = policy(1, None)
-            .prune_after(name(300), &catalog, &listing)
-            .unwrap();
+        let plan = policy(1, None).prune_after(name(300), &catalog, &listing).unwrap();
         assert_eq!(plan.check_judged().is_ok(), is_judged, "{code}");
         assert!(!removed(&plan).contains(&100), "{code}");
     }
@@ -410,12 +336,7 @@ fn limit_for_changes_keeps_its_period_beyond_the_other_options() {
 #[test]
 fn first_snapshot_with_a_new_key_is_kept() {
     let mut location = stored(&THREE_SNAPSHOTS);
-    for (backup, key) in location
-        .catalog
-        .backups_mut()
-        .iter_mut()
-        .zip(["old", "new", "new"])
-    {
+    for (backup, key) in location.catalog.backups_mut().iter_mut().zip(["old", "new", "new"]) {
         backup.recipients = vec![key.to_owned()];
     }
     assert_eq!(location.pruned(1, Some(100_000)), (vec![], vec![]));
@@ -433,18 +354,11 @@ fn at_revision(revision: i64, surplus: i64, term: u64) -> Position {
 
 #[test]
 fn new_backup_is_compared_with_the_changes_since_the_last_one() {
-    let location = stored(&[
-        "1<0 100 5..5 +",
-        "2<1 200.1 5..9",
-        "3<0 200.5 5..5 +",
-        "4<3 210 5..6",
-    ]);
+    let location =
+        stored(&["1<0 100 5..5 +", "2<1 200.1 5..9", "3<0 200.5 5..5 +", "4<3 210 5..6"]);
     let numbers = [(5, 0), (6, 0), (1006, -1000)].map(|(revision, surplus)| {
         let now = at_revision(revision, surplus, 2);
-        location
-            .catalog
-            .next_history(Some(&location.changes()), &now, None)
-            .number
+        location.catalog.next_history(Some(&location.changes()), &now, None).number
     });
     assert_eq!(numbers, [1, 0, 1]);
 }
@@ -471,40 +385,20 @@ fn histories(catalog: &Catalog) -> Vec<u32> {
 fn raised_revision_and_the_way_back_each_begin_a_history() {
     let old = at_revision(100, 20, 2);
     for (restored, last, expected) in [
-        (
-            at_revision(1050, -1045, 2),
-            at_revision(1060, -1045, 2),
-            [0, 1, 1],
-        ),
-        (
-            at_revision(1050, -1045, 2),
-            at_revision(100, 22, 3),
-            [0, 1, 2],
-        ),
+        (at_revision(1050, -1045, 2), at_revision(1060, -1045, 2), [0, 1, 1]),
+        (at_revision(1050, -1045, 2), at_revision(100, 22, 3), [0, 1, 2]),
         (at_revision(50, -45, 2), at_revision(100, 22, 3), [0, 1, 2]),
         (at_revision(1, 3, 2), at_revision(200, 30, 2), [0, 1, 1]),
     ] {
-        assert_eq!(
-            histories(&backups_at(&[old, restored, last]).catalog),
-            expected,
-            "{last:?}"
-        );
+        assert_eq!(histories(&backups_at(&[old, restored, last]).catalog), expected, "{last:?}");
     }
 }
 
 #[test]
 fn restore_that_only_a_follower_has_noticed_protects_the_last_backup_before_it() {
-    let mut location = stored(&[
-        "1<0 100 5..5 +",
-        "2<1 110 5..6",
-        "3<0 2000 7..7 +",
-        "4<3 3000 7..8 +",
-    ]);
-    assert_eq!(
-        location.pruned(1, None).0,
-        [100, 2000],
-        "files of an earlier release"
-    );
+    let mut location =
+        stored(&["1<0 100 5..5 +", "2<1 110 5..6", "3<0 2000 7..7 +", "4<3 3000 7..8 +"]);
+    assert_eq!(location.pruned(1, None).0, [100, 2000], "files of an earlier release");
     for backup in location.catalog.backups_mut() {
         backup.raft = Some(RaftPosition::default());
     }
@@ -515,9 +409,7 @@ fn restore_that_only_a_follower_has_noticed_protects_the_last_backup_before_it()
 fn raised_revision_shows_after_a_backup_of_an_earlier_release() {
     let catalog = stored(&["1<0 100 5..5 +"]).catalog;
     let numbers = [(9, -5), (1005, -1000)].map(|(revision, surplus)| {
-        catalog
-            .next_history(None, &at_revision(revision, surplus, 2), None)
-            .number
+        catalog.next_history(None, &at_revision(revision, surplus, 2), None).number
     });
     assert_eq!(numbers, [0, 1]);
 }
@@ -528,15 +420,7 @@ fn history_of_a_file_lacks_the_next_one_of_its_second() {
     location.catalog.backups_mut()[1].history = 1;
     let changes = location.changes();
     let lineage = changes.lineage(changes.file(2));
-    assert_eq!(
-        location
-            .catalog
-            .timeline(1)
-            .until(110, lineage.history)
-            .times()
-            .len(),
-        1
-    );
+    assert_eq!(location.catalog.timeline(1).until(110, lineage.history).times().len(), 1);
 }
 
 #[test]
@@ -552,9 +436,5 @@ fn each_other_history_is_named_with_its_flag() {
         ]
     );
     let Stored { catalog, listing } = stored(&THREE_SNAPSHOTS);
-    assert!(
-        catalog
-            .describe_histories(&listing, Some(name(200)), Selection::File)
-            .is_empty()
-    );
+    assert!(catalog.describe_histories(&listing, Some(name(200)), Selection::File).is_empty());
 }

@@ -23,11 +23,7 @@ pub(super) enum Damage {
 
 impl Default for Checksum {
     fn default() -> Self {
-        Self {
-            sha256: digest::Context::new(&SHA256),
-            tail: Vec::new(),
-            size: 0,
-        }
+        Self { sha256: digest::Context::new(&SHA256), tail: Vec::new(), size: 0 }
     }
 }
 

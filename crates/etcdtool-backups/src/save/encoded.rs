@@ -126,20 +126,12 @@ pub async fn encode(
         stored.add(&bytes);
         write(&bytes).await?;
     }
-    let Stages {
-        checksum,
-        pages,
-        encoder,
-        of_file,
-    } = *stages;
+    let Stages { checksum, pages, encoder, of_file } = *stages;
     let fetched = stream.finish(checksum)?;
     let content = match (pages, check) {
         (Some((pages, mut samples)), Check::Pages(member, _)) => {
             let revision = pages.finish(|record| samples.add(record));
-            Some((
-                revision.map_err(|damage| damaged_database(member, &damage))?,
-                samples,
-            ))
+            Some((revision.map_err(|damage| damaged_database(member, &damage))?, samples))
         }
         _ => None,
     };
@@ -150,22 +142,16 @@ pub async fn encode(
         stored.sha256 = of_file.digest();
     }
     write(&end).await?;
-    Ok(Encoded {
-        fetched,
-        stored,
-        content,
-    })
+    Ok(Encoded { fetched, stored, content })
 }
 
 /// The error for a snapshot that was transferred intact but has damaged pages.
 pub fn damaged_database(member: &Endpoint, damage: &Damage) -> Error {
     let message = format!("the database of {} is damaged", member.as_str());
-    Error::new(Kind::Unhealthy, message)
-        .local_cause(damage.to_string())
-        .hint(message!(
-            "back up another member with --endpoints; `{}` also saves a damaged database",
-            Suggestion::on_cluster("snapshot save")
-        ))
+    Error::new(Kind::Unhealthy, message).local_cause(damage.to_string()).hint(message!(
+        "back up another member with --endpoints; `{}` also saves a damaged database",
+        Suggestion::on_cluster("snapshot save")
+    ))
 }
 
 /// Collects the next batch of chunks; empty at the end of the stream.

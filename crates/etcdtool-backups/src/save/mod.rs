@@ -97,20 +97,15 @@ impl Stream {
     fn finish(self, checksum: Checksum) -> Result<Fetched> {
         let size = checksum.size();
         let sha256 = checksum.verify().map_err(|damage| damaged(damage, size))?;
-        Ok(Fetched {
-            size,
-            sha256,
-            version: self.version,
-        })
+        Ok(Fetched { size, sha256, version: self.version })
     }
 }
 
 fn damaged(damage: Damage, size: u64) -> Error {
     let (cause, etcdctl_message) = match damage {
-        Damage::NoChecksum => (
-            "it ends without a checksum",
-            format!("sha256 checksum not found [bytes: {size}]"),
-        ),
+        Damage::NoChecksum => {
+            ("it ends without a checksum", format!("sha256 checksum not found [bytes: {size}]"))
+        }
         Damage::WrongChecksum => (
             "its sha256 does not match its content",
             "the sha256 checksum does not match".to_owned(),
@@ -135,18 +130,9 @@ pub fn choose<'a, T>(
     let rank = |status: &PbStatusResponse| {
         let has_no_leader = status.leader == 0;
         let behind = last.saturating_sub(status.raft_applied_index);
-        let behind = if has_no_leader || behind > NEAR {
-            behind
-        } else {
-            0
-        };
+        let behind = if has_no_leader || behind > NEAR { behind } else { 0 };
         let id = status.header.as_ref().map_or(0, |header| header.member_id);
-        (
-            has_no_leader,
-            behind,
-            status.is_learner,
-            id == status.leader,
-        )
+        (has_no_leader, behind, status.is_learner, id == status.leader)
     };
     let best = answers.min_by_key(|(_, status)| rank(status));
     best.map(|(member, _)| member)
@@ -161,10 +147,7 @@ mod tests {
     /// `members` are the ID, the leader and the last log entry of each; 9 is a learner.
     fn chosen(members: &[(u64, u64, u64)]) -> Option<u64> {
         let status = |&(id, leader, index): &(u64, u64, u64)| PbStatusResponse {
-            header: Some(PbResponseHeader {
-                member_id: id,
-                ..PbResponseHeader::default()
-            }),
+            header: Some(PbResponseHeader { member_id: id, ..PbResponseHeader::default() }),
             leader,
             raft_index: index,
             raft_applied_index: index,

@@ -113,19 +113,14 @@ impl SpoolFile {
         let mut key = [0; 32];
         getrandom::fill(&mut key)?;
         let key = UnboundKey::new(&CHACHA20_POLY1305, &key).map_err(|_| changed())?;
-        Ok(Self {
-            file: Mutex::new(tempfile::tempfile()?),
-            key: LessSafeKey::new(key),
-        })
+        Ok(Self { file: Mutex::new(tempfile::tempfile()?), key: LessSafeKey::new(key) })
     }
 
     fn append(&self, bytes: &[u8]) -> io::Result<(u64, usize)> {
         let mut file = self.file.lock().unwrap_or_else(PoisonError::into_inner);
         check_room(&file)?;
         let (position, mut sealed) = (file.seek(SeekFrom::End(0))?, bytes.to_vec());
-        let result = self
-            .key
-            .seal_in_place_append_tag(nonce(position), Aad::empty(), &mut sealed);
+        let result = self.key.seal_in_place_append_tag(nonce(position), Aad::empty(), &mut sealed);
         result.map_err(|_| changed())?;
         file.write_all(&sealed)?;
         Ok((position, sealed.len()))
@@ -136,9 +131,7 @@ impl SpoolFile {
         let mut bytes = vec![0; length];
         file.seek(SeekFrom::Start(position))?;
         file.read_exact(&mut bytes)?;
-        let opened = self
-            .key
-            .open_in_place(nonce(position), Aad::empty(), &mut bytes);
+        let opened = self.key.open_in_place(nonce(position), Aad::empty(), &mut bytes);
         let length = opened.map_err(|_| changed())?.len();
         bytes.truncate(length);
         Ok(bytes)
@@ -148,10 +141,7 @@ impl SpoolFile {
 /// Derives a nonce from a chunk's file position, which is unique.
 fn nonce(position: u64) -> Nonce {
     let mut nonce = [0; NONCE_LEN];
-    nonce
-        .iter_mut()
-        .zip(position.to_le_bytes())
-        .for_each(|(to, from)| *to = from);
+    nonce.iter_mut().zip(position.to_le_bytes()).for_each(|(to, from)| *to = from);
     Nonce::assume_unique_for_key(nonce)
 }
 

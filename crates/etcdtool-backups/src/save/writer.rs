@@ -47,10 +47,7 @@ impl<'a> Writer<'a> {
             return true;
         }
         self.size = 0;
-        self.batches
-            .send(std::mem::take(&mut self.batch))
-            .await
-            .is_ok()
+        self.batches.send(std::mem::take(&mut self.batch)).await.is_ok()
     }
 
     pub(super) async fn finish(self) -> Result<Checksum> {

@@ -12,10 +12,7 @@ pub fn cannot_read(path: &Path, error: &io::Error) -> Error {
     match newest_snapshot(path) {
         Some(file) => {
             let file = file.to_string_lossy();
-            error.hint(format!(
-                "the newest snapshot in that directory is {}",
-                shell_word(&file)
-            ))
+            error.hint(format!("the newest snapshot in that directory is {}", shell_word(&file)))
         }
         None => error,
     }
@@ -43,12 +40,8 @@ pub fn in_use(path: &Path) -> Error {
 pub fn damaged(path: &Path, reason: &str) -> Error {
     let message = format!("{} is damaged", path.display());
     let file = path.to_string_lossy();
-    Error::new(Kind::Unhealthy, message)
-        .local_cause(reason)
-        .hint(message!(
-            "`{}` saves the keys that can still be read",
-            Suggestion::local("snapshot salvage")
-                .arg(file)
-                .words("keys.jsonl")
-        ))
+    Error::new(Kind::Unhealthy, message).local_cause(reason).hint(message!(
+        "`{}` saves the keys that can still be read",
+        Suggestion::local("snapshot salvage").arg(file).words("keys.jsonl")
+    ))
 }

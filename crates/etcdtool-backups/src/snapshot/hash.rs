@@ -22,17 +22,9 @@ impl FileHash {
     ) -> std::result::Result<Self, etcd_files::Error> {
         let (latest, compacted) = (backend.revision()?, backend.compact_revision()?);
         let at = if revision == 0 { latest } else { revision };
-        let hash = if (compacted..=latest).contains(&at) {
-            Some(backend.hash_kv(at)?)
-        } else {
-            None
-        };
-        Ok(Self {
-            hash,
-            at,
-            revision: latest,
-            compact_revision: compacted,
-        })
+        let hash =
+            if (compacted..=latest).contains(&at) { Some(backend.hash_kv(at)?) } else { None };
+        Ok(Self { hash, at, revision: latest, compact_revision: compacted })
     }
 
     pub fn hash(&self) -> Result<u32> {
@@ -40,9 +32,7 @@ impl FileHash {
         self.hash.ok_or_else(|| {
             if at < compacted {
                 Error::usage(format!("revision {at} has been compacted"))
-                    .hint(format!(
-                        "the file has the history since revision {compacted}"
-                    ))
+                    .hint(format!("the file has the history since revision {compacted}"))
                     .etcdctl_message("mvcc: required revision has been compacted")
             } else {
                 Error::usage(format!("there is no revision {at} yet"))

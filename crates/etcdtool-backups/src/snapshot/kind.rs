@@ -18,26 +18,10 @@ const CONTAINERS: &[(&[u8], &str, Remedy)] = &[
         ),
     ),
     (b"BZh", "a bzip2 file", Remedy::Unpack("bzip2 -dc")),
-    (
-        b"\x04\x22\x4d\x18",
-        "an lz4 file",
-        Remedy::Unpack("lz4 -dc"),
-    ),
-    (
-        b"7z\xbc\xaf\x27\x1c",
-        "a 7z archive",
-        Remedy::Unpack("7z x -so"),
-    ),
-    (
-        b"-----BEGIN PGP",
-        "encrypted by GnuPG",
-        Remedy::Unpack("gpg -d"),
-    ),
-    (
-        b"Salted__",
-        "encrypted by OpenSSL",
-        Remedy::Text("decrypt it with `openssl enc -d`"),
-    ),
+    (b"\x04\x22\x4d\x18", "an lz4 file", Remedy::Unpack("lz4 -dc")),
+    (b"7z\xbc\xaf\x27\x1c", "a 7z archive", Remedy::Unpack("7z x -so")),
+    (b"-----BEGIN PGP", "encrypted by GnuPG", Remedy::Unpack("gpg -d")),
+    (b"Salted__", "encrypted by OpenSSL", Remedy::Text("decrypt it with `openssl enc -d`")),
 ];
 
 const DOWNLOAD: Remedy = Remedy::Text("download it again, with `curl --fail` or a new link");
@@ -62,18 +46,11 @@ impl Remedy {
                 let file = file.map_or_else(String::new, |file| format!(" {}", shell_word(file)));
                 message!("`{command}{file} | {}`", check)
             }
-            Self::Untar => message!(
-                "{}, if it has one file",
-                Self::Unpack("tar -xOf").hint(file)
-            ),
+            Self::Untar => message!("{}, if it has one file", Self::Unpack("tar -xOf").hint(file)),
             Self::Import => {
-                let import = file
-                    .iter()
-                    .fold(Suggestion::on_cluster("import"), Suggestion::operand);
-                message!(
-                    "`{}` compares it with the cluster",
-                    import.words("--dry-run")
-                )
+                let import =
+                    file.iter().fold(Suggestion::on_cluster("import"), Suggestion::operand);
+                message!("`{}` compares it with the cluster", import.words("--dry-run"))
             }
         }
     }
@@ -92,16 +69,8 @@ pub(super) fn container_of(start: &[u8]) -> Option<(String, Remedy)> {
     if start.get(257..262) == Some(b"ustar") {
         return Some(("a tar archive".to_owned(), Remedy::Untar));
     }
-    if is_base64(
-        start
-            .strip_prefix(b"\xEF\xBB\xBF")
-            .unwrap_or(start)
-            .trim_ascii_start(),
-    ) {
-        return Some((
-            "a snapshot in base64".to_owned(),
-            Remedy::Unpack("base64 -d"),
-        ));
+    if is_base64(start.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(start).trim_ascii_start()) {
+        return Some(("a snapshot in base64".to_owned(), Remedy::Unpack("base64 -d")));
     }
     if is_encrypted(start) {
         let hint = "etcdtool decrypts it with the key file that --identity names";
@@ -136,30 +105,18 @@ pub(super) fn kind_of(start: &[u8]) -> Option<(String, Remedy)> {
         let (_, rest) = text.split_once(&format!("<{name}>"))?;
         Some(rest.split('<').next().unwrap_or_default())
     };
-    let lower = text
-        .get(..text.len().min(15))
-        .unwrap_or_default()
-        .to_lowercase();
+    let lower = text.get(..text.len().min(15)).unwrap_or_default().to_lowercase();
     Some(match element("Code") {
         Some(code) => {
             let message = element("Message").unwrap_or_default();
             let answer = printable(format!("{code}: {message}").as_bytes()).into_owned();
-            (
-                format!("an error message of an object store, {answer}"),
-                DOWNLOAD,
-            )
+            (format!("an error message of an object store, {answer}"), DOWNLOAD)
         }
         None if lower.starts_with("<!doctype html") || lower.starts_with("<html") => {
             ("a web page".to_owned(), DOWNLOAD)
         }
         None => {
-            let line: String = text
-                .lines()
-                .next()
-                .unwrap_or_default()
-                .chars()
-                .take(60)
-                .collect();
+            let line: String = text.lines().next().unwrap_or_default().chars().take(60).collect();
             let line = printable(line.as_bytes()).into_owned();
             (
                 format!("text that begins with {line}"),

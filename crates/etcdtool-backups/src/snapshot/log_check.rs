@@ -44,9 +44,7 @@ impl LogCheck {
 
     /// Describes how many entries the database lacks, if any.
     pub fn lack(&self) -> Option<String> {
-        self.missing_entries
-            .filter(|entries| *entries > 0)
-            .map(lack)
+        self.missing_entries.filter(|entries| *entries > 0).map(lack)
     }
 }
 

@@ -42,10 +42,7 @@ impl MissingWrites {
                 Suggestion::local("snapshot replay")
             ));
         }
-        Some(Self {
-            entries: None,
-            warnings: vec![warning],
-        })
+        Some(Self { entries: None, warnings: vec![warning] })
     }
 
     fn of(unapplied: &Unapplied, member: &Path) -> Self {
@@ -61,10 +58,7 @@ impl MissingWrites {
         } else if log.last_index < unapplied.applied_index {
             warnings.push(doubt(&Mismatch::LogBehind(log.last_index).to_string()));
         }
-        Self {
-            entries: log.damage.is_none().then_some(unapplied.entries),
-            warnings,
-        }
+        Self { entries: log.damage.is_none().then_some(unapplied.entries), warnings }
     }
 
     /// Whether the database has all writes of the member.
@@ -114,8 +108,5 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
     } else {
         ""
     };
-    message!(
-        "{problem}; `{}` writes a snapshot that has them{caveat}",
-        replay
-    )
+    message!("{problem}; `{}` writes a snapshot that has them{caveat}", replay)
 }

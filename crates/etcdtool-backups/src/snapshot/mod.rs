@@ -121,10 +121,7 @@ impl Snapshot {
     /// Skips the comparison with the write-ahead log, for a caller that reads the log itself.
     #[must_use]
     pub fn without_log(self) -> Self {
-        Self {
-            missing_writes: OnceLock::from(None),
-            ..self
-        }
+        Self { missing_writes: OnceLock::from(None), ..self }
     }
 
     /// The database of a member whose write-ahead log the caller reads itself. It is neither encrypted nor in a bucket.
@@ -273,19 +270,10 @@ impl Snapshot {
                     Err(_) => true,
                 };
             if !has_changed {
-                return Ok(Inspected {
-                    path: path.to_owned(),
-                    file,
-                    transfer,
-                    checksum,
-                    content,
-                });
+                return Ok(Inspected { path: path.to_owned(), file, transfer, checksum, content });
             }
         }
-        let message = format!(
-            "{} changes while it is read: etcd is running on it",
-            path.display()
-        );
+        let message = format!("{} changes while it is read: etcd is running on it", path.display());
         Err(Error::failed(message).hint(message!(
             "make a copy with `{}`, and read that",
             Suggestion::on_cluster("snapshot save")

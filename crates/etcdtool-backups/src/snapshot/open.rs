@@ -44,10 +44,7 @@ impl Opened {
         }
         let (transfer, end) = Transfer::of(before, &file);
         file.truncate(end);
-        Self {
-            file: Arc::new(file),
-            transfer,
-        }
+        Self { file: Arc::new(file), transfer }
     }
 
     /// Hides a checksum that does not match. A member that runs on a plain copy of a snapshot changes the pages, but not the
@@ -63,10 +60,7 @@ impl Opened {
 
     /// A file that was not transferred.
     pub(super) fn unchanged(file: MappedFile) -> Self {
-        Self {
-            file: Arc::new(file),
-            transfer: Transfer::default(),
-        }
+        Self { file: Arc::new(file), transfer: Transfer::default() }
     }
 }
 
@@ -250,9 +244,7 @@ fn unpack(
     }
     let before = leading_text(&start);
     check_kind(path, start.get(before.len()..).unwrap_or_default())?;
-    content
-        .read_exact(&mut vec![0; before.len()])
-        .map_err(broken)?;
+    content.read_exact(&mut vec![0; before.len()]).map_err(broken)?;
     let unwritable = |error: io::Error| {
         let folder = std::env::temp_dir();
         let message = format!("cannot write a temporary file to {}", folder.display());
@@ -312,9 +304,7 @@ fn undecodable(path: &Path, error: &io::Error) -> Error {
             .local_cause("it is a zip archive without a snapshot")
             .hint("`unzip -l` lists its files")
     } else if is_unsupported(error) {
-        unsupported(path)
-            .local_cause(system_reason(error))
-            .hint("unpack it, and name the snapshot")
+        unsupported(path).local_cause(system_reason(error)).hint("unpack it, and name the snapshot")
     } else {
         damaged(path, &undecompressed(error))
     }
@@ -326,10 +316,7 @@ fn unsupported(path: &Path) -> Error {
 }
 
 fn no_snapshot(path: &Path) -> Error {
-    Error::new(
-        Kind::Unhealthy,
-        format!("{} is not a snapshot", name_of(path)),
-    )
+    Error::new(Kind::Unhealthy, format!("{} is not a snapshot", name_of(path)))
 }
 
 fn name_of(path: &Path) -> Cow<'_, str> {
@@ -357,7 +344,5 @@ fn check_kind(path: &Path, start: &[u8]) -> Result<()> {
         (None, None) => return Ok(()),
     };
     let file = Some(path.to_string_lossy()).filter(|name| name != "-");
-    Err(error
-        .local_cause(format!("it is {kind}"))
-        .hint(remedy.hint(file.as_deref())))
+    Err(error.local_cause(format!("it is {kind}")).hint(remedy.hint(file.as_deref())))
 }

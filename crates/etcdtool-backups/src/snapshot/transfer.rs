@@ -122,11 +122,7 @@ fn end_of_snapshot(content: &[u8]) -> usize {
     if is_reserved_page(from(size), &database) {
         let page_size = usize::try_from(database.page_size()).unwrap_or(usize::MAX);
         let end = content.len() - content.len() % page_size;
-        return if is_text(from(end)) {
-            end
-        } else {
-            content.len()
-        };
+        return if is_text(from(end)) { end } else { content.len() };
     }
     // An old checksum followed by whole pages is what remains when etcd runs on a copy of a snapshot.
     let end = size.saturating_add(CHECKSUM);

@@ -76,19 +76,13 @@ pub(super) fn with_credentials(
                 builder.with_config(Setting::StsEndpoint, service)
             }
             Setting::ContainerCredentialsFullUri => {
-                let url = settings
-                    .url(&[first])?
-                    .map(String::from)
-                    .unwrap_or_default();
+                let url = settings.url(&[first])?.map(String::from).unwrap_or_default();
                 let token = Token::new(settings, first)?;
                 builder.with_credentials(Arc::new(PodIdentity::new(http.clone(), url, token)))
             }
             Setting::ContainerCredentialsRelativeUri => {
-                let path = |text: &str| {
-                    text.parse::<http::Uri>()
-                        .ok()
-                        .filter(|_| text.starts_with('/'))
-                };
+                let path =
+                    |text: &str| text.parse::<http::Uri>().ok().filter(|_| text.starts_with('/'));
                 settings.parsed(&[first], "a path", path).map(|_| builder)?
             }
             _ => builder,
@@ -102,12 +96,10 @@ pub(super) fn with_credentials(
             ),
         ));
     }
-    Ok(
-        match settings.url(&["AWS_EC2_METADATA_SERVICE_ENDPOINT"])? {
-            Some(url) => builder.with_metadata_endpoint(trimmed(&url)),
-            None => builder,
-        },
-    )
+    Ok(match settings.url(&["AWS_EC2_METADATA_SERVICE_ENDPOINT"])? {
+        Some(url) => builder.with_metadata_endpoint(trimmed(&url)),
+        None => builder,
+    })
 }
 
 /// The server that exchanges the token of a web identity for keys.

@@ -39,21 +39,10 @@ const DIALECT: Dialect = Dialect {
 };
 
 // The names of the Azure CLI come first, then those of `object_store` and restic.
-const ACCOUNT: [&str; 3] = [
-    "AZURE_STORAGE_ACCOUNT",
-    "AZURE_STORAGE_ACCOUNT_NAME",
-    "AZURE_ACCOUNT_NAME",
-];
-const KEY: [&str; 3] = [
-    "AZURE_STORAGE_KEY",
-    "AZURE_STORAGE_ACCOUNT_KEY",
-    "AZURE_ACCOUNT_KEY",
-];
-const SAS: [&str; 3] = [
-    "AZURE_STORAGE_SAS_TOKEN",
-    "AZURE_STORAGE_SAS_KEY",
-    "AZURE_ACCOUNT_SAS",
-];
+const ACCOUNT: [&str; 3] =
+    ["AZURE_STORAGE_ACCOUNT", "AZURE_STORAGE_ACCOUNT_NAME", "AZURE_ACCOUNT_NAME"];
+const KEY: [&str; 3] = ["AZURE_STORAGE_KEY", "AZURE_STORAGE_ACCOUNT_KEY", "AZURE_ACCOUNT_KEY"];
+const SAS: [&str; 3] = ["AZURE_STORAGE_SAS_TOKEN", "AZURE_STORAGE_SAS_KEY", "AZURE_ACCOUNT_SAS"];
 const ENDPOINT: [&str; 2] = ["AZURE_STORAGE_SERVICE_ENDPOINT", "AZURE_STORAGE_ENDPOINT"];
 const SUFFIX: &str = "AZURE_ENDPOINT_SUFFIX";
 const CONNECTION_STRING: &str = "AZURE_STORAGE_CONNECTION_STRING";
@@ -114,8 +103,7 @@ impl Client for Azure {
 
     async fn put(&self, key: &Key, bytes: Vec<u8>) -> object_store::Result<()> {
         let request = self.request(Method::PUT, key, None);
-        self.send(request.header("x-ms-blob-type", "BlockBlob"), bytes)
-            .await
+        self.send(request.header("x-ms-blob-type", "BlockBlob"), bytes).await
     }
 
     async fn put_part(
@@ -129,13 +117,9 @@ impl Client for Azure {
         // earlier release.
         let content_id = format!("{id}{number:08x}");
         let query = form_urlencoded::Serializer::new(String::new())
-            .extend_pairs([
-                ("comp", "block"),
-                ("blockid", &BASE64_STANDARD.encode(&content_id)),
-            ])
+            .extend_pairs([("comp", "block"), ("blockid", &BASE64_STANDARD.encode(&content_id))])
             .finish();
-        self.send(self.request(Method::PUT, key, Some(&query)), bytes)
-            .await?;
+        self.send(self.request(Method::PUT, key, Some(&query)), bytes).await?;
         Ok(PartId { content_id })
     }
 
@@ -156,8 +140,7 @@ impl Client for Azure {
             let id = BASE64_STANDARD.encode(part.content_id);
             list.extend(["<Latest>", &id, "</Latest>"]);
         }
-        self.send(request, (list + "</BlockList>").into_bytes())
-            .await
+        self.send(request, (list + "</BlockList>").into_bytes()).await
     }
 
     /// Sends a plain DELETE, because `object_store` would send a batch, whose response hides the reason for a failure.
@@ -205,12 +188,7 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
         let invalid = Error::usage("the AZURE_* variables are invalid");
         invalid.cause(Stage::Settings, None, error.to_string())
     })?;
-    Ok(Arc::new(Azure {
-        store,
-        http,
-        container: url,
-        account,
-    }))
+    Ok(Arc::new(Azure { store, http, container: url, account }))
 }
 
 /// Applies the connection string to the settings. Its fields take precedence over the corresponding variables.
@@ -248,9 +226,7 @@ fn with_connection_string(original: &StoreSettings) -> Result<StoreSettings> {
 }
 
 fn connection_field<'a>(text: &'a str, field: &str) -> Option<&'a str> {
-    let mut fields = unquoted(text)
-        .split(';')
-        .filter_map(|it| it.split_once('='));
+    let mut fields = unquoted(text).split(';').filter_map(|it| it.split_once('='));
     let (_, value) = fields.find(|(name, _)| name.trim().eq_ignore_ascii_case(field))?;
     Some(value.trim()).filter(|it| !it.is_empty())
 }
@@ -270,9 +246,7 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
         return Ok(builder.with_access_key(key));
     }
     let sas = |text: &str| {
-        let pairs = split_sas(unquoted(text))
-            .ok()
-            .filter(|_| text.len() <= MAX_SAS)?;
+        let pairs = split_sas(unquoted(text)).ok().filter(|_| text.len() <= MAX_SAS)?;
         let is_query = pairs.iter().all(|(name, _)| !name.contains('/'))
             && connection_field(text, "SharedAccessSignature").is_none();
         (is_query && pairs.iter().any(|(name, _)| name == "sig")).then_some(pairs)
@@ -311,11 +285,7 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
 
 /// Adds the application that logs in with the secret in the variable `source`.
 fn application(builder: Builder, settings: &StoreSettings, source: &str) -> Result<Builder> {
-    let id = |name| {
-        settings
-            .name(&[name])?
-            .ok_or_else(|| incomplete(source, name))
-    };
+    let id = |name| settings.name(&[name])?.ok_or_else(|| incomplete(source, name));
     let authority = match settings.url(&[AUTHORITY])? {
         Some(url) => url,
         None => address(authority_hosts::AZURE_PUBLIC_CLOUD)?,

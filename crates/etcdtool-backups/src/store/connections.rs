@@ -29,18 +29,11 @@ pub(super) struct Failure {
 
 impl Failure {
     pub(super) fn permanent(error: Error) -> Self {
-        Self {
-            error,
-            is_transient: false,
-            status: None,
-        }
+        Self { error, is_transient: false, status: None }
     }
 
     fn transient(error: Error) -> Self {
-        Self {
-            is_transient: true,
-            ..Self::permanent(error)
-        }
+        Self { is_transient: true, ..Self::permanent(error) }
     }
 
     /// A broken connection.
@@ -78,11 +71,7 @@ impl Connections {
             headers.entry(HOST).or_insert(host);
         }
         headers.insert(USER_AGENT, HeaderValue::from_static(AGENT));
-        *request.uri_mut() = uri
-            .path_and_query()
-            .cloned()
-            .map(Uri::from)
-            .unwrap_or_default();
+        *request.uri_mut() = uri.path_and_query().cloned().map(Uri::from).unwrap_or_default();
 
         let mut sender = match self.idle(&origin) {
             Some(sender) => sender,

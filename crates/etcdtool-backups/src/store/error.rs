@@ -13,11 +13,7 @@ use super::xml;
 
 /// Converts an `object_store` error into ours. `action` is a verb such as "read".
 pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> Error {
-    let chain = || {
-        successors(Some(error as &(dyn StdError + 'static)), |it| {
-            (*it).source()
-        })
-    };
+    let chain = || successors(Some(error as &(dyn StdError + 'static)), |it| (*it).source());
     let ours = chain().find_map(|it| it.downcast_ref::<Error>()).cloned();
     // Use only the innermost error, because the outer ones contain the URL, which can contain a token.
     let ours = ours
@@ -44,10 +40,7 @@ pub(super) fn unusable(reason: &str) -> Error {
 
 /// Passes an error through `object_store` to [`explain`].
 pub(super) fn wrap(error: impl StdError + Send + Sync + 'static) -> object_store::Error {
-    object_store::Error::Generic {
-        store: "etcdtool",
-        source: Box::new(error),
-    }
+    object_store::Error::Generic { store: "etcdtool", source: Box::new(error) }
 }
 
 /// The first line of `text`, cut off at any markup or URL query.

@@ -55,10 +55,7 @@ impl From<Purpose> for Extensions {
 
 /// Turns off the retries of `object_store`, because they consider neither progress nor the error code in a response.
 pub(super) fn no_retries() -> RetryConfig {
-    RetryConfig {
-        max_retries: 0,
-        ..RetryConfig::default()
-    }
+    RetryConfig { max_retries: 0, ..RetryConfig::default() }
 }
 
 #[derive(Clone, Debug)]
@@ -110,10 +107,7 @@ impl Http {
     }
 
     async fn send(&self, request: &HttpRequest) -> Result<HttpResponse, Failure> {
-        let is_of_upload = request
-            .uri()
-            .query()
-            .is_some_and(|it| it.contains("uploadId="));
+        let is_of_upload = request.uri().query().is_some_and(|it| it.contains("uploadId="));
         let purpose = match request.extensions().get() {
             Some(purpose) => *purpose,
             None if !request.uri().to_string().starts_with(&self.address) => Purpose::Credentials,

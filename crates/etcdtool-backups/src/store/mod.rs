@@ -54,13 +54,11 @@ pub(crate) fn settings_warning(url: &str, settings: &StoreSettings) -> Option<St
 /// Whether a URL's query contains a signature or a token. A user name needs no check, because it makes the bucket name invalid.
 fn has_credentials(url: &str) -> bool {
     let parameters = url.split(['?', '&']).skip(1);
-    parameters
-        .filter_map(|it| it.split_once('='))
-        .any(|(name, _)| {
-            let name = name.to_lowercase();
-            let endings = ["sig", "signature", "token", "credential", "accesskeyid"];
-            endings.iter().any(|it| name.ends_with(it))
-        })
+    parameters.filter_map(|it| it.split_once('=')).any(|(name, _)| {
+        let name = name.to_lowercase();
+        let endings = ["sig", "signature", "token", "credential", "accesskeyid"];
+        endings.iter().any(|it| name.ends_with(it))
+    })
 }
 
 /// An object or a prefix in a bucket. Except for uploads, the calls block the thread, like file I/O.
@@ -87,9 +85,7 @@ impl Bucket {
         }
         let (name, key) = path.split_once('/').unwrap_or((path, ""));
         if !settings::is_name(name) {
-            return Err(invalid(
-                "a bucket's name has only letters, digits, '.', '-' and '_'",
-            ));
+            return Err(invalid("a bucket's name has only letters, digits, '.', '-' and '_'"));
         }
         let key = Key::parse(key);
         let key =
@@ -105,10 +101,7 @@ impl Bucket {
     #[must_use]
     pub fn join(&self, name: &str) -> Self {
         let key = Key::parse(format!("{}/{name}", self.key));
-        Self {
-            key: key.unwrap_or_else(|_| self.key.clone().join(name)),
-            ..self.clone()
-        }
+        Self { key: key.unwrap_or_else(|_| self.key.clone().join(name)), ..self.clone() }
     }
 
     pub fn url(&self) -> String {
@@ -130,9 +123,8 @@ impl Bucket {
     /// The size of the object; none if it does not exist.
     pub fn size(&self) -> Result<Option<u64>> {
         self.check_is_object()?;
-        let object = self.call("read", |client, key| async move {
-            client.store().head(&key).await
-        });
+        let object =
+            self.call("read", |client, key| async move { client.store().head(&key).await });
         match object {
             Err(error) if error.kind() == Kind::NotFound => Ok(None),
             object => Ok(Some(object?.size)),
@@ -143,10 +135,7 @@ impl Bucket {
     /// release.
     pub fn label(&self) -> Result<Option<String>> {
         let object = self.call("read", |client, key| async move {
-            let options = GetOptions {
-                head: true,
-                ..GetOptions::default()
-            };
+            let options = GetOptions { head: true, ..GetOptions::default() };
             Ok(client.store().get_opts(&key, options).await?.attributes)
         })?;
         let mark = object.get(&Attribute::Metadata(MARK.into()));
@@ -165,9 +154,7 @@ impl Bucket {
 
     /// Writes a small object, or replaces it.
     pub fn write(&self, bytes: Vec<u8>) -> Result<()> {
-        self.call("write", |client, key| async move {
-            client.put(&key, bytes).await
-        })
+        self.call("write", |client, key| async move { client.put(&key, bytes).await })
     }
 
     /// Removes the object. Succeeds if it is already missing.

@@ -43,9 +43,7 @@ impl Token {
             return TokenFile::new(settings, TOKEN_FILE).map(Self::File);
         }
         let missing = || incomplete(source, TOKEN_FILE).hint(format!("set it, or {TOKEN}"));
-        Ok(Self::Text(
-            settings.text(TOKEN)?.ok_or_else(missing)?.into(),
-        ))
+        Ok(Self::Text(settings.text(TOKEN)?.ok_or_else(missing)?.into()))
     }
 
     fn read(&self) -> Result<String> {
@@ -65,12 +63,7 @@ pub(super) struct PodIdentity {
 
 impl PodIdentity {
     pub(super) fn new(http: Http, url: String, token: Token) -> Self {
-        Self {
-            http,
-            url,
-            token,
-            keys: Mutex::default(),
-        }
+        Self { http, url, token, keys: Mutex::default() }
     }
 
     async fn fetch(&self) -> object_store::Result<Keys> {

@@ -14,16 +14,11 @@ type Section = BTreeMap<String, String>;
 const KEY_ID: &str = "aws_access_key_id";
 
 /// Settings with which the AWS CLI gets keys from another source, even if the credentials file has keys.
-const BEFORE_KEYS: [(&str, &str); 3] = [
-    ("role_arn", "a role"),
-    ("sso_session", "SSO"),
-    ("sso_start_url", "SSO"),
-];
+const BEFORE_KEYS: [(&str, &str); 3] =
+    [("role_arn", "a role"), ("sso_session", "SSO"), ("sso_start_url", "SSO")];
 /// Settings for key sources that the AWS CLI tries after the credentials file but before the config file.
-const AFTER_KEYS: [(&str, &str); 2] = [
-    ("login_session", "a login"),
-    ("credential_process", "a process"),
-];
+const AFTER_KEYS: [(&str, &str); 2] =
+    [("login_session", "a login"), ("credential_process", "a process")];
 
 struct Profile {
     /// The settings of both files.
@@ -86,9 +81,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         )
     };
     let get = |key: &str| value(&profile.merged, key);
-    let later = AFTER_KEYS
-        .iter()
-        .filter(|_| !profile.has_keys_in_credentials);
+    let later = AFTER_KEYS.iter().filter(|_| !profile.has_keys_in_credentials);
     let mut unsupported = BEFORE_KEYS.iter().chain(later);
     if let Some((key, source)) = unsupported.find(|it| !get(it.0).is_empty()) {
         let reason = format!("needs {source} ({key}), which is not supported");
@@ -197,9 +190,7 @@ fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
         let setting = without_comment(line).trim();
         if let Some(rest) = line.trim_start().strip_prefix('[') {
             // Any text may follow a title.
-            let (title, _) = rest
-                .split_once(']')
-                .ok_or_else(|| invalid(number, "has no ]"))?;
+            let (title, _) = rest.split_once(']').ok_or_else(|| invalid(number, "has no ]"))?;
             let title = title.replace(['"', '\''], "");
             section = Vec::from_iter(title.split_whitespace()).join(" ");
             sections.entry(section.clone()).or_default();

@@ -21,12 +21,7 @@ pub(super) struct Retries {
 
 impl Retries {
     pub(super) fn new(max_attempts: Option<u64>, time: Duration) -> Self {
-        Self {
-            max_attempts,
-            time,
-            failures: 0,
-            first_failure: None,
-        }
+        Self { max_attempts, time, failures: 0, first_failure: None }
     }
 
     /// Counts a failure. Returns the delay before the next attempt; none after the last attempt.

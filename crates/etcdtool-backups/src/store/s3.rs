@@ -58,10 +58,7 @@ impl S3 {
     /// header.
     fn for_writing(&self, bytes: &[u8]) -> object_store::Result<AmazonS3> {
         let mut headers = HeaderMap::new();
-        headers.insert(
-            CONTENT_MD5,
-            HeaderValue::try_from(content_md5(bytes)).map_err(wrap)?,
-        );
+        headers.insert(CONTENT_MD5, HeaderValue::try_from(content_md5(bytes)).map_err(wrap)?);
         let options = ClientOptions::new().with_default_headers(headers);
         self.builder.clone().with_client_options(options).build()
     }
@@ -90,9 +87,7 @@ impl Client for S3 {
         bytes: Vec<u8>,
     ) -> object_store::Result<PartId> {
         let store = self.for_writing(&bytes)?;
-        store
-            .put_part(key, &id.to_owned(), number, bytes.into())
-            .await
+        store.put_part(key, &id.to_owned(), number, bytes.into()).await
     }
 
     async fn start_upload(&self, key: &Key, mark: &str) -> object_store::Result<String> {
@@ -104,11 +99,7 @@ impl Client for S3 {
     }
 
     async fn complete_upload(&self, key: &Key, upload: Completion) -> object_store::Result<()> {
-        let store = if upload.may_replace {
-            &self.store
-        } else {
-            &self.conditional
-        };
+        let store = if upload.may_replace { &self.store } else { &self.conditional };
         let completed = store.complete_multipart(key, &upload.id, upload.parts);
         completed.await.map(drop)
     }
@@ -142,10 +133,7 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
     let build = |builder: Builder, http: Http| builder.with_http_connector(http).build();
     let store = build(builder.clone(), http.clone()).map_err(invalid)?;
     let builder = builder.with_credentials(Arc::clone(store.credentials()));
-    let conditional = Http {
-        adds_condition: true,
-        ..http.clone()
-    };
+    let conditional = Http { adds_condition: true, ..http.clone() };
     Ok(Arc::new(S3 {
         store,
         conditional: build(builder.clone(), conditional).map_err(invalid)?,
@@ -157,9 +145,7 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
 
 /// A warning if the selected profile is ignored because the environment has credentials.
 pub(super) fn ignored_profile(settings: &StoreSettings) -> Option<String> {
-    has_credentials(settings)
-        .ok()?
-        .then(|| profile::ignored(settings))?
+    has_credentials(settings).ok()?.then(|| profile::ignored(settings))?
 }
 
 fn upload_conflict(settings: &StoreSettings) -> Result<Option<Error>> {
@@ -312,9 +298,7 @@ mod tests {
             ("b", &[own], "https://s3.test/b"),
             ("b", &[own, (style, "false")], "https://b.s3.test"),
         ] {
-            let variables = variables
-                .iter()
-                .map(|&(name, value)| (name.into(), value.into()));
+            let variables = variables.iter().map(|&(name, value)| (name.into(), value.into()));
             let settings = StoreSettings::new(&Environment::new(Mode::Native, variables), None);
             let address = bucket_address(&settings, bucket, "eu-1").unwrap();
             assert_eq!(trimmed(&address), expected);
@@ -323,9 +307,6 @@ mod tests {
 
     #[test]
     fn regions_in_china_have_their_own_domain() {
-        assert_eq!(
-            amazon_url("s3", "cn-north-1"),
-            "https://s3.cn-north-1.amazonaws.com.cn"
-        );
+        assert_eq!(amazon_url("s3", "cn-north-1"), "https://s3.cn-north-1.amazonaws.com.cn");
     }
 }

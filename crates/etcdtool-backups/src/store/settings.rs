@@ -36,11 +36,7 @@ pub(super) fn is_name(text: &str) -> bool {
 
 impl StoreSettings {
     pub fn new(environment: &Environment, proxy: Option<Proxy>) -> Self {
-        let mut settings = Self {
-            variables: BTreeMap::new(),
-            home: environment.home(),
-            proxy,
-        };
+        let mut settings = Self { variables: BTreeMap::new(), home: environment.home(), proxy };
         for (name, value) in environment.of_object_stores() {
             settings.set(name, value, name);
         }

@@ -22,9 +22,7 @@ impl TokenFile {
     pub(super) fn new(settings: &StoreSettings, variable: &'static str) -> Result<Self> {
         let path = PathBuf::from(settings.get(variable).unwrap_or_default());
         // Do not test-read a pipe, because it can be read only once.
-        let is_pipe = path
-            .metadata()
-            .is_ok_and(|it| !it.is_file() && !it.is_dir());
+        let is_pipe = path.metadata().is_ok_and(|it| !it.is_file() && !it.is_dir());
         let file = Self { variable, path };
         if !is_pipe {
             file.read()?;

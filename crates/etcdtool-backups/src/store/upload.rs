@@ -128,10 +128,7 @@ impl Upload {
 
     async fn occupant(&self) -> Result<Occupant> {
         let (client, key, _) = self.address();
-        let options = GetOptions {
-            head: true,
-            ..GetOptions::default()
-        };
+        let options = GetOptions { head: true, ..GetOptions::default() };
         let request = spawn(async move { client.store().get_opts(&key, options).await })?;
         let object = match response(&self.bucket, request).await {
             Err(error) if error.kind() == Kind::NotFound => return Ok(Occupant::None),

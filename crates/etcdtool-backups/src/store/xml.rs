@@ -38,13 +38,8 @@ pub(super) fn root(xml: &str) -> &str {
 /// The first element with this name.
 pub(super) fn element<'a>(xml: &'a str, name: &str) -> Option<Element<'a>> {
     let tag = tags(xml).find(|tag| tag.name == name)?;
-    let rest = xml
-        .get(tag.range.end..)
-        .filter(|_| !tag.text.ends_with('/'));
-    Some(Element {
-        tag: tag.text,
-        text: rest.and_then(|it| it.split('<').next()).unwrap_or(""),
-    })
+    let rest = xml.get(tag.range.end..).filter(|_| !tag.text.ends_with('/'));
+    Some(Element { tag: tag.text, text: rest.and_then(|it| it.split('<').next()).unwrap_or("") })
 }
 
 /// The text of the first element with this name; none if it is empty.

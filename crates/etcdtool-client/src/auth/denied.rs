@@ -103,9 +103,7 @@ impl Denied {
                 as_root("user grant-role").operand(name)
             );
         }
-        let get = name
-            .iter()
-            .fold(Suggestion::on_cluster("user get"), Suggestion::operand);
+        let get = name.iter().fold(Suggestion::on_cluster("user get"), Suggestion::operand);
         message!(
             "`{}` shows what is allowed; root allows more with `{}` and `{}`",
             get.words("--detail"),

@@ -38,10 +38,7 @@ impl Connection {
             user,
             is_destination: self.shared.settings.is_destination,
         };
-        CallError {
-            failure: Failure::Denied(Box::new(denied)),
-            ..error
-        }
+        CallError { failure: Failure::Denied(Box::new(denied)), ..error }
     }
 
     /// The connection's user, with its roles if the member returns them quickly.
@@ -61,10 +58,8 @@ impl Connection {
     }
 }
 
-const LEADER_REQUESTS: [&str; 2] = [
-    "/v3electionpb.Election/Leader",
-    "/v3electionpb.Election/Observe",
-];
+const LEADER_REQUESTS: [&str; 2] =
+    ["/v3electionpb.Election/Leader", "/v3electionpb.Election/Observe"];
 
 /// A request for the leader of an election, whose candidates have keys below its name.
 #[derive(Clone, PartialEq, Message)]
@@ -124,11 +119,7 @@ fn add_operation(operation: &PbTxnRequestOp, needs: &mut Vec<String>) {
             add_write(keys, delete.prev_kv, needs);
         }
         Some(PbTxnOpRequest::RequestTxn(txn)) => {
-            let PbTxnRequest {
-                compare,
-                success,
-                failure,
-            } = txn;
+            let PbTxnRequest { compare, success, failure } = txn;
             let compare = compare.iter();
             needs.extend(compare.map(|one| format!("read {}", keys(&one.key, &one.range_end))));
             // etcd checks the permissions of both branches, so list both.
@@ -148,10 +139,7 @@ fn add_write(keys: String, reads_too: bool, needs: &mut Vec<String>) {
 }
 
 pub(crate) fn to_read(range: &KeyRange) -> String {
-    format!(
-        "read {}",
-        keys(range.key(), range.end().unwrap_or_default())
-    )
+    format!("read {}", keys(range.key(), range.end().unwrap_or_default()))
 }
 
 fn keys(key: &[u8], end: &[u8]) -> String {
@@ -191,10 +179,7 @@ mod tests {
             (KeyRange::prefix(""), "read all keys"),
             (KeyRange::prefix("a/"), "read the keys with the prefix 'a/'"),
             (KeyRange::from_key("a"), "read the keys from 'a' on"),
-            (
-                KeyRange::between("a", "c"),
-                "read the keys from 'a' up to 'c'",
-            ),
+            (KeyRange::between("a", "c"), "read the keys from 'a' up to 'c'"),
         ] {
             assert_eq!(to_read(&range), text);
         }

@@ -64,24 +64,12 @@ pub const DEST_PASSWORD: Variable = Variable::new("dest-password", false);
 const COMPLETION_TIMEOUT: Variable = Variable::new("completion-timeout", false);
 
 /// The variables that are not in the table of settings.
-pub const OF_COMMANDS: [Variable; 5] = [
-    WATCH_KEY,
-    WATCH_RANGE_END,
-    DEST_USER,
-    DEST_PASSWORD,
-    COMPLETION_TIMEOUT,
-];
+pub const OF_COMMANDS: [Variable; 5] =
+    [WATCH_KEY, WATCH_RANGE_END, DEST_USER, DEST_PASSWORD, COMPLETION_TIMEOUT];
 
 /// Variables that do not select a cluster or credentials.
-const WITHOUT_CLUSTER: [&str; 7] = [
-    "DEBUG",
-    "WRITE_OUT",
-    "HEX",
-    "OUTPUT",
-    "COLOR",
-    "CONFIG",
-    "IDENTITY",
-];
+const WITHOUT_CLUSTER: [&str; 7] =
+    ["DEBUG", "WRITE_OUT", "HEX", "OUTPUT", "COLOR", "CONFIG", "IDENTITY"];
 
 /// Set for a command that runs under a lock or a leadership: the key that holds it.
 pub const LOCK_KEY: &str = "ETCD_LOCK_KEY";
@@ -121,10 +109,8 @@ const FOLDERS: [(&str, &str); 2] = [("XDG_CONFIG_HOME", ".config"), ("XDG_CACHE_
 #[cfg(target_os = "macos")]
 const FOLDERS: [(&str, &str); 2] = [("", "Library/Application Support"), ("", "Library/Caches")];
 #[cfg(windows)]
-const FOLDERS: [(&str, &str); 2] = [
-    ("APPDATA", r"AppData\Roaming"),
-    ("LOCALAPPDATA", r"AppData\Local"),
-];
+const FOLDERS: [(&str, &str); 2] =
+    [("APPDATA", r"AppData\Roaming"), ("LOCALAPPDATA", r"AppData\Local")];
 
 // The types below do not implement `Debug`, because a variable may hold a password.
 /// A snapshot of the environment, with the mode that decides which variables apply.
@@ -151,12 +137,7 @@ impl Environment {
         let is_setting = |name: &str| name.starts_with(OURS) || name.starts_with(ETCDCTLS);
         let variables = variables.into_iter();
         let (settings, others) = variables.partition(|(name, _)| is_setting(name));
-        Self {
-            settings,
-            unused: Vec::new(),
-            others,
-            mode,
-        }
+        Self { settings, unused: Vec::new(), others, mode }
     }
 
     pub fn of_process(mode: Mode) -> Self {
@@ -174,9 +155,7 @@ impl Environment {
     /// Ignores all settings variables, such as endpoints and credentials, except those in `WITHOUT_CLUSTER`.
     pub fn without_cluster(mut self) -> Self {
         let is_unused = |(name, _): &mut (String, String)| {
-            let ours = [OURS, ETCDCTLS]
-                .iter()
-                .find_map(|prefix| name.strip_prefix(prefix));
+            let ours = [OURS, ETCDCTLS].iter().find_map(|prefix| name.strip_prefix(prefix));
             ours.is_some_and(|ours| !WITHOUT_CLUSTER.contains(&ours))
         };
         self.unused.extend(self.settings.extract_if(.., is_unused));
@@ -235,8 +214,7 @@ impl Environment {
     }
 
     pub fn is_ci(&self) -> bool {
-        self.plain(CI)
-            .is_some_and(|value| !matches!(value, "" | "0" | "false"))
+        self.plain(CI).is_some_and(|value| !matches!(value, "" | "0" | "false"))
     }
 
     /// Folders for cached tokens, best first: the runtime folder, which is cleared with the session, then the cache folder.
@@ -244,9 +222,7 @@ impl Environment {
         let [_, cache] = FOLDERS;
         let folders = [self.absolute(RUNTIME_FOLDER), self.folder(cache)];
         let folders = folders.into_iter().flatten();
-        folders
-            .map(|it| it.join("etcdtool").join("tokens"))
-            .collect()
+        folders.map(|it| it.join("etcdtool").join("tokens")).collect()
     }
 
     pub fn config_folder(&self) -> Option<PathBuf> {
@@ -294,9 +270,7 @@ impl Environment {
     /// The variables for object stores; they contain secrets.
     pub fn of_object_stores(&self) -> impl Iterator<Item = &(String, String)> {
         let is_of_store = |name: &str| OF_STORES.iter().any(|it| name.starts_with(it));
-        self.others
-            .iter()
-            .filter(move |(name, _)| is_of_store(name))
+        self.others.iter().filter(move |(name, _)| is_of_store(name))
     }
 
     fn first_of(&self, names: [&str; 2]) -> Option<Found> {

@@ -206,11 +206,7 @@ impl Error {
         endpoint: Option<String>,
         message: impl Into<String>,
     ) -> Self {
-        self.0.causes.push(Cause {
-            stage,
-            endpoint,
-            message: shortened(as_ours(message.into())),
-        });
+        self.0.causes.push(Cause { stage, endpoint, message: shortened(as_ours(message.into())) });
         self
     }
 
@@ -271,11 +267,7 @@ impl Error {
                 "keys written: {keys}, perhaps more; run the command again to write the others, which --dry-run counts"
             ));
         }
-        let more = if self.may_have_written() {
-            ", perhaps more"
-        } else {
-            ""
-        };
+        let more = if self.may_have_written() { ", perhaps more" } else { "" };
         let far = format!("keys written: {keys}{more}; run the command again to write the others");
         let hint = match self.hint_message() {
             Some(advice) => message!("{}; {far}", advice),
@@ -359,10 +351,7 @@ impl Error {
 
     /// Whether a member has answered, but no majority has confirmed the request.
     pub fn lacks_quorum(&self) -> bool {
-        self.0
-            .causes
-            .iter()
-            .any(|cause| cause.stage == Stage::Quorum)
+        self.0.causes.iter().any(|cause| cause.stage == Stage::Quorum)
     }
 
     /// Whether the settings kept the program from contacting any endpoint.
@@ -384,21 +373,16 @@ impl Error {
     /// What etcdctl prints after `Error: `.
     pub fn etcdctl_text(&self) -> String {
         let inner = &self.0;
-        inner
-            .etcdctl_message
-            .clone()
-            .unwrap_or_else(|| match inner.causes.first() {
-                Some(cause) => format!("{}: {}", inner.message, cause.message),
-                None => inner.message.clone(),
-            })
+        inner.etcdctl_message.clone().unwrap_or_else(|| match inner.causes.first() {
+            Some(cause) => format!("{}: {}", inner.message, cause.message),
+            None => inner.message.clone(),
+        })
     }
 
     pub fn code_of_etcdctl(&self) -> u8 {
         match self.0.kind {
             Kind::ClosedPipe => exit::etcdctl::CLOSED_PIPE,
-            Kind::Interrupted => self
-                .signal_code()
-                .unwrap_or(exit::etcdctl::INTERRUPTED_PROMPT),
+            Kind::Interrupted => self.signal_code().unwrap_or(exit::etcdctl::INTERRUPTED_PROMPT),
             _ => self.0.etcdctl_code,
         }
     }
@@ -463,9 +447,7 @@ impl From<anyhow::Error> for Error {
     fn from(error: anyhow::Error) -> Self {
         let mut chain = error.chain();
         let message = chain.next().map_or_else(String::new, ToString::to_string);
-        chain.fold(Self::failed(message), |error, cause| {
-            error.local_cause(cause.to_string())
-        })
+        chain.fold(Self::failed(message), |error, cause| error.local_cause(cause.to_string()))
     }
 }
 

@@ -190,9 +190,6 @@ mod tests {
     fn key_that_looks_like_a_command_is_unchanged() {
         let key = "`etcdtool defrag` {}";
         let hint = message!("{key}: `{}`", Suggestion::on_cluster("defrag"));
-        assert_eq!(
-            hint.render(&flags()),
-            "`etcdtool defrag` {}: `etcdtool --context prod defrag`"
-        );
+        assert_eq!(hint.render(&flags()), "`etcdtool defrag` {}: `etcdtool --context prod defrag`");
     }
 }

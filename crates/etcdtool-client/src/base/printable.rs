@@ -37,9 +37,7 @@ pub fn counted<N: Display + PartialEq + From<u8>>(count: N, one: &str, many: &st
 /// Two lower-case digits for each byte.
 pub fn to_hex(bytes: &[u8]) -> String {
     let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xF]);
-    digits
-        .filter_map(|digit| char::from_digit(digit.into(), 16))
-        .collect()
+    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
 }
 
 /// The text with control characters, invisible ones and invalid UTF-8 escaped (`\n`, `\x00`, `\u200b`).
@@ -93,11 +91,7 @@ pub fn without_controls(bytes: &[u8]) -> Cow<'_, str> {
 
 /// The text as one word of a command, quoted if necessary for the shells of this system.
 pub fn shell_word(text: &str) -> Cow<'_, str> {
-    if cfg!(windows) {
-        windows_word(text)
-    } else {
-        unix_word(text)
-    }
+    if cfg!(windows) { windows_word(text) } else { unix_word(text) }
 }
 
 /// Like [`shell_word`], but unprintable bytes use the `$'...'` notation of bash and zsh. Inside plain quotes, a message would
@@ -160,10 +154,7 @@ pub fn shortened(message: String) -> String {
     let shorten = |line: &str| {
         let end = line.char_indices().nth(KEPT).map(|(index, _)| index);
         let rest = line.char_indices().nth_back(KEPT).map(|(index, _)| index);
-        match end
-            .zip(rest)
-            .filter(|(end, rest)| end < rest && line.len() > MAX_LINE)
-        {
+        match end.zip(rest).filter(|(end, rest)| end < rest && line.len() > MAX_LINE) {
             Some((end, rest)) => format!("{}…{}", line.split_at(end).0, line.split_at(rest).1),
             None => line.to_owned(),
         }
@@ -199,10 +190,7 @@ mod tests {
             (&b"a:\n\t- \"b\\c\"\n"[..], "a:\n\t- \"b\\c\"\n"),
             (b"\"a\"\r\n\x1b[2J\x7f", "\"a\"\\r\n\\x1b[2J\\u007f"),
             ("é\u{3000}\u{9b}2J".as_bytes(), "é\u{3000}\\u009b2J"),
-            (
-                "a\u{202e}b\u{2066}\u{200d}".as_bytes(),
-                "a\\u202eb\\u2066\u{200d}",
-            ),
+            ("a\u{202e}b\u{2066}\u{200d}".as_bytes(), "a\\u202eb\\u2066\u{200d}"),
             (b"k8s\0\xff\xfe.", "k8s\\x00\\xff\\xfe."),
         ] {
             assert_eq!(without_controls(bytes), shown);

@@ -12,20 +12,12 @@ pub struct MetricsText {
 
 impl MetricsText {
     pub fn new(prefix: &'static str) -> Self {
-        Self {
-            prefix,
-            family: String::new(),
-            text: String::new(),
-        }
+        Self { prefix, family: String::new(), text: String::new() }
     }
 
     /// Begins a metric: a counter if its name ends with `_total`, else a gauge.
     pub fn family(&mut self, name: &str, help: &str) -> &mut Self {
-        let kind = if name.ends_with("_total") {
-            "counter"
-        } else {
-            "gauge"
-        };
+        let kind = if name.ends_with("_total") { "counter" } else { "gauge" };
         let name = format!("{}{name}", self.prefix);
         let _ = writeln!(self.text, "# HELP {name} {help}\n# TYPE {name} {kind}");
         self.family = name;
@@ -63,8 +55,7 @@ mod tests {
     fn names_have_types_and_labels_are_escaped() {
         let mut text = MetricsText::new("tool_");
         text.single("runs_total", "Runs.", 2);
-        text.family("up", "Up.")
-            .sample(&[("a", "\\\"\n"), ("b", "")], 0.5);
+        text.family("up", "Up.").sample(&[("a", "\\\"\n"), ("b", "")], 0.5);
         let expected = r#"# HELP tool_runs_total Runs.
 # TYPE tool_runs_total counter
 tool_runs_total 2

@@ -136,9 +136,7 @@ impl Reporter {
     /// Warns that a secret is visible in the process list. Printed as a status, because scripts that log in this way parse stderr
     /// as a single JSON error.
     pub fn warn_of_visible(&self, secret: &str, flag: &str) {
-        self.status(&format!(
-            "warning: a {secret} given as {flag} is visible in the process list"
-        ));
+        self.status(&format!("warning: a {secret} given as {flag} is visible in the process list"));
     }
 
     /// Prints a warning of lost data or lost access, even with `--quiet`.
@@ -216,18 +214,12 @@ impl Reporter {
     }
 
     fn escaped<'a>(&self, text: &'a str) -> Cow<'a, str> {
-        if self.is_human_readable() {
-            without_controls(text.as_bytes())
-        } else {
-            text.into()
-        }
+        if self.is_human_readable() { without_controls(text.as_bytes()) } else { text.into() }
     }
 
     /// The message in lines that fit the terminal.
     pub fn wrapped(&self, message: &str) -> String {
-        let size = self
-            .is_human_readable()
-            .then(|| terminal_size_of(io::stderr()));
+        let size = self.is_human_readable().then(|| terminal_size_of(io::stderr()));
         match size.flatten() {
             Some((Width(width), _)) => wrap_message(message, width.into()),
             None => message.to_owned(),
@@ -274,10 +266,7 @@ impl Reporter {
     pub fn beside_bar(&self, out: Box<dyn Write + Send>) -> Box<dyn Write + Send> {
         let reporter = self.clone();
         // Buffer whole lines, because the bar would erase a partly written one.
-        Box::new(LineWriter::with_capacity(
-            8 << 20,
-            BesideBar { out, reporter },
-        ))
+        Box::new(LineWriter::with_capacity(8 << 20, BesideBar { out, reporter }))
     }
 }
 

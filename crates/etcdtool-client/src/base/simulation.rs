@@ -47,8 +47,5 @@ fn number_in(variable: &str) -> Option<u64> {
 
 fn run(seed: u64, simulate: impl FnOnce(&mut Rng)) {
     let run = AssertUnwindSafe(|| simulate(&mut Rng::with_seed(seed)));
-    assert!(
-        catch_unwind(run).is_ok(),
-        "the simulation fails with SIMULATION_SEED={seed}"
-    );
+    assert!(catch_unwind(run).is_ok(), "the simulation fails with SIMULATION_SEED={seed}");
 }

@@ -220,10 +220,7 @@ mod tests {
     fn each_argument_stays_one_word() {
         let del = Suggestion::local("del").arg("a b; c").arg("").arg(7);
         let del = del.operand(b"\xff\n").words("--prefix --all");
-        assert_eq!(
-            del.render(&flags()),
-            r"etcdtool del 'a b; c' '' 7 $'\xff\n' --prefix --all"
-        );
+        assert_eq!(del.render(&flags()), r"etcdtool del 'a b; c' '' 7 $'\xff\n' --prefix --all");
     }
 
     #[test]
@@ -231,10 +228,7 @@ mod tests {
         let mut flags = ConnectionFlags::default();
         flags.push(FlagRole::Credentials, "key", "/dev/fd/63");
         let diff = Suggestion::on_cluster("diff").operand("/proc/self/fd/11");
-        assert_eq!(
-            diff.arg("/dev/fd/3").render(&flags),
-            "etcdtool --key FILE diff FILE /dev/fd/3"
-        );
+        assert_eq!(diff.arg("/dev/fd/3").render(&flags), "etcdtool --key FILE diff FILE /dev/fd/3");
     }
 
     #[test]

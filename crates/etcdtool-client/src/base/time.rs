@@ -23,10 +23,7 @@ pub fn unix(time: SystemTime) -> i64 {
 /// A Unix time as in `2027-01-31`.
 pub fn date(seconds: i64) -> String {
     let time = Timestamp::from_second(seconds);
-    time.map_or_else(
-        |_| "an invalid date".to_owned(),
-        |time| time.strftime("%F").to_string(),
-    )
+    time.map_or_else(|_| "an invalid date".to_owned(), |time| time.strftime("%F").to_string())
 }
 
 /// A Unix time as in `2027-01-31T12:00:00Z`; beyond the year 9999, as `@SECONDS`.
@@ -137,11 +134,8 @@ fn absolute(text: &str) -> Option<i64> {
     let joined = text.replace(" +", "+").replace(" -", "-");
     let with_offset = joined.parse::<Timestamp>().ok();
     let with_offset = with_offset.or_else(|| of_mail(text));
-    let time = with_offset.or_else(|| {
-        Offset::UTC
-            .to_timestamp(civil(text.trim_end_matches('Z'))?)
-            .ok()
-    });
+    let time =
+        with_offset.or_else(|| Offset::UTC.to_timestamp(civil(text.trim_end_matches('Z'))?).ok());
     Some(time?.as_second())
 }
 

@@ -84,11 +84,7 @@ impl TypedTime {
             };
             let (seconds, _) = in_zone(text, now, zone)?;
             let (warning, name) = (None, None);
-            return Ok(Self {
-                seconds,
-                warning,
-                name,
-            });
+            return Ok(Self { seconds, warning, name });
         }
         let seconds = time::parse_at(text, now)?;
         let local = match zone {
@@ -106,15 +102,8 @@ impl TypedTime {
         let utc = date_and_time(seconds);
         let warning = local
             .map(|local| format!("'{text}' is read in UTC as {utc}, not as local time: {local}"));
-        let name = text
-            .rfind("etcd-")
-            .and_then(|start| text.get(start..))
-            .map(str::to_owned);
-        Ok(Self {
-            seconds,
-            warning,
-            name,
-        })
+        let name = text.rfind("etcd-").and_then(|start| text.get(start..)).map(str::to_owned);
+        Ok(Self { seconds, warning, name })
     }
 }
 
@@ -167,10 +156,7 @@ fn with_offset((seconds, offset): Reading) -> String {
         return date_and_time(seconds);
     }
     let (wall, minutes) = (date_and_time(seconds + offset), offset.abs() / 60);
-    let (wall, sign) = (
-        wall.trim_end_matches('Z'),
-        if offset < 0 { '-' } else { '+' },
-    );
+    let (wall, sign) = (wall.trim_end_matches('Z'), if offset < 0 { '-' } else { '+' });
     format!("{wall}{sign}{:02}:{:02}", minutes / 60, minutes % 60)
 }
 
@@ -220,16 +206,8 @@ mod tests {
         let now = time::now();
         assert_eq!(date_and_time(now * 1000), format!("@{now}000"));
         assert_eq!(warning(format!("@{now}")), None);
-        assert!(
-            warning(format!("@{now}000"))
-                .unwrap()
-                .ends_with("milliseconds")
-        );
-        assert!(
-            warning(date_and_time(now + DAY))
-                .unwrap()
-                .contains("in the future")
-        );
+        assert!(warning(format!("@{now}000")).unwrap().ends_with("milliseconds"));
+        assert!(warning(date_and_time(now + DAY)).unwrap().contains("in the future"));
     }
 
     #[test]
@@ -249,11 +227,7 @@ mod tests {
             let sign = if minutes > 0 { '-' } else { '+' };
             format!("{sign}{}:{:02}", minutes.abs() / 60, minutes.abs() % 60)
         };
-        let east = if rng.u8(..5) == 0 {
-            0
-        } else {
-            rng.i32(-48..=56) * 15
-        };
+        let east = if rng.u8(..5) == 0 { 0 } else { rng.i32(-48..=56) * 15 };
         let mut rule = format!("STD{}", west(east));
         if rng.u8(..4) > 0 {
             let mut months = [3, 10];
@@ -275,26 +249,15 @@ mod tests {
         let (mut warned, mut silent, mut refused) = (0, 0, 0);
         for_each_seed(1000, |rng| {
             let (zone, now) = random_clock(rng);
-            let offset_at = |it| {
-                i64::from(
-                    zone.to_offset(Timestamp::from_second(it).unwrap())
-                        .seconds(),
-                )
-            };
+            let offset_at =
+                |it| i64::from(zone.to_offset(Timestamp::from_second(it).unwrap()).seconds());
             let age = if rng.bool() { 2 * 3600 } else { 22 * 3600 };
             let meant = (now - rng.i64(0..age)) / 60 * 60;
             let full = with_offset((meant, offset_at(meant)));
-            let (date, clock, offset) = (
-                &full[..10],
-                &full[11..rng.choice([16, 19]).unwrap()],
-                &full[19..],
-            );
+            let (date, clock, offset) =
+                (&full[..10], &full[11..rng.choice([16, 19]).unwrap()], &full[19..]);
             let is_today = |offset: i64| time::date(now + offset) == date;
-            let day = if is_today(offset_at(now)) {
-                "today"
-            } else {
-                "yesterday"
-            };
+            let day = if is_today(offset_at(now)) { "today" } else { "yesterday" };
             let spellings = [
                 clock.to_owned(),
                 format!("{date} {clock}"),
@@ -305,11 +268,7 @@ mod tests {
             let has_same_day = is_today(offset_at(now)) == is_today(offset_at(meant));
             let zone = Zone::Known(zone.clone());
             let read = |suffix: &str| TypedTime::read(&format!("{text}{suffix}"), now, &zone);
-            let exact = Ok(TypedTime {
-                seconds: meant,
-                warning: None,
-                name: None,
-            });
+            let exact = Ok(TypedTime { seconds: meant, warning: None, name: None });
 
             assert_eq!(TypedTime::read(&full, now, &zone), exact);
             if has_same_day && meant + offset_at(meant) + DAY > now + offset_at(now) {
@@ -346,9 +305,6 @@ mod tests {
                 }
             }
         });
-        assert!(
-            warned > 100 && silent > 20 && refused > 5,
-            "{warned} {silent} {refused}"
-        );
+        assert!(warned > 100 && silent > 20 && refused > 5, "{warned} {silent} {refused}");
     }
 }

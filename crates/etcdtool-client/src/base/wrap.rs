@@ -92,10 +92,7 @@ mod tests {
     fn commands_and_keys_stay_whole() {
         for (message, wrapped) in [
             ("one two three four", "one two\n  three four"),
-            (
-                "hint: run `a b c` now",
-                "hint: run\n     `a b c`\n      now",
-            ),
+            ("hint: run `a b c` now", "hint: run\n     `a b c`\n      now"),
             ("run `a long command`; go", "run\n  `a long command`;\n  go"),
             ("it's a 'my  key' isn't", "it's a\n  'my  key'\n  isn't"),
             ("a lone ` is a word", "a lone ` is\n  a word"),

@@ -15,9 +15,7 @@ impl Connection {
         let ask = pods.iter().map(async |pod| {
             let connection = self.with_endpoints(vec![pod.clone()], None);
             let connection = connection.with_capped_timeout(self.dial_timeout());
-            let status = connection
-                .try_call::<_, PbStatusResponse>(rpc::STATUS, ())
-                .await;
+            let status = connection.try_call::<_, PbStatusResponse>(rpc::STATUS, ()).await;
             let id = status.ok().as_ref().and_then(MemberId::of);
             if let Some(id) = id.filter(|id| MemberId::listed(list, id.member) == Some(*id)) {
                 tunnel.match_pod(pod, id.member);

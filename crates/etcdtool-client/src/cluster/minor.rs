@@ -54,9 +54,6 @@ impl FromStr for Release {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let numbers = version_numbers(text.strip_prefix('v').unwrap_or(text));
-        Ok(Self {
-            minor: text.parse()?,
-            patch: numbers.get(2).copied(),
-        })
+        Ok(Self { minor: text.parse()?, patch: numbers.get(2).copied() })
     }
 }

@@ -28,10 +28,7 @@ pub async fn observe(
     // The server ends the stream without a reason, so make another call to find out whether access was refused.
     match leader(connection, name).await {
         Err(error) if error.kind() == Kind::Refused => Err(error),
-        _ => Err(Error::new(
-            Kind::Unreachable,
-            "the server closed the election stream",
-        )),
+        _ => Err(Error::new(Kind::Unreachable, "the server closed the election stream")),
     }
 }
 

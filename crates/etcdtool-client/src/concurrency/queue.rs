@@ -60,10 +60,7 @@ pub async fn join(session: &Session, name: &[u8], value: &[u8]) -> Result<QueueE
 }
 
 fn by_creation(order: SortOrder) -> Sort {
-    Sort {
-        target: SortTarget::Create,
-        order,
-    }
+    Sort { target: SortTarget::Create, order }
 }
 
 /// The lease in the key of a lock or a candidate, `NAME/LEASE_ID`.
@@ -75,13 +72,10 @@ pub fn lease_of_key(key: &[u8]) -> Option<i64> {
 
 fn queue_entry(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<QueueEntry> {
     let revision = answer.header.map_or(0, |header| header.revision);
-    let mut ranges = answer
-        .responses
-        .into_iter()
-        .filter_map(|answer| match answer.response {
-            Some(PbTxnOpResponse::ResponseRange(range)) => Some(range.kvs.into_iter().next()),
-            _ => None,
-        });
+    let mut ranges = answer.responses.into_iter().filter_map(|answer| match answer.response {
+        Some(PbTxnOpResponse::ResponseRange(range)) => Some(range.kvs.into_iter().next()),
+        _ => None,
+    });
     let create_revision = if answer.succeeded {
         revision
     } else {

@@ -35,11 +35,7 @@ impl Session {
     /// The connection should have no deadline. The lease gets a random ID, so that it can be revoked even if the answer
     /// to its grant is lost.
     pub fn new(connection: Connection) -> Result<Self> {
-        Ok(Self {
-            connection,
-            id: new_id()?,
-            state: State::New,
-        })
+        Ok(Self { connection, id: new_id()?, state: State::New })
     }
 
     /// Grants the lease. After the lease was lost, grants the same ID again, or renews the lease if it still exists.

@@ -34,11 +34,7 @@ pub struct WrongCluster {
 
 impl fmt::Display for WrongCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            id,
-            expected,
-            first,
-        } = self;
+        let Self { id, expected, first } = self;
         write!(
             f,
             "this is a member of another cluster ({id:x}) than {first}, which answered first ({expected:x})"
@@ -83,11 +79,7 @@ impl ExpectedCluster {
         if first.0 == id {
             return Ok(());
         }
-        Err(WrongCluster {
-            id,
-            expected: first.0,
-            first: first.1.clone(),
-        })
+        Err(WrongCluster { id, expected: first.0, first: first.1.clone() })
     }
 
     fn lock(&self) -> MutexGuard<'_, Known> {
@@ -107,9 +99,7 @@ pub(crate) fn check_ids<'a>(ids: impl Iterator<Item = (&'a str, u64)>) -> Result
         return Ok(());
     };
     let error = Error::usage(SEVERAL_CLUSTERS).hint("use --endpoints of one cluster only");
-    Err(clusters.iter().fold(error, |error, cluster| {
-        error.cause(Stage::Settings, None, cluster)
-    }))
+    Err(clusters.iter().fold(error, |error, cluster| error.cause(Stage::Settings, None, cluster)))
 }
 
 /// A line for each cluster with its endpoints; `None` for fewer than two clusters.

@@ -123,9 +123,7 @@ impl Connection {
             }
         };
         if rpc.access == Access::Write {
-            self.check_cluster(&live)
-                .await
-                .map_err(Failure::before_call)?;
+            self.check_cluster(&live).await.map_err(Failure::before_call)?;
         }
         Ok(live)
     }
@@ -166,11 +164,8 @@ impl Connection {
                 return dialled;
             }
         };
-        let mut deadline = if self.deadline.is_soft() {
-            self.deadline_of_step()
-        } else {
-            self.deadline
-        };
+        let mut deadline =
+            if self.deadline.is_soft() { self.deadline_of_step() } else { self.deadline };
         if waits && self.has_user() {
             deadline = deadline.capped(self.dial_timeout());
         }
@@ -212,9 +207,7 @@ impl Connection {
     /// Tests a user's password at the member of the last call, and discards the token. Returns false if authentication is off.
     pub async fn try_log_in(&self, name: &str, password: &SecretString) -> Result<bool> {
         // Reuse the current session. A new one would first log in as the command's user, and that refusal would look the same.
-        let live = self
-            .current()
-            .ok_or_else(|| Error::failed("there is no connection"))?;
+        let live = self.current().ok_or_else(|| Error::failed("there is no connection"))?;
         let (password, deadline) = (password.expose_secret(), self.deadline_of_step());
         let token = authenticate(&live.session, name, password, deadline).await?;
         Ok(token.is_some())
@@ -253,9 +246,7 @@ impl Connection {
     /// Whether a call that was refused for its token, or because users have changed, may succeed now.
     pub(crate) fn can_log_in_again(&self, error: &CallError, retries: u32) -> bool {
         error.is(ServerError::UsersChanged) && (retries == 0 || !self.has_fixed_token())
-            || error
-                .server_error()
-                .is_some_and(ServerError::is_about_token)
+            || error.server_error().is_some_and(ServerError::is_about_token)
                 && self.can_replace_token()
     }
 
@@ -273,9 +264,7 @@ impl Connection {
             token.map_err(|error| CallError::local(rpc, Failure::LogIn(Box::new(error))))?;
         let endpoint = refused.session.endpoint();
         let mut sessions = self.sessions();
-        let mut same = sessions
-            .iter_mut()
-            .filter(|live| live.session.endpoint() == endpoint);
+        let mut same = sessions.iter_mut().filter(|live| live.session.endpoint() == endpoint);
         if let Some(live) = same.next() {
             live.token = token.clone();
         }

@@ -90,9 +90,8 @@ impl Connector {
     ) -> Connection {
         let endpoints: Vec<Endpoint> = endpoints.into();
         let settings = Arc::clone(&self.settings);
-        let log_in = self
-            .log_in
-            .get_or_init(|| Login::with_cache(&settings, self.reporter.clone()).into());
+        let log_in =
+            self.log_in.get_or_init(|| Login::with_cache(&settings, self.reporter.clone()).into());
         let (log_in, reporter) = (Arc::clone(log_in), self.reporter.clone());
         let home = match endpoints.len() {
             // A single endpoint was chosen on purpose, so do not require it to be in the command's cluster.
@@ -119,9 +118,7 @@ impl Connector {
             self.home.warn_of_several(ids, &self.reporter);
         }
         let answers = answers.into_iter();
-        answers
-            .map(|(endpoint, (answer, _))| (endpoint, answer))
-            .collect()
+        answers.map(|(endpoint, (answer, _))| (endpoint, answer)).collect()
     }
 
     /// Calls `ask` for all endpoints at once. The results are in the order of the endpoints.

@@ -16,27 +16,16 @@ pub struct Deadline {
 
 impl Deadline {
     pub fn after(allowed: Duration) -> Self {
-        Self {
-            end: Instant::now().checked_add(allowed),
-            allowed,
-            is_soft: false,
-        }
+        Self { end: Instant::now().checked_add(allowed), allowed, is_soft: false }
     }
 
     pub fn never() -> Self {
-        Self {
-            end: None,
-            allowed: Duration::MAX,
-            is_soft: false,
-        }
+        Self { end: None, allowed: Duration::MAX, is_soft: false }
     }
 
     /// A deadline that is extended, up to a limit, while the member makes progress on a call.
     pub fn soft(allowed: Duration) -> Self {
-        Self {
-            is_soft: true,
-            ..Self::after(allowed)
-        }
+        Self { is_soft: true, ..Self::after(allowed) }
     }
 
     /// Restarts an expired soft deadline for the next call. Any other deadline is returned unchanged.
@@ -68,10 +57,7 @@ impl Deadline {
 
     pub(crate) fn restarted_at(self, moment: Instant) -> Self {
         let restarted = |end: Instant| Some(end.max(moment.checked_add(self.allowed)?));
-        Self {
-            end: self.end.and_then(restarted),
-            ..self
-        }
+        Self { end: self.end.and_then(restarted), ..self }
     }
 
     pub fn allowed(&self) -> Duration {

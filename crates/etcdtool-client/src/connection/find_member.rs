@@ -52,15 +52,13 @@ impl Connection {
             Failure::WrongMember(wrong) if wrong.is_of_same_cluster() => Some(wrong.found.member),
             _ => None,
         };
-        search(attempt, other)
-            .await
-            .map_err(|failure| match failure {
-                Failure::WrongMember(wrong) => {
-                    let error = DialError::new(Stage::Connect, wrong.reason());
-                    Failure::Dial(vec![error.hint(WrongMember::HINT).at(endpoint)])
-                }
-                failure => failure,
-            })
+        search(attempt, other).await.map_err(|failure| match failure {
+            Failure::WrongMember(wrong) => {
+                let error = DialError::new(Stage::Connect, wrong.reason());
+                Failure::Dial(vec![error.hint(WrongMember::HINT).at(endpoint)])
+            }
+            failure => failure,
+        })
     }
 
     /// Makes a call whose response has a header, so that the session checks the member's ID. Prefers the member
@@ -71,9 +69,7 @@ impl Connection {
         let request = MemberListRequest::default();
         let listed = session.ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
         match listed.await {
-            Ok(PbMemberListResponse {
-                header: Some(_), ..
-            }) => Ok(()),
+            Ok(PbMemberListResponse { header: Some(_), .. }) => Ok(()),
             Err(error) if !matches!(error.failure, Failure::Status(_)) => Err(*error),
             _ => self.request_status(live).await,
         }

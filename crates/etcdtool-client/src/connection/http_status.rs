@@ -47,9 +47,6 @@ impl fmt::Display for HttpStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let server = self.server.as_deref().unwrap_or("a proxy or a web server");
         let code = self.code;
-        write!(
-            f,
-            "this is not etcd: {server} responds with HTTP status {code}"
-        )
+        write!(f, "this is not etcd: {server} responds with HTTP status {code}")
     }
 }

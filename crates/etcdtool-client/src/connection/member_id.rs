@@ -35,11 +35,7 @@ impl MemberId {
 
     /// The member that has returned this status.
     pub fn of(status: &PbStatusResponse) -> Option<Self> {
-        let PbResponseHeader {
-            cluster_id,
-            member_id,
-            ..
-        } = status.header?;
+        let PbResponseHeader { cluster_id, member_id, .. } = status.header?;
         Self::new(cluster_id, member_id)
     }
 
@@ -149,17 +145,11 @@ mod tests {
     #[test]
     fn ids_are_found_in_a_response() {
         let response = |header| {
-            let message = PbPutResponse {
-                header,
-                prev_kv: None,
-            };
+            let message = PbPutResponse { header, prev_kv: None };
             [vec![0; FRAME_HEAD], message.encode_to_vec()].concat()
         };
-        let header = PbResponseHeader {
-            cluster_id: u64::MAX - 1,
-            member_id: 7,
-            ..Default::default()
-        };
+        let header =
+            PbResponseHeader { cluster_id: u64::MAX - 1, member_id: 7, ..Default::default() };
         let bytes = response(Some(header));
         let expected = MemberId::new(u64::MAX - 1, 7);
         assert_eq!(MemberId::in_response(&bytes, 1), expected);
@@ -182,11 +172,7 @@ mod tests {
                 if member == FROZEN {
                     tokio::time::sleep(Duration::from_secs(2)).await;
                 }
-                if member == WANTED {
-                    Ok(())
-                } else {
-                    Err(member)
-                }
+                if member == WANTED { Ok(()) } else { Err(member) }
             }
         };
         let result = search(attempt, |member| (*member < DOWN).then_some(*member)).await;

@@ -39,10 +39,9 @@ impl MemberState {
         let behind = u32::try_from(behind).unwrap_or(u32::MAX);
         match status.leader {
             0 => Self::NoLeader,
-            leader if member != Some(leader) => Self::Undecided {
-                behind,
-                applied: status.raft_applied_index as u32,
-            },
+            leader if member != Some(leader) => {
+                Self::Undecided { behind, applied: status.raft_applied_index as u32 }
+            }
             // A majority has confirmed these entries, so the leader has a quorum and is only busy applying them.
             _ if behind > 0 => Self::Busy,
             _ => Self::LeadsAlone,

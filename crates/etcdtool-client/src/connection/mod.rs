@@ -111,10 +111,7 @@ impl Connection {
             is_kine: Arc::default(),
             messages: Arc::default(),
         };
-        Self {
-            shared: Arc::new(shared),
-            deadline,
-        }
+        Self { shared: Arc::new(shared), deadline }
     }
 
     /// A new connection to other endpoints with the same log-in. `avoided` is dialled only if all others fail.
@@ -133,10 +130,7 @@ impl Connection {
             is_kine: Arc::clone(&shared.is_kine),
             messages: Arc::clone(&shared.messages),
         };
-        Self {
-            shared: Arc::new(shared),
-            deadline: self.deadline,
-        }
+        Self { shared: Arc::new(shared), deadline: self.deadline }
     }
 
     /// A new connection that dials the failed endpoint only if all others fail.
@@ -171,11 +165,7 @@ impl Connection {
     /// The protection that applies to the endpoints of the settings. The first call may look up host names.
     pub async fn protection(&self) -> Option<&Protection> {
         let settings = &self.shared.settings;
-        settings
-            .protected
-            .as_ref()?
-            .find(&settings.endpoints, self.via())
-            .await
+        settings.protected.as_ref()?.find(&settings.endpoints, self.via()).await
     }
 
     /// Prompts now for a protected context, so that the prompt does not delay writes that are timed or have a short deadline.
@@ -204,10 +194,7 @@ impl Connection {
     /// This connection with a new deadline that is never extended, for measurements.
     #[must_use]
     pub fn with_fixed_timeout(&self, time: Duration) -> Self {
-        Self {
-            shared: Arc::clone(&self.shared),
-            deadline: Deadline::after(time),
-        }
+        Self { shared: Arc::clone(&self.shared), deadline: Deadline::after(time) }
     }
 
     /// Like [`Connection::with_fixed_timeout`], at most the command timeout: for a quick additional call.
@@ -341,11 +328,7 @@ impl Connection {
 
     /// A connection for one attempt, which neither logs in nor prints anything.
     pub fn silent(settings: &ConnectionSettings) -> Self {
-        let settings = ConnectionSettings {
-            identity: None,
-            retries: Some(0),
-            ..settings.clone()
-        };
+        let settings = ConnectionSettings { identity: None, retries: Some(0), ..settings.clone() };
         let reporter = Reporter::new(Box::new(std::io::sink()), "etcdtool", true, 0);
         let endpoints = settings.endpoints.clone();
         let deadline = Deadline::after(settings.command_timeout);
@@ -381,9 +364,7 @@ impl Connection {
         let messages = self.shared.messages.lock();
         let mut messages = messages.unwrap_or_else(PoisonError::into_inner);
         messages.retain(|_, last| last.elapsed() <= REPEAT_AFTER);
-        messages
-            .insert(message.to_owned(), Instant::now())
-            .is_none()
+        messages.insert(message.to_owned(), Instant::now()).is_none()
     }
 }
 

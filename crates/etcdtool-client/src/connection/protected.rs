@@ -42,12 +42,7 @@ enum Location {
 
 impl ProtectedContexts {
     pub fn new(contexts: Vec<(String, Vec<Endpoint>)>, confirmed: Option<String>) -> Self {
-        Self {
-            contexts,
-            tunneled: Vec::new(),
-            confirmed,
-            found: OnceCell::new(),
-        }
+        Self { contexts, tunneled: Vec::new(), confirmed, found: OnceCell::new() }
     }
 
     #[must_use]
@@ -57,10 +52,7 @@ impl ProtectedContexts {
 
     /// Creates the protection for a protected context that the user selected. It applies whatever the endpoints are.
     pub fn in_use(protection: Protection) -> Self {
-        Self {
-            found: Some(protection).into(),
-            ..Self::new(Vec::new(), None)
-        }
+        Self { found: Some(protection).into(), ..Self::new(Vec::new(), None) }
     }
 
     /// The result of an earlier search.
@@ -129,9 +121,8 @@ impl ProtectedContexts {
         for (name, own, own_via) in &self.tunneled {
             // Running ssh is slow, so skip contexts that cannot match because their ports differ.
             if shares_port(own, endpoints) {
-                let outside = Deadline::after(CONFIG_TIMEOUT)
-                    .limit(outside_endpoints(own_via, own))
-                    .await;
+                let outside =
+                    Deadline::after(CONFIG_TIMEOUT).limit(outside_endpoints(own_via, own)).await;
                 contexts.push((name.clone(), outside.unwrap_or_default()));
             }
         }
@@ -162,9 +153,7 @@ impl ProtectedContexts {
             }
         }
         let limit = Deadline::after(LOOKUP_TIMEOUT);
-        let all = endpoints
-            .iter()
-            .chain(protected.iter().map(|(_, own)| *own));
+        let all = endpoints.iter().chain(protected.iter().map(|(_, own)| *own));
         let all: Vec<_> = all.map(|endpoint| locations(endpoint, limit)).collect();
         let all = join_all(all).await;
         let (given, own) = all.split_at_checked(endpoints.len())?;
@@ -177,8 +166,7 @@ impl ProtectedContexts {
 }
 
 fn shares_port(own: &[Endpoint], given: &[Endpoint]) -> bool {
-    own.iter()
-        .any(|own| given.iter().any(|given| port(given) == port(own)))
+    own.iter().any(|own| given.iter().any(|given| port(given) == port(own)))
 }
 
 fn port(endpoint: &Endpoint) -> Option<u16> {

@@ -35,10 +35,7 @@ impl Protection {
 
     /// Protection for a context whose tunnel may lead to a different cluster.
     pub(crate) fn in_doubt(context: String, confirmed: Option<String>) -> Self {
-        Self {
-            state: "may lead to another cluster",
-            ..Self::new(context, None, confirmed)
-        }
+        Self { state: "may lead to another cluster", ..Self::new(context, None, confirmed) }
     }
 
     /// When the user confirmed it at the terminal. The time at the prompt does not count towards the deadline.
@@ -72,10 +69,8 @@ impl Protection {
     /// Allows writes if the user has typed the name of the context.
     pub fn accept(&self, typed: &str) -> Result<()> {
         if typed.trim() != self.context {
-            let message = format!(
-                "that is not the context's name, {}: nothing was changed",
-                self.context
-            );
+            let message =
+                format!("that is not the context's name, {}: nothing was changed", self.context);
             return Err(match typed.trim() {
                 "" => Error::declined(message),
                 _ => Error::new(Kind::ConditionNotMet, message),

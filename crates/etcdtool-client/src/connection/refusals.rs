@@ -54,9 +54,7 @@ const HINTS_OF_CALLS: &[(&str, &str, &str)] = &[
 ];
 
 fn find(message: &str) -> Option<&'static Refusal> {
-    REFUSALS
-        .iter()
-        .find(|(pattern, ..)| message.contains(pattern))
+    REFUSALS.iter().find(|(pattern, ..)| message.contains(pattern))
 }
 
 /// The known errors. The first pattern that the message contains wins.
@@ -180,10 +178,7 @@ mod tests {
         }
         for row in REFUSALS {
             assert_eq!(find(row.0).map(|found| found.0), Some(row.0));
-            assert!(
-                row.1
-                    .is_none_or(|error| cases.iter().any(|case| case.0 == error))
-            );
+            assert!(row.1.is_none_or(|error| cases.iter().any(|case| case.0 == error)));
         }
     }
 }

@@ -42,11 +42,7 @@ impl Rpc {
     /// Maximum size of a response. Only keys and leases can need any size.
     pub(crate) fn max_response(&self) -> usize {
         let services = ["/etcdserverpb.KV/", "/etcdserverpb.Lease/"];
-        if services.iter().any(|it| self.path.starts_with(it)) {
-            usize::MAX
-        } else {
-            64 << 20
-        }
+        if services.iter().any(|it| self.path.starts_with(it)) { usize::MAX } else { 64 << 20 }
     }
 
     /// Whether the request names a user: "user name not found" may then be about that user, not the caller.
@@ -61,53 +57,32 @@ impl Rpc {
     }
 
     const fn since_minor(self, minor: u8) -> Self {
-        Self {
-            since_minor: Some(minor),
-            ..self
-        }
+        Self { since_minor: Some(minor), ..self }
     }
 
     const fn endless(self) -> Self {
-        Self {
-            endless: true,
-            ..self
-        }
+        Self { endless: true, ..self }
     }
 
     /// The response is read as it arrives, even if it is one message.
     pub(crate) const fn in_chunks(self) -> Self {
-        Self {
-            in_chunks: true,
-            ..self
-        }
+        Self { in_chunks: true, ..self }
     }
 
     pub(crate) const fn repeatable(self) -> Self {
-        Self {
-            is_repeatable: true,
-            ..self
-        }
+        Self { is_repeatable: true, ..self }
     }
 
     const fn forwarded(self) -> Self {
-        Self {
-            is_forwarded: true,
-            ..self
-        }
+        Self { is_forwarded: true, ..self }
     }
 
     const fn long(self) -> Self {
-        Self {
-            is_long: true,
-            ..self
-        }
+        Self { is_long: true, ..self }
     }
 
     const fn needing_a_leader(self) -> Self {
-        Self {
-            needs_leader: true,
-            ..self
-        }
+        Self { needs_leader: true, ..self }
     }
 }
 
@@ -127,17 +102,12 @@ const fn read(path: &'static str, doing: &'static str) -> Rpc {
 }
 
 const fn write(path: &'static str, doing: &'static str) -> Rpc {
-    Rpc {
-        access: Access::Write,
-        ..read(path, doing)
-    }
+    Rpc { access: Access::Write, ..read(path, doing) }
 }
 
 pub const RANGE: Rpc = read("/etcdserverpb.KV/Range", "reading keys");
 pub(crate) const RANGE_STREAM: Rpc =
-    read("/etcdserverpb.KV/RangeStream", "reading keys as a stream")
-        .since_minor(7)
-        .in_chunks();
+    read("/etcdserverpb.KV/RangeStream", "reading keys as a stream").since_minor(7).in_chunks();
 pub const STATUS: Rpc = read("/etcdserverpb.Maintenance/Status", "reading the status");
 /// gRPC's own service, which is not part of etcd's API.
 pub(crate) const PROCESS_CHECK: Rpc = read("/grpc.health.v1.Health/Check", "checking the process");
@@ -151,32 +121,25 @@ pub(crate) const TXN_WITHOUT_WRITES: Rpc =
     read("/etcdserverpb.KV/Txn", "reading keys in a transaction");
 /// A transaction whose conditions never hold.
 pub(crate) const TXN_CHECK: Rpc = read("/etcdserverpb.KV/Txn", "the transaction");
-pub const SNAPSHOT: Rpc = read("/etcdserverpb.Maintenance/Snapshot", "taking the snapshot")
-    .endless()
-    .in_chunks();
+pub const SNAPSHOT: Rpc =
+    read("/etcdserverpb.Maintenance/Snapshot", "taking the snapshot").endless().in_chunks();
 pub(crate) const DEFRAGMENT: Rpc =
     write("/etcdserverpb.Maintenance/Defragment", "defragmenting").long();
 pub(crate) const AUTHENTICATE: Rpc = read("/etcdserverpb.Auth/Authenticate", "logging in");
 /// A small read that shows whether a token is valid.
 pub(crate) const TRIAL: Rpc = read("/etcdserverpb.KV/Range", "checking the token");
-pub const AUTH_STATUS: Rpc = read(
-    "/etcdserverpb.Auth/AuthStatus",
-    "reading the authentication status",
-)
-.since_minor(5)
-.forwarded();
+pub const AUTH_STATUS: Rpc =
+    read("/etcdserverpb.Auth/AuthStatus", "reading the authentication status")
+        .since_minor(5)
+        .forwarded();
 pub(crate) const USER_GET: Rpc = read("/etcdserverpb.Auth/UserGet", "reading the user").forwarded();
-pub(crate) const USER_CHANGE_PASSWORD: Rpc = write(
-    "/etcdserverpb.Auth/UserChangePassword",
-    "changing the password",
-);
+pub(crate) const USER_CHANGE_PASSWORD: Rpc =
+    write("/etcdserverpb.Auth/UserChangePassword", "changing the password");
 pub(crate) const LEASE_GRANT: Rpc = write("/etcdserverpb.Lease/LeaseGrant", "granting the lease");
 pub(crate) const LEASE_REVOKE: Rpc = write("/etcdserverpb.Lease/LeaseRevoke", "revoking the lease");
 /// Counts as a read, because renewing a lease twice is harmless.
 pub(crate) const LEASE_KEEP_ALIVE: Rpc =
-    read("/etcdserverpb.Lease/LeaseKeepAlive", "renewing the lease")
-        .endless()
-        .needing_a_leader();
+    read("/etcdserverpb.Lease/LeaseKeepAlive", "renewing the lease").endless().needing_a_leader();
 pub(crate) const LEASE_TIME_TO_LIVE: Rpc =
     read("/etcdserverpb.Lease/LeaseTimeToLive", "reading the lease").forwarded();
 pub(crate) const LEASE_LEASES: Rpc = read("/etcdserverpb.Lease/LeaseLeases", "listing the leases");
@@ -184,9 +147,7 @@ pub(crate) const MEMBER_LIST: Rpc = read("/etcdserverpb.Cluster/MemberList", "li
 /// A member without a leader refuses this status request.
 pub(crate) const STATUS_WITH_LEADER: Rpc =
     read("/etcdserverpb.Maintenance/Status", "reading the status").needing_a_leader();
-pub const WATCH: Rpc = read("/etcdserverpb.Watch/Watch", "watching")
-    .endless()
-    .needing_a_leader();
+pub const WATCH: Rpc = read("/etcdserverpb.Watch/Watch", "watching").endless().needing_a_leader();
 /// Has the same path as [`ALARM`]. A request to that path without an explicit RPC is treated as [`ALARM`].
 pub(crate) const ALARM_LIST: Rpc =
     read("/etcdserverpb.Maintenance/Alarm", "listing the alarms").forwarded();
@@ -194,19 +155,10 @@ pub const ALARM: Rpc = write("/etcdserverpb.Maintenance/Alarm", "changing the al
 
 /// The base of the next three RPCs, which share one path and differ by the request's action.
 const DOWNGRADE: Rpc = write("/etcdserverpb.Maintenance/Downgrade", "the downgrade").since_minor(5);
-pub(crate) const DOWNGRADE_VALIDATE: Rpc = Rpc {
-    doing: "validating the downgrade",
-    access: Access::Read,
-    ..DOWNGRADE
-};
-pub(crate) const DOWNGRADE_ENABLE: Rpc = Rpc {
-    doing: "enabling the downgrade",
-    ..DOWNGRADE
-};
-pub(crate) const DOWNGRADE_CANCEL: Rpc = Rpc {
-    doing: "cancelling the downgrade",
-    ..DOWNGRADE
-};
+pub(crate) const DOWNGRADE_VALIDATE: Rpc =
+    Rpc { doing: "validating the downgrade", access: Access::Read, ..DOWNGRADE };
+pub(crate) const DOWNGRADE_ENABLE: Rpc = Rpc { doing: "enabling the downgrade", ..DOWNGRADE };
+pub(crate) const DOWNGRADE_CANCEL: Rpc = Rpc { doing: "cancelling the downgrade", ..DOWNGRADE };
 
 pub const KNOWN: &[Rpc] = &[
     RANGE,
@@ -225,20 +177,14 @@ pub const KNOWN: &[Rpc] = &[
     write("/etcdserverpb.Cluster/MemberRemove", "removing the member"),
     write("/etcdserverpb.Cluster/MemberUpdate", "updating the member"),
     MEMBER_LIST,
-    write(
-        "/etcdserverpb.Cluster/MemberPromote",
-        "promoting the learner",
-    ),
+    write("/etcdserverpb.Cluster/MemberPromote", "promoting the learner"),
     ALARM,
     STATUS,
     DEFRAGMENT,
     read("/etcdserverpb.Maintenance/Hash", "hashing the backend").long(),
     read("/etcdserverpb.Maintenance/HashKV", "hashing the keys").long(),
     SNAPSHOT,
-    write(
-        "/etcdserverpb.Maintenance/MoveLeader",
-        "moving the leadership",
-    ),
+    write("/etcdserverpb.Maintenance/MoveLeader", "moving the leadership"),
     DOWNGRADE,
     write("/etcdserverpb.Auth/AuthEnable", "enabling authentication"),
     write("/etcdserverpb.Auth/AuthDisable", "disabling authentication"),
@@ -255,22 +201,14 @@ pub const KNOWN: &[Rpc] = &[
     read("/etcdserverpb.Auth/RoleGet", "reading the role").forwarded(),
     read("/etcdserverpb.Auth/RoleList", "listing the roles").forwarded(),
     write("/etcdserverpb.Auth/RoleDelete", "deleting the role"),
-    write(
-        "/etcdserverpb.Auth/RoleGrantPermission",
-        "granting the permission",
-    ),
-    write(
-        "/etcdserverpb.Auth/RoleRevokePermission",
-        "revoking the permission",
-    ),
+    write("/etcdserverpb.Auth/RoleGrantPermission", "granting the permission"),
+    write("/etcdserverpb.Auth/RoleRevokePermission", "revoking the permission"),
     write("/v3lockpb.Lock/Lock", "locking"),
     write("/v3lockpb.Lock/Unlock", "unlocking"),
     write("/v3electionpb.Election/Campaign", "campaigning"),
     write("/v3electionpb.Election/Proclaim", "proclaiming the value"),
     read("/v3electionpb.Election/Leader", "reading the leader"),
-    read("/v3electionpb.Election/Observe", "observing the election")
-        .endless()
-        .needing_a_leader(),
+    read("/v3electionpb.Election/Observe", "observing the election").endless().needing_a_leader(),
     write("/v3electionpb.Election/Resign", "resigning"),
 ];
 
@@ -280,11 +218,7 @@ pub(crate) fn of_request<B>(request: &http::Request<B>) -> Rpc {
 }
 
 pub fn of_path(path: &str) -> Rpc {
-    KNOWN
-        .iter()
-        .find(|rpc| rpc.path == path)
-        .copied()
-        .unwrap_or(write("", "the call"))
+    KNOWN.iter().find(|rpc| rpc.path == path).copied().unwrap_or(write("", "the call"))
 }
 
 #[cfg(test)]

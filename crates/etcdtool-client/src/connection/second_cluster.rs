@@ -7,10 +7,7 @@ use crate::base::{ConnectionFlags, Message};
 
 /// The words of hints, and their replacements for a destination. Longer phrases come first.
 const FOR_DESTINATION: &[(&str, &str)] = &[
-    (
-        "--endpoints or ETCDTOOL_ENDPOINTS",
-        "the destination's endpoints",
-    ),
+    ("--endpoints or ETCDTOOL_ENDPOINTS", "the destination's endpoints"),
     ("--endpoints", "the destination's endpoints"),
     ("ETCDTOOL_USER", "ETCDTOOL_DEST_USER"),
     ("ETCDTOOL_PASSWORD", "ETCDTOOL_DEST_PASSWORD"),
@@ -21,10 +18,7 @@ const FOR_DESTINATION: &[(&str, &str)] = &[
 ];
 /// The same for a cluster that an argument of `diff` names.
 const FOR_ARGUMENT: &[(&str, &str)] = &[
-    (
-        "--endpoints or ETCDTOOL_ENDPOINTS",
-        "that cluster's endpoints",
-    ),
+    ("--endpoints or ETCDTOOL_ENDPOINTS", "that cluster's endpoints"),
     ("--endpoints", "that cluster's endpoints"),
 ];
 
@@ -39,11 +33,7 @@ pub struct SecondCluster {
 impl SecondCluster {
     /// Makes the hint's commands go to this cluster, and its other words name this cluster's settings.
     pub(crate) fn adapt_hint(&self, hint: &Message) -> String {
-        let replacements = if self.is_destination {
-            FOR_DESTINATION
-        } else {
-            FOR_ARGUMENT
-        };
+        let replacements = if self.is_destination { FOR_DESTINATION } else { FOR_ARGUMENT };
         let hint = hint.render(&self.flags);
         let mut parts: Vec<String> = hint.split('`').map(str::to_owned).collect();
         // Every second part is a command, which has the right flags already.

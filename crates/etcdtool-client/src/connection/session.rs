@@ -103,11 +103,7 @@ impl Session {
     ) -> Result<Response<TonicBody>, CallError> {
         let rpc = rpc::of_request(&request);
         let unlimited = |is_unlimited| {
-            if is_unlimited {
-                Deadline::never()
-            } else {
-                deadline
-            }
+            if is_unlimited { Deadline::never() } else { deadline }
         };
         let deadline = unlimited(rpc.endless);
         if deadline.left().is_some_and(|left| left.is_zero()) {
@@ -204,20 +200,11 @@ impl Session {
     }
 
     fn error(&self, rpc: Rpc, failure: Failure) -> CallError {
-        CallError {
-            rpc,
-            endpoint: Some(self.endpoint.clone()),
-            failure,
-            second_cluster: None,
-        }
+        CallError { rpc, endpoint: Some(self.endpoint.clone()), failure, second_cluster: None }
     }
 
     pub(crate) fn timeout(&self, rpc: Rpc, deadline: Deadline, sent: bool) -> CallError {
-        let failure = Failure::Deadline {
-            sent,
-            allowed: deadline.allowed(),
-            state: None,
-        };
+        let failure = Failure::Deadline { sent, allowed: deadline.allowed(), state: None };
         self.error(rpc, failure)
     }
 }
@@ -235,9 +222,9 @@ fn is_unprocessed(error: &hyper::Error) -> bool {
 
 pub(crate) fn too_large(rpc: Rpc) -> Error {
     let reason = "the request is larger than --max-request-bytes";
-    Error::failed(format!("{} failed", rpc.doing))
-        .cause(Stage::Settings, None, reason)
-        .hint("nothing was sent; increase --max-request-bytes, or remove it to use the server's limit")
+    Error::failed(format!("{} failed", rpc.doing)).cause(Stage::Settings, None, reason).hint(
+        "nothing was sent; increase --max-request-bytes, or remove it to use the server's limit",
+    )
 }
 
 fn add_headers(headers: &mut HeaderMap, token: Option<HeaderValue>, deadline: Deadline) {
@@ -275,11 +262,7 @@ impl Answer {
         if let Some(bytes) = frame.data_ref()
             && std::mem::take(&mut self.is_first)
         {
-            let depth = if self.rpc.path == rpc::RANGE_STREAM.path {
-                2
-            } else {
-                1
-            };
+            let depth = if self.rpc.path == rpc::RANGE_STREAM.path { 2 } else { 1 };
             if let Some(found) = MemberId::in_response(bytes, depth) {
                 let checked = session.check(found);
                 checked.map_err(|failure| session.error(self.rpc, failure))?;
@@ -303,9 +286,7 @@ impl Body for Answer {
             Poll::Ready(Some(Ok(frame))) => this.check(frame),
             Poll::Ready(Some(Err(error))) => {
                 let (sent, message) = (true, root_cause(&error));
-                Err(this
-                    .session
-                    .error(this.rpc, Failure::Lost { sent, message }))
+                Err(this.session.error(this.rpc, Failure::Lost { sent, message }))
             }
             Poll::Pending => {
                 let time_up = this.time_up.as_mut();

@@ -68,10 +68,9 @@ impl ConnectionSettings {
         if let Some(protection) = tunnel.protection().filter(|_| reporter.is_terminal()) {
             // Keep the prompt of a matching protected context, because the tunnel may still lead to that cluster.
             let is_protected = match &self.protected {
-                Some(contexts) => contexts
-                    .find(&self.endpoints, Some(tunnel.via()))
-                    .await
-                    .is_some(),
+                Some(contexts) => {
+                    contexts.find(&self.endpoints, Some(tunnel.via())).await.is_some()
+                }
                 None => false,
             };
             if !is_protected {
@@ -170,9 +169,6 @@ impl Password {
 impl ConnectionSettings {
     /// `None` for a command's first cluster.
     pub(crate) fn second_cluster(&self) -> Option<SecondCluster> {
-        Some(SecondCluster {
-            is_destination: self.is_destination,
-            flags: self.own_flags.clone()?,
-        })
+        Some(SecondCluster { is_destination: self.is_destination, flags: self.own_flags.clone()? })
     }
 }

@@ -18,21 +18,15 @@ impl Connection {
 
     /// Like [`Connection::report_wait`], but prints only problems with credentials, and not members that are down.
     pub(crate) fn report_refused_credentials(&self, error: &Error) {
-        for cause in self
-            .lasting_causes(error)
-            .iter()
-            .filter(|it| is_about_credentials(it))
-        {
+        for cause in self.lasting_causes(error).iter().filter(|it| is_about_credentials(it)) {
             self.report_cause(self.reporter(), cause);
         }
     }
 
     /// The causes worth printing. An expired token is left out, because that is routine and the next attempt logs in again.
     fn lasting_causes<'a>(&self, error: &'a Error) -> &'a [Cause] {
-        let is_expiry = self.has_user()
-            && error
-                .server_error()
-                .is_some_and(ServerError::is_about_token);
+        let is_expiry =
+            self.has_user() && error.server_error().is_some_and(ServerError::is_about_token);
         if is_expiry { &[] } else { error.causes() }
     }
 

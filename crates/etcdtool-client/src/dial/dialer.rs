@@ -57,10 +57,7 @@ impl Dialer {
                 .at(endpoint));
         }
         // Reread the files on the SSH host, so that the next dial uses renewed certificates.
-        if opened
-            .as_ref()
-            .is_err_and(|error| error.stage == Stage::Tls)
-        {
+        if opened.as_ref().is_err_and(|error| error.stage == Stage::Tls) {
             let _ = Box::pin(self.settings.read_host_files()).await;
         }
         match opened.map_err(|error| self.with_renewal_problem(error)) {
@@ -190,10 +187,7 @@ impl Dialer {
                 let message = format!("the server closed the connection ({})", root_cause(&error));
                 DialError::closed(Stage::Tls, message)
             });
-        Err(DialError {
-            is_scheme_suspect: tls::is_no_tls(&error),
-            ..explained
-        })
+        Err(DialError { is_scheme_suspect: tls::is_no_tls(&error), ..explained })
     }
 
     fn own_certificate(&self) -> Option<Certificate> {
@@ -255,10 +249,7 @@ impl Dialer {
             }
             _ => DialError::closed(Stage::Connect, "the server closed the connection at once"),
         };
-        Err(DialError {
-            is_scheme_suspect: !over_tls,
-            ..error
-        })
+        Err(DialError { is_scheme_suspect: !over_tls, ..error })
     }
 }
 

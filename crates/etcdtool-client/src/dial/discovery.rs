@@ -29,17 +29,12 @@ impl Discovery {
             let error = Error::usage("the DNS server of Windows can't be determined");
             return Err(error.hint("specify a server with --dns-server"));
         }
-        let resolver = self
-            .dns_server
-            .map_or_else(Resolver::of_system, Resolver::of_server);
+        let resolver = self.dns_server.map_or_else(Resolver::of_system, Resolver::of_server);
         let names = SERVICES.map(|(service, _)| self.name(service));
         let [with_tls, without] = &names;
         let (with_tls, without) = (self.query_name(with_tls)?, self.query_name(without)?);
         let answers = tokio::time::timeout(allowed, async {
-            tokio::join!(
-                resolver.srv_records(&with_tls),
-                resolver.srv_records(&without)
-            )
+            tokio::join!(resolver.srv_records(&with_tls), resolver.srv_records(&without))
         });
         let silence = || Err(no_response_within(allowed));
         let (with_tls, without) = answers.await.unwrap_or_else(|_| (silence(), silence()));

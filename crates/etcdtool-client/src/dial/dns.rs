@@ -34,10 +34,7 @@ pub(crate) struct Resolver {
 
 impl Resolver {
     pub(crate) fn of_server(server: SocketAddr) -> Self {
-        Self {
-            servers: vec![server],
-            is_tcp_only: false,
-        }
+        Self { servers: vec![server], is_tcp_only: false }
     }
 
     pub(crate) fn of_system() -> Self {
@@ -78,11 +75,8 @@ impl Resolver {
         let question = Question::new(name.clone(), TYPE::SRV.into(), CLASS::IN.into(), false);
         query.questions.push(question);
         if !self.is_tcp_only {
-            *query.opt_mut() = Some(OPT {
-                opt_codes: Vec::new(),
-                udp_packet_size: UDP_SIZE,
-                version: 0,
-            });
+            *query.opt_mut() =
+                Some(OPT { opt_codes: Vec::new(), udp_packet_size: UDP_SIZE, version: 0 });
             let response = over_udp(server, &query).await?;
             if !needs_tcp(&response) {
                 return Ok(response);

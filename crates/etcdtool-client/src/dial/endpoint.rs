@@ -102,19 +102,13 @@ impl Endpoint {
 
     #[must_use]
     pub(crate) fn advertised(self) -> Self {
-        Self {
-            has_advertised_scheme: true,
-            ..self
-        }
+        Self { has_advertised_scheme: true, ..self }
     }
 
     /// This endpoint, restricted so that only `member` may answer.
     #[must_use]
     pub fn for_member(&self, member: Option<MemberId>) -> Self {
-        Self {
-            member,
-            ..self.clone()
-        }
+        Self { member, ..self.clone() }
     }
 
     pub fn member(&self) -> Option<MemberId> {
@@ -237,11 +231,7 @@ fn host_and_port(text: &str) -> std::result::Result<Address, String> {
     if text.parse::<std::net::Ipv6Addr>().is_ok() {
         return Ok(Address::Tcp(text.to_owned(), DEFAULT_PORT));
     }
-    let text = if text.starts_with(':') {
-        format!("localhost{text}")
-    } else {
-        text.to_owned()
-    };
+    let text = if text.starts_with(':') { format!("localhost{text}") } else { text.to_owned() };
     let authority: Authority = text.parse().map_err(|_| "not HOST:PORT".to_owned())?;
     let host = authority.host().trim_matches(['[', ']']);
     let rest = text.get(authority.host().len()..).unwrap_or_default();
@@ -253,9 +243,7 @@ fn host_and_port(text: &str) -> std::result::Result<Address, String> {
     }
     let port = match rest.strip_prefix(':') {
         None => DEFAULT_PORT,
-        Some(port) => port
-            .parse()
-            .map_err(|_| format!("'{port}' is not a port"))?,
+        Some(port) => port.parse().map_err(|_| format!("'{port}' is not a port"))?,
     };
     Ok(Address::Tcp(with_plain_zone(host), port))
 }
@@ -281,8 +269,7 @@ fn without_user(text: &str) -> String {
 
 /// Whether the text can be a URL's scheme, so that it is safe to show.
 fn is_scheme(text: &str) -> bool {
-    text.chars()
-        .all(|c| c.is_ascii_alphanumeric() || "+-.".contains(c))
+    text.chars().all(|c| c.is_ascii_alphanumeric() || "+-.".contains(c))
 }
 
 fn invalid(text: &str, reason: &str) -> Error {
@@ -320,18 +307,9 @@ mod tests {
         assert!(Endpoint::parse("a:1", true).unwrap().is_tls());
         assert!(!Endpoint::parse("http://a:1", true).unwrap().is_tls());
         assert_eq!(parse("[::1]:1").origin().unwrap(), "http://[::1]:1/");
-        for text in [
-            "",
-            ":",
-            ":x",
-            "::1:2379:",
-            "a:b",
-            "a:99999",
-            "ftp://a:1",
-            "u@a:1",
-            "a b",
-            "a[b]:1",
-        ] {
+        for text in
+            ["", ":", ":x", "::1:2379:", "a:b", "a:99999", "ftp://a:1", "u@a:1", "a b", "a[b]:1"]
+        {
             assert!(Endpoint::parse(text, false).is_err(), "{text}");
         }
     }
@@ -339,18 +317,8 @@ mod tests {
     #[test]
     fn sockets_have_a_path_an_authority_and_a_server_name() {
         for (text, path, origin, name) in [
-            (
-                "unix:///run/etcd.sock",
-                "/run/etcd.sock",
-                "http://etcd.sock/",
-                "etcd.sock",
-            ),
-            (
-                "unixs://localhost:1",
-                "localhost:1",
-                "https://localhost:1/",
-                "localhost",
-            ),
+            ("unix:///run/etcd.sock", "/run/etcd.sock", "http://etcd.sock/", "etcd.sock"),
+            ("unixs://localhost:1", "localhost:1", "https://localhost:1/", "localhost"),
             ("unix:a/b c", "a/b c", "http://localhost/", "b c"),
         ] {
             let endpoint = parse(text);
@@ -364,12 +332,8 @@ mod tests {
 
     #[test]
     fn errors_do_not_contain_passwords() {
-        for text in [
-            "http://u:secret@a:1",
-            "x://u:s@secret@a",
-            "u:secret@a://b",
-            "u:secret://b@a",
-        ] {
+        for text in ["http://u:secret@a:1", "x://u:s@secret@a", "u:secret@a://b", "u:secret://b@a"]
+        {
             let error = Endpoint::parse(text, false).unwrap_err();
             assert!(!format!("{error:?}").contains("secret"), "{error}");
         }

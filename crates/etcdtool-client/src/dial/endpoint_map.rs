@@ -63,11 +63,7 @@ impl EndpointMap {
         };
         let scheme = if advertised.is_tls() { "https" } else { "http" };
         let has_scheme = to.contains("://") || to.starts_with("unix");
-        let to = if has_scheme {
-            to.clone()
-        } else {
-            format!("{scheme}://{to}")
-        };
+        let to = if has_scheme { to.clone() } else { format!("{scheme}://{to}") };
         let reached = Endpoint::parse(&to, advertised.is_tls());
         reached.map_or_else(
             |_| advertised.clone(),
@@ -96,36 +92,11 @@ mod tests {
         ];
         let map = EndpointMap::new(pairs.into_iter()).unwrap();
         for (advertised, expected, tls, name) in [
-            (
-                "http://10.0.0.1:2379",
-                "http://127.0.0.1:12379",
-                false,
-                "10.0.0.1",
-            ),
-            (
-                "https://10.0.0.1:2379/",
-                "https://127.0.0.1:12379",
-                true,
-                "10.0.0.1",
-            ),
-            (
-                "https://etcd-2.INTERNAL:2379",
-                "http://gate:1",
-                false,
-                "etcd-2.INTERNAL",
-            ),
-            (
-                "https://10.0.0.3:2379",
-                "unix:///run/three.sock",
-                true,
-                "10.0.0.3",
-            ),
-            (
-                "http://10.0.0.1:2380",
-                "http://10.0.0.1:2380",
-                false,
-                "10.0.0.1",
-            ),
+            ("http://10.0.0.1:2379", "http://127.0.0.1:12379", false, "10.0.0.1"),
+            ("https://10.0.0.1:2379/", "https://127.0.0.1:12379", true, "10.0.0.1"),
+            ("https://etcd-2.INTERNAL:2379", "http://gate:1", false, "etcd-2.INTERNAL"),
+            ("https://10.0.0.3:2379", "unix:///run/three.sock", true, "10.0.0.3"),
+            ("http://10.0.0.1:2380", "http://10.0.0.1:2380", false, "10.0.0.1"),
         ] {
             let reached = map.reach(advertised).unwrap();
             assert_eq!(reached.as_str(), expected);

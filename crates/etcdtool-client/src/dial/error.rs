@@ -44,10 +44,7 @@ impl DialError {
     }
 
     pub(crate) fn closed(stage: Stage, message: impl Into<String>) -> Self {
-        Self {
-            is_closed: true,
-            ..Self::new(stage, message).hint(NOT_ETCD)
-        }
+        Self { is_closed: true, ..Self::new(stage, message).hint(NOT_ETCD) }
     }
 
     #[must_use]
@@ -71,11 +68,7 @@ impl DialError {
     #[must_use]
     pub(crate) fn at(mut self, endpoint: &Endpoint) -> Self {
         endpoint.as_str().clone_into(&mut self.endpoint);
-        if endpoint.lacks_brackets() {
-            self.hint(BRACKETS)
-        } else {
-            self
-        }
+        if endpoint.lacks_brackets() { self.hint(BRACKETS) } else { self }
     }
 }
 

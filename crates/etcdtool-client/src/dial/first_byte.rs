@@ -27,10 +27,7 @@ pub struct FirstByte<S> {
 impl<S> FirstByte<S> {
     pub fn new(stream: S) -> (Self, oneshot::Receiver<FirstBytes>) {
         let (listener, receiver) = oneshot::channel();
-        let stream = Self {
-            stream,
-            listener: Some(listener),
-        };
+        let stream = Self { stream, listener: Some(listener) };
         (stream, receiver)
     }
 

@@ -6,9 +6,7 @@ const ON_HOST: &str = "via:";
 
 /// The path on the SSH host, if the file is there.
 pub fn path_on_host(file: &Path) -> Option<&str> {
-    file.to_str()?
-        .strip_prefix(ON_HOST)
-        .filter(|path| path.starts_with('/'))
+    file.to_str()?.strip_prefix(ON_HOST).filter(|path| path.starts_with('/'))
 }
 
 /// The setting for an absolute path on the SSH host.

@@ -21,10 +21,7 @@ pub(crate) struct Packets<S> {
 
 impl<S: AsyncWrite + Unpin> Packets<S> {
     pub(crate) fn new(stream: S) -> Self {
-        Self {
-            stream: BufWriter::with_capacity(BUFFER, stream),
-            others: None,
-        }
+        Self { stream: BufWriter::with_capacity(BUFFER, stream), others: None }
     }
 }
 

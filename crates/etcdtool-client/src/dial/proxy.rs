@@ -43,10 +43,7 @@ impl Proxy {
         };
         let except: Vec<_> = except.split(',').map(domain).collect();
         let matcher = Matcher::builder().https(proxy).no(except.join(","));
-        Self {
-            matcher: Arc::new(matcher.build()),
-            address,
-        }
+        Self { matcher: Arc::new(matcher.build()), address }
     }
 
     /// The address without user and password; `None` if the proxy is invalid.
@@ -56,9 +53,7 @@ impl Proxy {
 
     /// The proxy for this host; `None` for a direct connection.
     pub(crate) fn route(&self, host: &str, port: u16) -> Result<Option<Route>, DialError> {
-        let is_loopback = host
-            .parse()
-            .is_ok_and(|address: IpAddr| address.is_loopback());
+        let is_loopback = host.parse().is_ok_and(|address: IpAddr| address.is_loopback());
         if is_loopback || host.eq_ignore_ascii_case("localhost") {
             return Ok(None);
         }
@@ -81,11 +76,7 @@ fn address_of(proxy: &str) -> Option<String> {
 }
 
 fn authority(host: &str, port: u16) -> String {
-    if host.contains(':') {
-        format!("[{host}]:{port}")
-    } else {
-        format!("{host}:{port}")
-    }
+    if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") }
 }
 
 /// Normalizes a `NO_PROXY` entry: as in Go, `*.example.org` means `.example.org`.
@@ -125,10 +116,7 @@ impl Route {
     ) -> Result<impl Stream + 'static, DialError> {
         let broken = |error: hyper::Error| self.refused(&root_cause(&error), NO_PROXY);
         let request = self.request(host, port).ok_or_else(|| {
-            DialError::new(
-                Stage::Settings,
-                "the host name is invalid in a request to a proxy",
-            )
+            DialError::new(Stage::Settings, "the host name is invalid in a request to a proxy")
         })?;
         let mut sender = http1::connect(Box::new(stream)).await.map_err(broken)?;
         let answer = sender.send_request(request).await.map_err(broken)?;
@@ -217,10 +205,7 @@ mod tests {
         let request = route.request("::2", 2379).unwrap();
         assert_eq!(request.uri(), "[::2]:2379");
         // user:secret!
-        assert_eq!(
-            request.headers()[PROXY_AUTHORIZATION],
-            "Basic dXNlcjpzZWNyZXQh"
-        );
+        assert_eq!(request.headers()[PROXY_AUTHORIZATION], "Basic dXNlcjpzZWNyZXQh");
         assert!(!format!("{request:?}").contains("dXNlcjpzZWNyZXQh"));
     }
 }

@@ -22,12 +22,7 @@ pub(crate) struct ReadAhead<S> {
 
 impl<S> ReadAhead<S> {
     pub(crate) fn new(stream: S) -> Self {
-        Self {
-            stream,
-            buffer: vec![0; SMALL],
-            received: 0,
-            read: 0,
-        }
+        Self { stream, buffer: vec![0; SMALL], received: 0, read: 0 }
     }
 }
 

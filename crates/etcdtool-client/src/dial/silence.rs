@@ -20,11 +20,7 @@ pub(crate) struct SilenceLimit {
 
 impl SilenceLimit {
     pub(crate) fn new(stream: Box<dyn Stream>, limit: Duration) -> Self {
-        Self {
-            stream,
-            limit,
-            timer: Box::pin(sleep(limit)),
-        }
+        Self { stream, limit, timer: Box::pin(sleep(limit)) }
     }
 
     fn watch<T>(&mut self, cx: &mut Context<'_>, io: Poll<io::Result<T>>) -> Poll<io::Result<T>> {

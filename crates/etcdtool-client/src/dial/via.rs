@@ -74,10 +74,7 @@ fn ssh_host(text: &str) -> Result<SshHost, String> {
         None => (None, text),
     };
     let (host, port) = with_port(address)?;
-    let host = match host
-        .strip_prefix('[')
-        .and_then(|rest| rest.strip_suffix(']'))
-    {
+    let host = match host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
         Some(address) => name("host", address, ":%")?,
         None => name("host", host, "+")?,
     };
@@ -134,12 +131,7 @@ mod tests {
     fn hosts_and_objects_are_parsed() {
         for (text, user, host, port) in [
             ("ssh://bastion/", None, "bastion", None),
-            (
-                "ssh://ann@corp@b.c:2222",
-                Some("ann@corp"),
-                "b.c",
-                Some(2222),
-            ),
+            ("ssh://ann@corp@b.c:2222", Some("ann@corp"), "b.c", Some(2222)),
             ("ssh://[::1]", None, "::1", None),
             ("ssh://[::1]:22", None, "::1", Some(22)),
         ] {
@@ -153,12 +145,7 @@ mod tests {
             ("kube://ns/pod/etcd", true, None),
         ] {
             let (namespace, name) = ("ns".to_owned(), "etcd".to_owned());
-            let expected = KubeObject {
-                namespace,
-                name,
-                is_pod,
-                port,
-            };
+            let expected = KubeObject { namespace, name, is_pod, port };
             assert_eq!(Via::parse(text).unwrap().target, Target::Kube(expected));
         }
     }

@@ -61,14 +61,9 @@ impl<'a> Write<'a> {
             Self::Delete { key } => (DELETE_RANGE, key, &[][..], 0),
         };
         // The key is field 1 of both requests. Empty fields are left out.
-        let fields = [(1, key), (2, value)]
-            .into_iter()
-            .filter(|(_, bytes)| !bytes.is_empty());
+        let fields = [(1, key), (2, value)].into_iter().filter(|(_, bytes)| !bytes.is_empty());
         let lease = (lease != 0).then_some(lease);
-        let size = fields
-            .clone()
-            .map(|(_, bytes)| field_size(bytes.len()))
-            .sum::<usize>()
+        let size = fields.clone().map(|(_, bytes)| field_size(bytes.len())).sum::<usize>()
             + lease.map_or(0, |lease| int64::encoded_len(3, &lease));
         let mut operation = Vec::with_capacity(field_size(size));
         begin_field(number, size, &mut operation);
@@ -190,17 +185,9 @@ impl Batch {
         let guard = self.txn.compare.iter().take(self.guard).cloned();
         let mut compare: Vec<_> = guard.collect();
         compare.extend(self.txn.compare.split_off(conditions));
-        let txn = WriteRequest {
-            compare,
-            success: self.txn.success.split_off(writes),
-        };
+        let txn = WriteRequest { compare, success: self.txn.success.split_off(writes) };
         self.bytes = self.txn.encoded_len();
-        Self {
-            guard: self.guard,
-            entries,
-            bytes: txn.encoded_len(),
-            txn,
-        }
+        Self { guard: self.guard, entries, bytes: txn.encoded_len(), txn }
     }
 
     /// Whether nesting brings the writes below the servers' default limit. Conditions cannot be nested.
@@ -216,10 +203,7 @@ impl Batch {
         let writes = txn.success.split_off(1);
         let size = writes.len().isqrt() + 1;
         let group = |writes: &[Vec<u8>]| {
-            let nested = WriteRequest {
-                compare: Vec::new(),
-                success: writes.to_vec(),
-            };
+            let nested = WriteRequest { compare: Vec::new(), success: writes.to_vec() };
             let mut operation = Vec::new();
             prost::encoding::message::encode(NESTED_TXN, &nested, &mut operation);
             operation
@@ -263,10 +247,7 @@ impl Connection {
     pub async fn has_namespace(&self) -> Result<bool, CallError> {
         let condition = etcd_client::Compare::version("", CompareOp::Equal, 0);
         let txn = PbTxnRequest::from(Txn::new().when([condition]));
-        match self
-            .try_call::<_, PbTxnResponse>(rpc::READING_TXN, txn)
-            .await
-        {
+        match self.try_call::<_, PbTxnResponse>(rpc::READING_TXN, txn).await {
             Err(error) if error.is(ServerError::EmptyKey) => Ok(false),
             answer => answer.map(|_| true),
         }
@@ -297,11 +278,7 @@ impl Connection {
         revisions: Range<i64>,
     ) -> Result<Vec<i64>, CallError> {
         let counts = revisions.map(|revision| {
-            let count = GetRequest {
-                revision,
-                count_only: true,
-                ..GetRequest::of(range.clone())
-            };
+            let count = GetRequest { revision, count_only: true, ..GetRequest::of(range.clone()) };
             TxnOp::get(range.key(), Some(count.options()))
         });
         let responses = self.read_txn(counts.collect()).await?;
@@ -352,11 +329,7 @@ mod tests {
 
     fn batch(guard: usize, entries: usize, conditions: usize, writes: usize) -> Batch {
         let condition = Compare::unchanged_since(b"k", 1);
-        let put = Write::Put {
-            key: b"a",
-            value: b"1",
-            lease: -7,
-        };
+        let put = Write::Put { key: b"a", value: b"1", lease: -7 };
         let mut batch = Batch::guarded(&vec![condition.clone(); guard]);
         for _ in 0..entries {
             batch.add(&vec![condition.clone(); conditions], &vec![put; writes]);
@@ -378,10 +351,7 @@ mod tests {
         let long = [7; 20_000];
         let parts: [&[u8]; 5] = [b"", b"a", &long[..127], &long[..128], &long];
         let mut writes = Vec::new();
-        for (key, value) in parts
-            .iter()
-            .flat_map(|key| parts.map(|value| (*key, value)))
-        {
+        for (key, value) in parts.iter().flat_map(|key| parts.map(|value| (*key, value))) {
             let leases = [0, 1, -1, i64::MAX];
             writes.extend(leases.map(|lease| Write::Put { key, value, lease }));
             writes.push(Write::Delete { key });

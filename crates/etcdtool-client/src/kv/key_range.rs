@@ -12,17 +12,11 @@ const NUL: &[u8] = b"\0";
 
 impl KeyRange {
     pub fn single(key: impl Into<Vec<u8>>) -> Self {
-        Self {
-            key: key.into(),
-            end: None,
-        }
+        Self { key: key.into(), end: None }
     }
 
     pub fn between(key: impl Into<Vec<u8>>, end: impl Into<Vec<u8>>) -> Self {
-        Self {
-            key: key.into(),
-            end: Some(end.into()),
-        }
+        Self { key: key.into(), end: Some(end.into()) }
     }
 
     pub fn from_key(key: impl Into<Vec<u8>>) -> Self {
@@ -82,11 +76,7 @@ impl KeyRange {
         if self.includes(other) {
             return Some(other.clone());
         }
-        let (first, second) = if self.key <= other.key {
-            (self, other)
-        } else {
-            (other, self)
-        };
+        let (first, second) = if self.key <= other.key { (self, other) } else { (other, self) };
         // Neither includes the other one, so the first one ends earlier.
         let is_common = !second.is_single() && first.contains(&second.key);
         is_common.then(|| Self::between(second.key.clone(), first.end.clone().unwrap_or_default()))
@@ -95,10 +85,7 @@ impl KeyRange {
     /// This range with an empty start key replaced by the lowest key, because only a watch accepts the empty key.
     #[must_use]
     pub fn for_reading(&self) -> Self {
-        Self {
-            key: non_empty(self.key.clone()),
-            end: self.end.clone(),
-        }
+        Self { key: non_empty(self.key.clone()), end: self.end.clone() }
     }
 
     pub fn is_whole_keyspace(&self) -> bool {
@@ -161,17 +148,9 @@ mod tests {
         for (one, other, common) in [
             (range("a", "c"), range("b", "d"), Some(range("b", "c"))),
             (range("a", "c"), range("c", "d"), None),
-            (
-                range("a", "c"),
-                KeyRange::single("b"),
-                Some(KeyRange::single("b")),
-            ),
+            (range("a", "c"), KeyRange::single("b"), Some(KeyRange::single("b"))),
             (range("a", "c"), KeyRange::single("c"), None),
-            (
-                range("a", "c"),
-                KeyRange::from_key("b"),
-                Some(range("b", "c")),
-            ),
+            (range("a", "c"), KeyRange::from_key("b"), Some(range("b", "c"))),
             (range("a", "c"), KeyRange::prefix(""), Some(range("a", "c"))),
         ] {
             assert_eq!(one.common(&other), common, "{one:?} {other:?}");

@@ -39,18 +39,13 @@ impl Connection {
         {
             return Ok(true);
         }
-        let members = cluster::list_members(&self.with_command_timeout(), true)
-            .await?
-            .members;
+        let members = cluster::list_members(&self.with_command_timeout(), true).await?.members;
         let mut unknown: HashSet<_> = members.iter().map(|member| member.id).collect();
         let settings = &self.shared.settings;
-        let endpoints = settings
-            .endpoint_map
-            .with_advertised(&self.shared.endpoints, &members);
+        let endpoints = settings.endpoint_map.with_advertised(&self.shared.endpoints, &members);
         let statuses = endpoints.into_iter().map(async |endpoint| {
-            let member = self
-                .with_endpoints(vec![endpoint], None)
-                .with_capped_timeout(self.dial_timeout());
+            let member =
+                self.with_endpoints(vec![endpoint], None).with_capped_timeout(self.dial_timeout());
             maintenance::status(&member).await
         });
         let others = join_all(statuses).await.into_iter().flatten();
@@ -81,9 +76,7 @@ mod tests {
         for version in ["3.4.42", "3.5.28", "3.6.9", "3.6.16", "3.7.0-rc.1", "4.0.0"] {
             assert!(is_fixed(version), "{version}");
         }
-        for version in [
-            "3.3.99", "3.4.41", "3.5.1", "3.6.8", "3.6", "", "v3.7.3", "x.y.z",
-        ] {
+        for version in ["3.3.99", "3.4.41", "3.5.1", "3.6.8", "3.6", "", "v3.7.3", "x.y.z"] {
             assert!(!is_fixed(version), "{version}");
         }
     }

@@ -40,11 +40,7 @@ pub(crate) struct RangeRequest {
 
 impl RangeRequest {
     pub(crate) fn for_health_key(serializable: bool) -> Self {
-        Self {
-            key: HEALTH_KEY.into(),
-            serializable,
-            ..Self::default()
-        }
+        Self { key: HEALTH_KEY.into(), serializable, ..Self::default() }
     }
 }
 

@@ -63,10 +63,7 @@ impl Sort {
 
 impl Default for Sort {
     fn default() -> Self {
-        Self {
-            target: SortTarget::Key,
-            order: SortOrder::None,
-        }
+        Self { target: SortTarget::Key, order: SortOrder::None }
     }
 }
 
@@ -90,10 +87,7 @@ pub struct GetRequest {
 
 impl GetRequest {
     pub fn of(range: KeyRange) -> Self {
-        Self {
-            range,
-            ..Self::default()
-        }
+        Self { range, ..Self::default() }
     }
 
     /// Whether `RangeStream` supports the request. It ignores a sort target without an order, which `Range` sorts in
@@ -232,11 +226,9 @@ impl From<&Compare> for client::Compare {
 impl From<&Operation> for client::TxnOp {
     fn from(operation: &Operation) -> Self {
         match operation {
-            Operation::Put(put) => Self::put(
-                put.key.as_slice(),
-                put.value.as_slice(),
-                Some(put.options()),
-            ),
+            Operation::Put(put) => {
+                Self::put(put.key.as_slice(), put.value.as_slice(), Some(put.options()))
+            }
             Operation::Get(get) => Self::get(get.range.key(), Some(get.options())),
             Operation::Delete(delete) => Self::delete(delete.range.key(), Some(delete.options())),
         }

@@ -29,10 +29,7 @@ pub async fn grant_lease(
     ttl: i64,
     id: i64,
 ) -> Result<PbLeaseGrantResponse> {
-    let (mut client, options) = (
-        connection.lease().await?,
-        LeaseGrantOptions::new().with_id(id),
-    );
+    let (mut client, options) = (connection.lease().await?, LeaseGrantOptions::new().with_id(id));
     Ok(Box::pin(client.grant(ttl, Some(options))).await?.0)
 }
 
@@ -53,9 +50,7 @@ pub(crate) async fn grant_lease_repeatedly(
 ) -> Result<PbLeaseGrantResponse> {
     // Bypasses etcd-client, which cannot mark a write as safe to repeat.
     let request = LeaseGrantRequest { ttl, id };
-    connection
-        .call(rpc::LEASE_GRANT.repeatable(), request)
-        .await
+    connection.call(rpc::LEASE_GRANT.repeatable(), request).await
 }
 
 pub async fn revoke_lease(connection: &Connection, id: i64) -> Result<PbLeaseRevokeResponse> {

@@ -42,11 +42,8 @@ impl Keeper {
         granted: PbLeaseGrantResponse,
         requested_at: Instant,
     ) -> Self {
-        let as_renewed = PbLeaseKeepAliveResponse {
-            header: granted.header,
-            id: granted.id,
-            ttl: granted.ttl,
-        };
+        let as_renewed =
+            PbLeaseKeepAliveResponse { header: granted.header, id: granted.id, ttl: granted.ttl };
         Self::start(connection, as_renewed, requested_at)
     }
 
@@ -68,17 +65,8 @@ impl Keeper {
         let (sender, mut state) = watch::channel(State::Kept(renewed));
         // Mark the initial state as new, so that `next` also returns the first renewal.
         state.mark_changed();
-        let task = Task {
-            id,
-            clock,
-            sender,
-            connection,
-        };
-        Self {
-            id,
-            state,
-            task: tokio::spawn(task.run()),
-        }
+        let task = Task { id, clock, sender, connection };
+        Self { id, state, task: tokio::spawn(task.run()) }
     }
 
     /// The latest renewal since the last call, or the reason why the lease is lost.
@@ -96,9 +84,7 @@ impl Keeper {
     /// member renewed it in time.
     pub async fn lost(&self) -> Error {
         let mut state = self.state.clone();
-        let lost = state
-            .wait_for(|state| matches!(state, State::Lost(_)))
-            .await;
+        let lost = state.wait_for(|state| matches!(state, State::Lost(_))).await;
         match lost.as_deref() {
             Ok(State::Lost(error)) => error.clone(),
             _ => Error::failed(format!("no client renews the lease {}", hex_id(self.id))),
@@ -128,11 +114,7 @@ impl Clock {
     fn new(requested_at: Instant, ttl: Duration) -> Self {
         // Count from the request, which is safe because the server starts counting later. A TTL that overflows never expires.
         let after = |time| requested_at.checked_add(time).unwrap_or_else(far);
-        Self {
-            ttl,
-            due: after(ttl / 3),
-            end: after(ttl),
-        }
+        Self { ttl, due: after(ttl / 3), end: after(ttl) }
     }
 
     fn timeout(&self) -> Duration {

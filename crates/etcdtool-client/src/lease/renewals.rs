@@ -38,11 +38,7 @@ impl Renewals {
         let sent = requests.try_send(id);
         sent.map_err(|_| ended(id))?;
         let answers = crate::lease::keep_leases(connection, ids).await?;
-        let mut this = Self {
-            id,
-            requests,
-            answers,
-        };
+        let mut this = Self { id, requests, answers };
         let renewed = this.answer().await?;
         Ok((this, renewed))
     }

@@ -32,10 +32,7 @@ impl Connection {
     pub(crate) async fn test_gateway(&self) -> Result<String> {
         let limit = self.deadline_of_step();
         let late = || Err(failed(Stage::Timeout, no_response_within(limit.allowed())));
-        limit
-            .limit(self.read_at_gateway())
-            .await
-            .unwrap_or_else(late)
+        limit.limit(self.read_at_gateway()).await.unwrap_or_else(late)
     }
 
     async fn read_at_gateway(&self) -> Result<String> {
@@ -43,17 +40,13 @@ impl Connection {
             None => None,
             Some(Identity::Token(token)) => Some(token.read()),
             Some(Identity::User { name, password }) => {
-                let password = password
-                    .known()
-                    .map(|known| known.read())
-                    .unwrap_or_default();
+                let password = password.known().map(|known| known.read()).unwrap_or_default();
                 let body = json!({"name": name, "password": password.expose_secret()});
                 match self.post("/v3/auth/authenticate", &body, None).await {
                     Err(error) if error.is(ServerError::AuthDisabled) => None,
-                    response => response?
-                        .get("token")
-                        .and_then(Value::as_str)
-                        .map(SecretString::from),
+                    response => {
+                        response?.get("token").and_then(Value::as_str).map(SecretString::from)
+                    }
                 }
             }
         };
@@ -89,28 +82,16 @@ impl Connection {
         let socket = dialer.connect(endpoint).await;
         let socket = socket.map_err(|error| failed(error.stage, error.message).hint(NO_HTTP))?;
         let lost = |error: &dyn std::error::Error| {
-            failed(
-                Stage::Transport,
-                format!("no response to HTTP/1.1: {}", root_cause(error)),
-            )
-            .hint(NO_HTTP)
+            failed(Stage::Transport, format!("no response to HTTP/1.1: {}", root_cause(error)))
+                .hint(NO_HTTP)
         };
-        let (mut sender, connection) = http1::handshake(TokioIo::new(socket))
-            .await
-            .map_err(|error| lost(&error))?;
+        let (mut sender, connection) =
+            http1::handshake(TokioIo::new(socket)).await.map_err(|error| lost(&error))?;
         tokio::spawn(connection);
-        let response = sender
-            .send_request(request)
-            .await
-            .map_err(|error| lost(&error))?;
+        let response = sender.send_request(request).await.map_err(|error| lost(&error))?;
         let status = response.status();
-        let body = Limited::new(response.into_body(), MAX_RESPONSE)
-            .collect()
-            .await;
-        judge(
-            status,
-            &body.map_err(|error| lost(error.as_ref()))?.to_bytes(),
-        )
+        let body = Limited::new(response.into_body(), MAX_RESPONSE).collect().await;
+        judge(status, &body.map_err(|error| lost(error.as_ref()))?.to_bytes())
     }
 }
 
@@ -127,40 +108,24 @@ fn judge(status: StatusCode, body: &[u8]) -> Result<Value> {
         }
         return Ok(document);
     }
-    let text = document
-        .get("message")
-        .and_then(Value::as_str)
-        .map_or(body, str::as_bytes);
+    let text = document.get("message").and_then(Value::as_str).map_or(body, str::as_bytes);
     let text = printable(text.get(..MAX_MESSAGE).unwrap_or(text).trim_ascii());
     let refusal = refusals::identify(&text);
     let (cause, hint) = match status {
         StatusCode::NOT_FOUND => ("the gateway is off", Some(OFF)),
-        _ if text.contains("CommonName") => (
-            "the client certificate has a common name",
-            Some(COMMON_NAME),
-        ),
-        _ if matches!(
-            refusal,
-            Some(ServerError::NoUser | ServerError::PermissionDenied)
-        ) =>
-        {
+        _ if text.contains("CommonName") => {
+            ("the client certificate has a common name", Some(COMMON_NAME))
+        }
+        _ if matches!(refusal, Some(ServerError::NoUser | ServerError::PermissionDenied)) => {
             ("the gateway needs a user", Some(NO_USER))
         }
         StatusCode::SERVICE_UNAVAILABLE if refusal.is_none() && !text.starts_with("etcdserver") => {
-            (
-                "the gateway cannot connect to its own member",
-                Some(OWN_CERTIFICATE),
-            )
+            ("the gateway cannot connect to its own member", Some(OWN_CERTIFICATE))
         }
         _ => ("the gateway refused the request", None),
     };
-    let error = failed(
-        Stage::ServerRefusal,
-        format!("{cause} (HTTP {}: {text})", status.as_u16()),
-    );
-    Err(hint
-        .into_iter()
-        .fold(error.with_server_error(refusal), Error::hint))
+    let error = failed(Stage::ServerRefusal, format!("{cause} (HTTP {}: {text})", status.as_u16()));
+    Err(hint.into_iter().fold(error.with_server_error(refusal), Error::hint))
 }
 
 fn failed(stage: Stage, reason: String) -> Error {

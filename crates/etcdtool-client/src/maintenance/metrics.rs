@@ -32,10 +32,7 @@ pub struct MetricsResponse {
 impl MetricsResponse {
     /// The member's ID; `None` if the metrics do not come from an etcd member.
     pub fn member(&self) -> Option<u64> {
-        let line = self
-            .text
-            .lines()
-            .find(|it| it.starts_with("etcd_server_id{"))?;
+        let line = self.text.lines().find(|it| it.starts_with("etcd_server_id{"))?;
         u64::from_str_radix(line.split('"').nth(1)?, 16).ok()
     }
 }
@@ -98,14 +95,7 @@ impl Connection {
         }
         let socket = dialer.connect(endpoint).await;
         let socket = socket.map_err(|it| {
-            unread(
-                if it.is_closed {
-                    Stage::Transport
-                } else {
-                    it.stage
-                },
-                it.message,
-            )
+            unread(if it.is_closed { Stage::Transport } else { it.stage }, it.message)
         })?;
         let mut sender = http1::connect(socket)
             .await
@@ -125,10 +115,7 @@ impl Connection {
             None => Err(unread(Stage::Timeout, "no response in time".to_owned())),
             Some(Err(error)) => Err(unread(Stage::Transport, root_cause(&error))),
             Some(Ok((StatusCode::OK, Err(error), _))) => Err(if error.is::<LengthLimitError>() {
-                unread(
-                    Stage::ServerRefusal,
-                    "they are larger than 32 MiB".to_owned(),
-                )
+                unread(Stage::ServerRefusal, "they are larger than 32 MiB".to_owned())
             } else {
                 unread(Stage::Transport, root_cause(error.as_ref()))
             }),
@@ -156,10 +143,7 @@ fn difference(date: SystemTime, sent: SystemTime, received: SystemTime) -> [f64;
         let since = time.duration_since(UNIX_EPOCH);
         since.unwrap_or(Duration::ZERO).as_secs_f64()
     };
-    [
-        seconds(date) - seconds(received),
-        seconds(date) + 1.0 - seconds(sent),
-    ]
+    [seconds(date) - seconds(received), seconds(date) + 1.0 - seconds(sent)]
 }
 
 fn request(endpoint: &Endpoint) -> Result<Request<Empty<Bytes>>> {

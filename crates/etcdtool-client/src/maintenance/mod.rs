@@ -70,11 +70,7 @@ pub async fn disarm_alarm(
     alarm: &PbAlarmMember,
 ) -> Result<PbAlarmResponse> {
     // Bypasses etcd-client, whose enum cannot name a type of alarm that a later etcd adds.
-    let request = AlarmRequest {
-        action: DEACTIVATE,
-        member: alarm.member_id,
-        alarm: alarm.alarm,
-    };
+    let request = AlarmRequest { action: DEACTIVATE, member: alarm.member_id, alarm: alarm.alarm };
     connection.call(rpc::ALARM, request).await
 }
 

@@ -63,10 +63,7 @@ impl Connection {
         let presented = self.shared.settings.tls.presented_by(socket, name);
         let chain = self.deadline.limit(presented).await;
         chain.ok_or_else(|| {
-            Error::new(
-                Kind::Unreachable,
-                no_response_within(self.deadline.allowed()),
-            )
+            Error::new(Kind::Unreachable, no_response_within(self.deadline.allowed()))
         })
     }
 

@@ -190,9 +190,7 @@ impl Ping<'_> {
 
     async fn dial(&mut self, dialer: &Dialer) -> Option<Session> {
         let deadline = self.connection.deadline;
-        let dialled = deadline
-            .limit(dialer.dial(self.endpoint, &mut self.trace))
-            .await;
+        let dialled = deadline.limit(dialer.dial(self.endpoint, &mut self.trace)).await;
         self.trace.end();
         let dialled = dialled.unwrap_or_else(|| {
             let message = no_response_within(deadline.allowed());
@@ -263,21 +261,14 @@ impl Ping<'_> {
             }
         };
         self.note(Step::Authentication, since.elapsed(), outcome, detail);
-        let live = OpenSession {
-            session,
-            since,
-            token: token.unwrap_or_default(),
-        };
+        let live = OpenSession { session, since, token: token.unwrap_or_default() };
         self.connection.add_session(live);
     }
 
     /// Runs the status and read steps, and stops when authentication fails.
     async fn call(&mut self) {
         let start = Instant::now();
-        let status = self
-            .connection
-            .try_call::<_, PbStatusResponse>(rpc::STATUS, ())
-            .await;
+        let status = self.connection.try_call::<_, PbStatusResponse>(rpc::STATUS, ()).await;
         match status {
             Ok(status) => {
                 self.status = Some(status);
@@ -293,9 +284,7 @@ impl Ping<'_> {
             }
             let start = Instant::now();
             let request = RangeRequest::for_health_key(step == Step::SerializableRead);
-            let read = self
-                .connection
-                .try_call::<_, PbRangeResponse>(rpc::RANGE, request);
+            let read = self.connection.try_call::<_, PbRangeResponse>(rpc::RANGE, request);
             let detail = match read.await {
                 Ok(answer) => {
                     let revision = answer.header.map_or(0, |header| header.revision);
@@ -317,9 +306,7 @@ impl Ping<'_> {
 
     async fn call_gateway(&mut self) {
         // Use a new deadline, because without a quorum the linearizable read has used up the old one.
-        let connection = self
-            .connection
-            .with_fixed_timeout(self.connection.command_timeout());
+        let connection = self.connection.with_fixed_timeout(self.connection.command_timeout());
         let start = Instant::now();
         let (outcome, detail) = match connection.test_gateway().await {
             Ok(detail) => (StepOutcome::Ok, detail),
@@ -372,9 +359,7 @@ impl Ping<'_> {
         let tls = is_tls.then(|| TlsReport {
             session: self.trace.tls.clone(),
             handshake: self.recorder.handshake(),
-            expected_name: name
-                .unwrap_or_else(|| self.endpoint.server_name())
-                .to_owned(),
+            expected_name: name.unwrap_or_else(|| self.endpoint.server_name()).to_owned(),
             trust: self.trust(),
         });
         PingReport {

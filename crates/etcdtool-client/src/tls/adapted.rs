@@ -15,10 +15,7 @@ use x509_cert::ext::pkix::{BasicConstraints, CertificatePolicies, ExtendedKeyUsa
 use super::certificate::ANY_PURPOSE;
 
 /// The tag of the extensions, the last field in a certificate's signed part.
-pub(super) const EXTENSIONS: Tag = Tag::ContextSpecific {
-    constructed: true,
-    number: TagNumber(3),
-};
+pub(super) const EXTENSIONS: Tag = Tag::ContextSpecific { constructed: true, number: TagNumber(3) };
 
 /// A certificate as webpki gets it.
 #[derive(Debug)]
@@ -49,10 +46,8 @@ impl Adapted {
         original: &CertificateDer<'_>,
         edit: impl FnOnce(&mut Vec<Extension>) -> Option<()>,
     ) -> Self {
-        Self::edited(original, edit).unwrap_or_else(|| Self {
-            der: original.clone().into_owned(),
-            signed: None,
-        })
+        Self::edited(original, edit)
+            .unwrap_or_else(|| Self { der: original.clone().into_owned(), signed: None })
     }
 
     pub(super) fn is_copy(&self) -> bool {
@@ -73,10 +68,7 @@ impl Adapted {
         *last = Any::new(EXTENSIONS, extensions.to_der().ok()?).ok()?;
         let after = fields.to_der().ok()?;
         *signed = Any::from_der(&after).ok()?;
-        Some(Self {
-            der: parts.to_der().ok()?.into(),
-            signed: Some((after, before)),
-        })
+        Some(Self { der: parts.to_der().ok()?.into(), signed: Some((after, before)) })
     }
 }
 
@@ -109,8 +101,7 @@ impl SignatureVerificationAlgorithm for OnOriginals<'_> {
         let mut copies = self.chain.iter().filter_map(|it| it.signed.as_ref());
         let found = copies.find(|(copy, _)| copy == message);
         let message = found.map_or(message, |(_, original)| original);
-        self.algorithm
-            .verify_signature(public_key, message, signature)
+        self.algorithm.verify_signature(public_key, message, signature)
     }
 
     fn public_key_alg_id(&self) -> AlgorithmIdentifier {

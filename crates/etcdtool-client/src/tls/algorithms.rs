@@ -90,10 +90,7 @@ static MAPPING: LazyLock<Vec<(SignatureScheme, &[Algorithm])>> = LazyLock::new(|
 });
 
 pub(super) fn supported() -> WebPkiSupportedAlgorithms {
-    WebPkiSupportedAlgorithms {
-        all: &ALL,
-        mapping: &MAPPING,
-    }
+    WebPkiSupportedAlgorithms { all: &ALL, mapping: &MAPPING }
 }
 
 fn of_rustls() -> WebPkiSupportedAlgorithms {

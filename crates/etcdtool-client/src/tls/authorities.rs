@@ -61,9 +61,7 @@ mod tests {
         let renewed = params("root", 2100).self_signed(old.key()).unwrap();
         let namesake = params("root", 2200).self_signed(&new_key()).unwrap();
         let middle = CertifiedIssuer::signed_by(params("middle", 2050), new_key(), &old).unwrap();
-        let server = params("server", 2040)
-            .signed_by(&new_key(), &middle)
-            .unwrap();
+        let server = params("server", 2040).signed_by(&new_key(), &middle).unwrap();
         let chain = [server.der(), old.der(), middle.der()].map(Clone::clone);
         let roots = [old.der(), renewed.der(), namesake.der()].map(Clone::clone);
         let with_root = |root| [middle.der(), root].map(Certificate::from);

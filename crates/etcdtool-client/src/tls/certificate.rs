@@ -99,10 +99,7 @@ impl Certificate {
 
 impl From<Time> for Timestamp {
     fn from(time: Time) -> Self {
-        Self {
-            text: time.to_string(),
-            since_epoch: time.to_unix_duration(),
-        }
+        Self { text: time.to_string(), since_epoch: time.to_unix_duration() }
     }
 }
 
@@ -129,10 +126,7 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
     let issuer_key_id = issuer.ok().flatten().and_then(|(_, it)| it.key_identifier);
     let key = &certificate.subject_public_key_info().subject_public_key;
     Ok(CertificateFields {
-        key_id: key_id
-            .ok()
-            .flatten()
-            .map(|(_, id)| id.0.as_bytes().to_vec()),
+        key_id: key_id.ok().flatten().map(|(_, id)| id.0.as_bytes().to_vec()),
         issuer_key_id: issuer_key_id.map(|id| id.as_bytes().to_vec()),
         rsa_bits: rsa_bits(key.raw_bytes(), 0),
         subject: certificate.subject().to_string(),

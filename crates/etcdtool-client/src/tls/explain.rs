@@ -100,11 +100,7 @@ pub(super) fn of_authority(name: &str, fault: &str) -> Error {
 
 /// Explains a rejected handshake signature, which rustls reports as if it were a certificate's signature.
 pub(super) fn of_handshake(error: Error, certificate: &Certificate) -> Error {
-    let bits = certificate
-        .contents
-        .as_ref()
-        .ok()
-        .and_then(|it| it.rsa_bits);
+    let bits = certificate.contents.as_ref().ok().and_then(|it| it.rsa_bits);
     let message = match (&error, bits.filter(|bits| *bits < RSA_BITS)) {
         (Error::InvalidCertificate(_), Some(bits)) => {
             format!("the server's key is RSA with {bits} bits, but {RSA_BITS} is the minimum")
@@ -129,10 +125,7 @@ fn server_certificate(error: &CertificateError) -> Explained {
     }
     let whose = "the server's certificate";
     match error {
-        UnknownIssuer => (
-            format!("{whose} is signed by an unknown authority"),
-            Some(AUTHORITY),
-        ),
+        UnknownIssuer => (format!("{whose} is signed by an unknown authority"), Some(AUTHORITY)),
         BadSignature => (
             format!("{whose} is not signed by the trusted authority of that name"),
             Some(AUTHORITY),
@@ -145,25 +138,15 @@ fn server_certificate(error: &CertificateError) -> Explained {
             format!("{whose} is not valid before {}", date(*not_before)),
             Some("check the clock of this machine"),
         ),
-        NotValidForNameContext {
-            expected,
-            presented,
-        } => (
-            format!(
-                "{whose} is not for {}, but for {}",
-                names::shown(expected),
-                names(presented)
-            ),
+        NotValidForNameContext { expected, presented } => (
+            format!("{whose} is not for {}, but for {}", names::shown(expected), names(presented)),
             Some("set --tls-server-name to one of its names"),
         ),
         InvalidPurposeContext { .. } => (
             format!("{whose} is not for servers"),
             Some("the server needs a certificate for server authentication"),
         ),
-        other => (
-            format!("{whose} is not accepted: {}", fault(other)),
-            Some(REISSUE),
-        ),
+        other => (format!("{whose} is not accepted: {}", fault(other)), Some(REISSUE)),
     }
 }
 
@@ -247,10 +230,9 @@ fn client_certificate(alert: AlertDescription, own: Option<&Certificate>) -> Exp
                 .to_owned(),
             Some("compare the clocks of this machine and the server"),
         ),
-        A::UnknownCA => (
-            format!("the server does not trust the client certificate{signed}"),
-            Some(NOT_TRUSTED),
-        ),
+        A::UnknownCA => {
+            (format!("the server does not trust the client certificate{signed}"), Some(NOT_TRUSTED))
+        }
         _ => (
             format!("the server does not accept the client certificate{signed}"),
             Some(NOT_TRUSTED),
@@ -263,18 +245,12 @@ fn fault_of_own(own: &CertificateFields) -> Option<Explained> {
     let now = time::now();
     Some(if own.not_after.unix() < now {
         (
-            format!(
-                "the client certificate has expired on {}",
-                own.not_after.day()
-            ),
+            format!("the client certificate has expired on {}", own.not_after.day()),
             Some("renew the certificate in --cert"),
         )
     } else if own.not_before.unix() > now {
         (
-            format!(
-                "the client certificate is not valid before {}",
-                own.not_before.day()
-            ),
+            format!("the client certificate is not valid before {}", own.not_before.day()),
             Some("check the clock of this machine"),
         )
     } else if !own.is_for_clients {

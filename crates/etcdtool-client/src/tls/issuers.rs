@@ -51,15 +51,12 @@ pub(super) fn check(der: &[u8], below: usize, now: UnixTime) -> Option<Unfit> {
         None => "is malformed".to_owned(),
         Some(Some(fault)) => fault,
         Some(None) if !has_version => return None,
-        Some(None) => fault_of_extensions(&fields, below)
-            .unwrap_or(Some("is malformed"))?
-            .to_owned(),
+        Some(None) => {
+            fault_of_extensions(&fields, below).unwrap_or(Some("is malformed"))?.to_owned()
+        }
     };
     let subject = field(4).and_then(|name| distinguished_name(&name));
-    Some(Unfit {
-        subject: subject.unwrap_or_default(),
-        fault,
-    })
+    Some(Unfit { subject: subject.unwrap_or_default(), fault })
 }
 
 /// The public key of any certificate, with its algorithm.
@@ -95,9 +92,7 @@ fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'s
         None => Vec::new(),
     };
     let has_id = |extension: &[AnyRef<'_>], id: ObjectIdentifier| {
-        extension
-            .first()
-            .is_some_and(|it| it.value() == id.as_bytes())
+        extension.first().is_some_and(|it| it.value() == id.as_bytes())
     };
     let value = |id| Some(extensions.iter().find(|it| has_id(it, id))?.last()?.value());
     let list = |id| value(id).map_or(Ok(Vec::new()), Vec::<AnyRef<'_>>::from_der);
@@ -122,9 +117,7 @@ fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'s
     } else if most_below.transpose()?.is_some_and(|it| below as u64 > it) {
         Some("allows fewer intermediates than the chain has (pathlen)")
     } else if !purposes.is_empty()
-        && ![SERVER_AUTHENTICATION, ANY_PURPOSE]
-            .into_iter()
-            .any(has_purpose)
+        && ![SERVER_AUTHENTICATION, ANY_PURPOSE].into_iter().any(has_purpose)
     {
         Some("lacks the extended key usage for servers")
     } else if extensions.iter().any(is_unsupported) {

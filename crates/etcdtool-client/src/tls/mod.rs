@@ -75,15 +75,8 @@ impl TlsSettings {
 
     /// All settings as text, for the name of a cached token.
     pub(super) fn texts(&self) -> Vec<String> {
-        let Self {
-            cacert,
-            cert,
-            key,
-            passphrase: _,
-            server_name,
-            skip_verify,
-            is_pem_only: _,
-        } = self;
+        let Self { cacert, cert, key, passphrase: _, server_name, skip_verify, is_pem_only: _ } =
+            self;
         vec![
             format!("{cacert:?}"),
             format!("{cert:?}"),
@@ -156,11 +149,8 @@ impl Tls {
     /// Prompts for the passphrase with `ask`, or runs its command, if the key is encrypted.
     pub fn unlock(&self, ask: impl FnOnce(&Path) -> Result<SecretString>) -> Result<()> {
         // Check only regular and remote files, because a pipe can be read only once.
-        let key = self
-            .settings
-            .key
-            .as_deref()
-            .filter(|key| key.is_file() || path_on_host(key).is_some());
+        let key =
+            self.settings.key.as_deref().filter(|key| key.is_file() || path_on_host(key).is_some());
         let is_locked = |key: &Path| self.read(key).is_ok_and(|it| key::needs_passphrase(&it));
         let passphrase = match (key, &self.settings.passphrase) {
             (Some(key), Some(Passphrase::Prompt)) if is_locked(key) => ask(key)?,
@@ -194,9 +184,7 @@ impl Tls {
     /// Of several certificates that fit, the one that expires last is returned. If servers are not verified, only `chain` is searched.
     pub(crate) fn authorities_of(&self, chain: &[CertificateDer<'_>]) -> Vec<Certificate> {
         let built = self.built();
-        let roots = built
-            .as_ref()
-            .map(|built| built.verifier.trusted.as_slice());
+        let roots = built.as_ref().map(|built| built.verifier.trusted.as_slice());
         authorities::path(chain, roots.unwrap_or_default())
     }
 
@@ -205,9 +193,7 @@ impl Tls {
     }
 
     pub(super) fn recorded(&self, recorder: &Recorder) -> Result<Arc<ClientConfig>> {
-        let Built {
-            config, verifier, ..
-        } = &*self.built()?;
+        let Built { config, verifier, .. } = &*self.built()?;
         let mut config = ClientConfig::clone(config);
         config.client_auth_cert_resolver = recorder.resolver(&config);
         let verifier = verifier.clone().recorded(recorder.clone());

@@ -44,10 +44,7 @@ impl Roots {
     fn new(mut certificates: Vec<CertificateDer<'static>>) -> Self {
         let mut store = RootCertStore::empty();
         certificates.retain(|it| store.add(it.clone()).is_ok());
-        Self {
-            store,
-            certificates,
-        }
+        Self { store, certificates }
     }
 
     /// The first issuer in `path`, including the root, that is not allowed to sign the chain.
@@ -56,8 +53,7 @@ impl Roots {
         let root = roots.filter(|(anchor, _)| std::ptr::eq(*anchor, path.anchor()));
         let intermediates = path.intermediate_certificates().map(|it| it.der());
         let all = intermediates.chain(root.map(|(_, der)| der.as_ref().into()));
-        all.enumerate()
-            .find_map(|(below, der)| issuers::check(&der, below, now))
+        all.enumerate().find_map(|(below, der)| issuers::check(&der, below, now))
     }
 }
 
@@ -85,18 +81,11 @@ impl Verifier {
     }
 
     fn new(roots: Option<Roots>, trusted: Vec<CertificateDer<'static>>) -> Self {
-        Self {
-            roots: roots.map(Arc::new),
-            trusted,
-            recorder: None,
-        }
+        Self { roots: roots.map(Arc::new), trusted, recorder: None }
     }
 
     pub(super) fn recorded(self, recorder: Recorder) -> Self {
-        Self {
-            recorder: Some(recorder),
-            ..self
-        }
+        Self { recorder: Some(recorder), ..self }
     }
 
     fn verify(
@@ -151,9 +140,8 @@ fn verify_chain(
     let intermediates: Vec<_> = intermediates.iter().map(Adapted::intermediate).collect();
     let chain: &Vec<_> = &std::iter::once(server).chain(&intermediates).collect();
     let algorithms = algorithms::supported().all.iter();
-    let algorithms: Vec<_> = algorithms
-        .map(|&algorithm| OnOriginals { algorithm, chain })
-        .collect();
+    let algorithms: Vec<_> =
+        algorithms.map(|&algorithm| OnOriginals { algorithm, chain }).collect();
     let algorithms: Vec<_> = algorithms.iter().map(|it| it as _).collect();
     let intermediates: Vec<_> = intermediates.iter().map(|it| it.der.clone()).collect();
     let unfit = OnceCell::new();
@@ -246,7 +234,5 @@ pub fn judge_certificate(der: &[u8], is_trusted: bool) -> Result<(), Option<Dial
     let verifier = Verifier::of_file(authorities.into_iter().collect()).map_err(|_| None)?;
     let name = ServerName::try_from("localhost").map_err(|_| None)?;
     let verified = verifier.verify_server_cert(&certificate, &[], &name, &[], UnixTime::now());
-    verified
-        .map(drop)
-        .map_err(|error| explain::explain(&io::Error::other(error), None))
+    verified.map(drop).map_err(|error| explain::explain(&io::Error::other(error), None))
 }

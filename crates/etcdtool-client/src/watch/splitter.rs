@@ -103,8 +103,7 @@ impl Splitter {
     fn begin_message(&mut self, rest: usize) {
         let length = self.head.len() + self.events.len() + rest;
         self.output.put_u8(0);
-        self.output
-            .put_u32(u32::try_from(length).unwrap_or(u32::MAX));
+        self.output.put_u32(u32::try_from(length).unwrap_or(u32::MAX));
         self.output.extend_from_slice(&self.head);
         self.output.extend_from_slice(&self.events);
         self.events.clear();
@@ -122,10 +121,7 @@ mod tests {
 
     fn response(sizes: &[usize]) -> WatchResponse {
         let event = |&size| Event {
-            kv: Some(KeyValue {
-                value: vec![b'v'; size].into(),
-                ..KeyValue::default()
-            }),
+            kv: Some(KeyValue { value: vec![b'v'; size].into(), ..KeyValue::default() }),
             ..Event::default()
         };
         WatchResponse {

@@ -103,10 +103,7 @@ impl StreamRequest {
             filters: Vec::from_iter(request.excluded_type()),
             prev_kv: request.prev_kv,
         };
-        Self {
-            create: Some(create),
-            ..Self::default()
-        }
+        Self { create: Some(create), ..Self::default() }
     }
 }
 
@@ -148,17 +145,12 @@ impl WatchStream {
     }
 
     pub(crate) fn ask_progress(&self) {
-        let _ = self.requests.send(StreamRequest {
-            progress: Some(()),
-            ..StreamRequest::default()
-        });
+        let _ =
+            self.requests.send(StreamRequest { progress: Some(()), ..StreamRequest::default() });
     }
 
     pub fn cancel(&self, id: i64) {
-        let _ = self.requests.send(StreamRequest {
-            cancel: Some(id),
-            ..StreamRequest::default()
-        });
+        let _ = self.requests.send(StreamRequest { cancel: Some(id), ..StreamRequest::default() });
     }
 
     /// The next message; `None` if the server has ended the stream.

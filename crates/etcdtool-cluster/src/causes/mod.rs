@@ -178,9 +178,7 @@ impl Diagnosis {
         let found = self.findings.iter().filter(|it| it.level >= Level::Warn);
         let mut found = Vec::from_iter(found.filter(|it| !is_named(it)).cloned());
         for finding in &mut found {
-            finding
-                .command
-                .take_if(|it| *it == Suggestion::on_cluster("diagnose"));
+            finding.command.take_if(|it| *it == Suggestion::on_cluster("diagnose"));
         }
         found
     }
@@ -189,8 +187,6 @@ impl Diagnosis {
 /// Whether the voters other than `id`, in hex, were seen to be a working majority. Only then may a remedy discard the data of `id`.
 pub(crate) fn others_have_quorum(members: &[Member], id: &str) -> bool {
     let voters = members.iter().filter(|it| !it.is_learner);
-    let serving = voters
-        .clone()
-        .filter(|it| it.id != id && it.read_seconds.is_ok());
+    let serving = voters.clone().filter(|it| it.id != id && it.read_seconds.is_ok());
     serving.count() >= majority(voters.count())
 }

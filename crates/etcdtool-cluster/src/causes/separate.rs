@@ -23,10 +23,7 @@ pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
     let name = member.shown_name();
     let cause = cause(name)
         .evidence(format!("{name} is the only member of its cluster"))
-        .evidence(format!(
-            "these endpoints belong to another cluster: {}",
-            others.join(", ")
-        ))
+        .evidence(format!("these endpoints belong to another cluster: {}", others.join(", ")))
         .now(Step::advice(
             "if the servers are meant to be separate, give only the --endpoints of one of them",
         ));
@@ -53,23 +50,16 @@ pub(super) fn of_member(member: &Member) -> Option<Cause> {
 
 /// Returns a cause if a member runs without peers, although its flags list another member that also runs alone.
 pub(super) fn of_logs(logs: &[LogOutput]) -> Option<Cause> {
-    let alone = logs
-        .iter()
-        .filter(|log| log.has(LogEvent::Ready) && log.others().next().is_none());
+    let alone = logs.iter().filter(|log| log.has(LogEvent::Ready) && log.others().next().is_none());
     let alone =
         alone.filter_map(|log| Some((log, log.flags.name.as_ref()?, log.cluster_id.as_ref()?)));
-    let mut pairs = alone
-        .clone()
-        .flat_map(|one| alone.clone().map(move |other| [one, other]));
+    let mut pairs = alone.clone().flat_map(|one| alone.clone().map(move |other| [one, other]));
     let pair = pairs.find(|[(log, name, _), (_, other_name, _)]| {
         name != other_name && log.flags.lists(other_name)
     })?;
     let mut cause = cause(pair[0].1);
     cause.evidence.extend(pair.map(|(log, name, id)| {
-        format!(
-            "{}: {name} is the only member of the cluster {id}",
-            log.source
-        )
+        format!("{}: {name} is the only member of the cluster {id}", log.source)
     }));
     Some(with_remedy(cause))
 }

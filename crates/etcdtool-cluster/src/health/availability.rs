@@ -21,9 +21,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         Some(proxy) => through_proxy(proxy, members).into(),
         None => vec![quorum(members)],
     };
-    let listed = members
-        .iter()
-        .filter(|it| seen.proxy.is_none() || it.is_up());
+    let listed = members.iter().filter(|it| seen.proxy.is_none() || it.is_up());
     findings.extend(listed.filter_map(problem_of));
     if has_quorum(members) {
         findings.extend(notable(members.iter().filter_map(read)));
@@ -105,18 +103,12 @@ fn quorum(members: &[Member]) -> Finding {
     );
     if has_quorum(members) {
         let untried = voters().filter(|it| it.is_untried()).count();
-        let elsewhere = |presence| {
-            voters()
-                .filter(|it| it.is_unreached() && it.presence == presence)
-                .count()
-        };
+        let elsewhere =
+            |presence| voters().filter(|it| it.is_unreached() && it.presence == presence).count();
         let (seen, unknown) = (elsewhere(Presence::Up), elsewhere(Presence::Unknown));
         let respond = match seen {
             0 => respond,
-            _ => format!(
-                "{respond} here, {} up",
-                counted(seen, "other is", "others are")
-            ),
+            _ => format!("{respond} here, {} up", counted(seen, "other is", "others are")),
         };
         let message = match (up + seen).checked_sub(needed) {
             _ if untried > 0 => format!("{respond}, and {untried} could not be asked"),
@@ -124,11 +116,7 @@ fn quorum(members: &[Member]) -> Finding {
             Some(left) if unknown == 0 => format!("{respond}, {left} more may fail"),
             _ => format!("{respond}, and the cluster has a quorum"),
         };
-        let level = if up + seen + unknown < all || all == 2 {
-            Level::Warn
-        } else {
-            Level::Ok
-        };
+        let level = if up + seen + unknown < all || all == 2 { Level::Warn } else { Level::Ok };
         return Finding::new(level, QUORUM, message);
     }
     let mut problems = members.iter().filter(|member| member.is_up());
@@ -201,10 +189,8 @@ fn problem_of(member: &Member) -> Option<Finding> {
             Some(finding.command(Suggestion::on_cluster("ping --cluster")))
         }
         Err(problem) => {
-            let message = format!(
-                "does not return its status, which most checks need: {}",
-                problem.reason
-            );
+            let message =
+                format!("does not return its status, which most checks need: {}", problem.reason);
             Some(Finding::of(member, Level::Unknown, "status", message))
         }
     }

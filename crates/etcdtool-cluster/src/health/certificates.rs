@@ -15,11 +15,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let of_servers = members.iter().filter_map(|member| {
         let end = member.certificate_end?;
         let name = member.shown_name();
-        let finding = judge(
-            &format!("the server certificate of {name}"),
-            end,
-            seen.taken,
-        );
+        let finding = judge(&format!("the server certificate of {name}"), end, seen.taken);
         Some((end, finding))
     });
     let of_client = seen.client_certificate_end.into_iter();
@@ -29,11 +25,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         Some((end, judge(&it.name, end, seen.taken)))
     });
     let unchecked = seen.certificates.iter().filter_map(|it| {
-        let message = format!(
-            "{} was not checked: {}",
-            it.name,
-            it.end.as_ref().err()?.reason
-        );
+        let message = format!("{} was not checked: {}", it.name, it.end.as_ref().err()?.reason);
         Some(Finding::new(Level::Unknown, CERTIFICATES, message))
     });
     // Negate the time, so that the certificate that expires first ranks highest.
@@ -50,15 +42,7 @@ fn judge(subject: &str, end: i64, now: i64) -> Finding {
         return Finding::new(Level::Critical, CERTIFICATES, message).since(Some(end));
     }
     let days = (end - now) / DAY;
-    let level = if days <= EXPIRES_SOON {
-        Level::Warn
-    } else {
-        Level::Ok
-    };
+    let level = if days <= EXPIRES_SOON { Level::Warn } else { Level::Ok };
     let days = counted(days, "day", "days");
-    Finding::new(
-        level,
-        CERTIFICATES,
-        format!("{subject} expires on {day}, in {days}"),
-    )
+    Finding::new(level, CERTIFICATES, format!("{subject} expires on {day}, in {days}"))
 }

@@ -25,15 +25,11 @@ fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
         return None;
     }
     let highest = |end: usize| {
-        let clocks = clocks
-            .iter()
-            .filter_map(|(member, it)| Some((member, *it.get(end)?)));
+        let clocks = clocks.iter().filter_map(|(member, it)| Some((member, *it.get(end)?)));
         clocks.max_by(|one, other| one.1.total_cmp(&other.1))
     };
     let lowest = |end: usize| {
-        let clocks = clocks
-            .iter()
-            .filter_map(|(member, it)| Some((member, *it.get(end)?)));
+        let clocks = clocks.iter().filter_map(|(member, it)| Some((member, *it.get(end)?)));
         clocks.min_by(|one, other| one.1.total_cmp(&other.1))
     };
     let ((ahead, least), (behind, most)) = (highest(0)?, lowest(1)?);

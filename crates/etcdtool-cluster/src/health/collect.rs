@@ -92,11 +92,8 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         });
     }
     let targets: Vec<_> = survey.visible().iter().map(Target).collect();
-    let scrape = Scrape {
-        addresses: &scope.metrics,
-        pause: scope.sample,
-        includes_silent: scope.causes,
-    };
+    let scrape =
+        Scrape { addresses: &scope.metrics, pause: scope.sample, includes_silent: scope.causes };
     let (measured, metrics) = tokio::join!(
         join_all(targets.iter().map(|it| it.measure(scope, connector))),
         scrape.of_each(survey.visible(), connector),
@@ -111,10 +108,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
     });
     let mut seen = Observation::of(&survey, members.collect(), scope.sample);
     seen.backups = backups;
-    seen.client_certificate_end = measured
-        .iter()
-        .filter_map(|it| it.client_certificate_end)
-        .min();
+    seen.client_certificate_end = measured.iter().filter_map(|it| it.client_certificate_end).min();
     for certificate in measured.into_iter().flat_map(|it| it.certificates) {
         if !seen.certificates.contains(&certificate) {
             seen.certificates.push(certificate);
@@ -185,21 +179,14 @@ impl Target<'_> {
             return measured;
         };
         let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
-        let leads = self
-            .0
-            .status()
-            .is_some_and(|it| it.leader == self.0.member.id);
+        let leads = self.0.status().is_some_and(|it| it.leader == self.0.member.id);
         // Use a fixed timeout, because a read normally waits longer for a busy member, which is exactly the case to diagnose.
         let bounded = connection.with_fixed_timeout(connection.command_timeout());
         let probes = Probes {
             reads: !self.0.member.is_learner && self.0.is_healthy(),
             writes: scope.causes && leads,
         };
-        (
-            measured.read_seconds,
-            measured.timing,
-            measured.certificates,
-        ) = tokio::join!(
+        (measured.read_seconds, measured.timing, measured.certificates) = tokio::join!(
             self.time_of_read(if scope.causes { &bounded } else { &connection }),
             Timing::measure(&connection, scope.sample, probes),
             expiry::of_peer(&self.0.member, connector),
@@ -208,9 +195,7 @@ impl Target<'_> {
             measured.certificate_end = end_of(&server);
             measured.client_certificate_end = own.as_ref().and_then(end_of);
         }
-        measured
-            .certificates
-            .extend(expiry::of_authorities(&connection.authorities()));
+        measured.certificates.extend(expiry::of_authorities(&connection.authorities()));
         measured
     }
 
@@ -302,10 +287,7 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
     let voters = survey.members.iter().filter(|it| !it.member.is_learner);
     let endpoints = voters.clone().filter_map(|it| it.endpoint().ok());
     let mut endpoints: Vec<_> = endpoints.cloned().collect();
-    let twins = survey
-        .twins
-        .iter()
-        .filter(|it| endpoints.contains(&it.first));
+    let twins = survey.twins.iter().filter(|it| endpoints.contains(&it.first));
     let twins: Vec<_> = twins.map(|it| it.other.clone()).collect();
     endpoints.extend(twins);
     endpoints.extend(late_twins(survey, connector).await);
@@ -320,16 +302,10 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
     };
     let (hashes, verdict) = comparison::compare(None, hash_all, &endpoints, connector).await;
     let unreached = voters.filter_map(|it| {
-        let (name, reason) = (
-            naming::short_name(&it.member),
-            it.endpoint().err()?.reason(),
-        );
+        let (name, reason) = (naming::short_name(&it.member), it.endpoint().err()?.reason());
         Some(format!("none from {name}: {reason}"))
     });
-    let errors = hashes
-        .endpoints
-        .iter()
-        .filter_map(|(_, it)| it.as_ref().err());
+    let errors = hashes.endpoints.iter().filter_map(|(_, it)| it.as_ref().err());
     let is_refused = errors.into_iter().any(|it| it.kind() == Kind::Refused);
     match (verdict, unreached.chain(hashes.missing()).next()) {
         (Verdict::Differ, _) => Data::Differs,

@@ -122,26 +122,17 @@ impl Finding {
 
     #[must_use]
     pub fn since(self, time: Option<i64>) -> Self {
-        Self {
-            since: time,
-            ..self
-        }
+        Self { since: time, ..self }
     }
 
     #[must_use]
     pub fn command(self, command: Suggestion) -> Self {
-        Self {
-            command: (self.level != Level::Ok).then_some(command),
-            ..self
-        }
+        Self { command: (self.level != Level::Ok).then_some(command), ..self }
     }
 
     #[must_use]
     pub fn advice(self, advice: Message) -> Self {
-        Self {
-            advice: Some(advice),
-            ..self
-        }
+        Self { advice: Some(advice), ..self }
     }
 
     /// The message with the advice.
@@ -157,9 +148,7 @@ impl Finding {
 /// highest measured value.
 pub(super) fn notable(findings: impl Iterator<Item = (f64, Finding)>) -> Vec<Finding> {
     let (good, bad): (Vec<_>, Vec<_>) = findings.partition(|(_, it)| it.level == Level::Ok);
-    let highest = good
-        .into_iter()
-        .max_by(|one, other| one.0.total_cmp(&other.0));
+    let highest = good.into_iter().max_by(|one, other| one.0.total_cmp(&other.0));
     if bad.is_empty() {
         highest.into_iter().map(|(_, finding)| finding).collect()
     } else {
@@ -187,12 +176,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    pub const ALL: [Self; 4] = [
-        Self::Healthy,
-        Self::Degraded,
-        Self::Unhealthy,
-        Self::Unknown,
-    ];
+    pub const ALL: [Self; 4] = [Self::Healthy, Self::Degraded, Self::Unhealthy, Self::Unknown];
 
     pub fn name(self) -> &'static str {
         match self {
@@ -262,10 +246,7 @@ mod tests {
     fn excluded_finding_of_any_level_does_not_count() {
         for level in [Level::Unknown, Level::Warn, Level::Critical] {
             for check in [MEMBERS, LEADER, DATA] {
-                let excluded = Finding {
-                    is_excluded: true,
-                    ..Finding::new(level, check, "")
-                };
+                let excluded = Finding { is_excluded: true, ..Finding::new(level, check, "") };
                 let findings = [excluded, Finding::new(Level::Warn, "space", "")];
                 assert_eq!(verdict(&findings[..1]), Verdict::Healthy, "{findings:?}");
                 assert_eq!(verdict(&findings), Verdict::Degraded, "{findings:?}");

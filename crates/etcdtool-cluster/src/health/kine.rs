@@ -59,9 +59,6 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         }
     });
     let message = format!("the data was not compared: {MISSING}");
-    let data = seen
-        .data
-        .as_ref()
-        .map(|_| Finding::new(Level::Unknown, DATA, message));
+    let data = seen.data.as_ref().map(|_| Finding::new(Level::Unknown, DATA, message));
     data.into_iter().chain(reads).collect()
 }

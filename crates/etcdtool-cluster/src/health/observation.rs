@@ -135,23 +135,15 @@ impl Observation {
     pub fn of(survey: &Survey, members: Vec<Member>, sample: Duration) -> Self {
         let strays = survey.alarms().into_iter();
         let strays = strays.filter(|alarm| !survey.has_member(alarm.member));
-        let stray = |alarm: Alarm| StrayAlarm {
-            member: format!("{:x}", alarm.member),
-            name: alarm.name,
-        };
+        let stray =
+            |alarm: Alarm| StrayAlarm { member: format!("{:x}", alarm.member), name: alarm.name };
         let copies = survey.copies();
         let proxy = survey.behind_proxy.as_ref().map(|it| it.endpoint());
         Self {
             cluster_id: survey.header.map(|it| format!("{:x}", it.cluster_id)),
             proxy: proxy.map(|it| it.map_or("the endpoint", Endpoint::as_str).to_owned()),
-            other_clusters: survey
-                .other_clusters
-                .iter()
-                .map(Endpoint::to_string)
-                .collect(),
-            copies: copies
-                .map(|it| [&it.first, &it.other].map(Endpoint::to_string))
-                .collect(),
+            other_clusters: survey.other_clusters.iter().map(Endpoint::to_string).collect(),
+            copies: copies.map(|it| [&it.first, &it.other].map(Endpoint::to_string)).collect(),
             unanswered: survey.describe_unanswered().collect(),
             stray_alarms: strays.map(stray).collect(),
             ..Self::new(Ok(members), sample)
@@ -168,11 +160,7 @@ pub fn has_quorum(members: &[Member]) -> bool {
 impl Member {
     /// The name, or the ID of a member without a name.
     pub fn shown_name(&self) -> &str {
-        if self.name.is_empty() {
-            &self.id
-        } else {
-            &self.name
-        }
+        if self.name.is_empty() { &self.id } else { &self.name }
     }
 
     /// Maximum size of the database file in bytes. Before etcd 3.6 only the metrics have it.
@@ -279,10 +267,7 @@ pub enum ProblemKind {
 
 impl Problem {
     pub fn failed(reason: impl Into<String>) -> Self {
-        Self {
-            kind: ProblemKind::Failed,
-            reason: reason.into(),
-        }
+        Self { kind: ProblemKind::Failed, reason: reason.into() }
     }
 }
 
@@ -294,10 +279,7 @@ impl From<&Error> for Problem {
             _ if error.lacks_quorum() => ProblemKind::NoQuorum,
             _ => ProblemKind::Failed,
         };
-        Self {
-            kind,
-            reason: error.reason(),
-        }
+        Self { kind, reason: error.reason() }
     }
 }
 

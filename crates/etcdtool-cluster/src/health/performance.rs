@@ -48,11 +48,8 @@ const MIN_FAILED: f64 = 10.0;
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let unread = members.iter().filter_map(|member| {
-        let problem = member
-            .metrics
-            .as_ref()
-            .err()
-            .filter(|_| member.is_up() && seen.proxy.is_none())?;
+        let problem =
+            member.metrics.as_ref().err().filter(|_| member.is_up() && seen.proxy.is_none())?;
         let message = format!("returns no metrics: {}", problem.reason);
         Some(Finding::of(member, Level::Unknown, METRICS, message))
     });
@@ -70,9 +67,10 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     findings.extend(notable(measured.clone().filter_map(proposals)));
     // Skip this without a quorum, because this command's own requests then fail too.
     if has_quorum(members) {
-        findings.extend(notable(measured.filter_map(|(member, activity)| {
-            requests(member, activity, seen.sample_seconds)
-        })));
+        findings.extend(notable(
+            measured
+                .filter_map(|(member, activity)| requests(member, activity, seen.sample_seconds)),
+        ));
     }
     findings
 }
@@ -100,10 +98,7 @@ fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, 
     let message = format!("has failed {failed:.0} of {all:.0} requests");
     let level = failure_level(member, activity, seconds);
     let finding = Finding::of(member, level, REQUESTS, message);
-    Some((
-        failed / all.max(1.0),
-        finding.command(Suggestion::on_cluster("diagnose")),
-    ))
+    Some((failed / all.max(1.0), finding.command(Suggestion::on_cluster("diagnose"))))
 }
 
 /// Rates the failed requests over `seconds`. Learners are exempt, because they reject requests by design and
@@ -114,8 +109,6 @@ pub fn failure_level(member: &Member, activity: &Activity, seconds: f64) -> Leve
     if member.is_learner || failed * seconds < MIN_FAILED {
         Level::Ok
     } else {
-        FAILED_REQUESTS_PERCENT
-            .severity(failed / all * 100.0)
-            .into()
+        FAILED_REQUESTS_PERCENT.severity(failed / all * 100.0).into()
     }
 }

@@ -17,9 +17,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
 
 /// The leader of the latest term, if it has returned its status.
 pub fn leader(members: &[Member]) -> Option<(&Member, &Status)> {
-    let statuses = members
-        .iter()
-        .filter_map(|member| Some((member, member.status.as_ref().ok()?)));
+    let statuses = members.iter().filter_map(|member| Some((member, member.status.as_ref().ok()?)));
     let leaders = statuses.filter(|(member, status)| status.leader.as_ref() == Some(&member.id));
     leaders.max_by_key(|(_, status)| status.raft_term)
 }
@@ -39,10 +37,7 @@ fn lags(members: &[Member]) -> Vec<Finding> {
         };
         let level = RAFT_LAG.severity(lag as f64).into();
         let finding = Finding::of(member, level, LOG, message);
-        Some((
-            lag as f64,
-            finding.command(Suggestion::on_cluster("endpoint status --cluster")),
-        ))
+        Some((lag as f64, finding.command(Suggestion::on_cluster("endpoint status --cluster"))))
     };
     notable(members.iter().filter_map(lag))
 }
@@ -50,19 +45,16 @@ fn lags(members: &[Member]) -> Vec<Finding> {
 fn data(data: &Data, members: &[Member]) -> Finding {
     let finding = |level, message: &str| Finding::new(level, DATA, message);
     match data {
-        Data::Equal if members.iter().any(|it| it.is_learner) => finding(
-            Level::Ok,
-            "all voters have the same data; learners cannot be compared",
-        ),
+        Data::Equal if members.iter().any(|it| it.is_learner) => {
+            finding(Level::Ok, "all voters have the same data; learners cannot be compared")
+        }
         Data::Equal => finding(Level::Ok, "all members have the same data"),
-        Data::Differs => finding(Level::Critical, "the members have different data").command(
-            Suggestion::on_cluster("endpoint hashkv --compare --cluster"),
-        ),
+        Data::Differs => finding(Level::Critical, "the members have different data")
+            .command(Suggestion::on_cluster("endpoint hashkv --compare --cluster")),
         Data::Unknown(reason) => {
             let message = format!("the data of the members was not compared: {reason}");
-            finding(Level::Unknown, &message).command(Suggestion::on_cluster(
-                "endpoint hashkv --compare --cluster",
-            ))
+            finding(Level::Unknown, &message)
+                .command(Suggestion::on_cluster("endpoint hashkv --compare --cluster"))
         }
     }
 }

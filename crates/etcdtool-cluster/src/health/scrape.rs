@@ -31,16 +31,11 @@ impl Scrape<'_> {
         connector: &Connector,
     ) -> Vec<Reading<Metrics>> {
         let addresses: Vec<_> = if self.addresses.is_empty() {
-            members
-                .iter()
-                .filter_map(|it| self.own_address(it, connector))
-                .collect()
+            members.iter().filter_map(|it| self.own_address(it, connector)).collect()
         } else {
             self.addresses.iter().map(|it| (it.clone(), None)).collect()
         };
-        let read = addresses
-            .iter()
-            .map(|(at, timeout)| self.read(at, *timeout, connector));
+        let read = addresses.iter().map(|(at, timeout)| self.read(at, *timeout, connector));
         let read = join_all(read).await;
         let of_member = |member: &MemberStatus| {
             let endpoint = member.endpoint().map_err(|error| Problem::from(&error));
@@ -54,12 +49,8 @@ impl Scrape<'_> {
             }
             endpoint?;
             let errors = read.iter().filter_map(|read| read.as_ref().err());
-            let errors: String = errors
-                .map(|error| format!("; {}", error.reason()))
-                .collect();
-            Err(Problem::failed(format!(
-                "no --metrics-url has them{errors}"
-            )))
+            let errors: String = errors.map(|error| format!("; {}", error.reason())).collect();
+            Err(Problem::failed(format!("no --metrics-url has them{errors}")))
         };
         members.iter().map(of_member).collect()
     }
@@ -75,10 +66,7 @@ impl Scrape<'_> {
             Err(error) if !self.includes_silent || error.is_unconnected() || error.is_untried() => {
                 None
             }
-            Err(_) => Some((
-                client_urls(&member.member, connector).next()?,
-                Some(SILENT_TIMEOUT),
-            )),
+            Err(_) => Some((client_urls(&member.member, connector).next()?, Some(SILENT_TIMEOUT))),
         }
     }
 

@@ -26,11 +26,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let leader = replication::leader(members).map(|(leader, _)| leader);
     let voters = members.iter().filter(|it| !it.is_learner);
     let checks = voters.map(|member| {
-        let it = Compared {
-            member,
-            members,
-            leader,
-        };
+        let it = Compared { member, members, leader };
         [it.cpu(), it.disk(), it.network()]
     });
     checks.flatten().flatten().collect()
@@ -62,9 +58,7 @@ impl Compared<'_> {
     /// Returns the member's mean sync time if it is slow, and whether it is an outlier among the members.
     pub(crate) fn slow_syncs(&self) -> Option<(f64, bool)> {
         let sync = DISK(self.member).filter(|it| *it >= WAL_FSYNC_MEAN.warning)?;
-        let stands_out = self
-            .slowest_sync_of_others()
-            .is_some_and(|it| sync > it * MIN_RATIO);
+        let stands_out = self.slowest_sync_of_others().is_some_and(|it| sync > it * MIN_RATIO);
         Some((sync, stands_out))
     }
 
@@ -102,10 +96,7 @@ impl Compared<'_> {
 
     fn disk(&self) -> Option<Finding> {
         let (sync, stands_out) = self.slow_syncs()?;
-        let message = format!(
-            "needs {} on average to sync its log to the disk",
-            readable(sync)
-        );
+        let message = format!("needs {} on average to sync its log to the disk", readable(sync));
         Some(match self.slowest_sync_of_others().filter(|_| stands_out) {
             Some(slowest) => {
                 let message = format!("{message}, the others {} at most", readable(slowest));
@@ -127,10 +118,7 @@ impl Compared<'_> {
             // Halve the time, because a read may also wait for an earlier read's round trip.
             Level::from(PEER_ROUND_TRIP.severity(own / 2.0 - (own - time))).max(Level::Note)
         };
-        let message = format!(
-            "needs about {} for a round trip to {partner}",
-            readable(time)
-        );
+        let message = format!("needs about {} for a round trip to {partner}", readable(time));
         let finding = Finding::of(self.member, level, "network", message);
         (time >= PEER_ROUND_TRIP.warning)
             .then(|| finding.command(Suggestion::on_cluster("diagnose")))
@@ -147,9 +135,7 @@ impl Compared<'_> {
     }
 
     fn outlier(&self, check: &'static str, message: &str, measure: Measure) -> Finding {
-        let fastest = self
-            .others(measure)
-            .min_by(|one, other| one.1.total_cmp(&other.1));
+        let fastest = self.others(measure).min_by(|one, other| one.1.total_cmp(&other.1));
         match fastest.filter(|_| self.leads()) {
             Some((fastest, _)) => {
                 let message = format!("leads, but {message}");

@@ -123,11 +123,7 @@ fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, F
         message += &format!(", and the rest lasts {time} at the current rate of writes");
     }
     let finding = Finding::of(member, level, SPACE, message);
-    let command = if unused(status) > MAX_UNUSED {
-        "defrag --cluster"
-    } else {
-        "space"
-    };
+    let command = if unused(status) > MAX_UNUSED { "defrag --cluster" } else { "space" };
     Some((used, finding.command(Suggestion::on_cluster(command))))
 }
 
@@ -141,12 +137,8 @@ fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)>
         bytes(status.db_size)
     );
     let finding = Finding::of(member, level, FRAGMENTATION, message);
-    (status.db_size > 0).then(|| {
-        (
-            unused,
-            finding.command(Suggestion::on_cluster("defrag --cluster")),
-        )
-    })
+    (status.db_size > 0)
+        .then(|| (unused, finding.command(Suggestion::on_cluster("defrag --cluster"))))
 }
 
 /// The part of the database file that a defragmentation would free.

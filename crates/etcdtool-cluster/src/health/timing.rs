@@ -91,9 +91,7 @@ impl Timing {
         // Require two reads, so that a single slow response cannot determine the minimum.
         let read = reads.first().filter(|_| reads.len() > 1);
         Self {
-            delay: median(&checks)
-                .zip(shortest)
-                .map(|(median, it)| median - it),
+            delay: median(&checks).zip(shortest).map(|(median, it)| median - it),
             confirmation: read.zip(shortest).map(|(read, it)| (read - it).max(0.0)),
             latency,
         }

@@ -12,11 +12,7 @@ const KNOWN_UNTIL: &str = "2026-12-16";
 
 /// Known faults, worst first: the first fixed patch of each minor version, the level, and a description.
 const FAULTS: &[(&[[u32; 3]], Level, &str)] = &[
-    (
-        &[[3, 5, 3], [3, 6, 0]],
-        Level::Warn,
-        "can corrupt its data if it crashes under load",
-    ),
+    (&[[3, 5, 3], [3, 6, 0]], Level::Warn, "can corrupt its data if it crashes under load"),
     (
         &[[3, 5, 23], [3, 6, 5]],
         Level::Warn,
@@ -108,10 +104,7 @@ fn fault(version: &str) -> Option<(Level, String)> {
         return None;
     };
     if [major, minor] < OLDEST_SUPPORTED {
-        return Some((
-            Level::Warn,
-            format!("etcd {version} gets no fixes any more"),
-        ));
+        return Some((Level::Warn, format!("etcd {version} gets no fixes any more")));
     }
     let (_, level, fault) = FAULTS.iter().find(|(fixes, ..)| !has_fix(version, fixes))?;
     let fixes = FAULTS.iter().flat_map(|(fixes, ..)| fixes.iter());

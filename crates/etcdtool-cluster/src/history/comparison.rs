@@ -60,11 +60,7 @@ pub(super) fn outcome(write: &Write, reading: Reading) -> Outcome {
             key.mod_revision
         }
     };
-    if differs_since <= write.min_revision {
-        Outcome::Missing
-    } else {
-        Outcome::Hidden
-    }
+    if differs_since <= write.min_revision { Outcome::Missing } else { Outcome::Hidden }
 }
 
 pub(super) struct Comparison<'a> {

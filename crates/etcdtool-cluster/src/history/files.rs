@@ -8,11 +8,8 @@ use crate::member_files::{MemberFiles, State};
 /// Reads the member's newest writes. Returns `None` if neither the database nor the write-ahead log is intact.
 pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     let is_damaged = matches!(files.state, State::DatabaseDamaged(_));
-    let mut tail = Tail {
-        applied_index: files.applied_index,
-        is_partial: is_damaged,
-        ..Tail::default()
-    };
+    let mut tail =
+        Tail { applied_index: files.applied_index, is_partial: is_damaged, ..Tail::default() };
     let has_auth = read_database(files, is_damaged, &mut tail);
     let has_database = has_auth.is_some();
     if !has_database && !is_damaged && files.applied_index > 0 {
@@ -27,11 +24,8 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     }
     tail.commit_index = log.commit_index;
     tail.has_unread_entries = log.damage.is_some() || log.early_end.is_some();
-    let (after, revision) = if has_database {
-        (files.applied_index, tail.revision)
-    } else {
-        (0, 0)
-    };
+    let (after, revision) =
+        if has_database { (files.applied_index, tail.revision) } else { (0, 0) };
     // A restored member's log starts at the first entry but not at the first revision, so it is not a full history.
     let is_continuous = log.start_index <= after && (after > 0 || log.restore_index().is_none());
     let may_refuse = has_auth == Some(true) || !files.alarms.is_empty();

@@ -62,10 +62,7 @@ async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) ->
     if format!("{:x}", header.cluster_id) != cluster_id {
         return Err(Error::failed("the endpoints belong to several clusters"));
     }
-    let position = Position {
-        revision: header.revision,
-        index: status.raft_index,
-    };
+    let position = Position { revision: header.revision, index: status.raft_index };
     if let Some(history) = verdict::of_position(tail, position) {
         return Ok(history);
     }
@@ -95,16 +92,10 @@ async fn read(write: &Write, connection: &Connection) -> Result<Option<Readings>
 
 /// Reads the written key at `revision`, or at the current revision if that is 0.
 async fn read_at(write: &Write, revision: i64, connection: &Connection) -> Result<Reading> {
-    let request = GetRequest {
-        revision,
-        limit: 1,
-        ..GetRequest::of(write.keys.for_reading())
-    };
+    let request = GetRequest { revision, limit: 1, ..GetRequest::of(write.keys.for_reading()) };
     let mut kv = connection.with_command_timeout().kv().await?;
     let response = kv.get(request.range.key(), Some(request.options())).await?;
-    let current = response
-        .header()
-        .map_or(i64::MAX, |header| header.revision());
+    let current = response.header().map_or(i64::MAX, |header| header.revision());
     Ok(Reading {
         revision: if revision > 0 { revision } else { current },
         found: response.kvs().first().map(|key| KeyState {

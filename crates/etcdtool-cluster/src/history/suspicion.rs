@@ -57,19 +57,13 @@ fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
             return Err(format!("this user may not read the key {}", printable(key)));
         };
         // Log entries carry no revisions, so judge a logged put by its order and the key's current state.
-        let reading = if put.write.is_stored() {
-            readings.nearest()
-        } else {
-            readings.current
-        };
+        let reading = if put.write.is_stored() { readings.nearest() } else { readings.current };
         let is_equal = outcome(put.write, reading) == Outcome::Present;
         let has_lease = matches!(put.write.change, Change::Put { has_lease, .. } if has_lease);
         let is_absent = reading.found.is_none() && !has_lease;
         if matches == 0 && (is_absent || (is_equal && overwritten.contains(key))) {
             let subject = put.subject();
-            return Err(format!(
-                "{subject} was undone, or never reached the cluster"
-            ));
+            return Err(format!("{subject} was undone, or never reached the cluster"));
         }
         if is_equal {
             matches += 1;

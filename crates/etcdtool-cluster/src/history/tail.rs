@@ -141,10 +141,7 @@ impl<'a> NewestRecords<'a> {
             change: if record.is_deletion {
                 Change::Delete
             } else {
-                Change::Put {
-                    value: Some(hash(record.value)),
-                    has_lease: record.lease != 0,
-                }
+                Change::Put { value: Some(hash(record.value)), has_lease: record.lease != 0 }
             },
             source: Source::Stored(record.revision.main),
             // This is the key's last write, so its state still holds at the database's revision.
@@ -190,11 +187,7 @@ impl LoggedWrites {
                 let source = match operation {
                     _ if !is_committed => Source::Uncommitted,
                     _ if self.may_refuse => Source::Conditional,
-                    Operation::Put {
-                        value: Some(_),
-                        lease: Some(0),
-                        ..
-                    }
+                    Operation::Put { value: Some(_), lease: Some(0), .. }
                     | Operation::Delete { .. } => Source::Committed,
                     _ => Source::Conditional,
                 };
@@ -225,11 +218,7 @@ impl LoggedWrites {
             }
             Operation::Delete { key, end: [] } => (KeyRange::single(key), Change::Delete),
             Operation::Delete { key, end } => (KeyRange::between(key, end), Change::Delete),
-            Operation::Txn {
-                ref success,
-                ref failure,
-                ..
-            } => {
+            Operation::Txn { ref success, ref failure, .. } => {
                 let fallback = match source {
                     Source::Uncommitted => source,
                     _ => Source::Fallback,

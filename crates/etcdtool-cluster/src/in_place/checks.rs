@@ -79,10 +79,7 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
             "specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR; if this is the right directory, create an empty directory `member` in it",
         ));
     }
-    if let Some(link) = [member, layout.snap_dir()]
-        .iter()
-        .find(|it| it.is_symlink())
-    {
+    if let Some(link) = [member, layout.snap_dir()].iter().find(|it| it.is_symlink()) {
         let error = Error::usage(format!("{} is a symbolic link", link.display()));
         return Err(error.hint("omit --in-place, and run etcd with a new --data-dir"));
     }
@@ -140,11 +137,8 @@ pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
         // The link's permissions show how the file was opened. Compare the link's target name first, because reading the file's
         // metadata would block on a hung mount.
         let is_writer = |link: PathBuf| {
-            link.read_link()
-                .is_ok_and(|it| it.file_name() == database.file_name())
-                && link
-                    .symlink_metadata()
-                    .is_ok_and(|it| it.mode() & 0o200 != 0)
+            link.read_link().is_ok_and(|it| it.file_name() == database.file_name())
+                && link.symlink_metadata().is_ok_and(|it| it.mode() & 0o200 != 0)
                 && link
                     .metadata()
                     .is_ok_and(|it| (it.dev(), it.ino()) == (wanted.dev(), wanted.ino()))

@@ -62,21 +62,12 @@ impl InPlace {
         check_unused(&layout).map_err(|it| refusal(&layout.data_dir, &it))?;
         swap::clean_up(&layout).map_err(fail)?;
         let (member, members) = old_members(&layout)?;
-        Ok(Self {
-            member,
-            members,
-            doubt,
-            layout,
-            created: Vec::new(),
-            lock,
-        })
+        Ok(Self { member, members, doubt, layout, created: Vec::new(), lock })
     }
 
     /// Whether a run has left the directory in a state in which etcd refuses to start.
     pub(crate) fn is_interrupted(data_dir: &Path) -> bool {
-        let plan = data_dir
-            .canonicalize()
-            .and_then(|it| swap::interrupted(&it));
+        let plan = data_dir.canonicalize().and_then(|it| swap::interrupted(&it));
         plan.is_ok_and(|plan| plan.is_some())
     }
 
@@ -122,18 +113,13 @@ impl InPlace {
     pub fn stage(&mut self, write: impl FnOnce(&Path, &Path) -> Result<()>) -> Result<()> {
         let (data_dir, new) = (self.layout.data_dir.clone(), self.layout.new_data());
         let fail = |error| refusal(&data_dir, &error);
-        let places = [
-            self.layout.snap_dir().join("db"),
-            data_dir.join("member"),
-            data_dir.clone(),
-        ];
+        let places = [self.layout.snap_dir().join("db"), data_dir.join("member"), data_dir.clone()];
         // Prefer an owner other than root, because a manual restore may have left root's files in another user's directory.
         let owners = places.iter().filter_map(|path| path.metadata().ok());
         let owner = owners.min_by_key(is_of_root);
         for directory in [data_dir.join("member"), self.layout.wal_dir.clone()] {
             let missing = Vec::from_iter(directory.ancestors().take_while(|it| !exists(it)));
-            self.created
-                .extend(missing.into_iter().rev().map(Path::to_owned));
+            self.created.extend(missing.into_iter().rev().map(Path::to_owned));
             create_private(&directory).map_err(fail)?;
         }
         if self.lock.is_none() {
@@ -173,10 +159,8 @@ impl InPlace {
         // If the blocker is not in the log directory, either the first rename or the final sync failed. In the second case the
         // new data is already in place.
         if exists(&plan.layout.block().from) && !exists(&plan.layout.new_data().snap_dir()) {
-            let message = format!(
-                "{} has the new data, which may not be on the disk",
-                data_dir.display()
-            );
+            let message =
+                format!("{} has the new data, which may not be on the disk", data_dir.display());
             return Err(Error::failed(message).local_cause(system_reason(&error)));
         }
         swap::roll_back(&plan, &mut swap::rename).map_err(|it| blocked(data_dir, &it))?;
@@ -263,10 +247,7 @@ fn set_owner(_: &Path, _: &fs::Metadata) -> io::Result<()> {
 }
 
 pub fn running(data_dir: &Path) -> Error {
-    let message = format!(
-        "etcd is running on {}; nothing was changed",
-        data_dir.display()
-    );
+    let message = format!("etcd is running on {}; nothing was changed", data_dir.display());
     Error::new(Kind::ConditionNotMet, message).hint(
         "stop it so that nothing restarts it: `systemctl stop etcd`, or with kubeadm move etcd.yaml out of /etc/kubernetes/manifests",
     )
@@ -276,18 +257,13 @@ fn refusal(data_dir: &Path, error: &io::Error) -> Error {
     if error.kind() == io::ErrorKind::WouldBlock {
         return running(data_dir);
     }
-    let message = format!(
-        "cannot replace the data in {}; nothing was changed",
-        data_dir.display()
-    );
+    let message = format!("cannot replace the data in {}; nothing was changed", data_dir.display());
     Error::failed(message).local_cause(system_reason(error))
 }
 
 fn blocked(data_dir: &Path, error: &io::Error) -> Error {
-    let message = format!(
-        "the data in {} is partly replaced, so etcd refuses to start",
-        data_dir.display()
-    );
+    let message =
+        format!("the data in {} is partly replaced, so etcd refuses to start", data_dir.display());
     let error = Error::failed(message).local_cause(system_reason(error));
     error.hint("nothing is lost: fix the cause, and run the same command again")
 }

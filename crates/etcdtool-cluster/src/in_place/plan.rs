@@ -81,10 +81,7 @@ impl Layout {
     }
 
     pub(super) fn block(&self) -> Move {
-        Move {
-            from: self.log_staging().join("blocker"),
-            to: self.wal_dir.join(BLOCKER),
-        }
+        Move { from: self.log_staging().join("blocker"), to: self.wal_dir.join(BLOCKER) }
     }
 
     fn is_staged(&self, path: &Path) -> bool {
@@ -112,10 +109,7 @@ impl Plan {
                 add(layout.snap_dir(), aside.join("snap"));
             }
             for file in &content.log_files {
-                add(
-                    file.clone(),
-                    logs.join(file.file_name().unwrap_or_default()),
-                );
+                add(file.clone(), logs.join(file.file_name().unwrap_or_default()));
             }
             let undo = undo(layout, content, &aside, &logs);
             old = Some(OldData { directories, undo });
@@ -133,10 +127,7 @@ impl Plan {
         Move { from, to }: &Move,
         exists: impl Fn(&Path) -> bool,
     ) -> Vec<Move> {
-        let renamed = |from: &Path, to: &Path| Move {
-            from: from.to_owned(),
-            to: to.to_owned(),
-        };
+        let renamed = |from: &Path, to: &Path| Move { from: from.to_owned(), to: to.to_owned() };
         match (exists(from), exists(to)) {
             (_, false) => Vec::new(),
             (false, true) => vec![renamed(to, from)],

@@ -17,12 +17,10 @@ pub(super) type Rename<'a> = &'a mut dyn FnMut(&Path, &Path) -> io::Result<()>;
 /// Renames and syncs both parent directories, because the renames must reach the disk in order.
 pub(super) fn rename(from: &Path, to: &Path) -> io::Result<()> {
     let renamed = fs::rename(from, to).and_then(|()| sync_folder_of(to));
-    renamed
-        .and_then(|()| sync_folder_of(from))
-        .map_err(|error| {
-            let (from, to, reason) = (from.display(), to.display(), system_reason(&error));
-            io::Error::other(format!("cannot rename {from} to {to}: {reason}"))
-        })
+    renamed.and_then(|()| sync_folder_of(from)).map_err(|error| {
+        let (from, to, reason) = (from.display(), to.display(), system_reason(&error));
+        io::Error::other(format!("cannot rename {from} to {to}: {reason}"))
+    })
 }
 
 pub(super) fn exists(path: &Path) -> bool {

@@ -46,16 +46,10 @@ fn old_member(root: &Path, rng: &mut Rng) -> Layout {
     write(&layout.snap_dir().join("db"), "old database");
     let first = rng.u64(..2);
     for number in first..first + rng.u64(..4) {
-        write(
-            &layout.wal_dir.join(log_name(number)),
-            &format!("old log {number}"),
-        );
+        write(&layout.wal_dir.join(log_name(number)), &format!("old log {number}"));
     }
     if rng.bool() {
-        write(
-            &layout.data_dir.join("member.old/snap/db"),
-            "older database",
-        );
+        write(&layout.data_dir.join("member.old/snap/db"), "older database");
     }
     layout
 }
@@ -110,9 +104,7 @@ fn simulation_of_kills_leaves_old_or_new_data_or_a_blocker() {
         assert!(!exists(&layout.staging()) && !exists(&layout.log_staging()));
         let undo = plan.old.unwrap().undo;
         for is_first in [true, false] {
-            let shell = std::process::Command::new("sh")
-                .args(["-c", &undo])
-                .output();
+            let shell = std::process::Command::new("sh").args(["-c", &undo]).output();
             assert_eq!(shell.unwrap().status.success(), is_first, "{undo}");
             assert_eq!(seen_by_etcd(&layout).as_ref(), Some(&old));
         }

@@ -50,11 +50,7 @@ impl ClosedPeerPort<'_> {
     /// The setting that makes etcd listen at the URLs.
     pub fn correction(&self) -> String {
         let urls = listen_urls(self.urls);
-        format!(
-            "{}={}",
-            self.settings.name_of(FLAG),
-            printable(urls.as_bytes())
-        )
+        format!("{}={}", self.settings.name_of(FLAG), printable(urls.as_bytes()))
     }
 }
 
@@ -68,26 +64,10 @@ mod tests {
         let listening = |url| format!("{variables}ETCD_LISTEN_PEER_URLS={url}");
         for (text, host, expected) in [
             (variables.to_owned(), "m3", Some("no ETCD_LISTEN_PEER_URLS")),
-            (
-                listening("http://127.0.0.1:2380"),
-                "m3",
-                Some("is http://127.0.0.1:2380"),
-            ),
-            (
-                listening("http://10.0.0.3:2390"),
-                "10.0.0.3",
-                Some("is http://10.0.0.3:2390"),
-            ),
-            (
-                listening("http://10.0.0.3:2380"),
-                "10.0.0.3",
-                Some("does not use"),
-            ),
-            (
-                String::new(),
-                "10.0.0.3",
-                Some("--listen-peer-urls does not include"),
-            ),
+            (listening("http://127.0.0.1:2380"), "m3", Some("is http://127.0.0.1:2380")),
+            (listening("http://10.0.0.3:2390"), "10.0.0.3", Some("is http://10.0.0.3:2390")),
+            (listening("http://10.0.0.3:2380"), "10.0.0.3", Some("does not use")),
+            (String::new(), "10.0.0.3", Some("--listen-peer-urls does not include")),
             // Behind NAT, and with settings that are unknown.
             (listening("http://10.0.0.3:2380"), "203.0.113.3", None),
             (listening("$URLS"), "m3", None),

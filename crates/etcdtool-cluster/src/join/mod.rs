@@ -64,32 +64,21 @@ impl Facts<'_> {
         let is_own = |it: &&PbMember| it.name.is_empty() || it.name == self.name;
         let at_urls = self.members.iter().filter(is_own).find(is_at_urls);
         let new = at_urls.filter(|it| self.is_new(it));
-        let mut named = self
-            .members
-            .iter()
-            .filter(|it| it.name == self.name && Some(*it) != new);
+        let mut named = self.members.iter().filter(|it| it.name == self.name && Some(*it) != new);
         let old = named.next().or(at_urls.filter(|_| new.is_none()));
         if named.next().is_some() || old.is_some() && new.is_some() {
-            let message = format!(
-                "the cluster has several members for {}",
-                printable(self.name.as_bytes())
-            );
+            let message =
+                format!("the cluster has several members for {}", printable(self.name.as_bytes()));
             return Err(Error::new(Kind::ConditionNotMet, message)
                 .hint("remove the old members with 'member remove' first"));
         }
-        let others = self
-            .members
-            .iter()
-            .filter(|it| ![old, new].contains(&Some(it)));
+        let others = self.members.iter().filter(|it| ![old, new].contains(&Some(it)));
         peer_urls::check_unused(self.urls, others)?;
         // The settings list only the members at the time of the first start, so also check the later ones in the files.
         let stored = self.files.iter().flat_map(|it| &it.members);
         let stored = Vec::from_iter(stored.flat_map(|it| &it.peer_urls));
-        let mut configured = self
-            .configured_urls
-            .iter()
-            .filter(|url| !self.urls.contains(url))
-            .peekable();
+        let mut configured =
+            self.configured_urls.iter().filter(|url| !self.urls.contains(url)).peekable();
         let is_current = |url: &String| self.members.iter().any(|it| it.peer_ur_ls.contains(url));
         if at_urls.is_none()
             && configured.peek().is_some()
@@ -101,15 +90,8 @@ impl Facts<'_> {
             return Err(Error::new(Kind::ConditionNotMet, message)
                 .hint("check --endpoints; if they are right, add a current member to initial-cluster in the settings"));
         }
-        let data = self
-            .files
-            .map(|files| self.judge(files, old, new))
-            .transpose()?;
-        Ok(Join {
-            old: old.cloned(),
-            new: new.cloned(),
-            data: data.unwrap_or(OldData::Stays),
-        })
+        let data = self.files.map(|files| self.judge(files, old, new)).transpose()?;
+        Ok(Join { old: old.cloned(), new: new.cloned(), data: data.unwrap_or(OldData::Stays) })
     }
 
     /// The ID of the member that wrote the files, if they belong to this cluster.
@@ -121,10 +103,8 @@ impl Facts<'_> {
     /// Whether `member` is the replacement that an earlier run added. A learner can resume from its own files. A voter counts
     /// only while it is running on them, because otherwise it is the dead member.
     fn is_new(&self, member: &PbMember) -> bool {
-        let state = self
-            .files
-            .filter(|_| self.owner() == Some(member.id))
-            .map(|files| &files.state);
+        let state =
+            self.files.filter(|_| self.owner() == Some(member.id)).map(|files| &files.state);
         state == Some(&State::InUse)
             || member.is_learner && (member.name.is_empty() || state == Some(&State::Sound))
     }
@@ -144,11 +124,7 @@ impl Facts<'_> {
         if is_separate && self.is_unwritten {
             return Ok(OldData::Blank);
         }
-        let listed = files
-            .members
-            .iter()
-            .find(|it| Some(it.id) == id)
-            .map(|it| &it.name);
+        let listed = files.members.iter().find(|it| Some(it.id) == id).map(|it| &it.name);
         if let Some(other) = listed.filter(|it| !it.is_empty() && *it != self.name) {
             let names = [other, self.name].map(|name| printable(name.as_bytes()).into_owned());
             let reason = format!("{directory} belongs to {}, not to {}", names[0], names[1]);
@@ -178,13 +154,10 @@ impl Facts<'_> {
     /// Builds the error for files that belong to another member, whether of this cluster or of another one.
     fn other_member(&self, reason: &str, files: &MemberFiles) -> Error {
         let name = printable(self.name.as_bytes());
-        let error = Error::new(
-            Kind::ConditionNotMet,
-            format!("{reason}; nothing was changed"),
-        )
-        .hint(format!(
-            "run the command on the machine of {name}, with the --data-dir of {name}"
-        ));
+        let error = Error::new(Kind::ConditionNotMet, format!("{reason}; nothing was changed"))
+            .hint(format!(
+                "run the command on the machine of {name}, with the --data-dir of {name}"
+            ));
         let Some(ids) = files.ids.filter(|ids| ids.cluster != self.cluster_id) else {
             return error;
         };
@@ -210,17 +183,10 @@ impl Facts<'_> {
     /// Whether this cluster can be the successor of the cluster in the files: one of the old machines is a voter in it, and it
     /// has reached the files' revision.
     fn is_successor_of(&self, files: &MemberFiles) -> bool {
-        let known = files
-            .members
-            .iter()
-            .flat_map(|it| &it.peer_urls)
-            .chain(&self.configured_urls);
+        let known = files.members.iter().flat_map(|it| &it.peer_urls).chain(&self.configured_urls);
         let known = BTreeSet::from_iter(known.filter(|url| !self.urls.contains(url)));
-        let mut urls = self
-            .members
-            .iter()
-            .filter(|it| !it.is_learner)
-            .flat_map(|it| &it.peer_ur_ls);
+        let mut urls =
+            self.members.iter().filter(|it| !it.is_learner).flat_map(|it| &it.peer_ur_ls);
         self.revision >= self.own_revision && urls.any(|url| known.contains(url))
     }
 }

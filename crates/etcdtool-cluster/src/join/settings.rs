@@ -19,13 +19,8 @@ const FORCE: &str = "force-new-cluster";
 /// Text that can precede a variable in a script, a systemd unit or `docker run`.
 const VARIABLE_PREFIXES: [&str; 5] = ["export ", "Environment=", "-e ", "--env ", "--env="];
 /// Settings to remove before joining: etcd rejects them together with --initial-cluster, or they make it leave the cluster.
-const CONFLICTING_FLAGS: [&str; 5] = [
-    "discovery",
-    "discovery-srv",
-    "discovery-endpoints",
-    "discovery-token",
-    FORCE,
-];
+const CONFLICTING_FLAGS: [&str; 5] =
+    ["discovery", "discovery-srv", "discovery-endpoints", "discovery-token", FORCE];
 
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
@@ -70,10 +65,8 @@ fn is_comment(line: &str) -> bool {
 fn assignment(line: &str) -> Option<&str> {
     let (left, value) = line.split_once('=')?;
     let name = left.trim().trim_start_matches("export ").trim_start();
-    let is_name = !name.is_empty()
-        && name
-            .bytes()
-            .all(|it| it.is_ascii_alphanumeric() || it == b'_');
+    let is_name =
+        !name.is_empty() && name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_');
     // Reject a value that continues on the next line: it has an open quote or ends with a backslash, so splitting fails.
     let mut others = shlex::split(value.trim_end())?.into_iter().skip(1);
     // Reject a line with a second variable or a command, because editing the line would lose it.
@@ -91,10 +84,7 @@ fn without_comment(line: &str) -> &str {
 fn first_word(text: &str) -> &str {
     let text = text.trim_start_matches(['"', '\'']);
     let mut words = text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'');
-    words
-        .next()
-        .unwrap_or_default()
-        .trim_end_matches([',', ']', '}', '\\'])
+    words.next().unwrap_or_default().trim_end_matches([',', ']', '}', '\\'])
 }
 
 impl Occurrence<'_> {
@@ -119,22 +109,15 @@ impl Settings {
     }
 
     fn used_lines(&self) -> impl Iterator<Item = (usize, &String)> {
-        self.lines
-            .iter()
-            .enumerate()
-            .filter(|(_, line)| !is_comment(line))
+        self.lines.iter().enumerate().filter(|(_, line)| !is_comment(line))
     }
 
     /// Whether the file has only variables, and nothing in it overrides them.
     pub fn is_editable(&self) -> bool {
         let mut changed = [MEMBERS, STATE].into_iter().chain(CONFLICTING_FLAGS);
-        self.used_lines()
-            .all(|(_, line)| assignment(line).is_some())
-            && !changed.any(|flag| {
-                self.occurrences(flag)
-                    .iter()
-                    .any(|it| it.syntax == Syntax::Flag)
-            })
+        self.used_lines().all(|(_, line)| assignment(line).is_some())
+            && !changed
+                .any(|flag| self.occurrences(flag).iter().any(|it| it.syntax == Syntax::Flag))
             && self.lines_that_set("config-file").is_empty()
     }
 
@@ -142,15 +125,9 @@ impl Settings {
         let variable = variable(flag);
         // etcd also accepts flags with a single dash.
         let forms = [
-            (
-                Syntax::Flag,
-                format!(r#"(?:^|[^\w-])--?{flag}(?:=|["',\s]+|$)"#),
-            ),
+            (Syntax::Flag, format!(r#"(?:^|[^\w-])--?{flag}(?:=|["',\s]+|$)"#)),
             (Syntax::Variable, format!(r"\b{variable}[ \t]*=[ \t]*")),
-            (
-                Syntax::VariableInYaml,
-                format!(r#"^[ \t]*["']?{variable}["']?:[ \t]*"#),
-            ),
+            (Syntax::VariableInYaml, format!(r#"^[ \t]*["']?{variable}["']?:[ \t]*"#)),
             (
                 Syntax::NamedVariable,
                 format!(r#"\bname:[ \t]*["']?{variable}["']?(?:\s*$|,\s*value:\s*)"#),
@@ -168,15 +145,9 @@ impl Settings {
                 let may_continue = ["", ">", ">-", "|", "|-"].contains(&value)
                     && !is_switch
                     && !name.as_str().contains('=');
-                let later = may_continue
-                    .then(|| self.value_after(line, syntax))
-                    .flatten();
+                let later = may_continue.then(|| self.value_after(line, syntax)).flatten();
                 let value = later.unwrap_or(value);
-                Some(Occurrence {
-                    line,
-                    value,
-                    syntax,
-                })
+                Some(Occurrence { line, value, syntax })
             }));
         }
         occurrences
@@ -205,18 +176,14 @@ impl Settings {
         .ok();
         let occurrences = self.occurrences(flag);
         let lines = self.used_lines().filter(|(line, text)| {
-            let mut own = occurrences
-                .iter()
-                .filter(|occurrence| occurrence.line == *line)
-                .peekable();
+            let mut own =
+                occurrences.iter().filter(|occurrence| occurrence.line == *line).peekable();
             match own.peek() {
                 Some(_) => !own.all(Occurrence::is_off),
                 // The line has none of the known syntaxes. Fall back to the looser pattern only for `FORCE`.
                 None => {
                     flag == FORCE
-                        && pattern
-                            .as_ref()
-                            .is_some_and(|it| it.is_match(without_comment(text)))
+                        && pattern.as_ref().is_some_and(|it| it.is_match(without_comment(text)))
                 }
             }
         });
@@ -245,12 +212,9 @@ impl Settings {
     /// Whether this variable is not exported, although the script exports other etcd variables.
     fn lacks_export(&self, flag: &str, occurrence: &Occurrence<'_>) -> bool {
         let name = variable(flag);
-        let exports = self
-            .used_lines()
-            .filter(|(_, line)| line.trim_start().starts_with("export ETCD_"));
-        let mut words = exports
-            .flat_map(|(_, line)| line.split([' ', '=', '\n', '\r']))
-            .peekable();
+        let exports =
+            self.used_lines().filter(|(_, line)| line.trim_start().starts_with("export ETCD_"));
+        let mut words = exports.flat_map(|(_, line)| line.split([' ', '=', '\n', '\r'])).peekable();
         let is_bare = self
             .lines
             .get(occurrence.line)
@@ -261,13 +225,9 @@ impl Settings {
     /// Returns the occurrence that takes effect, normally the last one. A variable wins over a flag: etcd rejects having both, so
     /// the flag must belong to another program, such as Docker. Both win over a YAML key, which then belongs to Compose.
     fn occurrence(&self, flag: &str) -> Option<Occurrence<'_>> {
-        self.occurrences(flag).into_iter().max_by_key(|it| {
-            (
-                it.syntax != Syntax::Yaml,
-                it.syntax != Syntax::Flag,
-                it.line,
-            )
-        })
+        self.occurrences(flag)
+            .into_iter()
+            .max_by_key(|it| (it.syntax != Syntax::Yaml, it.syntax != Syntax::Flag, it.line))
     }
 
     /// Returns the setting's value, or `None` if it is missing, empty, or expanded by a shell or systemd.
@@ -284,9 +244,7 @@ impl Settings {
 
     /// Spells a setting's name in the file's syntax: as a flag, a YAML key or a variable.
     pub(super) fn name_of(&self, flag: &str) -> String {
-        let model = [flag, PEER_URLS, NAME]
-            .into_iter()
-            .find_map(|it| self.occurrence(it));
+        let model = [flag, PEER_URLS, NAME].into_iter().find_map(|it| self.occurrence(it));
         match model.map_or(Syntax::Flag, |occurrence| occurrence.syntax) {
             Syntax::Flag => format!("--{flag}"),
             Syntax::Yaml => flag.to_owned(),
@@ -296,17 +254,11 @@ impl Settings {
 
     /// Whether the file is a unit of systemd, or a drop-in for one.
     pub fn is_unit(&self) -> bool {
-        self.used_lines()
-            .any(|(_, line)| line.trim() == "[Service]")
+        self.used_lines().any(|(_, line)| line.trim() == "[Service]")
     }
 
     pub fn peer_urls(&self) -> Option<Vec<String>> {
-        Some(
-            self.value(PEER_URLS)?
-                .split(',')
-                .map(str::to_owned)
-                .collect(),
-        )
+        Some(self.value(PEER_URLS)?.split(',').map(str::to_owned).collect())
     }
 
     fn members(&self) -> impl Iterator<Item = (&str, &str)> {
@@ -322,12 +274,8 @@ impl Settings {
     /// The hosts in the peer URLs of the other members in the settings.
     pub fn other_hosts(&self) -> Vec<String> {
         let own = self.peer_urls().unwrap_or_default();
-        let others = self
-            .members()
-            .filter(|(_, url)| !own.iter().any(|it| it == url));
-        others
-            .filter_map(|(_, url)| Some(MemberUrl::parse(url)?.host_in_url()))
-            .collect()
+        let others = self.members().filter(|(_, url)| !own.iter().any(|it| it == url));
+        others.filter_map(|(_, url)| Some(MemberUrl::parse(url)?.host_in_url())).collect()
     }
 
     /// Fails if the settings cannot be used for the member with this name and these peer URLs.
@@ -344,10 +292,7 @@ impl Settings {
                 "pass that file to --settings",
             );
         }
-        let peers = self
-            .occurrences(PEER_URLS)
-            .into_iter()
-            .filter(Occurrence::is_literal);
+        let peers = self.occurrences(PEER_URLS).into_iter().filter(Occurrence::is_literal);
         if !self.is_editable()
             && BTreeSet::from_iter(peers.map(|occurrence| occurrence.value)).len() > 1
         {
@@ -356,13 +301,9 @@ impl Settings {
                 "leave out --settings and the start command: the command then prints the settings",
             );
         }
-        let listed = self
-            .members()
-            .find(|(_, url)| urls.iter().any(|it| it == url));
-        let (own_name, own_urls) = (
-            self.value(NAME).or(listed.map(|(name, _)| name)),
-            self.peer_urls(),
-        );
+        let listed = self.members().find(|(_, url)| urls.iter().any(|it| it == url));
+        let (own_name, own_urls) =
+            (self.value(NAME).or(listed.map(|(name, _)| name)), self.peer_urls());
         let (own, given) = match (own_name, own_urls) {
             (Some(own), _) if own != name => (own.to_owned(), name.to_owned()),
             (_, Some(own)) if BTreeSet::from_iter(&own) != BTreeSet::from_iter(urls) => {
@@ -382,62 +323,42 @@ impl Settings {
 
     /// Returns the changes that make the member join the cluster. `members` is the value for --initial-cluster.
     pub fn changes(&self, name: &str, urls: &[String], members: &str) -> Vec<Change> {
-        let mut wanted = vec![
-            (MEMBERS, members.to_owned()),
-            (STATE, "existing".to_owned()),
-        ];
+        let mut wanted = vec![(MEMBERS, members.to_owned()), (STATE, "existing".to_owned())];
         // If --initial-cluster already lists the member, its name and URLs are set elsewhere (Debian's unit sets
         // the name), so do not add them.
-        if !self
-            .members()
-            .any(|(own, url)| own == name && urls.iter().any(|it| it == url))
-        {
+        if !self.members().any(|(own, url)| own == name && urls.iter().any(|it| it == url)) {
             let own = [(NAME, name.to_owned()), (PEER_URLS, urls.join(","))].into_iter();
             wanted.extend(own.filter(|(flag, _)| self.occurrence(flag).is_none()));
         }
         wanted.retain(|(flag, value)| {
-            self.wrong_occurrences(flag, value)
-                .is_none_or(|occurrences| !occurrences.is_empty())
+            self.wrong_occurrences(flag, value).is_none_or(|occurrences| !occurrences.is_empty())
         });
         let removed = CONFLICTING_FLAGS
             .into_iter()
             .filter(|flag| !self.lines_that_set(flag).is_empty())
             .map(|flag| (flag, None));
         let set = wanted.into_iter().map(|(flag, value)| (flag, Some(value)));
-        set.chain(removed)
-            .map(|(flag, value)| Change { flag, value })
-            .collect()
+        set.chain(removed).map(|(flag, value)| Change { flag, value }).collect()
     }
 
     /// The text of an editable file after the changes.
     pub fn edited(&self, changes: &[Change]) -> String {
         let mut lines = self.lines.clone();
-        let end = if lines.first().is_some_and(|line| line.ends_with("\r\n")) {
-            "\r\n"
-        } else {
-            "\n"
-        };
+        let end =
+            if lines.first().is_some_and(|line| line.ends_with("\r\n")) { "\r\n" } else { "\n" };
         if let Some(last) = lines.last_mut().filter(|line| !line.ends_with('\n')) {
             last.push_str(end);
         }
-        let exports = self
-            .used_lines()
-            .any(|(_, line)| line.trim_start().starts_with("export "));
+        let exports = self.used_lines().any(|(_, line)| line.trim_start().starts_with("export "));
         for Change { flag, value } in changes {
             let name = variable(flag);
             let is_own = |line: &&mut String| !is_comment(line) && assignment(line) == Some(&name);
             let Some(value) = value else {
-                lines
-                    .iter_mut()
-                    .filter(is_own)
-                    .for_each(|line| line.insert_str(0, "# "));
+                lines.iter_mut().filter(is_own).for_each(|line| line.insert_str(0, "# "));
                 continue;
             };
-            let new = format!(
-                "{}{name}={}{end}",
-                if exports { "export " } else { "" },
-                unix_word(value)
-            );
+            let new =
+                format!("{}{name}={}{end}", if exports { "export " } else { "" }, unix_word(value));
             match lines.iter_mut().rfind(is_own) {
                 Some(line) => *line = new,
                 None => lines.push(new),
@@ -449,18 +370,12 @@ impl Settings {
     /// Describes how to make a change by hand, in the syntax that the file uses for this setting or for a similar one.
     pub fn instruction(&self, Change { flag, value }: &Change) -> String {
         let Some(value) = value else {
-            let lines = self
-                .lines_that_set(flag)
-                .into_iter()
-                .map(|line| format!("line {}", line + 1));
-            return format!(
-                "remove {flag} in {}",
-                Vec::from_iter(lines).join(" and in ")
-            );
+            let lines =
+                self.lines_that_set(flag).into_iter().map(|line| format!("line {}", line + 1));
+            return format!("remove {flag} in {}", Vec::from_iter(lines).join(" and in "));
         };
-        let wrong = self
-            .wrong_occurrences(flag, value)
-            .and_then(|mut occurrences| occurrences.pop());
+        let wrong =
+            self.wrong_occurrences(flag, value).and_then(|mut occurrences| occurrences.pop());
         let line = wrong.as_ref().map(|occurrence| occurrence.line + 1);
         let mut others = [MEMBERS, STATE, PEER_URLS, NAME].into_iter();
         let model = wrong.or_else(|| others.find_map(|flag| self.occurrence(flag)));

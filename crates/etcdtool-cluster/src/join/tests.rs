@@ -83,24 +83,15 @@ fn force_new_cluster_is_found_in_each_form() {
         ("DAEMON_ARGS='-force-new-cluster'\n", true),
         ("DAEMON_ARGS=--force-new-cluster", true),
         ("  - \"--force-new-cluster\"\r\n", true),
-        (
-            "command: [\"etcd\", \"--force-new-cluster\", \"--name\", \"m3\"]",
-            true,
-        ),
+        ("command: [\"etcd\", \"--force-new-cluster\", \"--name\", \"m3\"]", true),
         ("etcd --force-new-cluster --name m3", true),
-        (
-            "ETCD_FORCE_NEW_CLUSTER=false\nDAEMON_ARGS=--force-new-cluster",
-            true,
-        ),
+        ("ETCD_FORCE_NEW_CLUSTER=false\nDAEMON_ARGS=--force-new-cluster", true),
         ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'true'", true),
         ("  - value: 'true'\n    name: ETCD_FORCE_NEW_CLUSTER", true),
         ("  \"ETCD_FORCE_NEW_CLUSTER\": \"true\"", true),
         ("{\"name\": \"m3\", \"force-new-cluster\": true}", true),
         ("export ETCD_NAME=m3 ETCD_FORCE_NEW_CLUSTER=true", true),
-        (
-            "  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'false'",
-            false,
-        ),
+        ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'false'", false),
         ("force-new-cluster: false", false),
         ("force-new-cluster: False", false),
         ("force-new-cluster: FALSE", false),
@@ -108,14 +99,9 @@ fn force_new_cluster_is_found_in_each_form() {
         ("  - --force-new-cluster-bump-amount=0", false),
     ] {
         let settings = Settings::new(text);
-        let is_removed = changes(&settings)
-            .iter()
-            .any(|it| settings.instruction(it).starts_with("remove"));
-        assert_eq!(
-            (is_removed, settings.is_editable()),
-            (is_set, false),
-            "{text}"
-        );
+        let is_removed =
+            changes(&settings).iter().any(|it| settings.instruction(it).starts_with("remove"));
+        assert_eq!((is_removed, settings.is_editable()), (is_set, false), "{text}");
     }
     assert!(Settings::new("DAEMON_ARGS=--initial-cluster-token=a").is_editable());
 }
@@ -147,10 +133,7 @@ fn files_show_a_survivor_that_joined_after_the_settings_were_written() {
 #[test]
 fn instructions_have_the_syntax_of_the_file() {
     for (text, expected) in [
-        (
-            "name: m3\ninitial-cluster:\n",
-            "add initial-cluster-state: existing",
-        ),
+        ("name: m3\ninitial-cluster:\n", "add initial-cluster-state: existing"),
         (
             "ETCD_INITIAL_CLUSTER_STATE=new\nDAEMON_ARGS='--initial-cluster-token=a --name m3'",
             "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
@@ -159,18 +142,9 @@ fn instructions_have_the_syntax_of_the_file() {
             "[Service]\nEnvironment=\"ETCD_NAME=m3\"",
             "add Environment=ETCD_INITIAL_CLUSTER_STATE=existing",
         ),
-        (
-            "  environment:\n    ETCD_NAME: m3",
-            "add ETCD_INITIAL_CLUSTER_STATE: existing",
-        ),
-        (
-            "ExecStart=etcd -name m3",
-            "add --initial-cluster-state=existing",
-        ),
-        (
-            "[member]\nETCD_NAME=m3\n",
-            "add ETCD_INITIAL_CLUSTER_STATE=existing",
-        ),
+        ("  environment:\n    ETCD_NAME: m3", "add ETCD_INITIAL_CLUSTER_STATE: existing"),
+        ("ExecStart=etcd -name m3", "add --initial-cluster-state=existing"),
+        ("[member]\nETCD_NAME=m3\n", "add ETCD_INITIAL_CLUSTER_STATE=existing"),
         (
             "ETCD_INITIAL_CLUSTER_STATE=new  # or ETCD_INITIAL_CLUSTER_STATE=existing",
             "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
@@ -185,19 +159,11 @@ fn instructions_have_the_syntax_of_the_file() {
 fn settings_that_may_not_be_those_of_the_member_are_refused() {
     for (text, expected) in [
         ("LANG=C", "neither the name"),
-        (
-            "ETCD_NAME=m3\nDAEMON_ARGS='--config-file /etc/etcd.yml'",
-            "reads only /etc/etcd.yml",
-        ),
+        ("ETCD_NAME=m3\nDAEMON_ARGS='--config-file /etc/etcd.yml'", "reads only /etc/etcd.yml"),
         ("ETCD_INITIAL_CLUSTER=m2=http://c:2380", "are for m2"),
-        (
-            "ETCD_NAME=m3\nETCD_INITIAL_ADVERTISE_PEER_URLS=http://b:2380",
-            "are for http://b:2380",
-        ),
+        ("ETCD_NAME=m3\nETCD_INITIAL_ADVERTISE_PEER_URLS=http://b:2380", "are for http://b:2380"),
     ] {
-        let error = Settings::new(text)
-            .check_member("m3", &urls("c"))
-            .unwrap_err();
+        let error = Settings::new(text).check_member("m3", &urls("c")).unwrap_err();
         assert!(error.message().contains(expected), "{error}");
     }
 }
@@ -245,10 +211,7 @@ fn files(cluster: u64, id: u64, members: &[PbMember], rng: &mut Rng) -> MemberFi
     let mut files = MemberFiles {
         data_dir: "/data".into(),
         wal_dir: None,
-        ids: Some(Ids {
-            member: id,
-            cluster,
-        }),
+        ids: Some(Ids { member: id, cluster }),
         members: members.collect(),
         applied_index: 50,
         state: State::Sound,
@@ -287,18 +250,12 @@ fn files_move_without_a_comparison_only_after_a_recovery() {
         let files = match truth {
             Truth::OfDeadMember | Truth::OfNewLearner => files(7, 3, &members, rng),
             Truth::OfOtherMember => files(7, 2, &members, rng),
-            Truth::BeforeRecovery => files(
-                6,
-                13,
-                &[member(11, "m1", "a", false), member(13, "m3", "c", false)],
-                rng,
-            ),
-            Truth::OfStranger => files(
-                5,
-                23,
-                &[member(21, "m1", "x", false), member(23, "m3", "c", false)],
-                rng,
-            ),
+            Truth::BeforeRecovery => {
+                files(6, 13, &[member(11, "m1", "a", false), member(13, "m3", "c", false)], rng)
+            }
+            Truth::OfStranger => {
+                files(5, 23, &[member(21, "m1", "x", false), member(23, "m3", "c", false)], rng)
+            }
         };
         let facts = Facts {
             name: "m3",
@@ -315,10 +272,7 @@ fn files_move_without_a_comparison_only_after_a_recovery() {
         let Ok(Join { old, data, .. }) = facts.plan() else {
             return assert_eq!(truth, Truth::OfOtherMember);
         };
-        assert!(
-            old.as_ref().is_none_or(|old| old.id == 3),
-            "{truth:?} removes {old:?}"
-        );
+        assert!(old.as_ref().is_none_or(|old| old.id == 3), "{truth:?} removes {old:?}");
         match data {
             OldData::Stays => assert!(truth == Truth::OfNewLearner && old.is_none()),
             OldData::OfEarlierCluster => {
@@ -374,11 +328,7 @@ fn instructions_follow_the_form_of_the_settings() {
         let settings = Settings::new(&text);
         assert_eq!(settings.value("name"), Some("m3"), "{text}");
         assert_eq!(
-            Vec::from_iter(
-                changes(&settings)
-                    .iter()
-                    .map(|change| settings.instruction(change))
-            ),
+            Vec::from_iter(changes(&settings).iter().map(|change| settings.instruction(change))),
             [
                 format!("replace the whole setting that begins in {replacement}"),
                 format!("add {addition}")
@@ -391,10 +341,7 @@ fn instructions_follow_the_form_of_the_settings() {
 fn each_place_that_etcd_can_get_must_be_right() {
     let right = format!("ETCD_INITIAL_CLUSTER={MEMBERS}\nETCD_INITIAL_CLUSTER_STATE=existing\n");
     for (rest, count) in [
-        (
-            "exec etcd --initial-cluster-state $ETCD_INITIAL_CLUSTER_STATE",
-            0,
-        ),
+        ("exec etcd --initial-cluster-state $ETCD_INITIAL_CLUSTER_STATE", 0),
         ("exec etcd --initial-cluster-state new", 1),
         (
             "if true; then\nETCD_INITIAL_CLUSTER_STATE=new\nelse\nETCD_INITIAL_CLUSTER_STATE=existing\nfi",
@@ -402,38 +349,19 @@ fn each_place_that_etcd_can_get_must_be_right() {
         ),
         ("discovery:\ndiscovery-srv:\n", 0),
         ("export ETCD_NAME=m3\nexec etcd", 2),
-        (
-            "export ETCD_INITIAL_CLUSTER ETCD_INITIAL_CLUSTER_STATE\nexec etcd",
-            0,
-        ),
+        ("export ETCD_INITIAL_CLUSTER ETCD_INITIAL_CLUSTER_STATE\nexec etcd", 0),
     ] {
-        assert_eq!(
-            changes(&Settings::new(&format!("{right}{rest}"))).len(),
-            count,
-            "{rest}"
-        );
+        assert_eq!(changes(&Settings::new(&format!("{right}{rest}"))).len(), count, "{rest}");
     }
-    assert_eq!(
-        Settings::new("name: infra\n  - --name=m3").value("name"),
-        Some("m3")
-    );
+    assert_eq!(Settings::new("name: infra\n  - --name=m3").value("name"), Some("m3"));
     let peer = |host| format!("  - --initial-advertise-peer-urls=http://{host}:2380\n");
-    for text in [
-        peer("b") + &peer("c"),
-        peer("c") + "  - --config-file=${FILE}",
-    ] {
-        assert!(
-            Settings::new(&text).check_member("m3", &urls("c")).is_err(),
-            "{text}"
-        );
+    for text in [peer("b") + &peer("c"), peer("c") + "  - --config-file=${FILE}"] {
+        assert!(Settings::new(&text).check_member("m3", &urls("c")).is_err(), "{text}");
     }
 }
 
 #[test]
 fn settings_name_the_hosts_of_the_other_members() {
     let text = "    - --initial-advertise-peer-urls=https://10.0.0.2:2380\n    - --initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://[fd00::3]:2380\n";
-    assert_eq!(
-        super::Settings::new(text).other_hosts(),
-        ["10.0.0.1", "[fd00::3]"]
-    );
+    assert_eq!(super::Settings::new(text).other_hosts(), ["10.0.0.1", "[fd00::3]"]);
 }

@@ -38,14 +38,8 @@ impl Load<'_> {
             }
         };
         match removed {
-            Ok(revision) => Cleaned {
-                revision,
-                ..Cleaned::default()
-            },
-            Err(error) => Cleaned {
-                problem: Some(left(&error)),
-                ..Cleaned::default()
-            },
+            Ok(revision) => Cleaned { revision, ..Cleaned::default() },
+            Err(error) => Cleaned { problem: Some(left(&error)), ..Cleaned::default() },
         }
     }
 }

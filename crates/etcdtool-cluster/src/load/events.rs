@@ -76,9 +76,6 @@ impl Events {
         let mut measured = self.measured.replace(Measured::new()?);
         measured.took = took;
         self.expected.set(0);
-        Ok(Part {
-            name: "event",
-            measured,
-        })
+        Ok(Part { name: "event", measured })
     }
 }

@@ -141,10 +141,7 @@ impl Keys {
         let mut kv = connector.endless_connection().kv().await?;
         let size = self.prefix.len() + self.key_size + METADATA;
         let page = (PAGE / size).clamp(1, MAX_PAGE_KEYS) as i64;
-        let page = GetOptions::new()
-            .with_prefix()
-            .with_keys_only()
-            .with_limit(page);
+        let page = GetOptions::new().with_prefix().with_keys_only().with_limit(page);
         loop {
             let (is_last, revision) = step(connector, async {
                 let found = kv.get(&*self.prefix, Some(page.clone())).await?;
@@ -176,9 +173,7 @@ impl Keys {
     }
 
     fn delete_command(&self) -> Suggestion {
-        Suggestion::on_cluster("del")
-            .operand(&self.prefix)
-            .words("--prefix")
+        Suggestion::on_cluster("del").operand(&self.prefix).words("--prefix")
     }
 }
 
@@ -188,11 +183,7 @@ mod tests {
 
     fn keys(count: u64, distribution: Distribution) -> Keys {
         fastrand::seed(7);
-        Keys {
-            count,
-            distribution,
-            ..Keys::new("/p/", 4, 1)
-        }
+        Keys { count, distribution, ..Keys::new("/p/", 4, 1) }
     }
 
     #[test]

@@ -24,10 +24,7 @@ pub struct Leases {
 
 impl Leases {
     pub fn new(ttl: i64) -> Self {
-        Self {
-            ttl,
-            open: RefCell::default(),
-        }
+        Self { ttl, open: RefCell::default() }
     }
 
     /// Grants a lease with an ID that is chosen here, so that it is known even if the response is lost.
@@ -67,7 +64,5 @@ impl Leases {
 /// The error for leases that could not be revoked.
 pub fn leases_left(error: &Error, ttl: i64) -> Error {
     let hint = format!("they expire by themselves, {ttl} s after the cluster has a leader");
-    Error::failed("not all leases could be revoked")
-        .because(error)
-        .hint(hint)
+    Error::failed("not all leases could be revoked").because(error).hint(hint)
 }

@@ -83,11 +83,7 @@ impl Measured {
     }
 
     pub fn quickest(&self) -> f64 {
-        if self.latencies.is_empty() {
-            0.0
-        } else {
-            self.latencies.min() as f64 * MICROSECOND
-        }
+        if self.latencies.is_empty() { 0.0 } else { self.latencies.min() as f64 * MICROSECOND }
     }
 
     pub fn slowest(&self) -> f64 {
@@ -99,10 +95,7 @@ impl Measured {
     pub fn buckets(&self) -> Vec<(f64, u64)> {
         let buckets = self.latencies.iter_log(1, 2.0).map(|bucket| {
             let limit = bucket.value_iterated_to().saturating_add(1);
-            (
-                limit as f64 * MICROSECOND,
-                bucket.count_since_last_iteration(),
-            )
+            (limit as f64 * MICROSECOND, bucket.count_since_last_iteration())
         });
         buckets.skip_while(|(_, count)| *count == 0).collect()
     }

@@ -71,15 +71,10 @@ impl From<Error> for Stop {
 impl<'a> Load<'a> {
     /// Opens `count` connections, spread over the endpoints that respond, and warns about the others.
     pub async fn connect(connector: &'a Connector, count: usize) -> Result<Self> {
-        connector
-            .connection()
-            .confirm("running a load test")
-            .await?;
+        connector.connection().confirm("running a load test").await?;
         let endpoints = &connector.settings().endpoints;
         let ask = async |connection: Connection| maintenance::status(&connection).await;
-        let answers = connector
-            .ask_each_within(connector.deadline(), endpoints, ask)
-            .await;
+        let answers = connector.ask_each_within(connector.deadline(), endpoints, ask).await;
         // Reject endpoints of several clusters, because only one of them would be cleaned up.
         etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;
         let mut alive = Vec::new();
@@ -105,21 +100,13 @@ impl<'a> Load<'a> {
             let kv = connection.kv().await?;
             connections.push((connection, kv));
         }
-        Ok(Self {
-            connector,
-            connections,
-            signals: Signals::for_command()?,
-            has_limit: true,
-        })
+        Ok(Self { connector, connections, signals: Signals::for_command()?, has_limit: true })
     }
 
     /// Makes the load keep waiting for an unresponsive cluster instead of giving up.
     #[must_use]
     pub fn without_limit(self) -> Self {
-        Self {
-            has_limit: false,
-            ..self
-        }
+        Self { has_limit: false, ..self }
     }
 
     pub fn connections(&self) -> impl Iterator<Item = &Connection> + Clone {
@@ -164,9 +151,7 @@ impl<'a> Load<'a> {
         request: &dyn Request,
     ) -> Result<(Measured, Option<Signal>)> {
         let progress =
-            self.connector
-                .reporter()
-                .progress("measuring", plan.requests(), Unit::Items);
+            self.connector.reporter().progress("measuring", plan.requests(), Unit::Items);
         let schedule = Schedule::new(plan);
         let measured = RefCell::new(Measured::new()?);
         let in_flight = Cell::new(0);
@@ -175,12 +160,7 @@ impl<'a> Load<'a> {
             while let Some(due) = schedule.next().await {
                 in_flight.set(in_flight.get() + 1);
                 let answer = request
-                    .send(Client {
-                        number,
-                        connection,
-                        kv: kv.clone(),
-                        schedule: &schedule,
-                    })
+                    .send(Client { number, connection, kv: kv.clone(), schedule: &schedule })
                     .await;
                 in_flight.set(in_flight.get() - 1);
                 if !is_unanswered(&answer) {
@@ -244,10 +224,7 @@ fn unanswered() -> Error {
 /// Waits until neither the load's requests nor a test read get a response within the command timeout, then returns the error.
 async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Error {
     let read = async || -> Result<()> {
-        let mut kv = connector
-            .connection_within(connector.fresh_deadline())
-            .kv()
-            .await?;
+        let mut kv = connector.connection_within(connector.fresh_deadline()).kv().await?;
         kv.get(etcdtool_client::kv::HEALTH_KEY, None).await?;
         Ok(())
     };
@@ -272,16 +249,13 @@ pub async fn count_all_keys(connector: &Connector) -> Result<Option<i64>> {
         Ok(counted) if counted.count() == 0 => return Ok(Some(0)),
         Ok(answer) => {
             let count = answer.count();
-            (
-                Some(count),
-                format!("holds {}", counted(count, "key", "keys")),
-            )
+            (Some(count), format!("holds {}", counted(count, "key", "keys")))
         }
         Err(error) if error.kind() == Kind::Refused => (None, "may hold keys".to_owned()),
         Err(error) => return Err(error),
     };
-    connector.reporter().warn(&format!(
-        "the cluster {found}; the load will slow down its other clients"
-    ));
+    connector
+        .reporter()
+        .warn(&format!("the cluster {found}; the load will slow down its other clients"));
     Ok(count)
 }

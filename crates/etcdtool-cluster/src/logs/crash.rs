@@ -18,11 +18,7 @@ pub(super) struct Crash {
 
 impl Crash {
     pub(super) fn of(entry: &Entry<'_>) -> Option<Self> {
-        entry.is_crash().then(|| Self {
-            text: entry.message.clone(),
-            lines: 0,
-            goroutines: 0,
-        })
+        entry.is_crash().then(|| Self { text: entry.message.clone(), lines: 0, goroutines: 0 })
     }
 
     /// Whether the next line can belong to the goroutine that has crashed.

@@ -15,11 +15,8 @@ use super::prefix::{self, Pattern, Precision};
 /// The first line of a crash, which Go writes itself.
 const CRASHES: [&str; 2] = ["panic: ", "fatal error: "];
 /// Messages after which etcd exits, although it does not log them as fatal.
-const LAST_WORDS: [&str; 3] = [
-    "failed to start:",
-    "failed to start etcd",
-    "creating peer listener failed",
-];
+const LAST_WORDS: [&str; 3] =
+    ["failed to start:", "failed to start etcd", "creating peer listener failed"];
 /// The packages that show that a line is etcd's, whatever the name of the program.
 #[rustfmt::skip]
 const PACKAGES: &[&str] = &[
@@ -254,11 +251,7 @@ impl<'a> Entry<'a> {
         let is_fatal = crash.is_some() && origin == Origin::Name && !line.contains("http: panic");
         Some(Self {
             message: crash.unwrap_or(line).to_owned(),
-            level: if is_fatal {
-                Level::Fatal
-            } else {
-                Level::Unknown
-            },
+            level: if is_fatal { Level::Fatal } else { Level::Unknown },
             origin,
             ..Self::default()
         })
@@ -275,12 +268,7 @@ impl<'a> Entry<'a> {
             Level::Fatal => (Level::Fatal, Origin::Form),
             _ => (Level::Other, Origin::Words),
         };
-        Some(Self {
-            message,
-            level,
-            origin,
-            ..Self::default()
-        })
+        Some(Self { message, level, origin, ..Self::default() })
     }
 
     /// Whether it is the first line of a crash.
@@ -337,11 +325,7 @@ impl Level {
 
 impl Origin {
     fn of(package: &str) -> Self {
-        if PACKAGES.iter().any(|it| package.starts_with(it)) {
-            Self::Package
-        } else {
-            Self::Form
-        }
+        if PACKAGES.iter().any(|it| package.starts_with(it)) { Self::Package } else { Self::Form }
     }
 }
 

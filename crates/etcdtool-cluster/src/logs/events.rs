@@ -211,10 +211,7 @@ const PHRASES: &[(&str, LogEvent)] = &[
     ("tls: found a certificate rather", LogEvent::KeyPairUnusable),
     ("bind: cannot assign requested", LogEvent::AddressMissing),
     ("bind: can't assign requested", LogEvent::AddressMissing),
-    (
-        "address is not valid in its context",
-        LogEvent::AddressMissing,
-    ),
+    ("address is not valid in its context", LogEvent::AddressMissing),
     ("Only one usage of each socket address", LogEvent::PortInUse),
     ("input/output error", LogEvent::DiskError),
     ("read-only file system", LogEvent::DiskError),
@@ -279,16 +276,10 @@ const PHRASES: &[(&str, LogEvent)] = &[
     ("of etcd process is too low", LogEvent::NoDescriptors),
     ("80% of file descriptors", LogEvent::NoDescriptors),
     ("80% of the file descriptor limit", LogEvent::NoDescriptors),
-    (
-        "incompatible with current running cluster",
-        LogEvent::Incompatible,
-    ),
+    ("incompatible with current running cluster", LogEvent::Incompatible),
     ("failed version compatibility check", LogEvent::Incompatible),
     ("request version incompatibility", LogEvent::Incompatible),
-    (
-        "request sent was ignored by remote peer due to server version",
-        LogEvent::Incompatible,
-    ),
+    ("request sent was ignored by remote peer due to server version", LogEvent::Incompatible),
     ("peer because it was removed", LogEvent::RemovedPeer),
     ("since it was removed", LogEvent::RemovedPeer),
     ("is starting a new election", LogEvent::Campaign),
@@ -312,10 +303,7 @@ const PHRASES: &[(&str, LogEvent)] = &[
     ("alarm:NOSPACE", LogEvent::Alarm),
     ("alarm:CORRUPT", LogEvent::Alarm),
     ("alarm disarmed", LogEvent::Disarmed),
-    (
-        "data-dir used by this member must be removed",
-        LogEvent::Removed,
-    ),
+    ("data-dir used by this member must be removed", LogEvent::Removed),
     ("failed to reach the peer", LogEvent::PeerInactive),
     ("failed to dial ", LogEvent::PeerInactive),
     ("apply entries took too long", LogEvent::Delay),
@@ -352,21 +340,12 @@ const NO_SOCKET: &str = "socket: too many open files";
 
 /// Phrases that name the failed step. They are used only if no phrase in the message gives the reason.
 const STEPS: &[(&str, LogEvent)] = &[
-    (
-        "failed to recover v3 backend from snapshot",
-        LogEvent::DatabaseBehind,
-    ),
-    (
-        "recovering backend from snapshot error",
-        LogEvent::DatabaseBehind,
-    ),
+    ("failed to recover v3 backend from snapshot", LogEvent::DatabaseBehind),
+    ("recovering backend from snapshot error", LogEvent::DatabaseBehind),
     ("cannot be repaired", LogEvent::WalCorrupt),
     ("read wal error", LogEvent::WalCorrupt),
     ("failed to repair WAL", LogEvent::WalCorrupt),
-    (
-        "cannot fetch cluster info from peer urls",
-        LogEvent::JoinUnanswered,
-    ),
+    ("cannot fetch cluster info from peer urls", LogEvent::JoinUnanswered),
     // etcd 3.4 leaves out the reason. A missing directory is no error there.
     ("error listing data dir", LogEvent::Denied),
     ("to match --initial-cluster", LogEvent::BadFlags),
@@ -406,12 +385,7 @@ fn phrases() -> impl Iterator<Item = &'static str> {
 pub(super) fn find_candidate(lines: &[u8]) -> Option<usize> {
     static MARKERS: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let steps = STEPS.iter().map(|(phrase, _)| *phrase);
-        any_of(
-            phrases()
-                .chain(steps)
-                .chain(OTHER_MARKERS)
-                .chain(POD_MARKERS.into_iter().take(2)),
-        )
+        any_of(phrases().chain(steps).chain(OTHER_MARKERS).chain(POD_MARKERS.into_iter().take(2)))
     });
     Some(MARKERS.as_ref()?.find(lines)?.start())
 }

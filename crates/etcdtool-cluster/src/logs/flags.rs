@@ -78,12 +78,7 @@ impl Flags {
             }
         }
         let in_text = || {
-            Some(
-                text("initial advertise peer URLs = ")?
-                    .split(',')
-                    .map(str::to_owned)
-                    .collect(),
-            )
+            Some(text("initial advertise peer URLs = ")?.split(',').map(str::to_owned).collect())
         };
         if let Some(urls) = entry.field_ending("advertise-peer-urls").or_else(in_text) {
             self.peer_urls = urls;

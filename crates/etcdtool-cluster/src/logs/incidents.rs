@@ -73,24 +73,15 @@ impl Incidents {
         if unexplained::is_complaint(entry) {
             let text = unexplained::without_secrets(&entry.message);
             let is_harmless = unexplained::is_harmless(&entry.message);
-            let needed = if is_harmless {
-                OFTEN_REPEATED
-            } else {
-                REPEATED
-            };
-            self.add(
-                Kind::Other(unexplained::kind_of(&text)),
-                needed,
-                (time, 0.0, &text),
-            );
+            let needed = if is_harmless { OFTEN_REPEATED } else { REPEATED };
+            self.add(Kind::Other(unexplained::kind_of(&text)), needed, (time, 0.0, &text));
         }
     }
 
     fn add(&mut self, kind: Kind, needed: u64, (time, amount, text): (Option<i64>, f64, &str)) {
         if self.all.len() >= MAX_KINDS && !self.all.contains_key(&kind) {
             // Drop rare messages to make room for repeated ones.
-            self.all
-                .retain(|_, (needed, series)| series.iter().any(|it| counts(it, *needed)));
+            self.all.retain(|_, (needed, series)| series.iter().any(|it| counts(it, *needed)));
             if self.all.len() >= MAX_KINDS && matches!(kind, Kind::Other(_)) {
                 return;
             }
@@ -126,18 +117,10 @@ impl LogOutput {
     pub fn incidents(&self) -> Vec<Incident<'_>> {
         let mut found = Vec::new();
         for (kind, (needed, series)) in &self.incidents.all {
-            let row = INCIDENT_EVENTS
-                .iter()
-                .find(|row| *kind == Kind::Known(row.0));
+            let row = INCIDENT_EVENTS.iter().find(|row| *kind == Kind::Known(row.0));
             let is_past = |tally: &&Tally| row.is_none_or(|row| !self.still_has(row.0, tally));
-            let past = series
-                .iter()
-                .filter(|it| counts(it, *needed))
-                .filter(is_past);
-            found.extend(past.map(|tally| Incident {
-                name: row.map(|row| row.2),
-                tally,
-            }));
+            let past = series.iter().filter(|it| counts(it, *needed)).filter(is_past);
+            found.extend(past.map(|tally| Incident { name: row.map(|row| row.2), tally }));
         }
         found.sort_by_key(|it| it.tally.time);
         found
@@ -145,10 +128,7 @@ impl LogOutput {
 
     /// Whether the series is still current at the end of the log, in which case the rules have already judged it.
     fn still_has(&self, event: LogEvent, series: &Tally) -> bool {
-        let of_peers = self
-            .peers
-            .values()
-            .filter_map(|peer| peer.events.get(&event));
+        let of_peers = self.peers.values().filter_map(|peer| peer.events.get(&event));
         let refusals = self.refusals.iter().map(|(_, tally, _)| tally);
         let refusals = refusals.filter(|_| event == LogEvent::Handshake);
         let mut current = self.get(event).into_iter().chain(of_peers).chain(refusals);

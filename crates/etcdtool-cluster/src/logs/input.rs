@@ -57,9 +57,5 @@ fn open<'r>(input: impl Read + Send + 'r) -> io::Result<Box<dyn BufRead + 'r>> {
     let (encoding, bom_length) = encoding_of(&start).unwrap_or((UTF_8, 0));
     input.consume(bom_length);
     // PowerShell redirects output as UTF-16.
-    Ok(if encoding == UTF_8 {
-        Box::new(input)
-    } else {
-        Box::new(Decoded::new(input, encoding))
-    })
+    Ok(if encoding == UTF_8 { Box::new(input) } else { Box::new(Decoded::new(input, encoding)) })
 }

@@ -263,9 +263,7 @@ impl LogOutput {
 
     /// The peers without this member.
     pub fn others(&self) -> impl Iterator<Item = (&String, &Peer)> {
-        self.peers
-            .iter()
-            .filter(|(id, _)| Some(*id) != self.id.as_ref())
+        self.peers.iter().filter(|(id, _)| Some(*id) != self.id.as_ref())
     }
 
     /// Whether the start has ended with an error.

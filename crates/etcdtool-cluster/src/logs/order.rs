@@ -43,14 +43,10 @@ pub(super) struct Parts {
 impl Parts {
     pub(super) fn add(&mut self, line: &[u8], entry: &Entry<'_>, is_start: bool) {
         // Prefer the collector's time, because systemd's reports have no other.
-        let time = entry
-            .collected
-            .or(entry.time.map(|it| (it, entry.precision)));
+        let time = entry.collected.or(entry.time.map(|it| (it, entry.precision)));
         let time = time.filter(|(_, it)| it == self.precision.get_or_insert(*it));
         let time = time.map(|(time, _)| time);
-        let goes_back = time
-            .zip(self.begin)
-            .is_some_and(|(time, begin)| time + SLACK < begin);
+        let goes_back = time.zip(self.begin).is_some_and(|(time, begin)| time + SLACK < begin);
         self.goes_back |= goes_back;
         let is_new = time.is_some() && (goes_back || is_start || self.begin.is_none());
         if is_new {

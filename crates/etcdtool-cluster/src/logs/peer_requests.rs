@@ -12,19 +12,11 @@ const FAILED_REQUESTS: [&str; 5] = [
     "failed hash kv request",
     "hash-kv error",
 ];
-const NOT_SENT: [&str; 2] = [
-    "failed to send database snapshot",
-    "] failed to be sent out",
-];
-const NOT_RECEIVED: [&str; 2] = [
-    "failed to save incoming database snapshot",
-    "failed to save KV snapshot",
-];
-const TRANSFERRED: [&str; 3] = [
-    "sent database snapshot",
-    "] sent out successfully",
-    "received and saved database snapshot",
-];
+const NOT_SENT: [&str; 2] = ["failed to send database snapshot", "] failed to be sent out"];
+const NOT_RECEIVED: [&str; 2] =
+    ["failed to save incoming database snapshot", "failed to save KV snapshot"];
+const TRANSFERRED: [&str; 3] =
+    ["sent database snapshot", "] sent out successfully", "received and saved database snapshot"];
 /// Identifies lines about the sender's own pipe. They are skipped, because they repeat the transfer's result.
 const TO_WRITER: &str = "to writer";
 

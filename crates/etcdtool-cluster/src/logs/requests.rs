@@ -27,12 +27,8 @@ pub struct Requests {
 impl Requests {
     pub(super) fn add_applied(&mut self, entry: &Entry<'_>) -> Option<()> {
         let response: Option<String> = entry.field("response");
-        let response = response
-            .as_deref()
-            .or_else(|| entry.between("with result \"", "\""))?;
-        let (_, size) = response
-            .strip_prefix("range_response_count:")?
-            .split_once(" size:")?;
+        let response = response.as_deref().or_else(|| entry.between("with result \"", "\""))?;
+        let (_, size) = response.strip_prefix("range_response_count:")?.split_once(" size:")?;
         let size = size.parse().ok().filter(|size| *size >= LARGE)?;
         // etcd 3.4 quotes the request as JSON does.
         let request = entry.field("request").or_else(|| {
@@ -102,13 +98,7 @@ fn prefix(request: &str) -> String {
     let length = match quoted(request, "range_end:\"") {
         // All keys from the first one on.
         Some("\\000" | "\\x00") => 0,
-        Some(end) => {
-            1 + key
-                .chars()
-                .zip(end.chars())
-                .take_while(|(a, b)| a == b)
-                .count()
-        }
+        Some(end) => 1 + key.chars().zip(end.chars()).take_while(|(a, b)| a == b).count(),
         None => MAX_PREFIX,
     };
     key.chars().take(length.min(MAX_PREFIX)).collect()

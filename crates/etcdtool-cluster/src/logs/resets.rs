@@ -95,8 +95,7 @@ impl LogOutput {
     pub(crate) fn empty_start(&self) -> Option<&Tally> {
         let has_old_id = self.id.is_some() && self.id == self.earlier_id;
         let is_loss = self.resets.has_had_data && (has_old_id || self.has(LogEvent::Founded));
-        self.get(LogEvent::NoData)
-            .filter(|_| is_loss && !self.is_mixed && !self.is_of_copy())
+        self.get(LogEvent::NoData).filter(|_| is_loss && !self.is_mixed && !self.is_of_copy())
     }
 
     /// The line of a start with `--force-new-cluster`.

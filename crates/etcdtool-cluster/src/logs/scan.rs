@@ -17,11 +17,8 @@ pub(super) const MAX_PEERS: usize = 64;
 /// The response size in bytes at which a request can be slow on any disk.
 const LARGE_RESPONSE: f64 = 1e6;
 /// The words of a request that has timed out.
-const TIMEOUTS: [&str; 3] = [
-    "request timed out",
-    "timed out waiting for read index",
-    "ReadIndex response took too long",
-];
+const TIMEOUTS: [&str; 3] =
+    ["request timed out", "timed out waiting for read index", "ReadIndex response took too long"];
 /// The words of a refused auth token, in etcd 3.4 and in later versions.
 const REFUSED_TOKENS: [&str; 5] = [
     "invalid auth token",
@@ -111,9 +108,8 @@ impl LogOutput {
             return None;
         }
         self.has_own_time |= entry.time.is_some();
-        if let Some((time, precision)) = entry
-            .collected
-            .filter(|_| entry.origin == Origin::Name && !self.has_own_time)
+        if let Some((time, precision)) =
+            entry.collected.filter(|_| entry.origin == Origin::Name && !self.has_own_time)
         {
             (entry.time, entry.precision) = (Some(time), precision);
         }
@@ -318,20 +314,13 @@ impl LogOutput {
         let response: Option<String> = entry.field("response");
         let response = (response.as_deref()).or_else(|| entry.between("with result \"", "\""));
         let response = response.unwrap_or_default();
-        let size = response
-            .rsplit_once("size:")
-            .and_then(|it| it.1.parse().ok());
+        let size = response.rsplit_once("size:").and_then(|it| it.1.parse().ok());
         let has_failed = response.starts_with("error:") || entry.field::<String>("error").is_some();
         if entry.message.ends_with(NO_SPACE) || response.ends_with(NO_SPACE) {
             // Store a fixed text, because the message may contain the request.
             self.count(LogEvent::Quota, self.end, 0.0, NO_SPACE);
         } else if has_failed && entry.mentions("etcdserver: request timed out") {
-            self.count(
-                LogEvent::Timeout,
-                self.end,
-                0.0,
-                "etcdserver: request timed out",
-            );
+            self.count(LogEvent::Timeout, self.end, 0.0, "etcdserver: request timed out");
         } else if !has_failed && size.unwrap_or(0.0) < LARGE_RESPONSE {
             self.add_delay(seconds(entry, "took", ("took too long (", ")")));
         }
@@ -356,11 +345,7 @@ impl LogOutput {
     fn add_delay(&mut self, seconds: f64) {
         if seconds > 0.0 {
             let is_blocked = self.was_defragmenting(seconds);
-            let event = if is_blocked {
-                LogEvent::Blocked
-            } else {
-                LogEvent::Delay
-            };
+            let event = if is_blocked { LogEvent::Blocked } else { LogEvent::Delay };
             let tally = self.events.entry(event).or_default();
             // Discard a few old delays, because isolated delays also happen in a healthy cluster and must not add up.
             if tally.is_older(CURRENT, self.end) && tally.count < 10 && self.lines > MAX_EXCERPT {
@@ -427,10 +412,7 @@ impl LogOutput {
                 (self.id, self.cluster_id) = (Some(ids.next()?), ids.next());
             }
             LogEvent::Alarm | LogEvent::Disarmed => {
-                let kinds = [
-                    ("NOSPACE", LogEvent::Quota),
-                    ("CORRUPT", LogEvent::HashMismatch),
-                ];
+                let kinds = [("NOSPACE", LogEvent::Quota), ("CORRUPT", LogEvent::HashMismatch)];
                 let (_, kind) = kinds.into_iter().find(|it| entry.mentions(it.0))?;
                 match event {
                     LogEvent::Alarm => self.note(kind, entry),
@@ -503,10 +485,7 @@ impl LogOutput {
     }
 
     fn count(&mut self, event: LogEvent, time: Option<i64>, amount: f64, text: &str) {
-        self.events
-            .entry(event)
-            .or_default()
-            .add(time, amount, text);
+        self.events.entry(event).or_default().add(time, amount, text);
         // Elections during startup are no incident, because a member that starts before its peers campaigns until they are up.
         let is_usual = event == LogEvent::Campaign && !self.has(LogEvent::Ready);
         // `add` has counted the refused connections already.
@@ -527,15 +506,8 @@ impl LogOutput {
         let peer = self.peers.entry(id).or_default();
         match event {
             LogEvent::PeerListed => {
-                let in_text = || {
-                    Some(
-                        entry
-                            .between("[", "]")?
-                            .split(' ')
-                            .map(str::to_owned)
-                            .collect(),
-                    )
-                };
+                let in_text =
+                    || Some(entry.between("[", "]")?.split(' ').map(str::to_owned).collect());
                 peer.urls = entry.field_ending("peer-urls").or_else(in_text)?;
             }
             LogEvent::PeerActive => {
@@ -544,9 +516,7 @@ impl LogOutput {
             LogEvent::PeerInactive => {
                 peer.is_active &= !entry.message.contains("became inactive");
                 if entry.message.contains("dial tcp") {
-                    peer.last_dial
-                        .get_or_insert_default()
-                        .add(entry.time, 0.0, &entry.message);
+                    peer.last_dial.get_or_insert_default().add(entry.time, 0.0, &entry.message);
                 }
             }
             _ => {

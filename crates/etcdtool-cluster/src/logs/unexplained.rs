@@ -31,12 +31,7 @@ const HARMLESS: &[&str] = &[
     ": EOF", "\"EOF\"",
 ];
 /// A secret or a value can follow these words.
-const BEFORE_SECRETS: [&str; 4] = [
-    "environment variable",
-    "token",
-    "password",
-    "request content",
-];
+const BEFORE_SECRETS: [&str; 4] = ["environment variable", "token", "password", "request content"];
 
 /// Whether a line is a warning or an error.
 pub(super) fn is_complaint(entry: &Entry<'_>) -> bool {
@@ -54,9 +49,7 @@ pub(super) fn is_harmless(message: &str) -> bool {
 /// Truncates a message where a secret or a value could follow.
 pub(super) fn without_secrets(message: &str) -> String {
     let ends = BEFORE_SECRETS.iter();
-    let end = ends
-        .filter_map(|word| Some(message.find(word)? + word.len()))
-        .min();
+    let end = ends.filter_map(|word| Some(message.find(word)? + word.len())).min();
     let shown = end.and_then(|end| message.get(..end)).unwrap_or(message);
     shown.chars().take(MAX_TEXT).collect()
 }

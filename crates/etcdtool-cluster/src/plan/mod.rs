@@ -23,11 +23,7 @@ pub struct Plan {
 
 impl Plan {
     pub fn add(survey: Survey, name: &str, peer_urls: &[String], is_learner: bool) -> Self {
-        let change = if is_learner {
-            PlannedChange::AddLearner
-        } else {
-            PlannedChange::AddVoter
-        };
+        let change = if is_learner { PlannedChange::AddLearner } else { PlannedChange::AddVoter };
         let member = PbMember {
             name: name.to_owned(),
             peer_ur_ls: peer_urls.to_vec(),
@@ -52,10 +48,7 @@ impl Plan {
     /// Whether a new member has the name of another one. etcd accepts that.
     pub(crate) fn has_name_in_use(&self) -> bool {
         let name = &self.member.name;
-        let is_added = matches!(
-            self.change,
-            PlannedChange::AddVoter | PlannedChange::AddLearner
-        );
+        let is_added = matches!(self.change, PlannedChange::AddVoter | PlannedChange::AddLearner);
         let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == *name;
         // If the URL is also taken, the command is just being repeated, and etcd rejects that itself.
         is_added && self.survey.members.iter().any(has_name) && self.check_peer_urls().is_ok()
@@ -111,11 +104,7 @@ impl Plan {
     /// Whether the quorum after an update depends on one of the unreachable voters.
     fn needs_unreachable(&self, new_urls: &[String], unreachable: &[u64]) -> bool {
         let Assessment { before, after, .. } = self.assessment;
-        let keeps_urls = self
-            .member
-            .peer_ur_ls
-            .iter()
-            .all(|url| new_urls.contains(url));
+        let keeps_urls = self.member.peer_ur_ls.iter().all(|url| new_urls.contains(url));
         // Do not refuse the update if the member's own peer URLs are unreachable, because then either the update corrects them,
         // or this machine has no access to the peers.
         if keeps_urls || unreachable.contains(&self.member.id) {
@@ -147,21 +136,12 @@ impl Plan {
             assessment.refusal = Some(Refusal::Hidden);
             assessment.warnings.clear();
         }
-        Self {
-            change,
-            member,
-            new_urls,
-            survey,
-            assessment,
-        }
+        Self { change, member, new_urls, survey, assessment }
     }
 
     /// Whether etcd refuses the change itself, so that --force does not help.
     pub fn is_impossible(&self) -> bool {
-        matches!(
-            self.assessment.refusal,
-            Some(Refusal::NotStarted | Refusal::LastVoter)
-        )
+        matches!(self.assessment.refusal, Some(Refusal::NotStarted | Refusal::LastVoter))
     }
 
     /// Whether etcd makes the change as soon as its members have been connected for 5 seconds.

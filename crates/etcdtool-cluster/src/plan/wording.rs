@@ -19,8 +19,7 @@ pub fn name_conflict(name: &str) -> String {
 
 impl Plan {
     pub fn name_conflict(&self) -> Option<String> {
-        self.has_name_in_use()
-            .then(|| name_conflict(&self.member.name))
+        self.has_name_in_use().then(|| name_conflict(&self.member.name))
     }
 
     /// The warning for a new peer URL at which another member serves clients.
@@ -100,10 +99,7 @@ impl Plan {
         let problems = self.survey.members.iter().filter(|it| !it.is_healthy());
         let mut problems = problems.filter_map(|it| it.answer.as_ref().err());
         // If the settings kept a member from being contacted, it may be healthy, so show that error's hint instead.
-        if let Some(hint) = problems
-            .find(|it| it.is_untried())
-            .and_then(Error::hint_message)
-        {
+        if let Some(hint) = problems.find(|it| it.is_untried()).and_then(Error::hint_message) {
             return hint.clone();
         }
         let advice = match (self.change, self.assessment.refusal) {
@@ -250,10 +246,7 @@ impl Plan {
         let warnings = warnings.map(|warning| match warning {
             Warning::LessTolerance => match self.assessment.after.fault_tolerance() {
                 0 => "one more failure would stop the cluster".to_owned(),
-                left => format!(
-                    "only {} may fail",
-                    counted(left, "more voter", "more voters")
-                ),
+                left => format!("only {} may fail", counted(left, "more voter", "more voters")),
             },
             Warning::DownUntilStarted => "it counts as down until it has started".to_owned(),
             Warning::DownUntilReached => {

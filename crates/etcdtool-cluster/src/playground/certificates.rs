@@ -46,35 +46,21 @@ impl TlsFiles {
         // The server certificate also needs client usage: members connect to each other, and etcd's gateway
         // connects to its own server.
         let server = certificate("server", &["127.0.0.1", "::1", "localhost"], BOTH)?;
-        sign(
-            &server,
-            &authority,
-            &self.server_certificate,
-            &self.server_key,
-        )?;
+        sign(&server, &authority, &self.server_certificate, &self.server_key)?;
         let client = certificate("client", &[], &[ExtendedKeyUsagePurpose::ClientAuth])?;
-        sign(
-            &client,
-            &authority,
-            &self.client_certificate,
-            &self.client_key,
-        )
+        sign(&client, &authority, &self.client_certificate, &self.client_key)
     }
 }
 
 type Authority = CertifiedIssuer<'static, KeyPair>;
 
-const BOTH: &[ExtendedKeyUsagePurpose] = &[
-    ExtendedKeyUsagePurpose::ServerAuth,
-    ExtendedKeyUsagePurpose::ClientAuth,
-];
+const BOTH: &[ExtendedKeyUsagePurpose] =
+    &[ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
 
 fn authority() -> anyhow::Result<Authority> {
     let mut params = CertificateParams::default();
     params.distinguished_name = DistinguishedName::new();
-    params
-        .distinguished_name
-        .push(DnType::CommonName, "etcdtool playground CA");
+    params.distinguished_name.push(DnType::CommonName, "etcdtool playground CA");
     params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
     Ok(CertifiedIssuer::self_signed(params, KeyPair::generate()?)?)
@@ -90,12 +76,8 @@ fn certificate(
     let names: Vec<String> = names.iter().map(ToString::to_string).collect();
     let mut params = CertificateParams::new(names)?;
     params.distinguished_name = DistinguishedName::new();
-    params
-        .distinguished_name
-        .push(DnType::OrganizationName, "etcdtool playground");
-    params
-        .distinguished_name
-        .push(DnType::OrganizationalUnitName, unit);
+    params.distinguished_name.push(DnType::OrganizationName, "etcdtool playground");
+    params.distinguished_name.push(DnType::OrganizationalUnitName, unit);
     params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
     params.extended_key_usages = usages.to_vec();
     params.use_authority_key_identifier_extension = true;

@@ -89,10 +89,7 @@ impl Cluster {
             members: members.collect(),
             tls: spec.tls.then(|| TlsFiles::provide(root)).transpose()?,
             start_timeout: spec.start_timeout,
-            password: spec
-                .auth
-                .then(|| auth::provide_password(root))
-                .transpose()?,
+            password: spec.auth.then(|| auth::provide_password(root)).transpose()?,
             processes: Processes::default(),
             folder,
             ports,
@@ -100,9 +97,7 @@ impl Cluster {
         prepare(&cluster.members)?;
         cluster.spawn(0, spec)?;
         let first = cluster.ports.iter().take(1).map(|ports| ports.peer);
-        cluster
-            .wait_until_ready(first.collect(), "/version", deadline)
-            .await?;
+        cluster.wait_until_ready(first.collect(), "/version", deadline).await?;
         Ok(cluster)
     }
 
@@ -156,9 +151,7 @@ impl Cluster {
         let member = self.members.get(index).context("there is no such member")?;
         let error = Error::failed(format!("{} {problem}", member.name));
         let lines = log::last_lines(&member.log_file).into_iter();
-        Err(lines
-            .fold(error, |error, line| error.local_cause(line))
-            .into())
+        Err(lines.fold(error, |error, line| error.local_cause(line)).into())
     }
 
     pub fn endpoints(&self) -> Vec<String> {
@@ -181,8 +174,7 @@ impl Cluster {
         if let Some(password) = &self.password {
             let enabled = auth::enable(client, password).await;
             enabled.context("cannot turn authentication on")?;
-            self.wait_until_healthy(Instant::now() + self.start_timeout)
-                .await?;
+            self.wait_until_healthy(Instant::now() + self.start_timeout).await?;
         }
         Ok(())
     }
@@ -206,8 +198,6 @@ impl Cluster {
             self.processes.terminate(END_TIMEOUT).await;
         }
         self.processes.kill();
-        self.folder
-            .close()
-            .context("cannot remove the data directory")
+        self.folder.close().context("cannot remove the data directory")
     }
 }

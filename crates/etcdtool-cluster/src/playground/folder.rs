@@ -39,9 +39,7 @@ impl Folder {
     /// Opens the folder, and returns the ports of its cluster. For a new cluster, chooses free ones.
     pub(super) fn open(spec: &Spec) -> Result<(Self, Vec<Ports>)> {
         let Some(root) = &spec.data_dir else {
-            let folder = tempfile::Builder::new()
-                .prefix("etcdtool-playground-")
-                .tempdir();
+            let folder = tempfile::Builder::new().prefix("etcdtool-playground-").tempdir();
             let folder = folder.context("cannot create a temporary directory")?;
             let folder = Self {
                 root: std::path::absolute(folder.path())?,
@@ -95,11 +93,7 @@ impl Folder {
             return Ok((folder, record.ports));
         }
         folder.is_kept = false;
-        let record = Record {
-            tls: spec.tls,
-            auth: spec.auth,
-            ports: ports::choose(spec)?,
-        };
+        let record = Record { tls: spec.tls, auth: spec.auth, ports: ports::choose(spec)? };
         file.write_all(&serde_json::to_vec(&record)?)?;
         file.sync_all()?;
         Ok((folder, record.ports))
@@ -127,11 +121,7 @@ impl Folder {
         if !std::mem::replace(&mut self.is_kept, true) {
             for entry in fs::read_dir(&self.root)? {
                 let path = entry?.path();
-                if path.is_dir() {
-                    fs::remove_dir_all(&path)?
-                } else {
-                    fs::remove_file(&path)?
-                }
+                if path.is_dir() { fs::remove_dir_all(&path)? } else { fs::remove_file(&path)? }
             }
         }
         Ok(())

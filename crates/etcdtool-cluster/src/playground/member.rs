@@ -43,9 +43,7 @@ impl Member {
                 command.env_remove(&name);
             }
         }
-        let cluster = members
-            .iter()
-            .map(|it| format!("{}={}", it.name, it.peer_url));
+        let cluster = members.iter().map(|it| format!("{}={}", it.name, it.peer_url));
         let cluster = cluster.collect::<Vec<_>>().join(",");
         command.arg("--data-dir").arg(&self.data_dir).args([
             "--name",
@@ -96,9 +94,7 @@ fn bound_to_this_process(spec: &Spec) -> Command {
         Ok(launcher) if cfg!(target_os = "linux") => {
             let mut command = Command::new(launcher);
             let parent = std::process::id().to_string();
-            command
-                .args(["bound-to-parent", &parent, "--"])
-                .arg(spec.program());
+            command.args(["bound-to-parent", &parent, "--"]).arg(spec.program());
             command
         }
         _ => Command::new(spec.program()),

@@ -58,9 +58,7 @@ impl Probe {
 async fn request(stream: Box<dyn Stream>, path: &str) -> Result<()> {
     let mut sender = http1::connect(stream).await?;
     let request = http::Request::get(path).header(http::header::HOST, ADDRESS.to_string());
-    let answer = sender
-        .send_request(request.body(Empty::<Bytes>::new())?)
-        .await?;
+    let answer = sender.send_request(request.body(Empty::<Bytes>::new())?).await?;
     let status = answer.status();
     if status.is_success() {
         return Ok(());

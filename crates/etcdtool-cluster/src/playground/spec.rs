@@ -19,12 +19,7 @@ pub struct Spec {
     #[arg(long, value_name = "N", default_value_t = 1)]
     pub size: usize,
     /// The etcd binary, or a directory that contains it [default: etcd in PATH]
-    #[arg(
-        long,
-        value_name = "PATH",
-        default_value = "etcd",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "PATH", default_value = "etcd", hide_default_value = true)]
     pub etcd: PathBuf,
     /// Keep the data in DIR for later starts [default: a temporary directory]
     #[arg(long, value_name = "DIR")]
@@ -80,9 +75,6 @@ impl Spec {
         if (1..=MAX_SIZE).contains(&self.size) {
             return Ok(());
         }
-        Err(Error::usage(format!(
-            "a playground has 1 to {MAX_SIZE} members, not {}",
-            self.size
-        )))
+        Err(Error::usage(format!("a playground has 1 to {MAX_SIZE} members, not {}", self.size)))
     }
 }

@@ -55,11 +55,7 @@ fn a_member_is_replaced_if_etcd_accepts_the_new_one() {
         ("Vv", 2, Some(Refusal::NoQuorum)),
         ("V", 1, Some(Refusal::LastVoter)),
     ] {
-        assert_eq!(
-            refusal(letters, PlannedChange::Replace(id)),
-            expected,
-            "{letters}"
-        );
+        assert_eq!(refusal(letters, PlannedChange::Replace(id)), expected, "{letters}");
     }
     let old = super::assess(&peers("VVVvv"), PlannedChange::Replace(5), true);
     assert_eq!(old.refusal, Some(Refusal::OtherVoterDown));
@@ -99,11 +95,7 @@ fn a_voter_is_removed_if_the_others_have_a_quorum() {
         ("VVvL", 4, None),
         ("VVvl", 4, None),
     ] {
-        assert_eq!(
-            refusal(letters, PlannedChange::Remove(id)),
-            expected,
-            "{letters} {id}"
-        );
+        assert_eq!(refusal(letters, PlannedChange::Remove(id)), expected, "{letters} {id}");
     }
 }
 
@@ -120,29 +112,18 @@ fn a_voter_is_added_if_the_cluster_has_a_quorum_without_it() {
         ("VVVvv", Some(Refusal::QuorumLost)),
         ("Vv", Some(Refusal::NoQuorum)),
     ] {
-        assert_eq!(
-            refusal(letters, PlannedChange::AddVoter),
-            expected,
-            "{letters}"
-        );
+        assert_eq!(refusal(letters, PlannedChange::AddVoter), expected, "{letters}");
     }
 }
 
 #[test]
 fn adding_a_learner_is_safe() {
     for letters in ["V", "VV", "VVv", "VVVL"] {
-        assert_eq!(
-            refusal(letters, PlannedChange::AddLearner),
-            None,
-            "{letters}"
-        );
+        assert_eq!(refusal(letters, PlannedChange::AddLearner), None, "{letters}");
     }
     let added = assess(&peers("VVV"), PlannedChange::AddLearner);
     assert_eq!((added.after.members, added.after.learners()), (4, 1));
-    assert_eq!(
-        added.before.fault_tolerance(),
-        added.after.fault_tolerance()
-    );
+    assert_eq!(added.before.fault_tolerance(), added.after.fault_tolerance());
     assert!(added.warnings.is_empty());
 }
 
@@ -155,11 +136,7 @@ fn a_learner_is_promoted_if_it_is_healthy_or_not_needed() {
         ("VVvl", 4, Some(Refusal::QuorumLost)),
         ("VVVl", 4, None),
     ] {
-        assert_eq!(
-            refusal(letters, PlannedChange::Promote(id)),
-            expected,
-            "{letters}"
-        );
+        assert_eq!(refusal(letters, PlannedChange::Promote(id)), expected, "{letters}");
     }
     let down = assess(&peers("VVVl"), PlannedChange::Promote(4));
     assert!(down.warnings.contains(&Warning::LearnerDown));
@@ -175,17 +152,9 @@ fn an_updated_member_counts_as_down() {
         ("VVv", 3, None),
         ("VVvL", 4, None),
     ] {
-        assert_eq!(
-            refusal(letters, PlannedChange::Update(id)),
-            expected,
-            "{letters} {id}"
-        );
+        assert_eq!(refusal(letters, PlannedChange::Update(id)), expected, "{letters} {id}");
     }
-    assert!(
-        assess(&peers("V"), PlannedChange::Update(1))
-            .warnings
-            .is_empty()
-    );
+    assert!(assess(&peers("V"), PlannedChange::Update(1)).warnings.is_empty());
 }
 
 #[test]

@@ -77,14 +77,10 @@ impl SurvivorFiles {
         let commit_index = log.commit_index.min(last_index).max(applied.index);
         let term_at = |index: u64| {
             let stored = applied.term.filter(|_| index == applied.index);
-            stored
-                .or(log.term_of(index.min(log.last_index)))
-                .unwrap_or(0)
+            stored.or(log.term_of(index.min(log.last_index))).unwrap_or(0)
         };
-        let terms = (commit_index..=last_index).map(|index| TermStart {
-            index,
-            term: term_at(index),
-        });
+        let terms =
+            (commit_index..=last_index).map(|index| TermStart { index, term: term_at(index) });
         let mut survivor = Survivor {
             id: format!("{:x}", log.member),
             name: own.map(|it| it.name.clone()).unwrap_or_default(),
@@ -138,15 +134,8 @@ impl SurvivorFiles {
 }
 
 fn known_alarm(alarm: &Alarm) -> KnownAlarm {
-    let name = if alarm.kind == 2 {
-        "CORRUPT"
-    } else {
-        "NOSPACE"
-    };
-    KnownAlarm {
-        member_id: format!("{:x}", alarm.member),
-        alarm: name.to_owned(),
-    }
+    let name = if alarm.kind == 2 { "CORRUPT" } else { "NOSPACE" };
+    KnownAlarm { member_id: format!("{:x}", alarm.member), alarm: name.to_owned() }
 }
 
 fn read_database(
@@ -160,10 +149,7 @@ fn read_database(
         return Err(Error::new(Kind::ConditionNotMet, message)
             .hint("run the interrupted --in-place command again"));
     }
-    if path
-        .metadata()
-        .is_err_and(|it| it.kind() == ErrorKind::NotFound)
-    {
+    if path.metadata().is_err_and(|it| it.kind() == ErrorKind::NotFound) {
         let error = Error::usage(format!("{shown} has no etcd database"));
         let error = error.hint(
             "specify the directory that etcd uses as --data-dir, on a machine whose disk has survived",
@@ -198,15 +184,9 @@ fn usable_end(log: &LogContent, applied: &Applied) -> (u64, Option<String>) {
     let terms = log.term_of(index).zip(applied.term);
     if log.start_index > index {
         let start = log.start_index;
-        (
-            index,
-            Some(format!("its entries up to {start} are missing")),
-        )
+        (index, Some(format!("its entries up to {start} are missing")))
     } else if terms.is_some_and(|(logged, stored)| logged != stored) {
-        (
-            index,
-            Some("that entry has another term in the database".to_owned()),
-        )
+        (index, Some("that entry has another term in the database".to_owned()))
     } else {
         let damage = log.damage.as_ref().or(log.early_end.as_ref());
         (log.last_index.max(index), damage.map(ToString::to_string))
@@ -219,12 +199,7 @@ fn has_received_database(data_dir: &Path, applied: u64) -> bool {
         let index = path.file_name()?.to_str()?.strip_suffix(".snap.db")?;
         u64::from_str_radix(index, 16).ok()
     };
-    let mut entries = data_dir
-        .join("member/snap")
-        .read_dir()
-        .into_iter()
-        .flatten()
-        .flatten();
+    let mut entries = data_dir.join("member/snap").read_dir().into_iter().flatten().flatten();
     entries.any(|entry| index_of(entry.path()) > Some(applied))
 }
 
@@ -249,22 +224,19 @@ fn add_writes(
     log: &LogContent,
 ) -> std::result::Result<Option<u64>, FileError> {
     let mut first = None;
-    log.entries_after(
-        survivor.applied_index,
-        |LogEntry { index, request, .. }| {
-            let Some(request) = describe(request).filter(|_| index <= survivor.last_index) else {
-                return;
-            };
-            first.get_or_insert(index);
-            survivor.logged_writes += 1;
-            if index > survivor.commit_index {
-                survivor.uncommitted_writes += 1;
-                if survivor.uncommitted.len() < MAX_LISTED {
-                    survivor.uncommitted.push(LoggedRequest { index, request });
-                }
+    log.entries_after(survivor.applied_index, |LogEntry { index, request, .. }| {
+        let Some(request) = describe(request).filter(|_| index <= survivor.last_index) else {
+            return;
+        };
+        first.get_or_insert(index);
+        survivor.logged_writes += 1;
+        if index > survivor.commit_index {
+            survivor.uncommitted_writes += 1;
+            if survivor.uncommitted.len() < MAX_LISTED {
+                survivor.uncommitted.push(LoggedRequest { index, request });
             }
-        },
-    )?;
+        }
+    })?;
     Ok(first)
 }
 
@@ -277,11 +249,7 @@ fn describe(request: &[u8]) -> Option<String> {
         Action::Write(operation @ Operation::Txn { .. }) => {
             let mut writes = Vec::new();
             add_operation(&operation, &mut writes);
-            let more = if writes.len() > MAX_KEYS_OF_TXN {
-                ", …"
-            } else {
-                ""
-            };
+            let more = if writes.len() > MAX_KEYS_OF_TXN { ", …" } else { "" };
             writes.truncate(MAX_KEYS_OF_TXN);
             format!("txn: {}{more}", writes.join(", "))
         }
@@ -303,20 +271,11 @@ fn add_operation(operation: &Operation<'_>, writes: &mut Vec<String>) {
         Operation::Put { key, .. } => writes.push(format!("put {}", printable(key))),
         Operation::Delete { key, end: [] } => writes.push(format!("delete {}", printable(key))),
         Operation::Delete { key, end } => {
-            writes.push(format!(
-                "delete from {} to {}",
-                printable(key),
-                printable(end)
-            ));
+            writes.push(format!("delete from {} to {}", printable(key), printable(end)));
         }
         Operation::ReadRevision => {}
-        Operation::Txn {
-            success, failure, ..
-        } => {
-            success
-                .iter()
-                .chain(failure)
-                .for_each(|it| add_operation(it, writes));
+        Operation::Txn { success, failure, .. } => {
+            success.iter().chain(failure).for_each(|it| add_operation(it, writes));
         }
     }
 }

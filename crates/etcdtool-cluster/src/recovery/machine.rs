@@ -6,10 +6,7 @@ use std::path::Path;
 const SETTINGS_FILES: [&str; 3] = ["/etc/default/etcd", "/etc/etcd/etcd.conf", "/etc/etcd.env"];
 
 pub fn settings_file() -> Option<&'static Path> {
-    SETTINGS_FILES
-        .into_iter()
-        .map(Path::new)
-        .find(|it| it.is_file())
+    SETTINGS_FILES.into_iter().map(Path::new).find(|it| it.is_file())
 }
 
 /// The user and group that own a member's files. Names are preferred, because numeric IDs differ between machines.
@@ -38,27 +35,14 @@ impl Owner {
 
     /// The command prefix that runs a command as this user.
     pub(super) fn words(&self) -> Vec<String> {
-        let words = [
-            "setpriv",
-            "--reuid",
-            &self.user,
-            "--regid",
-            &self.group,
-            "--clear-groups",
-        ];
+        let words = ["setpriv", "--reuid", &self.user, "--regid", &self.group, "--clear-groups"];
         words.map(str::to_owned).into()
     }
 }
 
 #[cfg(unix)]
 fn name_in(list: &str, id: u32) -> String {
-    let (text, id) = (
-        std::fs::read_to_string(list).unwrap_or_default(),
-        id.to_string(),
-    );
-    let line = text
-        .lines()
-        .find(|line| line.split(':').nth(2) == Some(&id));
-    line.and_then(|line| line.split(':').next())
-        .map_or(id.clone(), str::to_owned)
+    let (text, id) = (std::fs::read_to_string(list).unwrap_or_default(), id.to_string());
+    let line = text.lines().find(|line| line.split(':').nth(2) == Some(&id));
+    line.and_then(|line| line.split(':').next()).map_or(id.clone(), str::to_owned)
 }

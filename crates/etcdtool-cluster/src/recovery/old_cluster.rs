@@ -46,10 +46,7 @@ pub async fn look_for_members<'a>(
 }
 
 fn endpoints_of(member: &Member, connector: &Connector) -> Vec<Endpoint> {
-    let member = PbMember {
-        client_ur_ls: member.client_urls.clone(),
-        ..PbMember::default()
-    };
+    let member = PbMember { client_ur_ls: member.client_urls.clone(), ..PbMember::default() };
     client_urls(&member, connector).collect()
 }
 
@@ -65,11 +62,7 @@ async fn ask_peer_port(member: &Member, connector: &Connector) -> Option<Sightin
                 return Some(Sighting::Member(url, "its peer port responds".to_owned()));
             }
             PeerPort::Silent(reason) => {
-                let name = if member.name.is_empty() {
-                    &url
-                } else {
-                    &member.name
-                };
+                let name = if member.name.is_empty() { &url } else { &member.name };
                 silent = Some(Sighting::Silent(name.clone(), reason));
             }
             PeerPort::Closed => {}
@@ -84,10 +77,7 @@ async fn ask_clients(
     connector: &Connector,
 ) -> Vec<Sighting> {
     let (mut endpoints, mut of_members) = (given.to_vec(), Vec::new());
-    for endpoint in others
-        .iter()
-        .flat_map(|member| endpoints_of(member, connector))
-    {
+    for endpoint in others.iter().flat_map(|member| endpoints_of(member, connector)) {
         of_members.push(endpoint.as_str().to_owned());
         if !endpoints.contains(&endpoint) {
             endpoints.push(endpoint);
@@ -96,21 +86,15 @@ async fn ask_clients(
     let read = async |connection: Connection| read_from_majority(&connection).await;
     let deadline = Deadline::after(connector.command_timeout());
     let answers = connector.ask_each_within(deadline, &endpoints, read).await;
-    let sightings = answers
-        .into_iter()
-        .filter_map(|(endpoint, answer)| match answer {
-            // etcd checks the user only after a majority has confirmed the read, so `NoUser` also proves a quorum.
-            Err(error) if !error.is(ServerError::NoUser) => {
-                let is_member = of_members.contains(&endpoint);
-                let sighting = if is_member {
-                    Sighting::Member
-                } else {
-                    Sighting::Server
-                };
-                is_response(&error).then(|| sighting(endpoint, error.reason()))
-            }
-            _ => Some(Sighting::Quorum(endpoint)),
-        });
+    let sightings = answers.into_iter().filter_map(|(endpoint, answer)| match answer {
+        // etcd checks the user only after a majority has confirmed the read, so `NoUser` also proves a quorum.
+        Err(error) if !error.is(ServerError::NoUser) => {
+            let is_member = of_members.contains(&endpoint);
+            let sighting = if is_member { Sighting::Member } else { Sighting::Server };
+            is_response(&error).then(|| sighting(endpoint, error.reason()))
+        }
+        _ => Some(Sighting::Quorum(endpoint)),
+    });
     sightings.collect()
 }
 

@@ -45,12 +45,7 @@ const START_SERVICE: &str = "systemctl start etcd";
 
 impl Step {
     fn new(member: &Member, purpose: &'static str, command: String) -> Self {
-        Self {
-            member: member.name.clone(),
-            purpose,
-            starts_etcd: false,
-            command,
-        }
+        Self { member: member.name.clone(), purpose, starts_etcd: false, command }
     }
 
     fn starting(
@@ -60,10 +55,7 @@ impl Step {
         owner: Option<&Owner>,
     ) -> Self {
         let prefix = owner.map(Owner::words).unwrap_or_default();
-        Self {
-            starts_etcd: true,
-            ..Self::new(member, purpose, line(&[&prefix, words].concat()))
-        }
+        Self { starts_etcd: true, ..Self::new(member, purpose, line(&[&prefix, words].concat())) }
     }
 }
 
@@ -144,23 +136,10 @@ impl Site<'_> {
         let mut urls = peer_urls(self.new.0);
         for (member, data_dir, wal_dir) in self.others() {
             let set_aside = self.set_aside(member, &data_dir, wal_dir.as_deref());
-            steps.push(Step::new(
-                member,
-                "move its old data aside, if it has any",
-                set_aside,
-            ));
-            let learner = self
-                .on_new("member add")
-                .operand(&member.name)
-                .words("--peer-urls");
-            let learner = learner
-                .arg(member.peer_urls.join(","))
-                .words("--learner --if-absent");
-            steps.push(Step::new(
-                member,
-                "add it as a learner",
-                learner.render(flags),
-            ));
+            steps.push(Step::new(member, "move its old data aside, if it has any", set_aside));
+            let learner = self.on_new("member add").operand(&member.name).words("--peer-urls");
+            let learner = learner.arg(member.peer_urls.join(",")).words("--learner --if-absent");
+            steps.push(Step::new(member, "add it as a learner", learner.render(flags)));
             urls.extend(peer_urls(member));
             let mut start = start_command(
                 member,
@@ -177,10 +156,8 @@ impl Site<'_> {
                 owner,
             ));
             if !member.is_learner {
-                let promote = self
-                    .on_new("member promote")
-                    .operand(&member.name)
-                    .words("--wait=10m");
+                let promote =
+                    self.on_new("member promote").operand(&member.name).words("--wait=10m");
                 steps.push(Step::new(member, "make it a voter", promote.render(flags)));
             }
         }
@@ -188,13 +165,10 @@ impl Site<'_> {
     }
 
     fn set_aside(&self, member: &Member, data_dir: &Path, wal_dir: Option<&Path>) -> String {
-        let set_aside = self
-            .on_new("member set-aside")
-            .arg(format!("{:x}", member.id));
+        let set_aside = self.on_new("member set-aside").arg(format!("{:x}", member.id));
         // Pass --force, because the old data has another cluster ID and would fail the comparison of writes.
-        let set_aside = with_directories(set_aside, data_dir, wal_dir)
-            .words("--force")
-            .render(self.flags);
+        let set_aside =
+            with_directories(set_aside, data_dir, wal_dir).words("--force").render(self.flags);
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
         let old_data = word(&data_dir.join("member"));
         match wal_dir.map(word) {
@@ -211,9 +185,7 @@ fn with_directories(command: Suggestion, data_dir: &Path, wal_dir: Option<&Path>
     let flags = [("--data-dir", Some(data_dir)), ("--wal-dir", wal_dir)].into_iter();
     let given = flags.filter_map(|(flag, path)| Some((flag, path?)));
     given.fold(command, |command, (flag, path)| {
-        command
-            .words(flag)
-            .bytes(path.as_os_str().as_encoded_bytes())
+        command.words(flag).bytes(path.as_os_str().as_encoded_bytes())
     })
 }
 
@@ -258,10 +230,7 @@ mod tests {
     #[test]
     fn address_of_all_interfaces_is_no_endpoint() {
         let peers = ["https://10.0.0.1:2380".to_owned()];
-        assert_eq!(
-            with_known_host("http://0.0.0.0:2379", &peers),
-            "http://10.0.0.1:2379"
-        );
+        assert_eq!(with_known_host("http://0.0.0.0:2379", &peers), "http://10.0.0.1:2379");
         assert_eq!(with_known_host("http://a:2379", &peers), "http://a:2379");
     }
 

@@ -111,13 +111,9 @@ impl Survivor {
         };
         let [own, others] =
             [self, other].map(|it| it.checksums.as_bytes().rchunks(CHECKSUM_DIGITS));
-        let mut pairs = own
-            .skip(usize::try_from(ahead).unwrap_or(usize::MAX))
-            .zip(others);
-        let orders = [
-            self.applied_index.cmp(&other.applied_index),
-            other.revision.cmp(&self.revision),
-        ];
+        let mut pairs = own.skip(usize::try_from(ahead).unwrap_or(usize::MAX)).zip(others);
+        let orders =
+            [self.applied_index.cmp(&other.applied_index), other.revision.cmp(&self.revision)];
         pairs.any(|(own, other)| own != other) || orders[0] == orders[1] && orders[0].is_ne()
     }
 
@@ -143,9 +139,7 @@ impl Survivor {
 
 /// Whether several survivors need no recovery, because they can elect a leader.
 pub fn are_quorum(survivors: &[Survivor]) -> bool {
-    let can_vote = survivors
-        .iter()
-        .filter(|it| !it.is_learner && it.damage.is_none());
+    let can_vote = survivors.iter().filter(|it| !it.is_learner && it.damage.is_none());
     let count = BTreeSet::from_iter(can_vote.map(|it| &it.id)).len();
     count > 1 && survivors.iter().all(|it| count > it.voters / 2)
 }
@@ -162,9 +156,8 @@ pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
         let error = Error::usage(format!("{one} and {other} belong to different clusters"));
         return Err(error.hint("one of them may have been recovered or restored already"));
     }
-    let mut pairs = survivors
-        .iter()
-        .flat_map(|one| survivors.iter().map(move |other| [one, other]));
+    let mut pairs =
+        survivors.iter().flat_map(|one| survivors.iter().map(move |other| [one, other]));
     if let Some(pair) = pairs.find(|[one, other]| one.contradicts(other)) {
         let [one, other] = pair.map(|it| {
             let keys = counted(it.keys, "key", "keys");

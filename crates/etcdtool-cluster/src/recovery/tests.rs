@@ -78,29 +78,16 @@ fn simulation_of_raft_finds_each_recorded_commit_in_the_best_survivor() {
 
 #[test]
 fn later_term_does_not_win_against_a_recorded_commit() {
-    let node = |log: &[u64], commit| Node {
-        log: log.to_vec(),
-        commit,
-    };
-    let survivors = [
-        node(&[1, 3, 3], 1).survivor(0),
-        node(&[1, 2], 2).survivor(1),
-    ];
+    let node = |log: &[u64], commit| Node { log: log.to_vec(), commit };
+    let survivors = [node(&[1, 3, 3], 1).survivor(0), node(&[1, 2], 2).survivor(1)];
     assert_eq!(best(&survivors).unwrap().id, "1");
-    let survivors = [
-        node(&[1, 2, 2], 1).survivor(0),
-        node(&[1, 3], 1).survivor(1),
-    ];
+    let survivors = [node(&[1, 2, 2], 1).survivor(0), node(&[1, 3], 1).survivor(1)];
     assert_eq!(best(&survivors).unwrap().id, "1");
 }
 
 #[test]
 fn damaged_log_needs_an_explicit_end() {
-    let mut survivor = Survivor {
-        applied_index: 5,
-        last_index: 9,
-        ..Survivor::default()
-    };
+    let mut survivor = Survivor { applied_index: 5, last_index: 9, ..Survivor::default() };
     assert_eq!(survivor.end(None).unwrap(), 9);
     assert!(survivor.end(Some(4)).is_err() && survivor.end(Some(10)).is_err());
     survivor.damage = Some("wrong checksum".to_owned());

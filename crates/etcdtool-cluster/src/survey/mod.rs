@@ -113,10 +113,7 @@ impl Survey {
         let connection = connector.connection_within(deadline);
         let listed = cluster::list_members(&connection, linearizable).await?;
         if kv::is_of_kine(&listed) {
-            return Err(kv::missing_in_kine(
-                "checking the members",
-                connection.endpoint(),
-            ));
+            return Err(kv::missing_in_kine("checking the members", connection.endpoint()));
         }
         let endpoints = endpoints(&listed.members, connector);
         let timeout = time_for_step(deadline);
@@ -235,11 +232,7 @@ impl Survey {
     /// because it opens the connections to the others itself.
     pub async fn unreachable_peers(&self, connector: &Connector) -> Vec<u64> {
         // Leaves time for the change itself if a firewall drops the packets.
-        let time = connector
-            .deadline()
-            .left()
-            .unwrap_or(connector.command_timeout())
-            / 4;
+        let time = connector.deadline().left().unwrap_or(connector.command_timeout()) / 4;
         let deadline = Deadline::after(time.min(MAX_PEER_DIAL));
         let voters = self.members.iter();
         let voters =
@@ -270,11 +263,9 @@ impl Survey {
     /// The member to change. Through the gRPC proxy only its ID is known, and the server decides whether it is a learner.
     pub fn member_to_change(&self, text: &str) -> Result<PbMember> {
         match u64::from_str_radix(hex_digits(text), 16) {
-            Ok(id) if self.behind_proxy.is_some() => Ok(PbMember {
-                id,
-                is_learner: true,
-                ..PbMember::default()
-            }),
+            Ok(id) if self.behind_proxy.is_some() => {
+                Ok(PbMember { id, is_learner: true, ..PbMember::default() })
+            }
             _ => Ok(self.find(text)?.member.clone()),
         }
     }
@@ -309,10 +300,7 @@ impl Survey {
 
     pub fn into_list(self) -> PbMemberListResponse {
         let members = self.members.into_iter().map(|it| it.member);
-        PbMemberListResponse {
-            header: self.header,
-            members: members.collect(),
-        }
+        PbMemberListResponse { header: self.header, members: members.collect() }
     }
 
     /// The members that respond: their endpoints and statuses.
@@ -344,9 +332,8 @@ impl Survey {
     /// The leader, as reported in the latest term.
     pub fn leader(&self) -> Option<&MemberStatus> {
         let statuses = self.members.iter().filter_map(MemberStatus::status);
-        let latest = statuses
-            .filter(|status| status.leader != 0)
-            .max_by_key(|status| status.raft_term)?;
+        let latest =
+            statuses.filter(|status| status.leader != 0).max_by_key(|status| status.raft_term)?;
         let mut members = self.members.iter();
         members.find(|it| it.member.id == latest.leader)
     }
@@ -370,10 +357,7 @@ impl Survey {
             let mut unknown: Vec<_> = unknown.map(|(peer, _)| peer).collect();
             unknown.sort_by_key(|peer| peer.id != changed);
             let unseen = quorum.needed().saturating_sub(quorum.healthy);
-            unknown
-                .into_iter()
-                .take(unseen)
-                .for_each(|peer| peer.healthy = true);
+            unknown.into_iter().take(unseen).for_each(|peer| peer.healthy = true);
         }
         peers
     }

@@ -29,11 +29,7 @@ impl<'a> Places<'a> {
         answers: &'a [Answer],
         connector: &'a Connector,
     ) -> Self {
-        Self {
-            list,
-            answers,
-            connector,
-        }
+        Self { list, answers, connector }
     }
 
     /// The status that the member itself has returned, or the error at its first client URL.
@@ -70,16 +66,12 @@ impl<'a> Places<'a> {
                 let message = format!("{OTHER_CLUSTER} responds at {at}");
                 (Error::failed(message).unconnected(), None)
             }
-            Some((at, Ok(_))) => (
-                Error::failed(format!("only other members respond at {at}")).unconnected(),
-                None,
-            ),
+            Some((at, Ok(_))) => {
+                (Error::failed(format!("only other members respond at {at}")).unconnected(), None)
+            }
             None => (Error::failed("it has not started yet"), None),
         };
-        MemberStatus {
-            refused_at,
-            ..MemberStatus::new(member.clone(), Err(error))
-        }
+        MemberStatus { refused_at, ..MemberStatus::new(member.clone(), Err(error)) }
     }
 
     /// Any member that has answered through the gRPC proxy at `lister`. The next request may reach another one.
@@ -90,10 +82,7 @@ impl<'a> Places<'a> {
             return MemberStatus::new(PbMember::default(), Err(Error::failed(HIDDEN)));
         };
         let id = answer.as_ref().ok().and_then(MemberId::of);
-        let member = PbMember {
-            id: id.map_or(0, |id| id.member),
-            ..PbMember::default()
-        };
+        let member = PbMember { id: id.map_or(0, |id| id.member), ..PbMember::default() };
         let is_refused = answer.as_ref().is_err_and(|it| it.kind() == Kind::Refused);
         MemberStatus {
             refused_at: is_refused.then(|| endpoint.clone()),
@@ -106,11 +95,7 @@ impl<'a> Places<'a> {
     pub(super) fn shared(&self, lister: Option<&str>) -> Vec<Endpoint> {
         let mut shared: Vec<Endpoint> = Vec::new();
         for (endpoint, answer) in self.answers {
-            let owner = self
-                .list
-                .members
-                .iter()
-                .find(|it| self.is_own(endpoint, it));
+            let owner = self.list.members.iter().find(|it| self.is_own(endpoint, it));
             let is_shared = match answer {
                 Ok(status) if is_of_other_cluster(status, self.list.header.as_ref()) => false,
                 Ok(status) => owner.is_none_or(|owner| !self.is_from(status, owner)),
@@ -158,9 +143,7 @@ pub fn endpoints<'a>(
     connector: &Connector,
 ) -> Vec<Endpoint> {
     let settings = &connector.settings();
-    settings
-        .endpoint_map
-        .with_advertised(&settings.endpoints, members)
+    settings.endpoint_map.with_advertised(&settings.endpoints, members)
 }
 
 /// The client URLs of a member as they are reached from here.

@@ -51,16 +51,10 @@ pub(super) async fn find(
         async { unseen > 0 && kv::read_from_majority(&witness.connection).await.is_ok() },
         witness.presence_of(&ids, limit),
     );
-    let without_metrics = if has_quorum {
-        Presence::Unknown
-    } else {
-        Presence::Down
-    };
+    let without_metrics = if has_quorum { Presence::Unknown } else { Presence::Down };
     let explains_quorum =
         |found: &Vec<_>| found.iter().filter(|it| **it != Presence::Down).count() >= unseen;
-    let found = found
-        .ok()
-        .filter(|found| !has_quorum || explains_quorum(found));
+    let found = found.ok().filter(|found| !has_quorum || explains_quorum(found));
     let is_measured = found.is_some();
     let found = found.unwrap_or_else(|| vec![without_metrics; ids.len()]);
     // Suggest a single --endpoint-map for all members, because only the last of repeated flags counts.
@@ -79,10 +73,7 @@ pub(super) async fn find(
             && presence != Presence::Down
             && !error.is_untried()
         {
-            let cause = error
-                .causes()
-                .first()
-                .map_or(error.message(), |it| &it.message);
+            let cause = error.causes().first().map_or(error.message(), |it| &it.message);
             let reason = format!("not reached from here ({cause}): {remedy}");
             *error = Error::new(Kind::Unreachable, "the member is not reached from here").cause(
                 Stage::Connect,
@@ -109,9 +100,7 @@ impl Witness {
         }
         let of = |sample: &Sample, name, label: &str, id: u64| {
             let label = format!("{label}=\"{id:x}\"");
-            sample
-                .value_where(name, |it| it.contains(&label))
-                .unwrap_or(0.0)
+            sample.value_where(name, |it| it.contains(&label)).unwrap_or(0.0)
         };
         let is_connected = |id| of(&first, CONNECTED, "Remote", id) > 0.0;
         let sends = |id| self.leads || id == self.leader;

@@ -11,10 +11,7 @@ use super::time_for_step;
 use crate::metrics::Sample;
 
 /// Metrics that differ between two servers even if they have had the same number of writes.
-const PROCESS: [&str; 2] = [
-    "process_start_time_seconds",
-    "go_memstats_alloc_bytes_total",
-];
+const PROCESS: [&str; 2] = ["process_start_time_seconds", "go_memstats_alloc_bytes_total"];
 
 /// Two endpoints that respond with the same IDs, and were not shown to be one server.
 #[derive(Clone, Debug)]

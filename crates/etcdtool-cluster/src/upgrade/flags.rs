@@ -16,11 +16,7 @@ const V3_8: Minor = Minor::new(3, 8);
 /// or a prefix that ends with a hyphen.
 const REMOVED: &[(Minor, &str, &str)] = &[
     (V3_5, "debug", "use --log-level=debug"),
-    (
-        V3_5,
-        "experimental-backend-bbolt-freelist-type",
-        "3.5 has it without 'experimental-'",
-    ),
+    (V3_5, "experimental-backend-bbolt-freelist-type", "3.5 has it without 'experimental-'"),
     (V3_5, "log-output", "use --log-outputs"),
     (V3_5, "log-package-levels", "use --log-level"),
     (V3_5, "logger=capnslog", "use --logger=zap"),
@@ -32,11 +28,7 @@ const REMOVED: &[(Minor, &str, &str)] = &[
     (V3_6, "v2-deprecation=not-yet", "remove it"),
     (V3_7, "discovery", "use --discovery-token"),
     (V3_7, "discovery-proxy", "remove it"),
-    (
-        V3_7,
-        "experimental-",
-        "3.6 has it without 'experimental-' or in --feature-gates",
-    ),
+    (V3_7, "experimental-", "3.6 has it without 'experimental-' or in --feature-gates"),
     (V3_8, "max-snapshots", "remove it"),
     (V3_8, "v2-deprecation", "remove it"),
 ];
@@ -58,10 +50,7 @@ impl Setting {
             Form::Variable if !removed.contains('=') => (Level::Warn, "ignores"),
             Form::ConfigKey if self.name != "logger" => (Level::Warn, "ignores"),
             Form::Passed => (Level::Critical, "does not accept"),
-            _ => (
-                Level::Critical,
-                "does not accept, so that it would not start",
-            ),
+            _ => (Level::Critical, "does not accept, so that it would not start"),
         }
     }
 }
@@ -81,9 +70,7 @@ pub fn removed_flags(sources: &[EtcdSettings], to: Minor) -> Vec<Finding> {
         found.dedup_by_key(|(it, ..)| (it.written.clone(), it.form));
         for (setting, removed, advice) in found {
             let ((level, effect), written) = (setting.effect(removed), &setting.written);
-            let value = removed
-                .split_once('=')
-                .map(|(_, value)| format!(" {value}"));
+            let value = removed.split_once('=').map(|(_, value)| format!(" {value}"));
             let value = value.unwrap_or_default();
             let message =
                 format!("{source} sets {written}{value}, which etcd {to} {effect}; {advice}");
@@ -106,13 +93,7 @@ mod tests {
     fn removed(text: &str, to: Minor) -> Vec<(Level, String)> {
         let source = EtcdSettings::of_file("it", text);
         let findings = removed_flags(&[source], to).into_iter();
-        let word = |message: &str| {
-            message
-                .split([' ', ','])
-                .nth(2)
-                .unwrap_or_default()
-                .to_owned()
-        };
+        let word = |message: &str| message.split([' ', ',']).nth(2).unwrap_or_default().to_owned();
         findings.map(|it| (it.level, word(&it.message))).collect()
     }
 
@@ -125,21 +106,9 @@ mod tests {
                 Level::Critical,
                 "--experimental-x",
             ),
-            (
-                "    - --experimental-x=1\n    - --name=a",
-                Level::Critical,
-                "--experimental-x",
-            ),
-            (
-                "command: [\"etcd\",\"-experimental-x\",\"1\"]",
-                Level::Critical,
-                "-experimental-x",
-            ),
-            (
-                "Environment=\"ETCD_EXPERIMENTAL_X=1\"",
-                Level::Warn,
-                "ETCD_EXPERIMENTAL_X",
-            ),
+            ("    - --experimental-x=1\n    - --name=a", Level::Critical, "--experimental-x"),
+            ("command: [\"etcd\",\"-experimental-x\",\"1\"]", Level::Critical, "-experimental-x"),
+            ("Environment=\"ETCD_EXPERIMENTAL_X=1\"", Level::Warn, "ETCD_EXPERIMENTAL_X"),
             ("experimental-x: 1", Level::Warn, "experimental-x"),
             ("\"experimental-x\": 1", Level::Warn, "experimental-x"),
         ] {
@@ -172,16 +141,8 @@ mod tests {
                 _ => Level::Warn,
             };
             for (text, level, written) in [
-                (
-                    format!("--{name}={value}"),
-                    Level::Critical,
-                    format!("--{name}"),
-                ),
-                (
-                    format!("- --{name}\n- {value}"),
-                    Level::Critical,
-                    format!("--{name}"),
-                ),
+                (format!("--{name}={value}"), Level::Critical, format!("--{name}")),
+                (format!("- --{name}\n- {value}"), Level::Critical, format!("--{name}")),
                 (format!("{variable}='{value}'"), Level::Critical, variable),
                 (format!("{name}: {value}"), in_file, name.to_owned()),
             ] {

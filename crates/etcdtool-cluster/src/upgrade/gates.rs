@@ -8,10 +8,8 @@ use crate::health::{
 };
 
 /// For each target minor version, the oldest release from which a rolling upgrade works.
-const FIRST_PATCHES: &[(Minor, [u32; 3])] = &[
-    (Minor::new(3, 6), [3, 5, 32]),
-    (Minor::new(3, 7), [3, 6, 11]),
-];
+const FIRST_PATCHES: &[(Minor, [u32; 3])] =
+    &[(Minor::new(3, 6), [3, 5, 32]), (Minor::new(3, 7), [3, 6, 11])];
 
 /// Health checks whose warnings also block an upgrade: restarting another member could cost the quorum, a member's version is
 /// known only from its status, and a failed upgrade needs a backup.
@@ -60,10 +58,7 @@ impl Upgrade {
 
     /// Whether the member still has an earlier minor version.
     pub(super) fn concerns(self, status: &Status) -> bool {
-        status
-            .version
-            .parse()
-            .is_ok_and(|version: Minor| version < self.to)
+        status.version.parse().is_ok_and(|version: Minor| version < self.to)
     }
 }
 
@@ -88,10 +83,7 @@ pub fn gates(seen: &Observation, upgrade: Option<Upgrade>) -> Vec<Finding> {
     let health = health.filter(|it| it.level != Level::Ok && it.check != VERSIONS);
     findings.extend(health.map(|finding| {
         if NEEDED.contains(&finding.check) && finding.level > Level::Note {
-            Finding {
-                level: Level::Critical,
-                ..finding
-            }
+            Finding { level: Level::Critical, ..finding }
         } else {
             finding
         }
@@ -154,9 +146,7 @@ fn downgrade(seen: &Observation) -> Option<Finding> {
     let left: Vec<_> = left.map(|(member, _)| member.shown_name()).collect();
     let finding = |message| Finding::new(Level::Critical, VERSIONS, message);
     if left.is_empty() {
-        return Some(finding(format!(
-            "a downgrade to {target} ends in a few seconds"
-        )));
+        return Some(finding(format!("a downgrade to {target} ends in a few seconds")));
     }
     let message = format!(
         "the cluster is being downgraded to {target}. To go on, install etcd {target} for {} once their data is converted, and restart one member after the other",

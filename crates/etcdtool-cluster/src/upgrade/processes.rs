@@ -26,11 +26,7 @@ pub fn local_members(seen: &Observation) -> Vec<LocalMember> {
         let mut settings = settings(&process)?;
         let member = members.iter().find(|member| is_of(member, &settings))?;
         settings.source = format!("the process of {}", member.shown_name());
-        Some(LocalMember {
-            name: member.shown_name().to_owned(),
-            settings,
-            process,
-        })
+        Some(LocalMember { name: member.shown_name().to_owned(), settings, process })
     });
     local.collect()
 }
@@ -39,10 +35,7 @@ impl LocalMember {
     pub(super) fn data_dir(&self) -> PathBuf {
         let default = format!("{}.etcd", self.settings.value("name").unwrap_or("default"));
         let directory = self.settings.value("data-dir");
-        seen_by(
-            &self.process,
-            directory.filter(|it| !it.is_empty()).unwrap_or(&default),
-        )
+        seen_by(&self.process, directory.filter(|it| !it.is_empty()).unwrap_or(&default))
     }
 
     /// The directory of the write-ahead log, if it is not in the data directory.

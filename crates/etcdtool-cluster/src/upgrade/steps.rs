@@ -16,11 +16,7 @@ pub struct Step {
 
 impl Step {
     fn new(action: impl Into<String>, command: impl Into<Message>) -> Self {
-        Self {
-            action: action.into(),
-            member: None,
-            command: command.into(),
-        }
+        Self { action: action.into(), member: None, command: command.into() }
     }
 }
 
@@ -49,16 +45,10 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<Step> {
             ..Step::new(action, "systemctl restart etcd")
         });
         let action = format!("repeat this until it exits with code 0 and no longer lists {name}");
-        steps.push(Step::new(
-            action,
-            Suggestion::on_cluster("upgrade check --to").arg(&target),
-        ));
+        steps.push(Step::new(action, Suggestion::on_cluster("upgrade check --to").arg(&target)));
     }
     if !left.is_empty() {
-        steps.push(Step::new(
-            "check the cluster",
-            Suggestion::on_cluster("health"),
-        ));
+        steps.push(Step::new("check the cluster", Suggestion::on_cluster("health")));
     }
     steps
 }

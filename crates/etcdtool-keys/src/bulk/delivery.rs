@@ -126,9 +126,7 @@ impl Delivery {
             };
             let shown = Error::from(error.clone());
             let is_unreachable = shown.kind() == Kind::Unreachable;
-            let is_late = self
-                .give_up_after
-                .is_some_and(|time| start.elapsed() >= time);
+            let is_late = self.give_up_after.is_some_and(|time| start.elapsed() >= time);
             // After a lost response, ignore a stop and keep retrying, to learn whether the write was applied.
             let is_stopped = is_unreachable
                 && lost.is_none()

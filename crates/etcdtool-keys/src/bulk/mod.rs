@@ -113,12 +113,7 @@ struct Transaction<T> {
 
 impl<T> Transaction<T> {
     fn new(guard: &[Compare]) -> Self {
-        Self {
-            batch: Batch::guarded(guard),
-            bytes: 0,
-            tags: Vec::new(),
-            hashes: Vec::new(),
-        }
+        Self { batch: Batch::guarded(guard), bytes: 0, tags: Vec::new(), hashes: Vec::new() }
     }
 }
 
@@ -174,11 +169,7 @@ impl<T: Send + 'static> BulkWriter<T> {
 
     /// Waits for all writes.
     pub async fn finish(&mut self) -> Result<()> {
-        let sent = if self.next.batch.is_empty() {
-            Ok(())
-        } else {
-            self.send().await
-        };
+        let sent = if self.next.batch.is_empty() { Ok(()) } else { self.send().await };
         // Wait even after an error, because transactions in flight may still be applied.
         while self.wait_for_one().await {}
         self.failure.clone().map_or(sent, Err)
@@ -235,8 +226,7 @@ impl<T: Send + 'static> BulkWriter<T> {
             stop: self.options.stop.clone(),
         };
         let batch = std::mem::take(&mut transaction.batch);
-        self.in_flight
-            .spawn(async move { (transaction, delivery.run(batch).await) });
+        self.in_flight.spawn(async move { (transaction, delivery.run(batch).await) });
         while let Some(ended) = self.in_flight.try_join_next() {
             self.take_results(ended);
         }
@@ -245,11 +235,7 @@ impl<T: Send + 'static> BulkWriter<T> {
 
     fn must_wait(&self, bytes: usize) -> bool {
         // Send one transaction at a time until the servers have accepted one at the current limits, which are only estimates.
-        let most = if self.limits().are_confirmed() {
-            self.options.in_flight.max(1)
-        } else {
-            1
-        };
+        let most = if self.limits().are_confirmed() { self.options.in_flight.max(1) } else { 1 };
         let count = self.in_flight.len();
         count >= most || count > 0 && self.bytes_in_flight + bytes > MAX_BYTES_IN_FLIGHT
     }
@@ -273,8 +259,7 @@ impl<T: Send + 'static> BulkWriter<T> {
                     self.busy.remove(hash);
                 }
                 // After an error, only the first entries have results.
-                self.results
-                    .extend(transaction.tags.into_iter().zip(delivered.results));
+                self.results.extend(transaction.tags.into_iter().zip(delivered.results));
                 delivered.error
             }
             Err(error) => {

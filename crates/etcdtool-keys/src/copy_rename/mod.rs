@@ -43,11 +43,7 @@ impl CopyRequest {
     }
 
     fn range(&self, name: &[u8]) -> KeyRange {
-        if self.is_exact {
-            KeyRange::single(name)
-        } else {
-            KeyRange::prefix(name)
-        }
+        if self.is_exact { KeyRange::single(name) } else { KeyRange::prefix(name) }
     }
 
     /// The number of keys in a range at the source.
@@ -157,11 +153,7 @@ impl KeyCopy {
     }
 
     fn put(&self) -> Write<'_> {
-        Write::Put {
-            key: &self.new_key,
-            value: &self.kv.value,
-            lease: self.new_lease,
-        }
+        Write::Put { key: &self.new_key, value: &self.kv.value, lease: self.new_lease }
     }
 
     fn delete(&self) -> Write<'_> {
@@ -204,11 +196,7 @@ impl KeyCopies {
             return Ok(None);
         };
         let new_key = self.request.rewrite.apply(&kv.key);
-        let new_lease = if self.request.is_one_cluster {
-            kv.lease
-        } else {
-            0
-        };
+        let new_lease = if self.request.is_one_cluster { kv.lease } else { 0 };
         let current = self.destination.find(&new_key).await?;
         let target_revision = current.as_ref().map_or(0, |current| current.mod_revision);
         let state = match current {
@@ -222,13 +210,7 @@ impl KeyCopies {
                 TargetState::Different
             }
         };
-        Ok(Some(KeyCopy {
-            kv,
-            new_key,
-            new_lease,
-            state,
-            target_revision,
-        }))
+        Ok(Some(KeyCopy { kv, new_key, new_lease, state, target_revision }))
     }
 }
 
@@ -254,10 +236,7 @@ async fn write_all(
     let (if_absent, is_dry_run) = (options.if_absent, options.is_dry_run);
     let confirmed_at = options.confirmed_at.unwrap_or(i64::MAX);
     let mut copies = KeyCopies::start(request).await?;
-    let bulk_options = BulkOptions {
-        stop: Some(options.stop.clone()),
-        ..BulkOptions::default()
-    };
+    let bulk_options = BulkOptions { stop: Some(options.stop.clone()), ..BulkOptions::default() };
     let mut bulk = BulkWriter::new(request.destination.clone(), bulk_options);
     let (mut stats, mut stop) = (CopyStats::default(), options.stop.clone());
     let written = async {
@@ -283,10 +262,7 @@ async fn write_all(
                     let conditions: Vec<_> = unchanged.into_iter().chain(absent).collect();
                     let delete = is_rename.then(|| copy.delete());
                     let writes: Vec<_> = [copy.put()].into_iter().chain(delete).collect();
-                    let entry = Entry {
-                        conditions: &conditions,
-                        writes: &writes,
-                    };
+                    let entry = Entry { conditions: &conditions, writes: &writes };
                     bulk.write(entry, copy.result()).await?;
                     stats.add_results(&mut bulk);
                 }

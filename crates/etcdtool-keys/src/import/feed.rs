@@ -66,11 +66,7 @@ impl Feed {
         };
         let failed = |_| Err(Error::failed(format!("reading {name} failed")));
         let (format, header) = opened.unwrap_or_else(failed)?;
-        Ok(Some(Self {
-            format,
-            header,
-            chunks,
-        }))
+        Ok(Some(Self { format, header, chunks }))
     }
 
     /// Reads keys from a snapshot. Returns `None` if stopped before the first key.
@@ -96,10 +92,7 @@ impl Feed {
                 };
                 let is_over = chunk.is_err();
                 let unreadable = |error: Error| {
-                    vec![Err(RecordError::unreadable(
-                        0,
-                        io::Error::other(error.reason()),
-                    ))]
+                    vec![Err(RecordError::unreadable(0, io::Error::other(error.reason())))]
                 };
                 let sent = sender.send(chunk.unwrap_or_else(unreadable)).await;
                 if is_over || sent.is_err() {
@@ -107,11 +100,7 @@ impl Feed {
                 }
             }
         });
-        Ok(Some(Self {
-            format: RecordFormat::Snapshot,
-            header: None,
-            chunks,
-        }))
+        Ok(Some(Self { format: RecordFormat::Snapshot, header: None, chunks }))
     }
 
     pub fn format(&self) -> RecordFormat {
@@ -164,9 +153,7 @@ fn open(input: Input, options: ReadOptions, name: &str) -> Result<Records<'stati
 fn send_chunks(records: Records<'_>, chunks: &mpsc::Sender<RecordChunk>) {
     let (mut chunk, mut size) = (Vec::new(), 0);
     for item in records {
-        size += item
-            .as_ref()
-            .map_or(0, |record| record.key.len() + record.value.len());
+        size += item.as_ref().map_or(0, |record| record.key.len() + record.value.len());
         chunk.push(item);
         if chunk.len() >= MAX_RECORDS || size >= CHUNK_SIZE {
             size = 0;

@@ -34,11 +34,7 @@ impl LineChange for Record {
     }
 
     fn write(&self) -> Write<'_> {
-        Write::Put {
-            key: &self.key,
-            value: &self.value,
-            lease: self.lease,
-        }
+        Write::Put { key: &self.key, value: &self.value, lease: self.lease }
     }
 
     fn is_applied(&self, current: Option<Pair<'_>>) -> bool {
@@ -132,17 +128,9 @@ impl Importer {
             let mut records = self.valid_records(chunk);
             preview.skipped += self.remove_overridden(&mut records, progress);
             let missing = FIRST_KEYS.saturating_sub(preview.first_keys.len());
-            let first_keys = records
-                .iter()
-                .take(missing)
-                .map(|record| record.key.clone());
+            let first_keys = records.iter().take(missing).map(|record| record.key.clone());
             preview.first_keys.extend(first_keys);
-            let LineWriter {
-                connection,
-                timeout,
-                stats,
-                ..
-            } = &mut self.writer;
+            let LineWriter { connection, timeout, stats, .. } = &mut self.writer;
             let is_conditional = self.options.write_if == WriteIf::Unchanged;
             let each = |record: &Record, current: Result<Option<Pair<'_>>>| {
                 progress.advance(1);
@@ -210,13 +198,7 @@ impl Importer {
     ) -> Result<()> {
         self.begin_file(None);
         let (connection, bulk) = (self.writer.connection.clone(), self.options.bulk.clone());
-        let revert = Revert::new(
-            connection,
-            self.writer.timeout,
-            bulk,
-            self.undo.take(),
-            false,
-        );
+        let revert = Revert::new(connection, self.writer.timeout, bulk, self.undo.take(), false);
         let mut revert = revert.continuing(self.writer.stats.clone());
         let deleted = revert.restore(stale, stop, progress).await;
         self.writer.stats.clone_from(revert.stats());

@@ -53,10 +53,7 @@ pub async fn inspect(
     stop: &mut Stop,
     progress: &Progress,
 ) -> Inspected {
-    let mut inspected = Inspected {
-        header: feed.header().cloned(),
-        ..Inspected::default()
-    };
+    let mut inspected = Inspected { header: feed.header().cloned(), ..Inspected::default() };
     // A single export or snapshot has each key once, so it needs no memory for its keys.
     let is_unique =
         label.is_none() && (feed.header().is_some() || feed.format() == RecordFormat::Snapshot);

@@ -29,11 +29,7 @@ pub(super) struct Leases {
 
 impl Leases {
     pub(super) fn new(mode: LeaseMode, timeout: Duration) -> Self {
-        Self {
-            mode,
-            timeout,
-            granted: HashMap::new(),
-        }
+        Self { mode, timeout, granted: HashMap::new() }
     }
 
     /// Returns the lease that replaces the one in the file, and grants it if necessary.

@@ -61,14 +61,9 @@ impl<C: LineChange> LineWriter<C> {
         options: BulkOptions,
         skips_existing: bool,
     ) -> Self {
-        let retry_policy = RetryPolicy::Native {
-            give_up_after: options.give_up_after,
-        };
+        let retry_policy = RetryPolicy::Native { give_up_after: options.give_up_after };
         Self {
-            reading: ScanOptions {
-                retry_policy: Some(retry_policy),
-                ..ScanOptions::new(timeout)
-            },
+            reading: ScanOptions { retry_policy: Some(retry_policy), ..ScanOptions::new(timeout) },
             stop: options.stop.clone(),
             bulk: BulkWriter::new(connection.clone(), options),
             connection,
@@ -86,10 +81,7 @@ impl<C: LineChange> LineWriter<C> {
         mut decide: impl FnMut(&C, Option<Pair<'_>>) -> Result<Decision>,
     ) -> Result<Vec<(Arc<C>, i64)>> {
         // Wait for pending writes to these keys, so that the read sees them.
-        if changes
-            .iter()
-            .any(|change| self.bulk.is_writing(change.key()))
-        {
+        if changes.iter().any(|change| self.bulk.is_writing(change.key())) {
             self.finish().await?;
         }
         let (stats, mut selected) = (&mut self.stats, Vec::new());
@@ -117,13 +109,7 @@ impl<C: LineChange> LineWriter<C> {
             }
             Ok(())
         };
-        let read = read_keys(
-            &self.connection,
-            self.reading,
-            changes,
-            |change| change.key(),
-            each,
-        );
+        let read = read_keys(&self.connection, self.reading, changes, |change| change.key(), each);
         let Some(read) = unless_stopped(&mut self.stop, read).await else {
             return Ok(Vec::new());
         };
@@ -166,10 +152,7 @@ impl<C: LineChange> LineWriter<C> {
     /// Writes the change. If `revision` is given, writes only if the key was last modified at that revision.
     pub(super) async fn write(&mut self, change: &Arc<C>, revision: Option<i64>) -> Result<()> {
         let unchanged = revision.map(|revision| at_revision(change.key(), revision));
-        let entry = Entry {
-            conditions: unchanged.as_slice(),
-            writes: &[change.write()],
-        };
+        let entry = Entry { conditions: unchanged.as_slice(), writes: &[change.write()] };
         self.bulk.write(entry, Arc::clone(change)).await
     }
 
@@ -187,10 +170,7 @@ impl<C: LineChange> LineWriter<C> {
         for (change, result) in self.bulk.results() {
             let may_be_applied = matches!(
                 result,
-                WriteResult::Written(_)
-                    | WriteResult::Unmet {
-                        may_be_written: true
-                    }
+                WriteResult::Written(_) | WriteResult::Unmet { may_be_written: true }
             );
             if self.losing_lease.remove(change.key()) && may_be_applied {
                 self.stats.removed_leases.add(change.key());
@@ -224,14 +204,7 @@ impl<C: LineChange> LineWriter<C> {
             }
             Ok(())
         };
-        read_keys(
-            &self.connection,
-            self.reading,
-            &unmet,
-            |(change, _)| change.key(),
-            each,
-        )
-        .await
+        read_keys(&self.connection, self.reading, &unmet, |(change, _)| change.key(), each).await
     }
 }
 

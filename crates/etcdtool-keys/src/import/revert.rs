@@ -33,11 +33,7 @@ impl LineChange for Undoable {
 
     fn write(&self) -> Write<'_> {
         match &self.old {
-            Some(old) => Write::Put {
-                key: &self.key,
-                value: &old.value,
-                lease: old.lease,
-            },
+            Some(old) => Write::Put { key: &self.key, value: &old.value, lease: old.lease },
             None => Write::Delete { key: &self.key },
         }
     }

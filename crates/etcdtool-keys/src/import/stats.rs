@@ -121,10 +121,7 @@ impl LineProblem {
             Some(current) => format!("it was changed at revision {}", current.mod_revision),
             None => "it was deleted, or its lease has expired".to_owned(),
         };
-        Self {
-            kind: ProblemKind::Conflict,
-            ..Self::failed(line, key, reason)
-        }
+        Self { kind: ProblemKind::Conflict, ..Self::failed(line, key, reason) }
     }
 }
 

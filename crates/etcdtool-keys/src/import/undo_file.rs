@@ -80,21 +80,14 @@ pub(super) struct KeyState {
 
 impl From<Pair<'_>> for KeyState {
     fn from(pair: Pair<'_>) -> Self {
-        Self {
-            value: pair.value.to_vec(),
-            lease: pair.lease,
-        }
+        Self { value: pair.value.to_vec(), lease: pair.lease }
     }
 }
 
 impl KeyState {
     /// The state without its key.
     pub(super) fn pair(&self) -> Pair<'_> {
-        Pair {
-            value: &self.value,
-            lease: self.lease,
-            ..Pair::default()
-        }
+        Pair { value: &self.value, lease: self.lease, ..Pair::default() }
     }
 
     pub(super) fn equals(&self, current: Pair<'_>) -> bool {
@@ -148,11 +141,7 @@ impl UndoLog {
             file.set_len(undo.end).map_err(failed)?;
             file.seek(SeekFrom::End(0)).map_err(failed)?;
         }
-        let mut log = Self {
-            file: BufWriter::new(file),
-            path: path.to_owned(),
-            earlier,
-        };
+        let mut log = Self { file: BufWriter::new(file), path: path.to_owned(), earlier };
         if is_new {
             log.write_line(&Header {
                 format: UNDO_FORMAT.to_owned(),
@@ -231,10 +220,7 @@ impl UndoFile {
             header.ok_or_else(|| cannot_read(path, "it exists, but is not an undo file"))?;
         if header.format_version != FORMAT_VERSION {
             let version = header.format_version;
-            return Err(cannot_read(
-                path,
-                format!("version {version} is not supported"),
-            ));
+            return Err(cannot_read(path, format!("version {version} is not supported")));
         }
         let mut end = line.len() as u64;
         let (mut parts, mut number) = (vec![(end, 2)], 2);
@@ -312,9 +298,7 @@ impl Undoable {
             })
         };
         let (value, base64) = (fields.old_value, fields.old_value_base64);
-        let old = fields
-            .existed
-            .then(|| state("old_value", value, base64, fields.old_lease));
+        let old = fields.existed.then(|| state("old_value", value, base64, fields.old_lease));
         let (value, base64) = (fields.new_value, fields.new_value_base64);
         let new = (!fields.deleted).then(|| state("new_value", value, base64, fields.new_lease));
         Ok(Self {

@@ -64,12 +64,7 @@ pub struct Cursor<S> {
 
 impl<S: EntrySource> Cursor<S> {
     pub fn new(source: S) -> Self {
-        Self {
-            source,
-            entries: VecDeque::new(),
-            is_over: false,
-            skip_size: FIRST_SKIP,
-        }
+        Self { source, entries: VecDeque::new(), is_over: false, skip_size: FIRST_SKIP }
     }
 
     #[cfg(test)]
@@ -141,8 +136,7 @@ impl<S: EntrySource> Cursor<S> {
     }
 
     fn with_prefix(&self, prefix: &[u8]) -> usize {
-        self.entries
-            .partition_point(|entry| entry.key.starts_with(prefix))
+        self.entries.partition_point(|entry| entry.key.starts_with(prefix))
     }
 }
 
@@ -218,24 +212,15 @@ impl EntrySource for Store {
         if self.is_over {
             return Ok(());
         }
-        let request = GetRequest {
-            range: KeyRange::between(key, end),
-            ..self.request.clone()
-        };
-        let options = ScanOptions {
-            is_continued: true,
-            ..ScanOptions::new(self.timeout)
-        };
+        let request = GetRequest { range: KeyRange::between(key, end), ..self.request.clone() };
+        let options = ScanOptions { is_continued: true, ..ScanOptions::new(self.timeout) };
         let scan = Scan::start(self.source.clone(), request, options).await?;
         self.scan = scan.filtered(&self.filter, 0).with_progress(&self.reporter);
         Ok(())
     }
 
     async fn count(&mut self, prefix: &[u8]) -> Result<u64> {
-        let request = GetRequest {
-            range: KeyRange::prefix(prefix),
-            ..self.request.clone()
-        };
+        let request = GetRequest { range: KeyRange::prefix(prefix), ..self.request.clone() };
         let counted = count_keys(self.source.clone(), request, self.timeout).await?;
         Ok(counted.keys)
     }

@@ -44,8 +44,7 @@ impl Directories {
             && let Some(usage) = &mut self.usage
         {
             let Some(chunk) = self.scan.next().await? else {
-                self.ready
-                    .extend(self.usage.take().into_iter().flat_map(Usage::finish));
+                self.ready.extend(self.usage.take().into_iter().flat_map(Usage::finish));
                 return Ok(());
             };
             advance(chunk.len() as u64);
@@ -135,11 +134,7 @@ mod tests {
     #[test]
     fn directories_end_after_their_parts() {
         let used = |name: &str| Used {
-            by: if name == "total" {
-                UsedBy::Total
-            } else {
-                UsedBy::Directory
-            },
+            by: if name == "total" { UsedBy::Total } else { UsedBy::Directory },
             name: name.into(),
             keys: 0,
             bytes: 0,

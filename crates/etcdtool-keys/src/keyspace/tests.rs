@@ -20,11 +20,8 @@ struct Memory {
 
 impl EntrySource for Memory {
     async fn next(&mut self) -> Result<Option<Vec<Entry>>> {
-        let entry = |key: &Vec<u8>| Entry {
-            key: key.clone(),
-            size: Some(SIZE),
-            ..Entry::default()
-        };
+        let entry =
+            |key: &Vec<u8>| Entry { key: key.clone(), size: Some(SIZE), ..Entry::default() };
         let keys = self.keys.iter().skip(self.place).take(self.page);
         let entries: Vec<_> = keys.map(entry).collect();
         self.place += entries.len();
@@ -54,13 +51,7 @@ fn block_on<T>(future: impl Future<Output = T>) -> T {
 
 fn cursor(keys: &BTreeSet<Vec<u8>>, levels: &Levels, page: usize) -> Cursor<Memory> {
     let keys = keys.iter().filter(|key| key.starts_with(&levels.prefix));
-    Cursor::new(Memory {
-        keys: keys.cloned().collect(),
-        place: 0,
-        page,
-        read: 0,
-        seeks: 0,
-    })
+    Cursor::new(Memory { keys: keys.cloned().collect(), place: 0, page, read: 0, seeks: 0 })
 }
 
 /// The directories of a key below the prefix, the outermost first.
@@ -113,10 +104,7 @@ fn drawn(
 
 /// Lists the first level, and returns the number of directories, read keys and seeks.
 fn listed(keys: impl Iterator<Item = String>) -> (usize, usize, usize) {
-    let levels = Levels {
-        prefix: Vec::new(),
-        separator: b"/".to_vec(),
-    };
+    let levels = Levels { prefix: Vec::new(), separator: b"/".to_vec() };
     let keys = keys.map(String::into_bytes).collect();
     let (mut cursor, mut shown) = (cursor(&keys, &levels, 10), 0);
     let show = |_| {
@@ -144,10 +132,7 @@ fn many_directories_need_few_seeks() {
 
 #[test]
 fn few_long_keys_are_held_to_count_them() {
-    let levels = Levels {
-        prefix: Vec::new(),
-        separator: b"/".to_vec(),
-    };
+    let levels = Levels { prefix: Vec::new(), separator: b"/".to_vec() };
     let keys = (0..5_000).map(|n| format!("{n:04000}").into_bytes());
     let mut cursor = cursor(&keys.collect(), &levels, 10);
     assert_eq!(block_on(cursor.count(b"")).unwrap(), 5_000);

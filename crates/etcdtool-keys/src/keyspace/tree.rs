@@ -35,21 +35,12 @@ pub async fn draw(
 ) -> Result<()> {
     let prefix = &levels.prefix;
     let keys = cursor.count(prefix).await?;
-    show(&Node {
-        name: prefix.clone(),
-        known: 0,
-        is_directory: true,
-        keys,
-        followed: Vec::new(),
-    })?;
+    show(&Node { name: prefix.clone(), known: 0, is_directory: true, keys, followed: Vec::new() })?;
     let depth = depth.unwrap_or(usize::MAX);
     if depth == 0 {
         return Ok(());
     }
-    let mut open = vec![Open {
-        length: prefix.len(),
-        left: keys,
-    }];
+    let mut open = vec![Open { length: prefix.len(), left: keys }];
     while let Some(entry) = cursor.peek().await? {
         while open.pop_if(|last| last.left == 0).is_some() {}
         let Some(known) = open.last().map(|last| last.length) else {
@@ -58,11 +49,7 @@ pub async fn draw(
         let directory = levels.below(&entry.key, known).map(<[u8]>::to_vec);
         let is_directory = directory.is_some();
         let name = directory.unwrap_or_else(|| entry.key.clone());
-        let keys = if is_directory {
-            cursor.count(&name).await?
-        } else {
-            1
-        };
+        let keys = if is_directory { cursor.count(&name).await? } else { 1 };
         if let Some(last) = open.last_mut() {
             last.left = last.left.saturating_sub(keys);
         }

@@ -56,10 +56,7 @@ impl Usage {
     pub fn new(levels: Levels, depth: usize, top: usize) -> Self {
         Self {
             path: levels.prefix.clone(),
-            total: Sum {
-                length: levels.prefix.len(),
-                ..Sum::default()
-            },
+            total: Sum { length: levels.prefix.len(), ..Sum::default() },
             levels,
             depth,
             open: Vec::new(),
@@ -84,10 +81,7 @@ impl Usage {
             let length = directory.len();
             let added = directory.get(known..).unwrap_or_default();
             self.path.extend_from_slice(added);
-            self.open.push(Sum {
-                length,
-                ..Sum::default()
-            });
+            self.open.push(Sum { length, ..Sum::default() });
         }
         let used = Sum {
             length: pair.key.len(),
@@ -137,13 +131,7 @@ impl Sum {
     }
 
     fn used(self, by: UsedBy, name: Vec<u8>) -> Used {
-        Used {
-            by,
-            name,
-            keys: self.keys,
-            bytes: self.bytes,
-            revisions: self.revisions,
-        }
+        Used { by, name, keys: self.keys, bytes: self.bytes, revisions: self.revisions }
     }
 }
 
@@ -173,8 +161,7 @@ impl Top {
             self.heap.pop();
         }
         let name = Reverse(key.to_vec());
-        self.heap
-            .push(Reverse((rank, name, sum.bytes, sum.revisions)));
+        self.heap.push(Reverse((rank, name, sum.bytes, sum.revisions)));
     }
 
     fn into_used(self, by: UsedBy) -> impl Iterator<Item = Used> {

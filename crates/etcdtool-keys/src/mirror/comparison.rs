@@ -114,16 +114,12 @@ impl Comparison<'_> {
     ) -> Result<Differences> {
         let revision = keys.source.revision();
         self.stats.see_source(revision);
-        let mut differences = Differences {
-            revision,
-            ..Differences::default()
-        };
+        let mut differences = Differences { revision, ..Differences::default() };
         loop {
             let next = keys.next().await?;
             if let (Some(new), old) = &next {
-                let keeps_lease = old
-                    .as_ref()
-                    .is_some_and(|old| old.lease != 0 && old.value == new.value);
+                let keeps_lease =
+                    old.as_ref().is_some_and(|old| old.lease != 0 && old.value == new.value);
                 differences.leases_dropped += u64::from(new.lease != 0 && !keeps_lease);
             }
             let write = match &next {
@@ -137,11 +133,7 @@ impl Comparison<'_> {
                         Some(_) => differences.changed += 1,
                         None => differences.new += 1,
                     }
-                    Write::Put {
-                        key,
-                        value,
-                        lease: 0,
-                    }
+                    Write::Put { key, value, lease: 0 }
                 }
                 (None, Some(PbKeyValue { key, value, .. })) => {
                     let is_mirrored = keys.was_mirrored(key).await?;
@@ -203,10 +195,7 @@ impl Comparison<'_> {
             conditions: if self.is_conditional { &unchanged } else { &[] },
             writes: &[write],
         };
-        let size = WriteSize {
-            is_put: matches!(write, Write::Put { .. }),
-            bytes: write.size(),
-        };
+        let size = WriteSize { is_put: matches!(write, Write::Put { .. }), bytes: write.size() };
         bulk.write(entry, size).await.map_err(write_error)
     }
 
@@ -228,8 +217,7 @@ impl Comparison<'_> {
                 WriteResult::Refused(error) => return Err(write_error(*error)),
                 WriteResult::Unmet { may_be_written } => {
                     unmet += 1;
-                    self.stats
-                        .update(|stats| stats.is_lower_bound |= may_be_written);
+                    self.stats.update(|stats| stats.is_lower_bound |= may_be_written);
                 }
                 WriteResult::Written(revision) => {
                     let is_next = last.replace(revision) != Some(revision);
@@ -283,10 +271,7 @@ async fn read(
     revision: i64,
     newest: Option<Arc<Mutex<Option<Witness>>>>,
 ) -> Result<SortedKeys> {
-    let request = GetRequest {
-        revision,
-        ..GetRequest::of(KeyRange::prefix(rewrite.from()))
-    };
+    let request = GetRequest { revision, ..GetRequest::of(KeyRange::prefix(rewrite.from())) };
     let timeout = ScanOptions::relaxed(connection).timeout;
     let convert = move |pair: Pair<'_>| {
         if let Some(Ok(mut newest)) = newest.as_deref().map(Mutex::lock) {

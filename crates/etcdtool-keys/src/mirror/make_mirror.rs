@@ -127,9 +127,9 @@ impl MakeMirror<'_> {
                 range: KeyRange::single(self.options.rewrite.apply(&kv.key)),
                 prev_kv: false,
             })),
-            other => Err(Error::failed(format!(
-                "the source has sent an event of unknown type {other}"
-            ))),
+            other => {
+                Err(Error::failed(format!("the source has sent an event of unknown type {other}")))
+            }
         }
     }
 
@@ -162,10 +162,7 @@ impl MakeMirror<'_> {
     async fn write(&self, operations: Vec<Operation>) -> Result<()> {
         let mut rest = vec![operations];
         while let Some(operations) = rest.pop() {
-            let request = TxnRequest {
-                success: operations,
-                ..TxnRequest::default()
-            };
+            let request = TxnRequest { success: operations, ..TxnRequest::default() };
             let written =
                 retry_unreachable(self.destination, self.call_retry_policy(), async || {
                     let mut kv = self.destination.kv().await?;

@@ -21,11 +21,7 @@ pub(super) struct QueuedChange {
 impl QueuedChange {
     pub(super) fn write(&self) -> Write<'_> {
         match &self.value {
-            Some(value) => Write::Put {
-                key: &self.key,
-                value,
-                lease: 0,
-            },
+            Some(value) => Write::Put { key: &self.key, value, lease: 0 },
             None => Write::Delete { key: &self.key },
         }
     }
@@ -93,11 +89,7 @@ impl Queue {
                 last = change.revision;
             }
             sum += change.size();
-            let most = if last == first {
-                most
-            } else {
-                most.min(MAX_JOINED)
-            };
+            let most = if last == first { most } else { most.min(MAX_JOINED) };
             let has_room = count < most.max(1) && (sum <= bytes || count == 0);
             if !has_room || !keys.insert(change.key.as_slice()) {
                 break;
@@ -108,16 +100,8 @@ impl Queue {
             whole = Some((count, last));
         }
         Some(match whole {
-            Some((changes, revision)) => Transaction {
-                changes,
-                revision,
-                within: 0,
-            },
-            None => Transaction {
-                changes: count,
-                revision: first - 1,
-                within: within + count,
-            },
+            Some((changes, revision)) => Transaction { changes, revision, within: 0 },
+            None => Transaction { changes: count, revision: first - 1, within: within + count },
         })
     }
 }
@@ -140,11 +124,7 @@ mod tests {
     }
 
     fn transaction(changes: usize, revision: i64, within: usize) -> Option<Transaction> {
-        Some(Transaction {
-            changes,
-            revision,
-            within,
-        })
+        Some(Transaction { changes, revision, within })
     }
 
     #[test]

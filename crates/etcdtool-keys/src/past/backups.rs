@@ -132,9 +132,7 @@ impl AllBackups {
         let (catalog, listing) = self
             .whole
             .as_ref()
-            .map_or((&self.catalog, &self.listing), |(catalog, listing)| {
-                (catalog, listing)
-            });
+            .map_or((&self.catalog, &self.listing), |(catalog, listing)| (catalog, listing));
         let lines = catalog.describe_histories(listing, read.map(|it| it.name), selection);
         lines.iter().for_each(|line| reporter.status(line));
     }
@@ -195,11 +193,7 @@ impl AllBackups {
         let others = backups.filter(|it| it.has_record && it.name.cluster != chosen);
         let choices = self.choices(|cluster| cluster != chosen);
         let choices = choices.map(|it| format!(": {it}")).unwrap_or_default();
-        warn_of_left_out(
-            others.count(),
-            &format!("of other clusters{choices}"),
-            reporter,
-        );
+        warn_of_left_out(others.count(), &format!("of other clusters{choices}"), reporter);
     }
 
     pub fn of(&self, cluster: u64) -> OwnBackups {
@@ -239,10 +233,7 @@ impl OwnBackups {
     /// state.
     pub(super) fn check_history(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
         self.check_cluster(current)?;
-        if self
-            .timeline
-            .is_before_restore(known, current.position.as_ref())
-        {
+        if self.timeline.is_before_restore(known, current.position.as_ref()) {
             let message = format!("{} is {BEFORE_RESTORE}", known.name);
             return Err(Error::new(Kind::NotFound, message));
         }

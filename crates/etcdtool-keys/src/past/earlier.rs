@@ -33,17 +33,12 @@ pub async fn changes_since(
     progress: &Progress,
 ) -> Result<Changes> {
     let read = async |source: KeySource, revision| {
-        let request = GetRequest {
-            revision,
-            ..GetRequest::of(range.clone())
-        };
+        let request = GetRequest { revision, ..GetRequest::of(range.clone()) };
         let convert = Box::new(|pair: Pair<'_>| Some(pair.into()));
         SortedKeys::start(source, request, timeout, convert).await
     };
-    let (mut old, mut new) = tokio::try_join!(
-        read(source, revision),
-        read(KeySource::Cluster(cluster.clone()), 0)
-    )?;
+    let (mut old, mut new) =
+        tokio::try_join!(read(source, revision), read(KeySource::Cluster(cluster.clone()), 0))?;
     let (mut differences, mut keys) = (Vec::new(), (0, 0));
     loop {
         old.peek().await?;

@@ -32,10 +32,7 @@ pub(super) fn changes(lines: &[&str]) -> Changes {
     let differences = differences(lines);
     let then = differences.iter().filter(|key| key.old.is_some()).count();
     let now = differences.iter().filter(|key| key.new.is_some()).count();
-    Changes {
-        differences,
-        keys: (then, now),
-    }
+    Changes { differences, keys: (then, now) }
 }
 
 /// Fails the test unless the result is an error of this kind, with the text in its message or its hint.

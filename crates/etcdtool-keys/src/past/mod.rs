@@ -114,10 +114,7 @@ impl When {
 
     /// The latest state in a snapshot.
     pub fn snapshot(address: Address) -> Self {
-        Self::Snapshot {
-            address,
-            revision: 0,
-        }
+        Self::Snapshot { address, revision: 0 }
     }
 
     /// The state after an entry of a log.
@@ -134,11 +131,9 @@ impl When {
         access: &Access<'_>,
     ) -> Result<State> {
         let (keys, revision, doubts) = match self {
-            Self::Cluster { revision } => (
-                access.connector.endless_connection().into(),
-                *revision,
-                None,
-            ),
+            Self::Cluster { revision } => {
+                (access.connector.endless_connection().into(), *revision, None)
+            }
             Self::Snapshot { address, revision } => {
                 (access.file(address, purpose), *revision, None)
             }
@@ -151,13 +146,8 @@ impl When {
                 return Box::pin(known.open(range, purpose, access)).await;
             }
             Self::Revision { revision, backups } => {
-                let request = revision::Request {
-                    revision: *revision,
-                    backups,
-                    range,
-                    purpose,
-                    access,
-                };
+                let request =
+                    revision::Request { revision: *revision, backups, range, purpose, access };
                 (Box::pin(request.open()).await?, *revision, None)
             }
             Self::Changes(route) => {
@@ -169,11 +159,7 @@ impl When {
                 (keys, 0, Some(doubts))
             }
         };
-        Ok(State {
-            keys,
-            revision,
-            doubts,
-        })
+        Ok(State { keys, revision, doubts })
     }
 }
 

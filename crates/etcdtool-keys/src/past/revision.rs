@@ -75,11 +75,7 @@ impl Request<'_> {
     }
 
     fn target(&self) -> Target {
-        Target {
-            revision: Some(self.revision),
-            file: self.backups.file,
-            ..Target::default()
-        }
+        Target { revision: Some(self.revision), file: self.backups.file, ..Target::default() }
     }
 
     /// Whether a cluster's backups may have the revision, judging by their file names.
@@ -100,10 +96,7 @@ impl Request<'_> {
     /// A hint to read this snapshot with `--from` instead of `--backups`.
     fn snapshot_choice(known: &KnownTime) -> Option<String> {
         let file = known.snapshot.as_ref()?.to_string();
-        Some(format!(
-            "--from {} instead of --backups reads that",
-            shell_word(&file)
-        ))
+        Some(format!("--from {} instead of --backups reads that", shell_word(&file)))
     }
 
     /// Warns if the backups also have this revision from before a restore, or from another cluster.
@@ -114,9 +107,7 @@ impl Request<'_> {
         self.warn_of_other(all.choices(|it| it != current.id && self.may_have(&all.of(it))));
         let own = all.of(current.id);
         let position = Position::ask(&connector.endless_connection()).await.ok();
-        let file = own
-            .changes
-            .earlier_file_with(self.revision, position.as_ref());
+        let file = own.changes.earlier_file_with(self.revision, position.as_ref());
         let mut snapshots = own.timeline.reaching(self.revision).into_iter();
         let snapshot = snapshots.rfind(|it| own.check_history(it, &current).is_err());
         let file = file.map(|it| it.choice());
@@ -136,9 +127,7 @@ impl Request<'_> {
         let candidates = Vec::from_iter(clusters.filter(|it| self.may_have(it)));
         // Prefer clusters whose change files have the revision, because their names prove it. A later snapshot only might have
         // it.
-        let with_changes = candidates
-            .iter()
-            .filter(|it| it.changes.has_revision(self.revision));
+        let with_changes = candidates.iter().filter(|it| it.changes.has_revision(self.revision));
         let with_changes = Vec::from_iter(with_changes.map(|it| it.cluster));
         let clusters = Vec::from_iter(candidates.iter().map(|it| it.cluster));
         let is_shown = self.purpose != Purpose::Restore;
@@ -157,17 +146,14 @@ impl Request<'_> {
         let own = all.of(cluster);
         let position = position.filter(|it| it.cluster == cluster);
         let (snapshot, known) =
-            self.build(&own, position.as_ref())
-                .map_err(|error| match &others {
-                    Some(others) if error.kind() == Kind::NotFound => error.hint(others.clone()),
-                    _ => error,
-                })?;
+            self.build(&own, position.as_ref()).map_err(|error| match &others {
+                Some(others) if error.kind() == Kind::NotFound => error.hint(others.clone()),
+                _ => error,
+            })?;
         self.warn_of_other(others);
         if let Ok(current) = current {
             let other = known.and_then(|it| own.check_history(it, &current).err());
-            let is_earlier = current
-                .position
-                .is_some_and(|it| it.revision < self.revision);
+            let is_earlier = current.position.is_some_and(|it| it.revision < self.revision);
             if let Some(other) = other {
                 self.access.warn(other.message(), self.purpose);
             } else if is_earlier && self.backups.file.is_none() {
@@ -222,9 +208,8 @@ impl Request<'_> {
                 continue;
             };
             let snapshot = Snapshot::new(address, storage);
-            let compacted = snapshot.read(Verify::PagesRead, |it: &Backend<'_>| {
-                Ok(it.compact_revision()?)
-            })?;
+            let compacted =
+                snapshot.read(Verify::PagesRead, |it: &Backend<'_>| Ok(it.compact_revision()?))?;
             if compacted <= revision {
                 let time = known.name.timestamp();
                 storage

@@ -39,9 +39,7 @@ async fn choose_cluster(
     // Warn if another cluster's backups start in between: this cluster may have been restored under a new ID, and later switched
     // back to its old data.
     let own = all.catalog.timeline(chosen);
-    let last = own
-        .last_before(Some(at))
-        .map_or(i64::MAX, |it| it.chosen.name.time.as_second());
+    let last = own.last_before(Some(at)).map_or(i64::MAX, |it| it.chosen.name.time.as_second());
     let is_later = |cluster| {
         all.spans
             .iter()
@@ -64,19 +62,13 @@ pub(super) async fn resolve(
     access: &Access<'_>,
 ) -> Result<When> {
     let all = AllBackups::read_around(backups, at, access)?;
-    let target = Target {
-        at: Some(at),
-        file: backups.file,
-        backup: backups.backup,
-        ..Target::default()
-    };
+    let target =
+        Target { at: Some(at), file: backups.file, backup: backups.backup, ..Target::default() };
     let backups = all.of(choose_cluster(&all, at, purpose, access).await?);
     let (connector, reporter) = (access.connector, access.storage.reporter());
     let route = backups.changes.route(target)?;
     let mut times = backups.timeline.times().iter();
-    let base = route
-        .as_ref()
-        .and_then(|route| times.rfind(|it| it.name <= route.base.name));
+    let base = route.as_ref().and_then(|route| times.rfind(|it| it.name <= route.base.name));
     let known = match base {
         Some(base) => base,
         None => backups.before(at, reporter)?,

@@ -79,11 +79,7 @@ impl<R: BufRead> Csv<R> {
         .and_then(|()| Columns::find(&first, names));
         let columns = columns.map_err(|reason| RecordError::file(line, reason))?;
         rows.skips_blanks = first.has_blanks;
-        Ok(Self {
-            rows,
-            columns,
-            is_binary,
-        })
+        Ok(Self { rows, columns, is_binary })
     }
 
     fn record(&self, row: &Row) -> Result<Record, String> {
@@ -93,11 +89,7 @@ impl<R: BufRead> Csv<R> {
             return Err("its key is empty".to_owned());
         }
         let value = cell(self.columns.value).ok_or("it has no value")?;
-        let are_named = self
-            .columns
-            .are_named
-            .iter()
-            .chain(std::iter::repeat(&false));
+        let are_named = self.columns.are_named.iter().chain(std::iter::repeat(&false));
         let mut cells = row.cells.iter().zip(are_named);
         if cells.any(|(cell, is_named)| !is_named && !cell.trim_ascii().is_empty()) {
             return Err("it has more cells than the first row: is a quote missing?".to_owned());
@@ -127,9 +119,7 @@ impl<R: BufRead + Send> Reader for Csv<R> {
             return Ok(None);
         };
         let record = self.record(&row);
-        record
-            .map(Some)
-            .map_err(|reason| RecordError::record(row.line, reason))
+        record.map(Some).map_err(|reason| RecordError::record(row.line, reason))
     }
 }
 
@@ -236,10 +226,7 @@ impl<R: BufRead> Rows<R> {
     }
 
     fn read(&mut self) -> Result<Option<Row>, RecordError> {
-        let mut row = Row {
-            line: self.line,
-            ..Row::default()
-        };
+        let mut row = Row { line: self.line, ..Row::default() };
         let (mut cell, mut state, mut length) = (Vec::new(), CellState::Start, 0);
         while let Some(byte) = self.input.next() {
             let byte = byte.map_err(|error| RecordError::unreadable(self.line, error))?;
@@ -304,9 +291,7 @@ fn misplaced_quote(line: u64) -> RecordError {
 fn delimiter(start: &[u8]) -> (u8, usize) {
     let mut lines = start.split(|byte| matches!(byte, b'\r' | b'\n'));
     let first = lines.next().unwrap_or_default();
-    let unquoted = first
-        .strip_prefix(b"\"")
-        .and_then(|rest| rest.strip_suffix(b"\""));
+    let unquoted = first.strip_prefix(b"\"").and_then(|rest| rest.strip_suffix(b"\""));
     if let [b's' | b'S', b'e' | b'E', b'p' | b'P', b'=', delimiter] = unquoted.unwrap_or(first) {
         return (*delimiter, first.len());
     }

@@ -308,11 +308,8 @@ fn has_name_before(line: &[u8], separator: &[u8]) -> bool {
 /// Whether a text that starts like a properties file may really be alternating key and value lines. That is the case if some line
 /// is not an assignment, or if exactly every second line is in the first line's folder.
 fn may_be_pairs(sample: &Sample<'_>) -> bool {
-    let mut lines: Vec<_> = sample
-        .text
-        .split(|byte| *byte == b'\n')
-        .map(<[u8]>::trim_ascii)
-        .collect();
+    let mut lines: Vec<_> =
+        sample.text.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii).collect();
     // Drop the last line if it is cut off or empty.
     lines.pop_if(|last| !sample.is_whole() || last.is_empty());
     let is_ignored = |line: &[u8]| matches!(line.first(), None | Some(b'#' | b'!'));
@@ -381,9 +378,7 @@ impl<'a> Sample<'a> {
     /// Lines that are neither blank nor comments.
     fn lines(&self) -> impl Iterator<Item = &'a [u8]> + use<'a> {
         let lines = self.text.split(|byte| *byte == b'\n');
-        lines
-            .map(<[u8]>::trim_ascii)
-            .filter(|line| !matches!(line.first(), None | Some(b'#')))
+        lines.map(<[u8]>::trim_ascii).filter(|line| !matches!(line.first(), None | Some(b'#')))
     }
 
     /// The first line that is neither blank nor a comment; empty if there is none.

@@ -104,9 +104,7 @@ fn is_ignored(text: &str) -> bool {
 pub(super) fn assignment(line: &str) -> Option<(&str, &str)> {
     let line = line.trim_start();
     let exported = line.strip_prefix("export").map(str::trim_start);
-    let line = exported
-        .filter(|rest| rest.len() + 6 < line.len())
-        .unwrap_or(line);
+    let line = exported.filter(|rest| rest.len() + 6 < line.len()).unwrap_or(line);
     let (name, value) = line.split_once('=')?;
     let name = name.trim_end();
     let is_name = |c: char| c.is_alphanumeric() || "_.-/".contains(c);

@@ -62,9 +62,7 @@ impl<'r> V2Keys<'r> {
             b"ttl" | b"expiration" => node.expires = true,
             b"createdIndex" => {
                 let index = std::str::from_utf8(&value).ok();
-                node.index = index
-                    .and_then(|index| index.parse().ok())
-                    .unwrap_or_default();
+                node.index = index.and_then(|index| index.parse().ok()).unwrap_or_default();
             }
             _ => {}
         }
@@ -76,10 +74,7 @@ impl Reader for V2Keys<'_> {
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
         while let Some((event, line)) = self.document.next()? {
             match event {
-                Event::Map | Event::List => self.open.push(Node {
-                    line,
-                    ..Node::default()
-                }),
+                Event::Map | Event::List => self.open.push(Node { line, ..Node::default() }),
                 Event::Name(name) => self.field(&name, line)?,
                 Event::Scalar(_) => return Err(RecordError::file(line, "expected a key")),
                 Event::End => {

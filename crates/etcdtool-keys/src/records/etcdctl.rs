@@ -23,12 +23,7 @@ pub(super) struct Pairs<R> {
 
 impl<R: BufRead> Pairs<R> {
     pub(super) fn new(input: R, is_binary: bool) -> Self {
-        Self {
-            lines: LineReader::new(input),
-            is_binary,
-            has_crlf: false,
-            last_key: None,
-        }
+        Self { lines: LineReader::new(input), is_binary, has_crlf: false, last_key: None }
     }
 
     fn pair(&mut self) -> Result<Option<Record>, RecordError> {
@@ -37,10 +32,7 @@ impl<R: BufRead> Pairs<R> {
         };
         let (mut key, line) = (key.bytes.to_vec(), key.number);
         let Some(value) = self.lines.next()? else {
-            return Err(RecordError::record(
-                line,
-                "the line with its value is missing",
-            ));
+            return Err(RecordError::record(line, "the line with its value is missing"));
         };
         let (mut value, is_ended) = (value.bytes.to_vec(), value.is_ended);
         if !self.is_binary {
@@ -54,12 +46,7 @@ impl<R: BufRead> Pairs<R> {
             let reason = "its key is empty: values with line breaks can't be in this format";
             return Err(RecordError::record(line, reason));
         }
-        Ok(Some(Record {
-            key,
-            value,
-            line,
-            ..Record::default()
-        }))
+        Ok(Some(Record { key, value, line, ..Record::default() }))
     }
 
     /// Strips the CR from CRLF line ends. If neither the key nor an earlier pair ended with CRLF, a trailing CR belongs to the
@@ -87,10 +74,7 @@ impl<R: BufRead> Pairs<R> {
 
 impl Pairs<BytesReader<Bytes>> {
     pub(super) fn of_etcdctl(text: Bytes, is_binary: bool) -> Self {
-        Self {
-            last_key: Some(Vec::new()),
-            ..Self::new(text.reader(), is_binary)
-        }
+        Self { last_key: Some(Vec::new()), ..Self::new(text.reader(), is_binary) }
     }
 }
 
@@ -137,11 +121,7 @@ pub(super) struct Fields<R> {
 
 impl<R: BufRead> Fields<R> {
     pub(super) fn new(input: R) -> Self {
-        Self {
-            lines: LineReader::new(input),
-            record: None,
-            is_complete: true,
-        }
+        Self { lines: LineReader::new(input), record: None, is_complete: true }
     }
 
     /// Sets a field. Returns the previous record if this field starts a new one, and the outer `None` if the value is invalid.
@@ -176,18 +156,12 @@ impl<R: BufRead> Fields<R> {
 impl<R: BufRead + Send> Reader for Fields<R> {
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
         while let Some(line) = self.lines.next()? {
-            let (number, text) = (
-                line.number,
-                String::from_utf8_lossy(line.bytes).into_owned(),
-            );
+            let (number, text) = (line.number, String::from_utf8_lossy(line.bytes).into_owned());
             if text.trim().is_empty() {
                 continue;
             }
             let Some((name, value)) = text.trim().split_once(" : ") else {
-                return Err(RecordError::file(
-                    number,
-                    "expected a field, as \"Key\" : \"…\"",
-                ));
+                return Err(RecordError::file(number, "expected a field, as \"Key\" : \"…\""));
             };
             match self.set(name.trim_matches('"'), value, number) {
                 None => {

@@ -65,19 +65,8 @@ pub fn is_yaml_name(path: &Path) -> bool {
 
 /// Whether the name has the extension of a text format.
 pub(crate) fn is_text_name(path: &Path) -> bool {
-    let extensions = [
-        "csv",
-        "env",
-        "json",
-        "jsonl",
-        "lines",
-        "properties",
-        "toml",
-        "tsv",
-        "txt",
-        "yaml",
-        "yml",
-    ];
+    let extensions =
+        ["csv", "env", "json", "jsonl", "lines", "properties", "toml", "tsv", "txt", "yaml", "yml"];
     extension(path, &[".zst", ".gz", ".xz", ".zip"]).is_some_and(|it| extensions.contains(&&*it))
 }
 
@@ -90,8 +79,6 @@ pub(crate) fn is_snapshot_name(path: &Path) -> bool {
 pub(super) fn extension(path: &Path, compressions: &[&str]) -> Option<String> {
     let name = path.file_name()?.to_string_lossy().to_lowercase();
     let mut suffixes = compressions.iter();
-    let name = suffixes
-        .find_map(|suffix| name.strip_suffix(suffix))
-        .unwrap_or(&name);
+    let name = suffixes.find_map(|suffix| name.strip_suffix(suffix)).unwrap_or(&name);
     Some(name.rsplit_once('.')?.1.to_owned())
 }

@@ -49,10 +49,7 @@ pub struct Range {
 impl From<&KeyRange> for Range {
     fn from(range: &KeyRange) -> Self {
         let end = range.end().filter(|_| !range.is_single());
-        Self {
-            key: range.key().to_vec(),
-            end: end.map(<[u8]>::to_vec),
-        }
+        Self { key: range.key().to_vec(), end: end.map(<[u8]>::to_vec) }
     }
 }
 
@@ -113,16 +110,14 @@ impl Header {
 
     /// Parses a header line. Returns `None` if the line is not a header, and an error if its format is unknown.
     pub(super) fn parse(line: &[u8]) -> Result<Option<Self>, String> {
-        let Ok(Format {
-            format: Some(format),
-            format_version: version,
-        }) = serde_json::from_slice(line)
+        let Ok(Format { format: Some(format), format_version: version }) =
+            serde_json::from_slice(line)
         else {
             return Ok(None);
         };
         if format == UNDO_FORMAT {
             return Err(
-                "this is an undo file: it must be an uncompressed file, not a pipe".to_owned(),
+                "this is an undo file: it must be an uncompressed file, not a pipe".to_owned()
             );
         }
         if format != FORMAT || version != Some(FORMAT_VERSION) {

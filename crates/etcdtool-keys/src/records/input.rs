@@ -16,13 +16,7 @@ const SAMPLE: usize = 64;
 /// The position of the first file's name in a zip archive.
 const ZIPPED_NAME: usize = 30;
 /// Possible names of the first file in a workbook.
-const WORKBOOK: [&[u8]; 5] = [
-    b"[Content_Types]",
-    b"_rels/",
-    b"docProps/",
-    b"xl/",
-    b"mimetype",
-];
+const WORKBOOK: [&[u8]; 5] = [b"[Content_Types]", b"_rels/", b"docProps/", b"xl/", b"mimetype"];
 
 /// The encoding that the user gives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,10 +67,7 @@ fn refuse_other_compression(start: &[u8]) -> Result<(), RecordError> {
         [b'P', b'K', 3, 4, ..] => {
             let name = start.get(ZIPPED_NAME..).unwrap_or_default();
             if WORKBOOK.iter().any(|known| name.starts_with(known)) {
-                (
-                    "a spreadsheet",
-                    Remedy::Text("save it as CSV and import that file"),
-                )
+                ("a spreadsheet", Remedy::Text("save it as CSV and import that file"))
             } else {
                 return Ok(());
             }

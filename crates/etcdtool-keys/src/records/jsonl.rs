@@ -62,12 +62,7 @@ impl<R: BufRead> Jsonl<R> {
             Some(_) => add(&mut digest, line.bytes)?,
             None => lines.repeat(),
         }
-        Ok(Self {
-            lines,
-            header,
-            digest,
-            keys: 0,
-        })
+        Ok(Self { lines, header, digest, keys: 0 })
     }
 
     pub(super) fn header(&self) -> Option<&Header> {
@@ -115,13 +110,7 @@ impl<R: BufRead + Send> Reader for Jsonl<R> {
             }
             let number = line.number;
             let record = match Fields::parse(line.bytes) {
-                Ok(Fields {
-                    key: None,
-                    key_base64: None,
-                    keys: Some(keys),
-                    sha256,
-                    ..
-                }) => {
+                Ok(Fields { key: None, key_base64: None, keys: Some(keys), sha256, .. }) => {
                     if !is_export {
                         let reason = "the first line of this export is missing";
                         return Err(RecordError::file(number, reason));

@@ -28,11 +28,7 @@ enum Nesting {
 
 impl<'r> KeyList<'r> {
     pub(super) fn open(input: Input<'r>, format: RecordFormat) -> Result<Self, RecordError> {
-        Ok(Self {
-            document: document::open_json_or_yaml(input)?,
-            format,
-            nesting: Nesting::Top,
-        })
+        Ok(Self { document: document::open_json_or_yaml(input)?, format, nesting: Nesting::Top })
     }
 
     fn skip_value(&mut self) -> Result<(), RecordError> {
@@ -90,11 +86,7 @@ impl<'r> KeyList<'r> {
             Ok(text) => text,
             // YAML can have binary data.
             Err(error) => {
-                let field = if name == "key" {
-                    "key_base64"
-                } else {
-                    "value_base64"
-                };
+                let field = if name == "key" { "key_base64" } else { "value_base64" };
                 return Ok(Some((field, STANDARD.encode(error.as_bytes()).into())));
             }
         };
@@ -107,10 +99,9 @@ impl<'r> KeyList<'r> {
             "key_base64" | "value_base64" if is_null => return Ok(None),
             "key" | "Key" if is_etcdctl => ("key_base64", text.into()),
             "key" | "Key" => ("key", text.into()),
-            "value" | "Value" if self.format != RecordFormat::Records => (
-                "value_base64",
-                if is_null { "".into() } else { text.into() },
-            ),
+            "value" | "Value" if self.format != RecordFormat::Records => {
+                ("value_base64", if is_null { "".into() } else { text.into() })
+            }
             "value" | "Value" if is_null => return Err("its value is null".to_owned()),
             "value" | "Value" => ("value", text.into()),
             "key_base64" => ("key_base64", text.into()),

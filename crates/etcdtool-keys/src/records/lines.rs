@@ -26,13 +26,7 @@ pub(super) struct Line<'a> {
 
 impl<R: BufRead> LineReader<R> {
     pub(super) fn new(input: R) -> Self {
-        Self {
-            input,
-            line: Vec::new(),
-            is_ended: false,
-            is_repeated: false,
-            number: 0,
-        }
+        Self { input, line: Vec::new(), is_ended: false, is_repeated: false, number: 0 }
     }
 
     /// The number of the last line that was read.
@@ -49,11 +43,7 @@ impl<R: BufRead> LineReader<R> {
         if !std::mem::take(&mut self.is_repeated) {
             self.read()?;
         }
-        let line = Line {
-            bytes: &self.line,
-            is_ended: self.is_ended,
-            number: self.number,
-        };
+        let line = Line { bytes: &self.line, is_ended: self.is_ended, number: self.number };
         Ok((self.is_ended || !self.line.is_empty()).then_some(line))
     }
 

@@ -94,10 +94,7 @@ pub struct ReadOptions {
 
 impl ReadOptions {
     pub fn new(format: RecordFormat) -> Self {
-        Self {
-            format: Some(format),
-            ..Self::default()
-        }
+        Self { format: Some(format), ..Self::default() }
     }
 }
 
@@ -166,13 +163,7 @@ impl<'r> Records<'r> {
                 open()?
             }
         };
-        Ok(Self {
-            format,
-            header,
-            reader,
-            keys: 0,
-            is_over: false,
-        })
+        Ok(Self { format, header, reader, keys: 0, is_over: false })
     }
 
     pub fn format(&self) -> RecordFormat {

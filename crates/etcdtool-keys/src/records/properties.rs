@@ -42,9 +42,7 @@ impl<R: BufRead + Send> Reader for Properties<R> {
                 continue;
             }
             let record = record(&text, line);
-            return record
-                .map(Some)
-                .map_err(|reason| RecordError::record(line, reason));
+            return record.map(Some).map_err(|reason| RecordError::record(line, reason));
         }
         Ok(None)
     }
@@ -61,12 +59,7 @@ fn record(text: &str, line: u64) -> Result<Record, &'static str> {
     if key.is_empty() {
         return Err("its key is empty");
     }
-    Ok(Record {
-        key,
-        value: unescaped(value)?.into_bytes(),
-        line,
-        ..Record::default()
-    })
+    Ok(Record { key, value: unescaped(value)?.into_bytes(), line, ..Record::default() })
 }
 
 /// Returns name and value. The name ends at the first blank, `=` or `:` without a backslash before it.

@@ -11,10 +11,7 @@ fn header() -> Header {
         revision: 12,
         server_version: Some("3.7.3".to_owned()),
         tool_version: "0.1.0".to_owned(),
-        range: Range {
-            key: b"a".to_vec(),
-            end: Some(b"b\xff".to_vec()),
-        },
+        range: Range { key: b"a".to_vec(), end: Some(b"b\xff".to_vec()) },
         leases: true,
         part: None,
     }
@@ -35,12 +32,7 @@ fn read(bytes: &[u8]) -> Result<Vec<Record>, RecordError> {
 }
 
 fn record(key: &str, line: u64) -> Record {
-    Record {
-        key: key.into(),
-        value: format!("value of {key}").into(),
-        line,
-        ..Record::default()
-    }
+    Record { key: key.into(), value: format!("value of {key}").into(), line, ..Record::default() }
 }
 
 /// The errors of a file, one per line.
@@ -72,10 +64,7 @@ fn truncated_export_is_detected() {
     for length in 0..whole.len() - 1 {
         let cut = read(&whole[..length]).unwrap_err();
         let header = whole.iter().position(|&byte| byte == b'\n').unwrap();
-        assert!(
-            cut.is_truncated() || (1..header).contains(&length),
-            "{length}: {cut}"
-        );
+        assert!(cut.is_truncated() || (1..header).contains(&length), "{length}: {cut}");
     }
     assert_eq!(read(&whole[..whole.len() - 1]).unwrap().len(), 2);
     let text = String::from_utf8(whole).unwrap();
@@ -86,17 +75,12 @@ fn truncated_export_is_detected() {
 #[test]
 fn unsupported_compression_is_reported_with_a_command() {
     let zipped = |name: &str| [&b"PK\x03\x04"[..], &[0; 26], name.as_bytes()].concat();
-    let starts = [
-        b"BZh91AY&SY".to_vec(),
-        b"\x04\x22\x4d\x18".to_vec(),
-        zipped("[Content_Types].xml"),
-    ];
+    let starts =
+        [b"BZh91AY&SY".to_vec(), b"\x04\x22\x4d\x18".to_vec(), zipped("[Content_Types].xml")];
     let explained = starts.map(|start| {
         let error = open_text(&*start, None).err().unwrap();
         let error = [error.explained("my keys"), error.explained(STDIN)];
-        error
-            .map(|error| format!("{error}: {}", error.hint_text().unwrap()))
-            .join("\n")
+        error.map(|error| format!("{error}: {}", error.hint_text().unwrap())).join("\n")
     });
     insta::assert_snapshot!(explained.join("\n"));
 }
@@ -104,10 +88,8 @@ fn unsupported_compression_is_reported_with_a_command() {
 #[test]
 fn compression_and_encoding_are_detected() {
     let text = "{\"key\":\"a\",\"value\":\"\u{e9}\"}\r\n";
-    let utf_16: Vec<u8> = format!("\u{feff}{text}")
-        .encode_utf16()
-        .flat_map(u16::to_le_bytes)
-        .collect();
+    let utf_16: Vec<u8> =
+        format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
     gzip.write_all(&utf_16).unwrap();
     let gzip = gzip.finish().unwrap();
@@ -133,14 +115,8 @@ fn truncated_compressed_files_are_detected_in_every_format() {
     let text = |line: fn(&(u32, u64)) -> String| pairs.iter().map(line).collect::<String>();
     let csv = text(|(key, value)| format!("{key},{value}\n"));
     for (format, text) in [
-        (
-            RecordFormat::Lines,
-            text(|(key, value)| format!("{key}\n{value}\n")),
-        ),
-        (
-            RecordFormat::Env,
-            text(|(key, value)| format!("A{key}={value}\n")),
-        ),
+        (RecordFormat::Lines, text(|(key, value)| format!("{key}\n{value}\n"))),
+        (RecordFormat::Env, text(|(key, value)| format!("A{key}={value}\n"))),
         (RecordFormat::Csv, format!("key,value\n{csv}")),
         (
             RecordFormat::Jsonl,
@@ -201,10 +177,7 @@ fn invalid_lines_are_reported_and_others_read() {
     );
     let records = Records::open(text.as_bytes(), &ReadOptions::new(RecordFormat::Jsonl)).unwrap();
     let read: Vec<_> = records.filter_map(Result::ok).collect();
-    let read: Vec<_> = read
-        .iter()
-        .map(|record| (&*record.key, record.line))
-        .collect();
+    let read: Vec<_> = read.iter().map(|record| (&*record.key, record.line)).collect();
     assert_eq!(read, [(&b"a"[..], 1), (b"e", 11)]);
     insta::assert_snapshot!(errors(text));
 }
@@ -233,10 +206,7 @@ fn shown(text: &str, format: RecordFormat) -> String {
 fn lines_format() {
     let shown = |text| shown(text, RecordFormat::Lines);
     assert_eq!(shown(""), "");
-    assert_eq!(
-        shown("a\n1\nb\n\nc\n3"),
-        "1: a = 1 0\n3: b =  0\n5: c = 3 0"
-    );
+    assert_eq!(shown("a\n1\nb\n\nc\n3"), "1: a = 1 0\n3: b =  0\n5: c = 3 0");
     assert_eq!(
         shown("a\n1\n\n2\nb"),
         "1: a = 1 0\nline 3: its key is empty: values with line breaks can't be in this format\nline 5: the line with its value is missing"
@@ -246,10 +216,7 @@ fn lines_format() {
     assert_eq!(shown("a\r\n1\r\nb\n2"), "1: a = 1 0\n3: b = 2 0");
     for mixed in ["a\r\n1\n", "a\r\n1\r\nb\n2\r\n"] {
         let shown = shown(mixed);
-        assert!(
-            shown.contains("one line ends with CRLF"),
-            "{mixed:?}: {shown}"
-        );
+        assert!(shown.contains("one line ends with CRLF"), "{mixed:?}: {shown}");
     }
 }
 
@@ -289,9 +256,7 @@ fn csv_columns_have_the_given_names() {
         ..ReadOptions::new(RecordFormat::Csv)
     };
     let records = Records::open(table.as_bytes(), &options).unwrap();
-    let keys = records
-        .map(|record| record.unwrap().key)
-        .collect::<Vec<_>>();
+    let keys = records.map(|record| record.unwrap().key).collect::<Vec<_>>();
     assert_eq!(keys, [b"a", b"b"]);
     for wrong in ["", "key", "name=key", "key=a,b"] {
         assert!(wrong.parse::<ColumnNames>().is_err(), "{wrong}");
@@ -309,22 +274,13 @@ fn legacy_encoding_must_be_named() {
     ] {
         let read = |encoding: Option<&str>| -> Result<Vec<_>, RecordError> {
             let encoding = encoding.map(|name| name.parse().unwrap());
-            let options = ReadOptions {
-                encoding,
-                ..ReadOptions::new(format)
-            };
+            let options = ReadOptions { encoding, ..ReadOptions::new(format) };
             Records::open(open_text(saved, encoding)?, &options)?.collect()
         };
         let error = read(None).unwrap_err();
         assert_eq!(error.line, 2);
-        assert!(
-            error.to_string().contains("--encoding windows-1252"),
-            "{error}"
-        );
-        assert_eq!(
-            read(Some("latin1")).unwrap()[0].value,
-            "Z\u{fc}rich".as_bytes()
-        );
+        assert!(error.to_string().contains("--encoding windows-1252"), "{error}");
+        assert_eq!(read(Some("latin1")).unwrap()[0].value, "Z\u{fc}rich".as_bytes());
         if matches!(format, Lines | Csv) {
             assert_eq!(read(Some("binary")).unwrap()[0].value, b"Z\xfcrich");
         }

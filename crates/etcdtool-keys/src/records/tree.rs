@@ -143,12 +143,7 @@ impl Reader for Tree {
                 let reason = format!("duplicate key {key:?} (first seen on line {first})");
                 return Err(RecordError::file(line, reason));
             }
-            return Ok(Some(Record {
-                key: self.path.clone(),
-                value,
-                line,
-                ..Record::default()
-            }));
+            return Ok(Some(Record { key: self.path.clone(), value, line, ..Record::default() }));
         }
         Ok(None)
     }

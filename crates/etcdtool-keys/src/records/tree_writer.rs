@@ -32,11 +32,7 @@ pub(crate) struct TreeWriter {
 
 impl TreeWriter {
     pub(crate) fn new(syntax: TreeSyntax) -> Self {
-        Self {
-            syntax,
-            entries: Vec::new(),
-            bytes: 0,
-        }
+        Self { syntax, entries: Vec::new(), bytes: 0 }
     }
 
     /// Adds a key. Keys must be added in sorted order.
@@ -110,10 +106,7 @@ impl TreeWriter {
             let message = format!("a tree cannot hold '{}': {reason}", printable(key));
             Error::failed(message).hint(HINT)
         };
-        let options = ReadOptions {
-            name: name.to_owned(),
-            ..ReadOptions::default()
-        };
+        let options = ReadOptions { name: name.to_owned(), ..ReadOptions::default() };
         let records = Records::open(text.as_bytes(), &options).ok();
         let Some(mut records) = records.filter(|it| it.format() == RecordFormat::Tree) else {
             let first = self.entries.first().map(|(key, _)| key.as_slice());

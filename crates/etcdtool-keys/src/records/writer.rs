@@ -60,13 +60,8 @@ impl Serialize for KeyLine<'_> {
 
 impl<W: Write> RecordWriter<W> {
     pub fn begin(out: W, header: &Header) -> io::Result<Self> {
-        let mut writer = Self {
-            out,
-            line: header.to_line()?,
-            digest: Digest::default(),
-            keys: 0,
-            bytes: 0,
-        };
+        let mut writer =
+            Self { out, line: header.to_line()?, digest: Digest::default(), keys: 0, bytes: 0 };
         writer.write_line()?;
         Ok(writer)
     }
@@ -81,16 +76,9 @@ impl<W: Write> RecordWriter<W> {
     /// Writes the last line, and returns the output.
     pub fn end(mut self) -> io::Result<(W, Written)> {
         let sha256 = std::mem::take(&mut self.digest).finish()?;
-        self.line = serde_json::to_vec(&LastLine {
-            keys: self.keys,
-            sha256: &sha256,
-        })?;
+        self.line = serde_json::to_vec(&LastLine { keys: self.keys, sha256: &sha256 })?;
         self.write_line()?;
-        let written = Written {
-            keys: self.keys,
-            bytes: self.bytes,
-            sha256,
-        };
+        let written = Written { keys: self.keys, bytes: self.bytes, sha256 };
         Ok((self.out, written))
     }
 

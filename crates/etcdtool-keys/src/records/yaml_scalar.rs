@@ -71,18 +71,11 @@ fn may_be_rewritten(text: &str) -> bool {
     if text.bytes().all(|it| it.is_ascii_digit()) {
         return text.len() > EXACT_DIGITS || text.starts_with('0') && text != "0";
     }
-    matches!(
-        text.as_bytes(),
-        [b'0', b'b' | b'B' | b'o' | b'O' | b'x' | b'X', ..]
-    ) || text
-        .chars()
-        .all(|it| it.is_ascii_digit() || "_.,:+- eEtTZ".contains(it))
+    matches!(text.as_bytes(), [b'0', b'b' | b'B' | b'o' | b'O' | b'x' | b'X', ..])
+        || text.chars().all(|it| it.is_ascii_digit() || "_.,:+- eEtTZ".contains(it))
 }
 
 fn needs_escape(character: char) -> bool {
     character.is_control()
-        || matches!(
-            character,
-            '\u{2028}' | '\u{2029}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}'
-        )
+        || matches!(character, '\u{2028}' | '\u{2029}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}')
 }

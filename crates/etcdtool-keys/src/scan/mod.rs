@@ -125,10 +125,7 @@ impl Scan {
         options: ScanOptions,
     ) -> Result<Self> {
         let (sender, parts) = mpsc::unbounded_channel();
-        let sink = Sink {
-            parts: sender,
-            room: Arc::new(Semaphore::new(MAX_READ_AHEAD)),
-        };
+        let sink = Sink { parts: sender, room: Arc::new(Semaphore::new(MAX_READ_AHEAD)) };
         let reader = match source.into() {
             KeySource::Cluster(connection) => {
                 tokio::spawn(Reader::new(connection, request, options, sink).run())
@@ -171,10 +168,7 @@ impl Scan {
         self.rest = Some(Rest {
             source,
             requests: requests.into_iter(),
-            options: ScanOptions {
-                is_continued: true,
-                ..options
-            },
+            options: ScanOptions { is_continued: true, ..options },
         });
         self
     }
@@ -315,11 +309,7 @@ pub(super) async fn count_keys_with(
     options: ScanOptions,
 ) -> Result<KeyCount> {
     let revision = request.revision;
-    let request = GetRequest {
-        limit: 1,
-        keys_only: true,
-        ..request
-    };
+    let request = GetRequest { limit: 1, keys_only: true, ..request };
     let options = options.with_mode(ReadMode::SingleCall);
     let mut scan = Scan::start(source, request, options).await?;
     let response = scan.gather().await?;

@@ -13,13 +13,7 @@ pub(super) struct SearchProgress {
 
 impl SearchProgress {
     pub(super) fn new(reporter: &Reporter) -> Self {
-        Self {
-            reporter: reporter.clone(),
-            since: Instant::now(),
-            total: 0,
-            read: 0,
-            bar: None,
-        }
+        Self { reporter: reporter.clone(), since: Instant::now(), total: 0, read: 0, bar: None }
     }
 
     /// Adds the keys of another range to the total.

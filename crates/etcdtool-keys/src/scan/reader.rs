@@ -101,11 +101,7 @@ impl Reader {
         if !is_counted || self.has_changed_revision || !self.connection.is_native() {
             return Ok(None);
         }
-        let limit = if whole.limit > 0 {
-            whole.limit
-        } else {
-            i64::MAX
-        };
+        let limit = if whole.limit > 0 { whole.limit } else { i64::MAX };
         if self.total.is_none() {
             // The count comes after the keys, and the first response broke off before it, so count separately.
             (self.rest.range, self.keys) = (whole.range.clone(), 0);
@@ -168,11 +164,7 @@ impl Reader {
     /// come from a later revision.
     fn summary(&self, first: RangeSummary, limit: i64) -> RangeSummary {
         let count = if limit == 0 { self.keys } else { first.count };
-        RangeSummary {
-            more: count > self.keys,
-            count,
-            ..first
-        }
+        RangeSummary { more: count > self.keys, count, ..first }
     }
 
     /// Counts the remaining keys, plus those already read.
@@ -198,20 +190,14 @@ impl Reader {
             }
             if self.keys > 0 && self.rest.range.is_single() {
                 let count = self.keys;
-                return Ok(RangeSummary {
-                    count,
-                    ..RangeSummary::default()
-                });
+                return Ok(RangeSummary { count, ..RangeSummary::default() });
             }
             if limit > 0 {
                 self.rest.limit = limit - (self.keys - first);
                 // All keys arrived, but not the end of the response. Only count now, because a limit of 0 would mean no limit.
                 if self.rest.limit == 0 {
                     let counted = self.count().await?;
-                    return Ok(RangeSummary {
-                        more: counted.count > self.keys,
-                        ..counted
-                    });
+                    return Ok(RangeSummary { more: counted.count > self.keys, ..counted });
                 }
             }
         }
@@ -269,10 +255,7 @@ impl Reader {
 
     /// Waits before a retry, or returns the error if a retry cannot help.
     async fn prepare_retry(&mut self, error: CallError) -> Result<()> {
-        let since = self
-            .failing_since
-            .get_or_insert_with(Instant::now)
-            .elapsed();
+        let since = self.failing_since.get_or_insert_with(Instant::now).elapsed();
         let is_safe = self.keys == 0 || self.can_continue() || self.rest.range.is_single();
         let is_in_time = self.options.retry_policy.is_some_and(|it| it.allows(since));
         let waits_for_members = is_in_time && can_retry(&error.clone().into(), false);

@@ -40,11 +40,7 @@ impl Estimate {
         self.total.bytes = self.total.bytes.saturating_add(bytes);
         self.total.written = self.total.written.saturating_add(written);
         self.stored = self.stored.saturating_add(written.max(bytes));
-        KeySizes {
-            keys: 1,
-            bytes,
-            written,
-        }
+        KeySizes { keys: 1, bytes, written }
     }
 
     /// Checks the estimate against `in_use`, the used database size (0 if unknown). `revisions` is the length of the history.

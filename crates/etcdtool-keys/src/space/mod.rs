@@ -39,22 +39,14 @@ impl KeySpace {
     ) -> Result<Self> {
         let all = GetOptions::new().with_from_key().with_limit(1);
         let all = Some(all.with_keys_only());
-        let answer = connection
-            .with_command_timeout()
-            .kv()
-            .await?
-            .get("\0", all)
-            .await?;
+        let answer = connection.with_command_timeout().kv().await?.get("\0", all).await?;
         let revision = answer.header().map_or(0, |header| header.revision());
         let count = u64::try_from(answer.count()).unwrap_or(0);
         let progress = reporter.progress("reading keys", Some(count), Unit::Items);
         let since = oldest_revision(connection, revision).await?;
         let read = async |revision, keys_only| {
-            let request = GetRequest {
-                revision,
-                keys_only,
-                ..GetRequest::of(KeyRange::prefix(""))
-            };
+            let request =
+                GetRequest { revision, keys_only, ..GetRequest::of(KeyRange::prefix("")) };
             let convert = Box::new(|pair: Pair<'_>| Some(pair.into()));
             SortedKeys::start(connection.clone(), request, timeout, convert).await
         };
@@ -74,23 +66,14 @@ impl KeySpace {
             let bytes = (now.key.len() + now.value.len()) as u64;
             let sizes = estimate.add(bytes, u64::try_from(writes).unwrap_or(0));
             prefixes.add(&now.key, sizes);
-            present.add(
-                &now.key,
-                KeySizes {
-                    written: 0,
-                    ..sizes
-                },
-            );
+            present.add(&now.key, KeySizes { written: 0, ..sizes });
             progress.advance(1);
         }
         drop(progress);
         let status = maintenance::status(&connection.with_command_timeout()).await;
         let in_use = status.map_or(0, |it| it.db_size_in_use.unsigned_abs());
         let fit = estimate.fit(in_use, revision.abs_diff(since));
-        if fit.reads_history
-            && Box::pin(add_history(connection, since, &mut present))
-                .await
-                .is_ok()
+        if fit.reads_history && Box::pin(add_history(connection, since, &mut present)).await.is_ok()
         {
             prefixes = present;
         } else if let Some(misfit) = fit.misfit {
@@ -110,31 +93,16 @@ impl KeySpace {
             let sizes = KeySizes {
                 keys: is_present.into(),
                 bytes: if is_present { bytes } else { 0 },
-                written: if record.revision.main > since {
-                    bytes
-                } else {
-                    0
-                },
+                written: if record.revision.main > since { bytes } else { 0 },
             };
             old_bytes += bytes - sizes.bytes;
             prefixes.add(record.key, sizes);
         }
-        Ok(Self::new(
-            summary.revision,
-            since,
-            Some(old_bytes),
-            prefixes,
-        ))
+        Ok(Self::new(summary.revision, since, Some(old_bytes), prefixes))
     }
 
     fn new(revision: i64, since: i64, old_bytes: Option<u64>, prefixes: Prefixes) -> Self {
-        Self {
-            revision,
-            since,
-            total: prefixes.total(),
-            old_bytes,
-            prefixes: prefixes.largest(),
-        }
+        Self { revision, since, total: prefixes.total(), old_bytes, prefixes: prefixes.largest() }
     }
 }
 
@@ -162,13 +130,7 @@ async fn add_history(connection: &Connection, since: i64, prefixes: &mut Prefixe
     while let Some(events) = history.next().await? {
         for kv in events.iter().filter_map(|event| event.kv.as_ref()) {
             let written = (kv.key.len() + kv.value.len()) as u64;
-            prefixes.add(
-                &kv.key,
-                KeySizes {
-                    written,
-                    ..KeySizes::default()
-                },
-            );
+            prefixes.add(&kv.key, KeySizes { written, ..KeySizes::default() });
         }
     }
     Ok(())

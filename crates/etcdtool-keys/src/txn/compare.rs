@@ -32,11 +32,7 @@ pub fn parse(line: &str) -> Result<Compare, SyntaxError> {
     if parser.peek().is_some() {
         return Err(parser.error("expected the end of the line after the value"));
     }
-    Ok(Compare {
-        key,
-        operator,
-        target,
-    })
+    Ok(Compare { key, operator, target })
 }
 
 /// A target without its value.

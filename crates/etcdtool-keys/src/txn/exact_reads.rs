@@ -37,11 +37,7 @@ pub fn widened(request: &TxnRequest, needs_leases: bool) -> TxnRequest {
 
 /// Removes what the original request did not ask for.
 pub fn narrow(response: &mut PbTxnResponse, request: &TxnRequest) {
-    let operations = if response.succeeded {
-        &request.success
-    } else {
-        &request.failure
-    };
+    let operations = if response.succeeded { &request.success } else { &request.failure };
     response.responses.truncate(operations.len());
     for (operation, response) in operations.iter().zip(&mut response.responses) {
         let (Operation::Get(get), Some(PbTxnOpResponse::ResponseRange(found))) =

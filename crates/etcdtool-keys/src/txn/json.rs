@@ -68,11 +68,7 @@ pub struct TxnInput {
 
 impl From<TxnInput> for TxnRequest {
     fn from(input: TxnInput) -> Self {
-        Self {
-            compares: input.compare,
-            success: input.success,
-            failure: input.failure,
-        }
+        Self { compares: input.compare, success: input.success, failure: input.failure }
     }
 }
 

@@ -28,11 +28,7 @@ impl SyntaxError {
     fn within(self, line: &str, number: usize) -> Self {
         let line = line.trim_end();
         let indent = line.chars().count() - line.trim_start().chars().count();
-        Self {
-            line: Some(number),
-            column: self.column + indent,
-            ..self
-        }
+        Self { line: Some(number), column: self.column + indent, ..self }
     }
 }
 
@@ -81,10 +77,7 @@ mod tests {
     fn txn(puts: impl Iterator<Item = u32>, deletes: impl Iterator<Item = u32>) -> TxnRequest {
         let name = |number| format!("{number:06}");
         let puts = puts.map(|number| {
-            Operation::Put(PutRequest {
-                key: name(number).into(),
-                ..PutRequest::default()
-            })
+            Operation::Put(PutRequest { key: name(number).into(), ..PutRequest::default() })
         });
         let deletes = deletes.map(|number| {
             Operation::Delete(DeleteRequest {
@@ -92,10 +85,7 @@ mod tests {
                 prev_kv: false,
             })
         });
-        TxnRequest {
-            success: puts.chain(deletes).collect(),
-            ..TxnRequest::default()
-        }
+        TxnRequest { success: puts.chain(deletes).collect(), ..TxnRequest::default() }
     }
 
     /// Comparing each request with each other one would take minutes.

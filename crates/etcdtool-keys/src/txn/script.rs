@@ -80,12 +80,7 @@ pub struct Reader {
 
 impl Reader {
     pub fn new(source: ScriptInput) -> Self {
-        Self {
-            source,
-            step: Step::Compares,
-            lines: 0,
-            script: Script::default(),
-        }
+        Self { source, step: Step::Compares, lines: 0, script: Script::default() }
     }
 
     pub fn step(&self) -> Step {
@@ -99,8 +94,7 @@ impl Reader {
         if content.is_empty() {
             self.step = self.step.next();
         } else if self.source == ScriptInput::Stdin || !content.starts_with('#') {
-            self.push_content(content)
-                .map_err(|error| error.within(line, self.lines))?;
+            self.push_content(content).map_err(|error| error.within(line, self.lines))?;
         }
         Ok(self.step)
     }
@@ -127,20 +121,14 @@ impl Reader {
         if self.source == ScriptInput::File || self.step == Step::Done {
             return Ok(self.script);
         }
-        let message = format!(
-            "the input ends before the blank line that ends the {}",
-            self.step.name()
-        );
+        let message =
+            format!("the input ends before the blank line that ends the {}", self.step.name());
         Err(mistake(&message).within("", self.lines + 1))
     }
 }
 
 fn mistake(message: &str) -> SyntaxError {
-    SyntaxError {
-        line: None,
-        column: 1,
-        message: message.to_owned(),
-    }
+    SyntaxError { line: None, column: 1, message: message.to_owned() }
 }
 
 pub fn parse(text: &str, source: ScriptInput) -> Result<Script, SyntaxError> {

@@ -32,9 +32,7 @@ fn literal<'a>(parser: &mut LineParser<'a>) -> Result<&'a str, SyntaxError> {
     let start = *parser;
     parser.expect('\'')?;
     let word = parser.take_while(|c| c != '\'');
-    parser
-        .expect('\'')
-        .map_err(|_| start.error("this quote is never closed"))?;
+    parser.expect('\'').map_err(|_| start.error("this quote is never closed"))?;
     Ok(word)
 }
 

@@ -99,16 +99,11 @@ impl CursorFile {
         Draft::beside(path)?;
         let file = Locked::take(path).map_err(|failure| match failure.error {
             Some(error) => unusable(&failure.lock, &error.to_string()),
-            None => Error::new(
-                Kind::ConditionNotMet,
-                "another process is using this cursor",
-            )
-            .local_cause(format!("{} is locked", failure.lock.display()))
-            .hint("each watch needs its own cursor file"),
+            None => Error::new(Kind::ConditionNotMet, "another process is using this cursor")
+                .local_cause(format!("{} is locked", failure.lock.display()))
+                .hint("each watch needs its own cursor file"),
         })?;
-        let bytes = file
-            .read()
-            .map_err(|error| unusable(path, &error.to_string()))?;
+        let bytes = file.read().map_err(|error| unusable(path, &error.to_string()))?;
         let saved = bytes.map(|bytes| read(path, &bytes, range)).transpose()?;
         Ok(Self { file, saved })
     }
@@ -137,11 +132,7 @@ impl CursorFile {
 
     /// Returns the cursor's last recorded write if the cluster no longer has it.
     pub(super) async fn missing_write(&self, connection: &Connection) -> Result<Option<Witness>> {
-        let Some(write) = self
-            .saved
-            .as_ref()
-            .and_then(|saved| saved.last_writes.clone())
-        else {
+        let Some(write) = self.saved.as_ref().and_then(|saved| saved.last_writes.clone()) else {
             return Ok(None);
         };
         Ok(write.is_missing_in(connection).await?.then_some(write))
@@ -162,10 +153,8 @@ impl CursorFile {
         let path = self.file.path();
         if position.cluster_id != format!("{:x}", now.cluster) {
             let of = &position.cluster_id;
-            let reason = format!(
-                "it belongs to cluster {of}, but this is cluster {:x}",
-                now.cluster
-            );
+            let reason =
+                format!("it belongs to cluster {of}, but this is cluster {:x}", now.cluster);
             return Err(unusable(path, &reason));
         }
         let reason = match now.continues(&position.position()) {
@@ -176,10 +165,9 @@ impl CursorFile {
             Continuity::No(Break::Revision) => {
                 format!("it is at revision {next}, the cluster at {}", now.revision)
             }
-            Continuity::No(Break::Term) => format!(
-                "it is at raft term {term}, the cluster at {}",
-                now.term.unwrap_or(0)
-            ),
+            Continuity::No(Break::Term) => {
+                format!("it is at raft term {term}, the cluster at {}", now.term.unwrap_or(0))
+            }
             Continuity::No(_) => "the cluster's raft log has begun again".to_owned(),
         };
         if !resync {

@@ -44,13 +44,7 @@ pub(super) struct KeysFile {
 
 impl KeysFile {
     pub(super) fn new(path: PathBuf, header: String) -> Self {
-        Self {
-            path,
-            header,
-            file: None,
-            unsaved: Vec::new(),
-            lines: 0,
-        }
+        Self { path, header, file: None, unsaved: Vec::new(), lines: 0 }
     }
 
     /// The keys right before revision `next`; None if the file does not have them.
@@ -122,8 +116,7 @@ impl KeysFile {
         let Some(file) = &mut self.file else {
             return Ok(());
         };
-        self.unsaved
-            .extend_from_slice(format!("={revision}\n").as_bytes());
+        self.unsaved.extend_from_slice(format!("={revision}\n").as_bytes());
         let written = file.write_all(&self.unsaved);
         let written = written.and_then(|()| file.sync_data());
         written.map_err(|error| self.save_error(&error))?;

@@ -85,11 +85,8 @@ impl Resync<'_> {
         let mut scan = Scan::start(connection, request, options).await?;
         let header = *scan.header();
         let revision = header.revision;
-        let response = |events| WatchResponse {
-            header: Some(header),
-            events,
-            ..WatchResponse::default()
-        };
+        let response =
+            |events| WatchResponse { header: Some(header), events, ..WatchResponse::default() };
         let gap = Gap {
             from_revision: self.missing.from,
             to_revision: revision,
@@ -113,10 +110,7 @@ impl Resync<'_> {
                 let is_unseen = deletes_known && key.is_none();
                 listed.insert(key.unwrap_or_else(|| pair.key.into()));
                 if is_unseen || pair.mod_revision >= self.missing.from {
-                    events.push(Event {
-                        kv: Some(pair.into()),
-                        ..Event::default()
-                    });
+                    events.push(Event { kv: Some(pair.into()), ..Event::default() });
                 }
             }
             if chunk.is_none() {
@@ -128,10 +122,7 @@ impl Resync<'_> {
                 return Ok(Listed::Ended(end));
             }
             if chunk.is_none() {
-                return Ok(Listed::At(
-                    revision,
-                    newest.map(|write| write.read_at(revision)),
-                ));
+                return Ok(Listed::At(revision, newest.map(|write| write.read_at(revision))));
             }
         }
     }
@@ -148,9 +139,7 @@ enum Listed<T> {
 /// the events get the listing's `revision`.
 fn take_deleted(keys: &mut Keys, end: Option<&[u8]>, revision: i64) -> impl Iterator<Item = Event> {
     std::iter::from_fn(move || {
-        let is_deleted = keys
-            .first()
-            .is_some_and(|key| end.is_none_or(|end| **key < *end));
+        let is_deleted = keys.first().is_some_and(|key| end.is_none_or(|end| **key < *end));
         let key = is_deleted.then(|| keys.pop_first()).flatten()?;
         Some(Event {
             r#type: DELETE,

@@ -199,11 +199,7 @@ async fn list_keys(
     if revision < 1 {
         return Ok(Some(keys));
     }
-    let request = GetRequest {
-        revision,
-        keys_only: true,
-        ..GetRequest::of(range.for_reading())
-    };
+    let request = GetRequest { revision, keys_only: true, ..GetRequest::of(range.for_reading()) };
     let options = ScanOptions::relaxed(connection);
     let listed = async {
         let mut scan = Scan::start(connection.clone(), request, options).await?;

@@ -16,10 +16,7 @@ use crate::wording::{APPLY, rewrite_command, shown, word};
 const REMOVED: &[(&str, &str)] = &[
     ("auditsinks", "auditregistration.k8s.io/v1alpha1"),
     ("clustercidrs", "networking.k8s.io/v1alpha1"),
-    (
-        "initializerconfigurations",
-        "admissionregistration.k8s.io/v1alpha1",
-    ),
+    ("initializerconfigurations", "admissionregistration.k8s.io/v1alpha1"),
     ("podpresets", "settings.k8s.io/v1alpha1"),
     ("podschedulings", "resource.k8s.io/v1alpha1"),
     ("podsecuritypolicy", "policy/v1beta1"),
@@ -69,9 +66,7 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
 /// Whether the item is a custom resource that may be stored in another version than the storage version.
 pub(super) fn may_be_old(item: &Item<'_>, facts: &Facts) -> bool {
     let version = text(item.json(), "/apiVersion").rsplit('/').next();
-    facts
-        .definition_of(item)
-        .is_some_and(|it| version != Some(&it.storage))
+    facts.definition_of(item).is_some_and(|it| version != Some(&it.storage))
 }
 
 /// Notes on old versions that are still in `status.storedVersions`, because the API server refuses to remove such a version even
@@ -96,11 +91,7 @@ pub(super) fn stored_version_notes(
 /// removes alpha versions completely, and only the API server can distinguish a removed version from a disabled one.
 fn check_built_in(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     let stored = text(item.json(), "/apiVersion");
-    if stored
-        .rsplit('/')
-        .next()
-        .is_some_and(|it| it.contains("alpha"))
-        && !facts.is_served(stored)
+    if stored.rsplit('/').next().is_some_and(|it| it.contains("alpha")) && !facts.is_served(stored)
     {
         let state = format!("not checked, because the API server does not serve {stored}");
         let command = "# if `kubectl get` fails, write them again with a Kubernetes that has this version and a later one";

@@ -25,10 +25,7 @@ const PROTECTIONS: &[(&str, &str)] = &[
     ("kubernetes.io/pv-protection", "the controller manager"),
     ("foregroundDeletion", "the deletion of the objects it owns"),
     ("orphan", "the release of the objects it owns"),
-    (
-        "customresourcecleanup.apiextensions.k8s.io",
-        "the deletion of its custom resources",
-    ),
+    ("customresourcecleanup.apiextensions.k8s.io", "the deletion of its custom resources"),
 ];
 
 /// Why a deletion is stuck, and the command to suggest.
@@ -113,9 +110,7 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
     let command = if types.any(|it| it == "NamespaceDeletionDiscoveryFailure") {
         "kubectl get apiservices".into()
     } else {
-        Suggestion::on_cluster("kube get -n")
-            .arg(shown(&item.name.name))
-            .into()
+        Suggestion::on_cluster("kube get -n").arg(shown(&item.name.name)).into()
     };
     if messages.is_empty() {
         // Look for a remaining pod, because since Kubernetes 1.34 the controller deletes the pods first and writes no condition
@@ -142,11 +137,7 @@ fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
         let reason = format!("the kubelet of the node {node} has not stopped it");
         return Some((reason, message!("kubectl describe {object}")));
     }
-    let state = if facts.has(Fact::Node(node)) {
-        "is not ready"
-    } else {
-        "no longer exists"
-    };
+    let state = if facts.has(Fact::Node(node)) { "is not ready" } else { "no longer exists" };
     // The machine must be off first, because on a node that is only unreachable the pod would keep running beside its
     // replacement.
     let delete = format!("kubectl delete {object} --force");
@@ -188,10 +179,7 @@ fn of_finalizers(item: &Item<'_>, object: &str, facts: &Facts) -> Cause {
         return (reason, safely(format!("kubectl delete {object}")));
     }
     let patch = r#"--type merge -p '{"metadata":{"finalizers":null}}'"#;
-    (
-        waits_for(&finalizers),
-        safely(format!("kubectl patch {object} {patch}")),
-    )
+    (waits_for(&finalizers), safely(format!("kubectl patch {object} {patch}")))
 }
 
 fn waits_for(finalizers: &[&str]) -> String {

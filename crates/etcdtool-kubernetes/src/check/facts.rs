@@ -137,10 +137,7 @@ impl Facts {
             )),
             _ if is_foreground => {
                 let owned = self.with_dependents(Fact::Uid(text(json, "/metadata/uid")));
-                owned
-                    .iter()
-                    .filter_map(|hash| self.grace_ends.get(hash).copied())
-                    .max()
+                owned.iter().filter_map(|hash| self.grace_ends.get(hash).copied()).max()
             }
             _ => None,
         }
@@ -149,10 +146,7 @@ impl Facts {
     /// Records that the deletion of `waiting` waits for this pod, if the pod is stopping.
     fn note_grace(&mut self, waiting: Fact<'_>, pod: &Value) {
         if let Some(end) = metadata_time(pod, "deletionTimestamp") {
-            let known = self
-                .grace_ends
-                .entry(self.hasher.hash_one(waiting))
-                .or_insert(end);
+            let known = self.grace_ends.entry(self.hasher.hash_one(waiting)).or_insert(end);
             *known = end.max(*known);
         }
     }
@@ -328,9 +322,8 @@ fn definition(definition: &Value) -> Definition {
             && ["Cluster", "Namespaced"].contains(&text(definition, "/spec/scope"))
     };
     let storage = versions.clone().find(is_storage).map_or_else(only, name);
-    let stored = list(definition, "/status/storedVersions")
-        .iter()
-        .map(|it| text(it, "").to_owned());
+    let stored =
+        list(definition, "/status/storedVersions").iter().map(|it| text(it, "").to_owned());
     Definition {
         old_stored: stored.filter(|it| *it != storage).collect(),
         resource: Resource::of_definition(definition).filter(is_consistent),

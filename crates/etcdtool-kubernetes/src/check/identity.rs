@@ -19,24 +19,16 @@ pub(super) fn damage(item: &Item<'_>, facts: &Facts) -> Option<DecodeError> {
         Err(_) => return None,
     };
     let resource = facts.resource_of(item)?;
-    if let Some(definition) = facts
-        .definition_of(item)
-        .filter(|_| item.resource.is_custom)
-    {
+    if let Some(definition) = facts.definition_of(item).filter(|_| item.resource.is_custom) {
         let (_, version) = item.api_version().split_once('/').unwrap_or_default();
         if text(json, "/kind") != definition.kind || !is_label(version) {
             return Some(OTHER_KIND);
         }
     }
-    let (namespace, name) = (
-        text(json, "/metadata/namespace"),
-        text(json, "/metadata/name"),
-    );
+    let (namespace, name) = (text(json, "/metadata/namespace"), text(json, "/metadata/name"));
     let is_at_own_key =
         resource.key(Some(namespace), Some(name)) == item.key && !is_stray(item, facts);
-    (!is_at_own_key).then_some(DecodeError::Damaged(
-        "its name or namespace differs from its key",
-    ))
+    (!is_at_own_key).then_some(DecodeError::Damaged("its name or namespace differs from its key"))
 }
 
 /// Whether an unknown type may come from an older or newer Kubernetes rather than from damage. A stable version that is not

@@ -107,11 +107,7 @@ pub(super) async fn each_item(
 fn decode(reader: &ObjectReader, pair: &Pair<'_>, resource: &KeyResource) -> StoredObject {
     if resource.name == "pods" {
         let pod = reader.parts(pair, POD_FIELDS);
-        if pod
-            .content
-            .as_ref()
-            .is_ok_and(|it| it.pointer(DELETED).is_none())
-        {
+        if pod.content.as_ref().is_ok_and(|it| it.pointer(DELETED).is_none()) {
             return pod;
         }
     }

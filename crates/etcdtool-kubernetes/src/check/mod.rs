@@ -56,11 +56,7 @@ pub async fn check(
         last_write if is_backup => last_write.min(time::now()),
         _ => time::now(),
     };
-    let values = ValueCheck {
-        has_config: config.is_some(),
-        is_backup,
-        prefix: reader.prefix(),
-    };
+    let values = ValueCheck { has_config: config.is_some(), is_backup, prefix: reader.prefix() };
     let mut leftovers = BTreeMap::new();
     let mut with_old_objects = BTreeSet::new();
     each_item(reader, config.as_ref(), |item| {

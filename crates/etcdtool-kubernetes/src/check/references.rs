@@ -91,11 +91,7 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
                 let save = format!("kubectl get {object} -o yaml > {file}");
                 let advice = "# start the service's pods; if it is uninstalled";
                 let command = format!("{advice}: {save} && kubectl delete {object}");
-                report(
-                    "its API and the deletion of namespaces fail",
-                    cause,
-                    &command,
-                );
+                report("its API and the deletion of namespaces fail", cause, &command);
             }
         }
         // A CRD with a single version needs no conversion, so its webhook does not matter.
@@ -116,9 +112,7 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
 fn unreachable(service: &Value, facts: &Facts) -> Option<String> {
     let (namespace, name) = (text(service, "/namespace"), text(service, "/name"));
     let resources = ["services", "endpoints", "endpointslices"];
-    let is_unknown = resources
-        .iter()
-        .any(|it| facts.has(Fact::UnreadResource(it)));
+    let is_unknown = resources.iter().any(|it| facts.has(Fact::UnreadResource(it)));
     // The `kubernetes` service is always reachable, because the API server calls itself directly.
     if is_unknown || name.is_empty() || (namespace, name) == ("default", "kubernetes") {
         return None;

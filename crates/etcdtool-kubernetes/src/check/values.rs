@@ -69,10 +69,8 @@ impl ValueCheck<'_> {
             let state = format!("with the {key} not checked, because {reason}");
             Some((Problem::Unchecked, (state, command.to_owned())))
         };
-        let decrypts_others = facts.has(Fact::Decrypts {
-            key: envelope.key,
-            resource: &item.resource.name,
-        });
+        let decrypts_others =
+            facts.has(Fact::Decrypts { key: envelope.key, resource: &item.resource.name });
         let (reason, advice) = match (item.refusal, &item.content) {
             (None, Ok(_)) if self.has_config || self.is_backup => return None,
             // Report nothing, because only the KMS plugin can decrypt the value and no run could check more. The summary counts

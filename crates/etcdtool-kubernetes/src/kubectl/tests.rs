@@ -141,10 +141,7 @@ fn only_apply_refuses_a_duplicate_item() {
     assert!(plan(&[existing(pod())]).refused.is_empty());
 
     let created_later = plan(&[pod(), applied()]);
-    assert_eq!(
-        created_later.refused[0].duplicate,
-        "spec.containers.env[MODE]"
-    );
+    assert_eq!(created_later.refused[0].duplicate, "spec.containers.env[MODE]");
     assert!(created_later.needs_create_afterwards() && !created_later.refused[0].is_applied);
 
     let overwritten = plan(&[existing(with_duplicate(applied_metadata()))]);

@@ -48,9 +48,7 @@ impl Owners {
     fn of(plan: &Plan) -> Self {
         let left_out = plan.left_out.iter();
         Self {
-            left_out: left_out
-                .map(|(key, (_, reason))| (key.clone(), reason.clone()))
-                .collect(),
+            left_out: left_out.map(|(key, (_, reason))| (key.clone(), reason.clone())).collect(),
             read_kinds: BTreeSet::new(),
         }
     }
@@ -121,9 +119,7 @@ impl Plan {
         for name in &conflicts.missing_volumes {
             let key = format!("/persistentvolumes/{name}");
             let restored = self.objects.iter().find(|it| it.key == key);
-            let volume = restored
-                .map(|it| it.manifest.json())
-                .or(self.volumes.get(name));
+            let volume = restored.map(|it| it.manifest.json()).or(self.volumes.get(name));
             self.warnings.push(fate_of_disk(name, volume));
         }
         for object in &mut self.objects {
@@ -147,8 +143,7 @@ impl Plan {
                 ),
             });
         }
-        self.controllers
-            .retain(|key, _| !conflicts.controllers.contains(key));
+        self.controllers.retain(|key, _| !conflicts.controllers.contains(key));
         for (key, dependents) in &self.controllers {
             let controller = ObjectName::of_key(key);
             let objects = counted(dependents.len(), "object", "objects");

@@ -75,10 +75,9 @@ impl Plan {
             match other_prefixes::keys(earlier, &names).await {
                 Ok(keys) => plan.elsewhere.extend(keys),
                 // Only warn, because the etcd user may be limited to the API server's prefix.
-                Err(error) => plan.warnings.push(format!(
-                    "objects below other prefixes are unknown: {}",
-                    error.reason()
-                )),
+                Err(error) => plan
+                    .warnings
+                    .push(format!("objects below other prefixes are unknown: {}", error.reason())),
             }
         }
         Ok(plan)
@@ -90,14 +89,12 @@ impl Plan {
         parts: &[Part],
         objects: &BTreeMap<String, Planned>,
     ) {
-        let mut deleted = earlier_deletions(earlier, parts)
-            .await
-            .unwrap_or_else(|error| {
-                let reason = error.reason();
-                let warning = format!("objects that were deleted earlier are unknown: {reason}");
-                self.warnings.push(warning);
-                BTreeMap::new()
-            });
+        let mut deleted = earlier_deletions(earlier, parts).await.unwrap_or_else(|error| {
+            let reason = error.reason();
+            let warning = format!("objects that were deleted earlier are unknown: {reason}");
+            self.warnings.push(warning);
+            BTreeMap::new()
+        });
         deleted.retain(|key, _| !objects.contains_key(key));
         for deletion in deleted.values() {
             let name = arguments(&deletion.name);
@@ -105,9 +102,8 @@ impl Plan {
                 Some(revision) => format!("--rev {revision} has it"),
                 None => "use an earlier snapshot".to_owned(),
             };
-            self.warnings.push(format!(
-                "{name} is missing: it was deleted before the others; {source}"
-            ));
+            self.warnings
+                .push(format!("{name} is missing: it was deleted before the others; {source}"));
         }
     }
 
@@ -122,9 +118,7 @@ impl Plan {
             let range = ObjectRange::of(resource);
             let read = earlier.each(&range, |object| {
                 let reason = object.content.as_ref().ok().and_then(LeftOut::of);
-                owners
-                    .left_out
-                    .extend(reason.map(|reason| (object.key, reason)));
+                owners.left_out.extend(reason.map(|reason| (object.key, reason)));
                 Ok(())
             });
             read.await?;
@@ -134,11 +128,7 @@ impl Plan {
     }
 
     async fn read_definitions(&mut self, earlier: &ObjectReader) -> Result<()> {
-        let used: BTreeSet<_> = self
-            .objects
-            .iter()
-            .filter_map(Planned::definition)
-            .collect();
+        let used: BTreeSet<_> = self.objects.iter().filter_map(Planned::definition).collect();
         if used.is_empty() {
             return Ok(());
         }
@@ -166,14 +156,9 @@ impl Plan {
         }
         let range = ObjectRange::of_kind("persistentvolumeclaims");
         let read = earlier.each(&range, |claim| {
-            let volume = claim
-                .content
-                .as_ref()
-                .map_or("", |it| text(it, "/spec/volumeName"));
+            let volume = claim.content.as_ref().map_or("", |it| text(it, "/spec/volumeName"));
             if used.contains(&claim.name) && !volume.is_empty() {
-                self.earlier_volumes
-                    .entry(claim.key)
-                    .or_insert_with(|| volume.to_owned());
+                self.earlier_volumes.entry(claim.key).or_insert_with(|| volume.to_owned());
             }
             Ok(())
         });
@@ -200,14 +185,8 @@ impl Plan {
 fn missing_hint(range: &ObjectRange) -> Message {
     let mut hint = Message::from("if it was deleted by then, use an earlier state");
     if range.is_single {
-        let log = naming(
-            Suggestion::on_cluster("kube log"),
-            &ObjectName::of_key(&range.key),
-        );
-        hint.push(message!(
-            ": `{}` shows the deletion, also with --backups",
-            log
-        ));
+        let log = naming(Suggestion::on_cluster("kube log"), &ObjectName::of_key(&range.key));
+        hint.push(message!(": `{}` shows the deletion, also with --backups", log));
     }
     if range.namespace.is_some() {
         hint.push("; -n selects another namespace");

@@ -84,22 +84,12 @@ fn named_version_of_an_object_wins_over_that_of_its_namespace() {
 fn objects_follow_those_that_they_need_and_precede_their_owners() {
     let expected = [
         ("/namespaces/shop", "v1 Namespace", json!({})),
-        (
-            "/secrets/shop/z",
-            "v1 Secret",
-            owned_by("example.com/v1", "Thing"),
-        ),
+        ("/secrets/shop/z", "v1 Secret", owned_by("example.com/v1", "Thing")),
         ("/secrets/shop/a", "v1 Secret", json!({})),
         (DEPLOYMENT, "apps/v1 Deployment", json!({})),
-        (
-            "/example.com/things/shop/web",
-            "example.com/v1 Thing",
-            json!({}),
-        ),
+        ("/example.com/things/shop/web", "example.com/v1 Thing", json!({})),
     ];
-    let objects = expected
-        .clone()
-        .map(|(key, kind, fields)| (stored(key, kind, fields), false));
+    let objects = expected.clone().map(|(key, kind, fields)| (stored(key, kind, fields), false));
     assert_eq!(keys(&plan_of(objects)), expected.map(|(key, ..)| key));
 }
 
@@ -112,9 +102,7 @@ fn owners_are_followed_to_the_missing_controller() {
     let unread = plan.follow_owners(&objects, &owners).unwrap_err();
     assert_eq!(unread.plural, "replicasets");
     let reason = LeftOut::of(&replica_set().content.unwrap()).unwrap();
-    owners
-        .left_out
-        .insert("/replicasets/shop/web".to_owned(), reason);
+    owners.left_out.insert("/replicasets/shop/web".to_owned(), reason);
     let unread = plan.follow_owners(&objects, &owners).unwrap_err();
     assert_eq!(unread.plural, "deployments");
     owners.read_kinds.insert("deployments");
@@ -170,8 +158,5 @@ fn namespace_has_contents_and_a_definition_only_on_request() {
     let kind = "apiextensions.k8s.io/v1 CustomResourceDefinition";
     let definition = stored(DEFINITION, kind, json!({"spec": spec}));
     assert!(contents(&definition, false).is_none());
-    assert_eq!(
-        contents(&definition, true).unwrap().key,
-        "/example.com/things/"
-    );
+    assert_eq!(contents(&definition, true).unwrap().key, "/example.com/things/");
 }

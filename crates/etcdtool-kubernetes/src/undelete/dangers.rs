@@ -13,9 +13,7 @@ impl Facts {
     }
 
     pub fn has_lost_claim(&self, volume: &str) -> bool {
-        self.0
-            .get(volume)
-            .is_some_and(|volume| self.is_released(volume))
+        self.0.get(volume).is_some_and(|volume| self.is_released(volume))
     }
 
     /// Why a deletion can destroy this volume's data, if it can. This is the only rule for disks.
@@ -31,11 +29,7 @@ impl Facts {
             };
             Some(format!("{} {state}", arguments(&self.name(&claim.key))))
         });
-        of_claim.or_else(|| {
-            volume
-                .is_deleting
-                .then(|| "the volume is being deleted".to_owned())
-        })
+        of_claim.or_else(|| volume.is_deleting.then(|| "the volume is being deleted".to_owned()))
     }
 
     pub(super) fn is_disk_in_danger(&self, volume: &Object) -> bool {
@@ -83,27 +77,18 @@ impl Facts {
         let mut running = BTreeMap::<&str, i64>::new();
         let pods = self.contents(namespace);
         for (key, _) in pods.filter(|(key, pod)| key.starts_with("/pods/") && !pod.is_deleting) {
-            for owner in self
-                .ancestors(key)
-                .into_iter()
-                .filter(|owner| !self.is_gone(owner))
-            {
+            for owner in self.ancestors(key).into_iter().filter(|owner| !self.is_gone(owner)) {
                 *running.entry(&owner.key).or_default() += 1;
             }
         }
         let warnings = self.contents(namespace).filter_map(|(key, workload)| {
             let pods = running.get(key.as_str()).copied().unwrap_or_default();
-            let wanted = workload
-                .wanted_pods
-                .filter(|wanted| pods < *wanted && !self.is_ending(key))?;
+            let wanted =
+                workload.wanted_pods.filter(|wanted| pods < *wanted && !self.is_ending(key))?;
             let object = arguments(&self.name(key));
             let remedy = if workload.can_restart {
                 format!("to bring them back: kubectl rollout restart {object}")
-            } else if workload
-                .owners
-                .iter()
-                .any(|owner| owner.key.starts_with("/deployments/"))
-            {
+            } else if workload.owners.iter().any(|owner| owner.key.starts_with("/deployments/")) {
                 return None;
             } else {
                 "a restart of kube-controller-manager brings them back".to_owned()

@@ -164,29 +164,27 @@ impl Facts {
             let (stem, ordinal) = name.rsplit_once('-')?;
             Some((resource, namespace, stem, ordinal.parse().ok()?))
         };
-        parts()
-            .into_iter()
-            .flat_map(move |(resource, namespace, stem, ordinal)| {
-                let start = format!("/statefulsets/{namespace}/");
-                let sets = self.0.range(start.clone()..);
-                let sets =
-                    sets.map_while(move |(key, set)| Some((key, key.strip_prefix(&start)?, set)));
-                sets.filter_map(move |(set, name, object)| {
-                    let scale = object.scale.as_ref()?;
-                    let is_template = |template: &String| stem == format!("{template}-{name}");
-                    let is_own = match resource {
-                        "pods" => stem == name,
-                        _ => is_claim(key) && scale.templates.iter().any(is_template),
-                    };
-                    is_own.then(|| SetPosition {
-                        set,
-                        scale,
-                        ordinal,
-                        is_wanted: scale.ordinals.contains(&ordinal),
-                        pod: format!("/pods/{namespace}/{name}-{ordinal}"),
-                    })
+        parts().into_iter().flat_map(move |(resource, namespace, stem, ordinal)| {
+            let start = format!("/statefulsets/{namespace}/");
+            let sets = self.0.range(start.clone()..);
+            let sets =
+                sets.map_while(move |(key, set)| Some((key, key.strip_prefix(&start)?, set)));
+            sets.filter_map(move |(set, name, object)| {
+                let scale = object.scale.as_ref()?;
+                let is_template = |template: &String| stem == format!("{template}-{name}");
+                let is_own = match resource {
+                    "pods" => stem == name,
+                    _ => is_claim(key) && scale.templates.iter().any(is_template),
+                };
+                is_own.then(|| SetPosition {
+                    set,
+                    scale,
+                    ordinal,
+                    is_wanted: scale.ordinals.contains(&ordinal),
+                    pod: format!("/pods/{namespace}/{name}-{ordinal}"),
                 })
             })
+        })
     }
 
     /// If a scale-down removes this pod or claim, returns the keys of the StatefulSet and of the surplus pod. That pod may
@@ -200,8 +198,7 @@ impl Facts {
 
     /// Whether this pod or claim has the name that one of these StatefulSets would give it.
     pub(super) fn is_named_after_set(&self, key: &str, is_set: impl Fn(&str) -> bool) -> bool {
-        self.positions_in_sets(key)
-            .any(|position| is_set(position.set))
+        self.positions_in_sets(key).any(|position| is_set(position.set))
     }
 
     /// The StatefulSet that creates this claim if it is missing.
@@ -215,9 +212,7 @@ impl Facts {
     pub(super) fn scaled_down_by(&self, key: &str) -> Option<&str> {
         let (set, pod) = self.surplus_pod(key)?;
         let mut owners = self.0.get(&pod)?.owners.iter();
-        owners
-            .any(|owner| owner.key == set && !self.is_gone(owner))
-            .then_some(set)
+        owners.any(|owner| owner.key == set && !self.is_gone(owner)).then_some(set)
     }
 
     /// Why a controller will delete this object even if it has no `deletionTimestamp` itself, and how to prevent that.
@@ -228,22 +223,13 @@ impl Facts {
             return Some(format!("it is deleted with {name}: name that, too"));
         }
         if self.scaled_down_by(key) == Some(other) {
-            let remedy = if is_claim(key) {
-                KEEP_CLAIMS
-            } else {
-                "scale that up again"
-            };
-            return Some(format!(
-                "it is deleted by the scale-down of {name}: {remedy}"
-            ));
+            let remedy = if is_claim(key) { KEEP_CLAIMS } else { "scale that up again" };
+            return Some(format!("it is deleted by the scale-down of {name}: {remedy}"));
         }
         let volume = self.partner(key).filter(|it| is_volume(it));
         let retain = volume.map(|it| policy_command(&self.name(it).name, "Retain") + " && ");
         let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
-        let disown = format!(
-            "{}kubectl patch {object} {patch}",
-            retain.unwrap_or_default()
-        );
+        let disown = format!("{}kubectl patch {object} {patch}", retain.unwrap_or_default());
         let mut owners = self.0.get(key)?.owners.iter();
         if owners.all(|it| self.is_gone(it)) {
             return Some(format!(
@@ -278,18 +264,12 @@ impl Facts {
     /// act much later.
     pub(super) fn doubt(&self, key: &str) -> Option<String> {
         let owners = self.ancestors(key).into_iter().map(|it| it.key.as_str());
-        let objects = owners
-            .chain([key])
-            .filter_map(|it| self.0.get_key_value(it));
+        let objects = owners.chain([key]).filter_map(|it| self.0.get_key_value(it));
         let mut related = objects.flat_map(|(key, object)| object.parents.iter().chain([key]));
         let unread = related.find(|key| self.0.get(*key).is_some_and(|it| it.name.is_none()))?;
-        let (name, problem) = (
-            arguments(&self.name(unread)),
-            self.0.get(unread)?.problem.as_ref()?,
-        );
-        Some(format!(
-            "it may be deleted with {name}, which cannot be read: {problem}"
-        ))
+        let (name, problem) =
+            (arguments(&self.name(unread)), self.0.get(unread)?.problem.as_ref()?);
+        Some(format!("it may be deleted with {name}, which cannot be read: {problem}"))
     }
 
     pub(super) fn is_ending(&self, key: &str) -> bool {
@@ -337,10 +317,9 @@ mod tests {
     /// Objects with the keys `0`, `1` and so on, each with the number of its owner.
     fn owned_by(owners: impl IntoIterator<Item = Option<usize>>) -> Facts {
         let object = |owner: Option<usize>| Object {
-            owners: Vec::from_iter(owner.map(|owner| Reference {
-                key: owner.to_string(),
-                uid: String::new(),
-            })),
+            owners: Vec::from_iter(
+                owner.map(|owner| Reference { key: owner.to_string(), uid: String::new() }),
+            ),
             ..Object::default()
         };
         let keys = (0..).map(|number: usize| number.to_string());

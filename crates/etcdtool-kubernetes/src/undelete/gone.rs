@@ -30,11 +30,7 @@ pub async fn list_gone(
     let restore_of = |key: &str| {
         let has_resources = before.contents.contains_key(key) && !key.starts_with("/namespaces/");
         let command = naming(restore.clone(), &before.facts.name(key));
-        command.words(if has_resources {
-            "--with-resources"
-        } else {
-            ""
-        })
+        command.words(if has_resources { "--with-resources" } else { "" })
     };
     for (key, range) in &before.contents {
         warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
@@ -80,12 +76,7 @@ pub async fn list_gone(
             restore_of(key).words("--from BACKUP")
         ));
     }
-    for set in plan
-        .named
-        .clone()
-        .iter()
-        .filter(|key| key.starts_with("/statefulsets/"))
-    {
+    for set in plan.named.clone().iter().filter(|key| key.starts_with("/statefulsets/")) {
         if let Err(error) = add_claims(reader, plan, before, set, &restore_of).await {
             let (name, reason) = (arguments(&before.facts.name(set)), error.reason());
             warnings.push(format!("it is unknown whether {name} has lost PVCs: {reason}").into());
@@ -136,22 +127,15 @@ async fn new_disks(
     // The revision of each deletion, by the keys of the claim and of its volume.
     let mut old = BTreeMap::new();
     for (claim, volumes) in facts.released_volumes() {
-        let volumes = volumes
-            .into_iter()
-            .filter(|it| is_selected(claim) || is_named(it));
+        let volumes = volumes.into_iter().filter(|it| is_selected(claim) || is_named(it));
         old.extend(volumes.map(|volume| ((claim.to_owned(), volume.to_owned()), None)));
     }
     let kinds = ["/persistentvolumeclaims/", "/statefulsets/", "/namespaces/"];
     let mut warnings = Vec::new();
-    if named
-        .iter()
-        .any(|key| kinds.iter().any(|kind| key.starts_with(kind)))
-    {
+    if named.iter().any(|key| kinds.iter().any(|kind| key.starts_with(kind))) {
         let claims = ObjectRange::of_kind("persistentvolumeclaims");
         let read = each_change(reader, &claims, |change| {
-            let deleted = change
-                .old
-                .filter(|_| change.new.is_none() && is_selected(&change.key));
+            let deleted = change.old.filter(|_| change.new.is_none() && is_selected(&change.key));
             if let Some(Ok(claim)) = deleted.map(|it| it.content)
                 && let Some(volume) = partner(&change.key, &claim)
             {
@@ -161,11 +145,7 @@ async fn new_disks(
         });
         if let Err(error) = read.await {
             warnings.push(
-                format!(
-                    "it is unknown whether a PVC was replaced: {}",
-                    error.reason()
-                )
-                .into(),
+                format!("it is unknown whether a PVC was replaced: {}", error.reason()).into(),
             );
         }
     }
@@ -174,10 +154,7 @@ async fn new_disks(
         let warning = facts.new_disk_warning(&claim, &volume)?;
         Some(if facts.has_lost_claim(&volume) {
             let restore = from_revision(restore_of(&claim), revision);
-            message!(
-                "{warning}; `{}` prints the steps that bring the old PVC back",
-                restore
-            )
+            message!("{warning}; `{}` prints the steps that bring the old PVC back", restore)
         } else {
             warning.into()
         })
@@ -235,27 +212,18 @@ async fn add_claims(
 ) -> Result<()> {
     let set = before.facts.name(set);
     let is_of_set = |owner: &Value| match (text(owner, "/kind"), text(owner, "/name")) {
-        ("Pod", pod) => pod
-            .rsplit_once('-')
-            .is_some_and(|(stem, _)| stem == set.name),
+        ("Pod", pod) => pod.rsplit_once('-').is_some_and(|(stem, _)| stem == set.name),
         (kind, name) => kind == "StatefulSet" && name == set.name,
     };
     let (claims, mut lost) = (ObjectRange::of_kind("persistentvolumeclaims"), Vec::new());
     let read = each_change(reader, &claims, |change| {
         let is_deleted = change.new.is_none() && change.revision <= before.revision;
-        if let Some(old) = change
-            .old
-            .filter(|old| is_deleted && old.name.namespace == set.namespace)
+        if let Some(old) =
+            change.old.filter(|old| is_deleted && old.name.namespace == set.namespace)
             && let Ok(json) = &old.content
-            && list(json, "/metadata/ownerReferences")
-                .iter()
-                .any(is_of_set)
+            && list(json, "/metadata/ownerReferences").iter().any(is_of_set)
         {
-            lost.push((
-                old.key,
-                text(json, "/spec/volumeName").to_owned(),
-                change.revision,
-            ));
+            lost.push((old.key, text(json, "/spec/volumeName").to_owned(), change.revision));
         }
         Ok(())
     });

@@ -53,9 +53,7 @@ impl Facts {
         let name = |key| arguments(&self.name(key));
         let on_new_disk = |verb, state| {
             let (set, claim) = (name(self.set_that_needs(claim)?.set), name(claim));
-            Some(format!(
-                "{set} {verb} start on a new and empty disk, because {claim} {state}"
-            ))
+            Some(format!("{set} {verb} start on a new and empty disk, because {claim} {state}"))
         };
         let state = match self.0.get(claim) {
             None => on_new_disk("will", "is gone")?,
@@ -71,10 +69,9 @@ impl Facts {
         };
         Some(match self.0.get(old) {
             Some(_) => format!("{state}; the old data is on {}", name(old)),
-            None => format!(
-                "{state}; the old {} is gone, and its disk may be destroyed",
-                name(old)
-            ),
+            None => {
+                format!("{state}; the old {} is gone, and its disk may be destroyed", name(old))
+            }
         })
     }
 
@@ -88,24 +85,13 @@ impl Facts {
         let mut first = policy_command_if_bound(&self.name(current).name, "Retain");
         // Freeing the old volume fails if that volume is gone, so it comes before any pod is stopped.
         if self.is_released(old_volume) {
-            first = format!(
-                "{first} && {}",
-                free_command(&self.name(old).name, &reference.uid)
-            );
+            first = format!("{first} && {}", free_command(&self.name(old).name, &reference.uid));
         }
         // The deletion comes last: it waits for the pod, so it is the command that gets interrupted, and it finishes anyway.
         let delete = format!("kubectl delete {}", arguments(&self.name(claim)));
         let create = "pass this manifest to `kubectl create -f`";
-        let Some(SetPosition {
-            set,
-            scale,
-            ordinal,
-            ..
-        }) = self.set_that_needs(claim)
-        else {
-            return Some(format!(
-                "stop its pods, run `{first} && {delete}`, and then {create}"
-            ));
+        let Some(SetPosition { set, scale, ordinal, .. }) = self.set_that_needs(claim) else {
+            return Some(format!("stop its pods, run `{first} && {delete}`, and then {create}"));
         };
         // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down would delete further claims.
         let set = arguments(&self.name(set));
@@ -120,10 +106,7 @@ impl Facts {
             if scale.deletes_claims {
                 patch.push(json!({"op": "replace", "path": "/spec/persistentVolumeClaimRetentionPolicy/whenScaled", "value": policy}));
             }
-            format!(
-                "kubectl patch {set} --type json -p {}",
-                word(&json!(patch).to_string())
-            )
+            format!("kubectl patch {set} --type json -p {}", word(&json!(patch).to_string()))
         };
         let (down, up) = (command(all, few, "Retain"), command(few, all, "Delete"));
         Some(format!(

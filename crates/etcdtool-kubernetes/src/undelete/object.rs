@@ -50,10 +50,7 @@ impl Kinds {
             name: Some(stored.name.clone()),
             uid: text(json, "/metadata/uid").to_owned(),
             is_deleting: is_terminating(stored),
-            finalizers: finalizers
-                .iter()
-                .map(|it| text(it, "").to_owned())
-                .collect(),
+            finalizers: finalizers.iter().map(|it| text(it, "").to_owned()).collect(),
             parents,
             owners: owners.map(|it| self.owner(it, namespace, facts)).collect(),
             partner: partner(key, json),
@@ -71,9 +68,7 @@ impl Kinds {
             problem: None,
             is_untouched: false,
             lacks_finalizer: is_namespace
-                && !list(json, "/spec/finalizers")
-                    .iter()
-                    .any(|name| name == "kubernetes"),
+                && !list(json, "/spec/finalizers").iter().any(|name| name == "kubernetes"),
             wanted_pods: wanted_pods(key, json),
             // DaemonSets are excluded, because a restarted one keeps waiting for its refused pods.
             can_restart: (key.starts_with("/deployments/") || key.starts_with("/statefulsets/"))
@@ -112,19 +107,13 @@ impl Kinds {
 }
 
 pub(super) fn partner(key: &str, json: &Value) -> Option<Reference> {
-    let (key, uid) = match (
-        text(json, "/spec/volumeName"),
-        json.pointer("/spec/claimRef"),
-    ) {
+    let (key, uid) = match (text(json, "/spec/volumeName"), json.pointer("/spec/claimRef")) {
         (volume, _) if is_claim(key) && !volume.is_empty() => {
             (format!("/persistentvolumes/{volume}"), "")
         }
         (_, Some(claim)) if is_volume(key) => {
             let (namespace, name) = (text(claim, "/namespace"), text(claim, "/name"));
-            (
-                format!("/persistentvolumeclaims/{namespace}/{name}"),
-                text(claim, "/uid"),
-            )
+            (format!("/persistentvolumeclaims/{namespace}/{name}"), text(claim, "/uid"))
         }
         _ => return None,
     };
@@ -159,9 +148,7 @@ pub(super) fn scale(set: &Value) -> Scale {
     let templates = list(set, "/spec/volumeClaimTemplates").iter();
     Scale {
         ordinals: first..first.saturating_add(replicas),
-        templates: templates
-            .map(|template| text(template, "/metadata/name").to_owned())
-            .collect(),
+        templates: templates.map(|template| text(template, "/metadata/name").to_owned()).collect(),
         deletes_claims: policy == "Delete",
     }
 }

@@ -52,9 +52,7 @@ impl Outlook {
                 let claim =
                     ["namespace", "name"].map(|it| text(json, &format!("/spec/claimRef/{it}")));
                 claims.push(format!("/persistentvolumeclaims/{}", claim.join("/")));
-                restored
-                    .volumes
-                    .insert(key, destructive_policy(json).map(str::to_owned));
+                restored.volumes.insert(key, destructive_policy(json).map(str::to_owned));
             } else if is_claim(&key) && !object.exists {
                 restored.new_claims.insert(key);
             }
@@ -65,40 +63,25 @@ impl Outlook {
         let volumes =
             volumes.map(|(claim, name)| (claim.clone(), format!("/persistentvolumes/{name}")));
         restored.earlier_volumes = volumes.collect();
-        let scope = Scope::around(
-            restored
-                .sets
-                .keys()
-                .chain(&claims)
-                .chain(earlier_volumes.keys()),
-        );
+        let scope =
+            Scope::around(restored.sets.keys().chain(&claims).chain(earlier_volumes.keys()));
         if scope.is_empty() {
             return Ok(Self::default());
         }
         let mut reading = Reading::start(cluster).await?;
-        let wanted = restored
-            .earlier_volumes
-            .values()
-            .chain(restored.volumes.keys());
-        reading
-            .follow(cluster, &scope, wanted.cloned().collect())
-            .await?;
+        let wanted = restored.earlier_volumes.values().chain(restored.volumes.keys());
+        reading.follow(cluster, &scope, wanted.cloned().collect()).await?;
         for set in keeping_ordinals {
             restored.keep_first_ordinal(&set, &reading.facts);
         }
         // Also read the pods that the manifest would scale away, because nothing has referred to them yet.
         let after = reading.facts.after(&restored);
-        let pods = after
-            .0
-            .keys()
-            .filter_map(|key| Some(after.surplus_pod(key)?.1));
+        let pods = after.0.keys().filter_map(|key| Some(after.surplus_pod(key)?.1));
         reading.read_related(cluster, pods.collect()).await?;
         let after = reading.facts.after(&restored);
         let dangers = after.dangers_of(&restored).into_iter();
         Ok(Self {
-            dangers: dangers
-                .map(|(key, reason)| (after.name(key).name, reason))
-                .collect(),
+            dangers: dangers.map(|(key, reason)| (after.name(key).name, reason)).collect(),
             new_disks: after.new_disks_of(&restored),
             ending_claims: after.ending_claims_of(&restored),
         })

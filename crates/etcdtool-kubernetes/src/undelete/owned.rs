@@ -63,11 +63,7 @@ impl<'a> OwnedClaims<'a> {
                 || parents_of(key).iter().any(|it| roots.contains(it))
         };
         let is_end = |owner: &&Reference| facts.find(owner).is_none_or(|it| it.name.is_none());
-        for (key, claim) in facts
-            .0
-            .iter()
-            .filter(|(key, _)| is_claim(key) && scope.contains(key))
-        {
+        for (key, claim) in facts.0.iter().filter(|(key, _)| is_claim(key) && scope.contains(key)) {
             let (mut owners, is_ending) = (facts.ancestors(key), facts.is_ending(key));
             let set = facts.scaled_down_by(key);
             owners.extend(set.into_iter().flat_map(|set| facts.ancestors(set)));

@@ -11,10 +11,8 @@ use super::facts::{Cancelled, Facts, Object, is_claim, is_named_claim, is_volume
 use super::owned::OwnedClaims;
 
 /// The finalizers that wait for the deletion of a disk. Their controllers remove them from a volume with the policy Retain.
-const DISK_FINALIZERS: &[&str] = &[
-    "external-provisioner.volume.kubernetes.io/finalizer",
-    "kubernetes.io/pv-controller",
-];
+const DISK_FINALIZERS: &[&str] =
+    &["external-provisioner.volume.kubernetes.io/finalizer", "kubernetes.io/pv-controller"];
 const POD: &str = "its containers are already being stopped, and its controller replaces it: the deletion of a pod cannot be cancelled";
 const LOST_NAMESPACE_FINALIZER: &str = "it has lost the finalizer kubernetes, so that its next deletion would leave its objects behind: run the command again, which adds the finalizer";
 const POSSIBLY_OWNED: &str = "its owner is gone or cannot be read, and may have belonged to a named object: name the claim to keep it";
@@ -100,10 +98,7 @@ impl Plan {
     /// Plans the writes for the named objects. An object that cannot be kept gets an error but does not stop the others, because
     /// any delay can cost data.
     pub fn new(facts: &Facts, named: &[String]) -> Self {
-        let mut plan = Self {
-            named: named.to_vec(),
-            ..Self::default()
-        };
+        let mut plan = Self { named: named.to_vec(), ..Self::default() };
         let claims = OwnedClaims::of(facts, named);
         let selected = select(facts, named, &claims.certain);
         for key in &selected {
@@ -114,19 +109,15 @@ impl Plan {
         }
         // Set Retain first, because that is the urgent write.
         plan.steps.sort_by_key(|step| step.change != Change::Retain);
-        let is_planned = |key: &&str| {
-            plan.entries
-                .get(*key)
-                .is_some_and(|it| it.state == State::Planned)
-        };
+        let is_planned =
+            |key: &&str| plan.entries.get(*key).is_some_and(|it| it.state == State::Planned);
         let mut waiting = Vec::from_iter(selected.iter().copied().filter(is_planned));
         // Cancel claims first, because a claim protects its volume. Apart from that, each object waits for the parents and owners
         // that would delete it again.
         waiting.sort_by_key(|key| (is_volume(key), !is_claim(key)));
         let mut cancelled = Cancelled::new();
-        while let Some(index) = waiting
-            .iter()
-            .position(|key| try_cancel(facts, key, &mut cancelled))
+        while let Some(index) =
+            waiting.iter().position(|key| try_cancel(facts, key, &mut cancelled))
         {
             plan.cancel(facts, waiting.remove(index));
         }
@@ -149,9 +140,7 @@ impl Plan {
     pub fn disk_warnings<'a>(&self, facts: &'a Facts) -> BTreeMap<&'a str, String> {
         let mut warnings = facts.disk_warnings();
         warnings.retain(|key, _| {
-            self.entries
-                .get(*key)
-                .is_none_or(|entry| entry.replaced_policy.is_none())
+            self.entries.get(*key).is_none_or(|entry| entry.replaced_policy.is_none())
         });
         warnings
     }
@@ -251,10 +240,7 @@ impl Plan {
             let Some(new) = after.0.get(key).filter(|it| it.uid == old.uid) else {
                 (entry.state, entry.replaced_policy) = (State::Gone, None);
                 if is_promised {
-                    entry.fail(
-                        State::Gone,
-                        "Kubernetes has completed its deletion meanwhile",
-                    );
+                    entry.fail(State::Gone, "Kubernetes has completed its deletion meanwhile");
                 }
                 continue;
             };
@@ -306,10 +292,7 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
     // Select a named claim's endangered volume even if the claim is gone or replaced, because its disk can still exist, for
     // example until it is detached.
     for (key, volume) in facts.0.iter().filter(|(key, _)| is_volume(key)) {
-        let claim = volume
-            .partner
-            .as_ref()
-            .filter(|it| is_named_claim(&it.key, named));
+        let claim = volume.partner.as_ref().filter(|it| is_named_claim(&it.key, named));
         let is_bound = facts.partner(key).is_some() || facts.is_released(volume);
         if claim.is_some() && is_bound && (volume.is_deleting || facts.is_disk_in_danger(volume)) {
             selected.insert(key);
@@ -334,10 +317,7 @@ fn lost_finalizers(old: &Object, new: &Object) -> Option<String> {
     let is_retained = old.destructive_policy.is_some() && new.destructive_policy.is_none();
     let is_expected =
         |name: &str| name == DEFINITION_CLEANUP || is_retained && DISK_FINALIZERS.contains(&name);
-    let lost = old
-        .finalizers
-        .iter()
-        .filter(|it| !new.finalizers.contains(it) && !is_expected(it));
+    let lost = old.finalizers.iter().filter(|it| !new.finalizers.contains(it) && !is_expected(it));
     let lost = Vec::from_iter(lost.map(String::as_str)).join(", ");
     (old.is_deleting && !lost.is_empty()).then(|| {
         format!("it has lost the finalizer {lost}: check what its controller has cleaned up")

@@ -67,10 +67,7 @@ pub(crate) async fn ending_claims(
 impl Reading {
     /// Starts a reading by loading the cluster's CRDs and aggregated APIs.
     pub(super) async fn start(reader: &ObjectReader) -> Result<Self> {
-        let mut reading = Self {
-            revision: reader.revision(),
-            ..Self::default()
-        };
+        let mut reading = Self { revision: reader.revision(), ..Self::default() };
         for kind in ["customresourcedefinitions", "apiservices"] {
             let range = ObjectRange::of_kind(kind);
             let read = reader.each(&range, |object| {
@@ -94,9 +91,7 @@ impl Reading {
     /// Reads all volumes, and each object that can delete one of them. The reader must have a fixed revision.
     pub async fn of_volumes(reader: &ObjectReader) -> Result<Self> {
         let mut reading = Self::start(reader).await?;
-        reading
-            .follow(reader, &Scope::whole_cluster(), Vec::new())
-            .await?;
+        reading.follow(reader, &Scope::whole_cluster(), Vec::new()).await?;
         Ok(reading)
     }
 
@@ -109,16 +104,12 @@ impl Reading {
     ) -> Result<Self> {
         let mut reading = Self::start(reader).await?;
         let mut wanted = [named, others].concat();
-        let ranges = named
-            .iter()
-            .filter_map(|key| Some((key.clone(), reading.contents_of(key)?)));
+        let ranges = named.iter().filter_map(|key| Some((key.clone(), reading.contents_of(key)?)));
         let contents = BTreeMap::from_iter(ranges);
         for key in contents.keys() {
             let deletion = latest_deletion(reader, key).await;
             reader.move_to(reading.revision);
-            reading
-                .deletions
-                .extend(deletion?.map(|revision| (key.clone(), revision)));
+            reading.deletions.extend(deletion?.map(|revision| (key.clone(), revision)));
         }
         let reader = &*reader;
         // Read several ranges in one pass over all keys, because a namespace's objects are spread over the whole key space.
@@ -142,15 +133,10 @@ impl Reading {
         // For a named volume, use the namespace of its claim.
         let mut touched = Vec::from_iter(named.iter().filter(|key| !is_volume(key)).cloned());
         for key in named.iter().filter(|key| is_volume(key)) {
-            let volume = reader
-                .get(key)
-                .await?
-                .and_then(|volume| volume.content.ok());
+            let volume = reader.get(key).await?.and_then(|volume| volume.content.ok());
             touched.extend(volume.and_then(|json| Some(partner(key, &json)?.key)));
         }
-        reading
-            .follow(reader, &Scope::around(&touched), wanted)
-            .await?;
+        reading.follow(reader, &Scope::around(&touched), wanted).await?;
         Ok(reading)
     }
 
@@ -222,22 +208,15 @@ impl Reading {
         }
         let name = key.strip_prefix(DEFINITIONS)?.split_once('.')?;
         let is_defined = |it: &&Resource| (it.plural.as_str(), it.group.as_str()) == name;
-        self.kinds
-            .custom
-            .iter()
-            .find(is_defined)
-            .map(ObjectRange::of)
+        self.kinds.custom.iter().find(is_defined).map(ObjectRange::of)
     }
 
     /// Adds an object to the facts, and returns whether it is being deleted.
     fn add(&mut self, reader: &ObjectReader, pair: &Pair<'_>) -> bool {
         let stored = reader.object(pair);
         let mut object = self.kinds.object(&stored, &mut self.facts);
-        let mut deletions = object
-            .parents
-            .iter()
-            .filter_map(|parent| self.deletions.get(parent))
-            .peekable();
+        let mut deletions =
+            object.parents.iter().filter_map(|parent| self.deletions.get(parent)).peekable();
         let is_older =
             deletions.peek().is_some() && deletions.all(|start| *start >= Some(stored.revision));
         // Setting a `deletionTimestamp` takes a write after the creation, so an object that was written only once has none.

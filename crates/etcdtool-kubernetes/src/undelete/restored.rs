@@ -82,10 +82,9 @@ impl Facts {
                 restored.volumes.contains_key(key) || self.is_of_restored_set(claim, restored);
             let reason = self.danger(volume).filter(|_| is_restored)?;
             let reason = match self.scaled_down_by(claim) {
-                Some(set) => format!(
-                    "{} scales down with whenScaled: Delete, so {reason}",
-                    self.name(set)
-                ),
+                Some(set) => {
+                    format!("{} scales down with whenScaled: Delete, so {reason}", self.name(set))
+                }
                 None => reason,
             };
             Some((key.as_str(), reason))
@@ -106,9 +105,8 @@ impl Facts {
             }
         }
         old.retain(|claim, _| !restored.new_claims.contains(*claim));
-        let pairs = old
-            .iter()
-            .flat_map(|(claim, volumes)| volumes.iter().map(move |it| (claim, it)));
+        let pairs =
+            old.iter().flat_map(|(claim, volumes)| volumes.iter().map(move |it| (claim, it)));
         let warnings = pairs.filter_map(|(claim, volume)| {
             let warning = self.new_disk_warning(claim, volume)?;
             let has_manifest = restored.existing_claims.contains(*claim);
@@ -116,10 +114,7 @@ impl Facts {
             Some(match steps.filter(|_| has_manifest) {
                 Some(steps) => format!("{warning}. To bring the old PVC back, {steps}"),
                 None if !self.0.contains_key(*claim) && self.has_lost_claim(volume) => {
-                    format!(
-                        "{warning}. To start on that disk, restore {}, too",
-                        self.name(claim)
-                    )
+                    format!("{warning}. To start on that disk, restore {}, too", self.name(claim))
                 }
                 None => warning,
             })

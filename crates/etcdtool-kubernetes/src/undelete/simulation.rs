@@ -18,16 +18,8 @@ const REPLICA_SET: &str = "/replicasets/shop/web-1";
 const WEB_POD: &str = "/pods/shop/web-1-a";
 /// The pods of the StatefulSet, each with its claim and the first volume of that claim.
 const MEMBERS: [[&str; 3]; 2] = [
-    [
-        "/pods/shop/db-0",
-        "/persistentvolumeclaims/shop/data-db-0",
-        "/persistentvolumes/a",
-    ],
-    [
-        "/pods/shop/db-1",
-        "/persistentvolumeclaims/shop/data-db-1",
-        "/persistentvolumes/b",
-    ],
+    ["/pods/shop/db-0", "/persistentvolumeclaims/shop/data-db-0", "/persistentvolumes/a"],
+    ["/pods/shop/db-1", "/persistentvolumeclaims/shop/data-db-1", "/persistentvolumes/b"],
 ];
 
 #[derive(Clone, Default)]
@@ -61,9 +53,7 @@ impl Cluster {
     fn random(rng: &mut Rng) -> Self {
         let mut cluster = Self::default();
         let mut add = |key: &str, parents: &[&str], owners: &[&str], partner: Option<&str>| {
-            let owners = owners
-                .iter()
-                .filter(|_| key.contains("web") || rng.u8(..3) > 0);
+            let owners = owners.iter().filter(|_| key.contains("web") || rng.u8(..3) > 0);
             let object = Object {
                 name: Some(ObjectName::of_key(key)),
                 uid: key.to_owned(),
@@ -120,29 +110,16 @@ impl Cluster {
         let scale = self.scale();
         let set = self.facts.0.get_mut(SET).unwrap();
         set.scale = Some(scale);
-        let owner = Reference {
-            key: SET.to_owned(),
-            uid: set.uid.clone(),
-        };
+        let owner = Reference { key: SET.to_owned(), uid: set.uid.clone() };
         for [pod, ..] in MEMBERS {
-            if let Some(pod) = self
-                .facts
-                .0
-                .get_mut(pod)
-                .filter(|pod| pod.owners.is_empty())
-            {
+            if let Some(pod) = self.facts.0.get_mut(pod).filter(|pod| pod.owners.is_empty()) {
                 pod.owners.push(owner.clone());
             }
         }
     }
 
     fn some_keys(&self, rng: &mut Rng) -> Vec<String> {
-        self.facts
-            .0
-            .keys()
-            .filter(|_| rng.u8(..5) == 0)
-            .cloned()
-            .collect()
+        self.facts.0.keys().filter(|_| rng.u8(..5) == 0).cloned().collect()
     }
 
     fn delete(&mut self, key: &str) {
@@ -159,11 +136,7 @@ impl Cluster {
             return;
         };
         let is_deleting = |key: &String| objects.get(key).is_some_and(|it| it.is_deleting);
-        let exists = |it: &Reference| {
-            objects
-                .get(&it.key)
-                .is_some_and(|found| found.uid == it.uid)
-        };
+        let exists = |it: &Reference| objects.get(&it.key).is_some_and(|found| found.uid == it.uid);
         let is_lost = |it: &Reference| !exists(it) || is_deleting(&it.key);
         let is_released = object.partner.as_ref().is_some_and(|it| !exists(it));
         let is_orphan = !object.owners.is_empty() && object.owners.iter().all(is_lost);
@@ -219,12 +192,7 @@ impl Cluster {
         }
         let mut last = None;
         for [pod, claim, _] in surplus {
-            if self
-                .facts
-                .0
-                .get(*pod)
-                .is_some_and(|it| !it.owners.is_empty())
-            {
+            if self.facts.0.get(*pod).is_some_and(|it| !it.owners.is_empty()) {
                 last = Some(pod);
                 if let Some(claim) = self.facts.0.get_mut(*claim).filter(|_| self.deletes_claims) {
                     claim.owners = vec![reference(pod)];
@@ -282,15 +250,9 @@ impl Cluster {
         self.settle();
         let is_safe =
             |state| [State::Planned, State::Cancelled, State::NotDeleted].contains(&state);
-        let safe = plan
-            .entries
-            .iter()
-            .filter(|(_, it)| is_safe(it.state) && it.error.is_none());
+        let safe = plan.entries.iter().filter(|(_, it)| is_safe(it.state) && it.error.is_none());
         for (key, _) in safe.clone() {
-            assert!(
-                self.facts.0.get(key).is_some_and(|it| !it.is_deleting),
-                "{key}: {plan:#?}"
-            );
+            assert!(self.facts.0.get(key).is_some_and(|it| !it.is_deleting), "{key}: {plan:#?}");
         }
         safe.count()
     }
@@ -303,16 +265,10 @@ fn plan_keeps_its_objects_and_their_disks_and_names_all_other_dangers() {
         let mut cluster = Cluster::random(rng);
         let (before, named) = (cluster.clone(), cluster.some_keys(rng));
         let plan = Plan::new(&before.facts, &named);
-        assert!(
-            plan.steps
-                .is_sorted_by_key(|it| it.change != Change::Retain)
-        );
+        assert!(plan.steps.is_sorted_by_key(|it| it.change != Change::Retain));
         let is_cancel = |step: &&Step| step.change != Change::Retain;
         let cancelled = Vec::from_iter(plan.steps.iter().filter(is_cancel).map(|it| &it.key));
-        assert!(
-            cancelled.is_sorted_by_key(|key| is_volume(key)),
-            "{cancelled:?}"
-        );
+        assert!(cancelled.is_sorted_by_key(|key| is_volume(key)), "{cancelled:?}");
         cluster.write_all(&plan.steps);
         let written = cluster.facts.clone();
         kept += cluster.assert_reported_objects_stay(&plan);
@@ -323,9 +279,8 @@ fn plan_keeps_its_objects_and_their_disks_and_names_all_other_dangers() {
             let is_named = plan.disk_warnings(&before.facts).contains_key(key.as_str());
             assert!(is_named, "the disk of {key} is destroyed without a warning");
             let claim = &before.facts.0[key].partner.as_ref().unwrap().key;
-            let is_covered = named
-                .iter()
-                .any(|it| it == NAMESPACE && before.facts.0[it].is_deleting);
+            let is_covered =
+                named.iter().any(|it| it == NAMESPACE && before.facts.0[it].is_deleting);
             let is_owned = is_owned_by(&before.facts, &named, claim);
             assert!(
                 !named.contains(key) && !named.contains(claim) && !is_covered && !is_owned,
@@ -402,20 +357,14 @@ fn printed_commands_of_a_restore_destroy_no_disk_that_no_warning_has_named() {
         let mut restored = Restored::default();
         restored.sets.insert(SET.to_owned(), cluster.scale());
         for [_, claim, volume] in MEMBERS {
-            restored
-                .earlier_volumes
-                .insert(claim.to_owned(), volume.to_owned());
+            restored.earlier_volumes.insert(claim.to_owned(), volume.to_owned());
             if rng.u8(..4) == 0 {
-                restored
-                    .volumes
-                    .insert(volume.to_owned(), Some("Delete".to_owned()));
+                restored.volumes.insert(volume.to_owned(), Some("Delete".to_owned()));
             }
         }
         let after = cluster.facts.after(&restored);
-        let (dangers, warnings) = (
-            after.dangers_of(&restored),
-            after.new_disks_of(&restored).concat(),
-        );
+        let (dangers, warnings) =
+            (after.dangers_of(&restored), after.new_disks_of(&restored).concat());
         for (key, volume) in cluster.facts.0.iter_mut().filter(|(key, _)| is_volume(key)) {
             if dangers.contains_key(key.as_str()) {
                 volume.destructive_policy = None;
@@ -426,15 +375,8 @@ fn printed_commands_of_a_restore_destroy_no_disk_that_no_warning_has_named() {
         let before = cluster.clone();
         cluster.restore_set();
         cluster.settle();
-        assert_eq!(
-            cluster.destroyed, before.destroyed,
-            "{restored:?} {:#?}",
-            before.facts
-        );
-        protected += dangers
-            .values()
-            .filter(|it| it.contains("scales down"))
-            .count();
+        assert_eq!(cluster.destroyed, before.destroyed, "{restored:?} {:#?}", before.facts);
+        protected += dangers.values().filter(|it| it.contains("scales down")).count();
         for [pod, claim, volume] in MEMBERS {
             let current = cluster.facts.0.get(claim);
             let has_old_disk = current.is_some_and(|it| it.partner.is_some());
@@ -451,8 +393,5 @@ fn printed_commands_of_a_restore_destroy_no_disk_that_no_warning_has_named() {
             }
         }
     });
-    assert!(
-        protected > 100 && new_disks > 100,
-        "{protected} {new_disks}"
-    );
+    assert!(protected > 100 && new_disks > 100, "{protected} {new_disks}");
 }

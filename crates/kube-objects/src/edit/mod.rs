@@ -66,17 +66,12 @@ pub fn cancel_deletion(value: &[u8], owners: &[String]) -> Result<Vec<u8>, Error
         }
         "customresourcedefinition.apiextensions.k8s.io" => {
             let cleanup = Edit::RemoveItems("", DEFINITION_CLEANUP);
-            edits.extend([
-                condition("Terminating"),
-                (["metadata", "finalizers"], cleanup),
-            ]);
+            edits.extend([condition("Terminating"), (["metadata", "finalizers"], cleanup)]);
         }
         _ => {}
     }
     let mut edits = edits.into_iter();
-    edits.try_fold(value.to_vec(), |value, (path, edit)| {
-        apply(&value, &path, edit)
-    })
+    edits.try_fold(value.to_vec(), |value, (path, edit)| apply(&value, &path, edit))
 }
 
 /// Sets the reclaim policy in the plain value of a volume to `Retain`.

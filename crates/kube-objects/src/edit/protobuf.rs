@@ -16,9 +16,7 @@ const OBJECT: u64 = 2;
 /// Edits the object in a `runtime.Unknown`.
 pub(super) fn edit_object(unknown: &[u8], path: &[&str], edit: Edit<'_>) -> Result<Vec<u8>, Error> {
     let (_, _, type_name) = type_of(unknown)?;
-    replace(unknown, OBJECT, false, |object| {
-        edit_message(type_name, object, path, edit).map(Some)
-    })
+    replace(unknown, OBJECT, false, |object| edit_message(type_name, object, path, edit).map(Some))
 }
 
 fn edit_message(

@@ -6,10 +6,7 @@ use super::{map, remove};
 
 /// Converts a definition to `v1`. In `v1beta1`, the fields that all versions share are directly in `spec`.
 pub(super) fn convert(fields: &mut Map<String, Value>) {
-    if fields
-        .get("apiVersion")
-        .is_none_or(|it| it != "apiextensions.k8s.io/v1beta1")
-    {
+    if fields.get("apiVersion").is_none_or(|it| it != "apiextensions.k8s.io/v1beta1") {
         return;
     }
     fields.insert("apiVersion".to_owned(), "apiextensions.k8s.io/v1".into());
@@ -21,10 +18,7 @@ pub(super) fn convert(fields: &mut Map<String, Value>) {
         ("schema", spec.remove("validation")),
         ("selectableFields", spec.remove("selectableFields")),
         ("subresources", spec.remove("subresources")),
-        (
-            "additionalPrinterColumns",
-            spec.remove("additionalPrinterColumns"),
-        ),
+        ("additionalPrinterColumns", spec.remove("additionalPrinterColumns")),
     ];
     if let Some(conversion) = map(spec, &["conversion"]) {
         let client = conversion.remove("webhookClientConfig");
@@ -35,24 +29,14 @@ pub(super) fn convert(fields: &mut Map<String, Value>) {
         }
     }
     let versions = spec.get_mut("versions").and_then(Value::as_array_mut);
-    for version in versions
-        .into_iter()
-        .flatten()
-        .filter_map(Value::as_object_mut)
-    {
+    for version in versions.into_iter().flatten().filter_map(Value::as_object_mut) {
         for (name, value) in &common {
             if let Some(value) = value {
                 version.entry(*name).or_insert_with(|| value.clone());
             }
         }
-        let columns = version
-            .get_mut("additionalPrinterColumns")
-            .and_then(Value::as_array_mut);
-        for column in columns
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_object_mut)
-        {
+        let columns = version.get_mut("additionalPrinterColumns").and_then(Value::as_array_mut);
+        for column in columns.into_iter().flatten().filter_map(Value::as_object_mut) {
             if let Some(path) = column.remove("JSONPath") {
                 column.insert("jsonPath".to_owned(), path);
             }

@@ -41,12 +41,7 @@ fn repeated_item(name: &str, list: &Value) -> Option<String> {
     let (_, keys) = LISTS.iter().find(|(list, _)| *list == name)?;
     let mut identities = list.as_array()?.iter().filter_map(|item| {
         let parts = keys.iter().map(|key| Some(item.get(key)?.to_string()));
-        Some(
-            parts
-                .collect::<Option<Vec<_>>>()?
-                .join("/")
-                .replace('"', ""),
-        )
+        Some(parts.collect::<Option<Vec<_>>>()?.join("/").replace('"', ""))
     });
     let mut seen = HashSet::new();
     identities.find(|it| !seen.insert(it.clone()))
@@ -65,10 +60,7 @@ mod tests {
         for (containers, expected) in [
             (json!([{"env": [mode, mode]}]), Some("env[MODE]")),
             (json!([{"env": [mode]}, {"env": [mode]}]), None),
-            (
-                json!([{"ports": [port("TCP"), port("TCP")]}]),
-                Some("ports[53/TCP]"),
-            ),
+            (json!([{"ports": [port("TCP"), port("TCP")]}]), Some("ports[53/TCP]")),
             (json!([{"ports": [port("TCP"), port("UDP")]}]), None),
         ] {
             let pod =

@@ -93,9 +93,7 @@ impl LeftOut {
 /// The owners of an object, for example `StatefulSet db`.
 #[must_use]
 pub fn owners(object: &Value) -> Vec<String> {
-    list(object, "/metadata/ownerReferences")
-        .map(describe)
-        .collect()
+    list(object, "/metadata/ownerReferences").map(describe).collect()
 }
 
 fn describe(owner: &Value) -> String {
@@ -111,15 +109,12 @@ fn is_made_by_cluster(name: &ObjectName, object: &Value) -> bool {
         "endpoints" => {
             let trigger = "/metadata/annotations/endpoints.kubernetes.io~1last-change-trigger-time";
             object.pointer(trigger).is_some()
-                || managers(object)
-                    .iter()
-                    .any(|it| it.name == "kube-controller-manager")
+                || managers(object).iter().any(|it| it.name == "kube-controller-manager")
         }
-        "endpointslice.discovery.k8s.io" => text(
-            object,
-            "/metadata/labels/endpointslice.kubernetes.io~1managed-by",
-        )
-        .ends_with(".k8s.io"),
+        "endpointslice.discovery.k8s.io" => {
+            text(object, "/metadata/labels/endpointslice.kubernetes.io~1managed-by")
+                .ends_with(".k8s.io")
+        }
         "configmap" => name.name == "kube-root-ca.crt",
         "serviceaccount" => name.name == "default" && !has_settings(object),
         _ => false,
@@ -150,18 +145,11 @@ fn has_finished(kind: &str, object: &Value) -> bool {
 }
 
 pub(super) fn text<'a>(object: &'a Value, path: &str) -> &'a str {
-    object
-        .pointer(path)
-        .and_then(Value::as_str)
-        .unwrap_or_default()
+    object.pointer(path).and_then(Value::as_str).unwrap_or_default()
 }
 
 pub(super) fn list<'a>(object: &'a Value, path: &str) -> impl Iterator<Item = &'a Value> + use<'a> {
-    object
-        .pointer(path)
-        .and_then(Value::as_array)
-        .into_iter()
-        .flatten()
+    object.pointer(path).and_then(Value::as_array).into_iter().flatten()
 }
 
 #[cfg(test)]
@@ -189,12 +177,7 @@ mod tests {
             ("v1 Pod", "a", Some("example.com/v1 StatefulSet"), false),
             ("v1 Pod", "a", None, false),
             ("batch/v1 Job", "a", Some("batch/v1 CronJob"), true),
-            (
-                "v1 PersistentVolumeClaim",
-                "a",
-                Some("apps/v1 StatefulSet"),
-                false,
-            ),
+            ("v1 PersistentVolumeClaim", "a", Some("apps/v1 StatefulSet"), false),
             ("v1 Secret", "a", Some("example.com/v1 Database"), false),
             ("v1 ConfigMap", "kube-root-ca.crt", None, true),
             ("v1 ConfigMap", "settings", None, false),

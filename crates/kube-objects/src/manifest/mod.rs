@@ -35,10 +35,8 @@ const JOB_LABELS: &[&str] = &[
     "batch.kubernetes.io/job-name",
 ];
 
-const BOUND_CLAIM: &[&str] = &[
-    "pv.kubernetes.io/bind-completed",
-    "pv.kubernetes.io/bound-by-controller",
-];
+const BOUND_CLAIM: &[&str] =
+    &["pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller"];
 
 /// The creation order of kinds. Quotas come last, because a quota rejects objects until the cluster has calculated its usage.
 const ORDER: &[&str] = &[
@@ -76,10 +74,7 @@ impl Manifest {
     #[must_use]
     pub fn of(object: Value) -> Self {
         let assigned = assigned(&object);
-        let mut manifest = Self {
-            json: object,
-            dropped: Vec::new(),
-        };
+        let mut manifest = Self { json: object, dropped: Vec::new() };
         for (path, names) in assigned {
             manifest.drop_fields(path, names);
         }
@@ -100,10 +95,7 @@ impl Manifest {
             metadata.remove("ownerReferences");
         }
         definition::convert(fields);
-        if fields
-            .get("apiVersion")
-            .is_some_and(|it| it == "resource.k8s.io/v1beta2")
-        {
+        if fields.get("apiVersion").is_some_and(|it| it == "resource.k8s.io/v1beta2") {
             fields.insert("apiVersion".to_owned(), "resource.k8s.io/v1".into());
         }
         manifest
@@ -155,9 +147,7 @@ impl Manifest {
             parent.is_some_and(|it| names.iter().any(|name| it.get(name).is_some()))
         };
         // A released volume can be replaced, because its claim is gone.
-        let is_released = current
-            .pointer("/status/phase")
-            .is_some_and(|it| it == "Released");
+        let is_released = current.pointer("/status/phase").is_some_and(|it| it == "Released");
         let has_owners = current.pointer("/metadata/ownerReferences").is_some();
         is_released || !(has_owners || assigned(current).iter().any(has))
     }
@@ -191,27 +181,16 @@ impl Manifest {
     pub fn rank(&self) -> usize {
         let kind = self.name().kind;
         let index = |kind: &str| ORDER.iter().position(|it| *it == kind);
-        let other = || {
-            index(if built_in(&kind).is_some() {
-                "(built-in)"
-            } else {
-                "(custom)"
-            })
-        };
+        let other = || index(if built_in(&kind).is_some() { "(built-in)" } else { "(custom)" });
         index(&kind).or_else(other).unwrap_or_default()
     }
 
     /// The finalizers of programs other than Kubernetes. A deletion waits for them.
     #[must_use]
     pub fn finalizers(&self) -> Vec<&str> {
-        let finalizers = self
-            .json
-            .pointer("/metadata/finalizers")
-            .and_then(Value::as_array);
+        let finalizers = self.json.pointer("/metadata/finalizers").and_then(Value::as_array);
         let names = finalizers.into_iter().flatten().filter_map(Value::as_str);
-        names
-            .filter(|name| !name.starts_with("kubernetes.io/"))
-            .collect()
+        names.filter(|name| !name.starts_with("kubernetes.io/")).collect()
     }
 
     /// The cluster IPs and node ports that a service asks for.
@@ -282,17 +261,9 @@ pub fn addresses(object: &Value) -> Vec<String> {
     if ObjectName::of(object).kind != "service" {
         return Vec::new();
     }
-    let list = |path| {
-        object
-            .pointer(path)
-            .and_then(Value::as_array)
-            .into_iter()
-            .flatten()
-    };
+    let list = |path| object.pointer(path).and_then(Value::as_array).into_iter().flatten();
     let addresses = list("/spec/clusterIPs").filter_map(Value::as_str);
-    let addresses = addresses
-        .filter(|address| *address != "None")
-        .map(str::to_owned);
+    let addresses = addresses.filter(|address| *address != "None").map(str::to_owned);
     let ports = list("/spec/ports").filter_map(|port| port.get("nodePort"));
     let ports = ports.chain(object.pointer("/spec/healthCheckNodePort"));
     // TCP and UDP can share a port.
@@ -347,14 +318,10 @@ fn assigned(object: &Value) -> Vec<(&'static [&'static str], &'static [&'static 
         "persistentvolume" => vec![(&["spec", "claimRef"], &["uid", "resourceVersion"])],
         // Drop ephemeral containers, because they can be added only to an existing pod, through a subresource.
         "pod" if is_pinned(object) => vec![(&["spec"], &["ephemeralContainers"])],
-        "pod" => vec![
-            (&["spec"], &["nodeName"]),
-            (&["spec"], &["ephemeralContainers"]),
-        ],
-        "secret" if has("/type", "kubernetes.io/service-account-token".into()) => vec![
-            (&[], &["data"]),
-            (ANNOTATIONS, &["kubernetes.io/service-account.uid"]),
-        ],
+        "pod" => vec![(&["spec"], &["nodeName"]), (&["spec"], &["ephemeralContainers"])],
+        "secret" if has("/type", "kubernetes.io/service-account-token".into()) => {
+            vec![(&[], &["data"]), (ANNOTATIONS, &["kubernetes.io/service-account.uid"])]
+        }
         _ => Vec::new(),
     }
 }
@@ -373,10 +340,7 @@ mod tests {
             "spec": {"volumeName": "pv1"},
         });
         let manifest = Manifest::of(object);
-        assert_eq!(
-            (manifest.volume(), manifest.finalizers()),
-            (Some("pv1"), vec!["a/b"])
-        );
+        assert_eq!((manifest.volume(), manifest.finalizers()), (Some("pv1"), vec!["a/b"]));
         let expected = json!({
             "apiVersion": "v1", "kind": "PersistentVolumeClaim", "spec": {"volumeName": "pv1"},
             "metadata": {"name": "data", "finalizers": ["kubernetes.io/pvc-protection", "a/b"], "annotations": {"team": "shop"}},
@@ -408,11 +372,7 @@ mod tests {
     fn a_pod_keeps_only_the_node_that_its_author_has_chosen() {
         for (owned, node, dropped) in [
             ("f:nodeName", Some("n1"), "spec.ephemeralContainers"),
-            (
-                "f:containers",
-                None,
-                "spec.nodeName spec.ephemeralContainers",
-            ),
+            ("f:containers", None, "spec.nodeName spec.ephemeralContainers"),
         ] {
             let managers = json!([{"manager": "kubectl", "fieldsV1": {"f:spec": {owned: {}}}}]);
             let spec = json!({"nodeName": "n1", "ephemeralContainers": [{"name": "debugger"}]});

@@ -95,12 +95,7 @@ mod tests {
         ]);
         let stored = "example.com/v1".to_owned();
         for (strategy, version, expected, problem) in [
-            (
-                "None",
-                "v1",
-                "v2",
-                Some(VersionProblem::Replaced { stored }),
-            ),
+            ("None", "v1", "v2", Some(VersionProblem::Replaced { stored })),
             ("Webhook", "v1", "v1", Some(VersionProblem::NotServed)),
             ("Webhook", "v3", "v3", None),
         ] {

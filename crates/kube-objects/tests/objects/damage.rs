@@ -5,14 +5,11 @@ use serde_json::{Value, json};
 
 /// The content within nested fields with these numbers, the outermost first.
 fn nested(numbers: &[u8], content: &[u8]) -> Vec<u8> {
-    numbers
-        .iter()
-        .rev()
-        .fold(content.to_vec(), |inner, number| {
-            let mut field = varint(usize::from(*number) << 3 | 2);
-            field.extend(varint(inner.len()));
-            [field, inner].concat()
-        })
+    numbers.iter().rev().fold(content.to_vec(), |inner, number| {
+        let mut field = varint(usize::from(*number) << 3 | 2);
+        field.extend(varint(inner.len()));
+        [field, inner].concat()
+    })
 }
 
 fn varint(number: usize) -> Vec<u8> {
@@ -25,13 +22,7 @@ fn varint(number: usize) -> Vec<u8> {
 /// Reads an object of the core group. `trailer` follows the object in the envelope.
 fn read(kind: &str, object: &[u8], trailer: &[u8]) -> Result<(), Error> {
     let type_meta = [nested(&[1], b"v1"), nested(&[2], kind.as_bytes())].concat();
-    let value = [
-        b"k8s\0",
-        &*nested(&[1], &type_meta),
-        &nested(&[2], object),
-        trailer,
-    ]
-    .concat();
+    let value = [b"k8s\0", &*nested(&[1], &type_meta), &nested(&[2], object), trailer].concat();
     let whole = decode(&value, 1).and_then(|it| validate(&it.json));
     let parts = decode_parts(&value, 1, &["/metadata/name"]);
     assert_eq!(parts.and_then(|it| validate(&it.json)), whole);
@@ -77,14 +68,10 @@ fn special_messages_are_read_to_their_end_and_with_their_types() {
 #[test]
 fn quantities_have_the_syntax_of_kubernetes() {
     let read_text = |text: &str| read_quantity(&nested(&[1], text.as_bytes()));
-    for text in [
-        "0", "250m", "-1.5Gi", "+.5", "5.", "1e3", "1E-3", "2E", "2Ei", "100n",
-    ] {
+    for text in ["0", "250m", "-1.5Gi", "+.5", "5.", "1e3", "1E-3", "2E", "2Ei", "100n"] {
         assert_eq!(read_text(text), Ok(()), "{text}");
     }
-    for text in [
-        "", "25pm", "1K", "1mi", "1e", "1e1.5", "1.2.3", "--1", "10 ", "1Gi1", "e-20",
-    ] {
+    for text in ["", "25pm", "1K", "1mi", "1e", "1e1.5", "1.2.3", "--1", "10 ", "1Gi1", "e-20"] {
         assert!(is_damaged(read_text(text)), "{text}");
     }
     assert_eq!(read_quantity(b""), Ok(()));
@@ -114,16 +101,8 @@ fn times_in_json_have_the_syntax_of_go() {
         ("", false, false),
     ] {
         let is_valid = |object| validate_as("coordination.k8s.io/v1/Lease", object).is_ok();
-        assert_eq!(
-            is_valid(json!({"metadata": {"creationTimestamp": time}})),
-            is_time,
-            "{time}"
-        );
-        assert_eq!(
-            is_valid(json!({"spec": {"renewTime": time}})),
-            is_micro_time,
-            "{time}"
-        );
+        assert_eq!(is_valid(json!({"metadata": {"creationTimestamp": time}})), is_time, "{time}");
+        assert_eq!(is_valid(json!({"spec": {"renewTime": time}})), is_micro_time, "{time}");
     }
 }
 
@@ -134,16 +113,8 @@ fn definitions_api_services_and_converted_annotations_are_validated() {
     let changed_at = |time| json!({"status": {"conditions": [{"lastTransitionTime": time}]}});
     let trusting = |bundle| json!({"spec": {"caBundle": bundle}});
     for (kind, valid, invalid) in [
-        (
-            definition,
-            changed_at("2024-01-01T00:00:00Z"),
-            changed_at("2024-01-01T00:0p:00Z"),
-        ),
-        (
-            "apiregistration.k8s.io/v1/APIService",
-            trusting("YQ=="),
-            trusting("Y!=="),
-        ),
+        (definition, changed_at("2024-01-01T00:00:00Z"), changed_at("2024-01-01T00:0p:00Z")),
+        ("apiregistration.k8s.io/v1/APIService", trusting("YQ=="), trusting("Y!==")),
         ("apps/v1/DaemonSet", annotated("1"), annotated("q")),
     ] {
         assert_eq!(validate_as(kind, valid), Ok(()), "{kind}");
@@ -153,21 +124,10 @@ fn definitions_api_services_and_converted_annotations_are_validated() {
 
 #[test]
 fn only_the_version_of_a_built_in_kind_can_be_new() {
-    for name in [
-        "v2/Pod",
-        "apps/v2beta1/Deployment",
-        "apiregistration.k8s.io/v2/APIService",
-    ] {
+    for name in ["v2/Pod", "apps/v2beta1/Deployment", "apiregistration.k8s.io/v2/APIService"] {
         assert!(is_built_in_kind(name), "{name}");
     }
-    for name in [
-        "v1/pod",
-        "w1/Pod",
-        "vq/Pod",
-        "/Pod",
-        "apqs/v1/Deployment",
-        "apps.v1/Deployment",
-    ] {
+    for name in ["v1/pod", "w1/Pod", "vq/Pod", "/Pod", "apqs/v1/Deployment", "apps.v1/Deployment"] {
         assert!(!is_built_in_kind(name), "{name}");
     }
 }

@@ -41,12 +41,7 @@ fn every_kind_decodes_to_the_json_of_kubernetes() {
         }
     }
     assert!(kinds >= 150, "{kinds} kinds");
-    assert!(
-        different.is_empty(),
-        "{} of {kinds}:\n{}",
-        different.len(),
-        different.join("\n")
-    );
+    assert!(different.is_empty(), "{} of {kinds}:\n{}", different.len(), different.join("\n"));
 }
 
 #[test]
@@ -60,11 +55,7 @@ fn cancelled_deletion_changes_only_its_fields_in_every_kind() {
         let owners = [owner.as_str().unwrap().to_owned()];
         let mut value = kube_objects::cancel_deletion(&stored, &owners).unwrap();
         let metadata = expected["metadata"].as_object_mut().unwrap();
-        for field in [
-            "deletionTimestamp",
-            "deletionGracePeriodSeconds",
-            "ownerReferences",
-        ] {
+        for field in ["deletionTimestamp", "deletionGracePeriodSeconds", "ownerReferences"] {
             metadata.remove(field).unwrap();
         }
         if expected["kind"] == "Namespace" {
@@ -96,12 +87,8 @@ fn damaged_values_do_no_harm() {
     }
 }
 
-const POINTERS: [&str; 4] = [
-    "/metadata/name",
-    "/metadata/annotations",
-    "/metadata/ownerReferences",
-    "/spec/volumes",
-];
+const POINTERS: [&str; 4] =
+    ["/metadata/name", "/metadata/annotations", "/metadata/ownerReferences", "/spec/volumes"];
 
 /// All that a caller of `decode_parts` may rely on.
 fn essence(object: Result<Object, Error>) -> impl PartialEq + std::fmt::Debug {

@@ -60,10 +60,7 @@ impl Grants {
 async fn permissions(role: &str, mut auth: AuthClient) -> Result<Vec<(i32, KeyRange)>> {
     // Do not look up the role root, because a user can have it even if it was never created.
     if role == ROOT {
-        return Ok(vec![(
-            PermissionType::Readwrite.into(),
-            KeyRange::prefix(""),
-        )]);
+        return Ok(vec![(PermissionType::Readwrite.into(), KeyRange::prefix(""))]);
     }
     let found = if_found(auth.role_get(role).await)?;
     let granted = found.into_iter().flat_map(|role| role.0.perm);
@@ -86,9 +83,5 @@ fn coverage(ranges: &[&KeyRange], wanted: &KeyRange) -> Coverage {
         }
         rest = KeyRange::between(next, rest.end().unwrap_or_default());
     }
-    if ranges.is_empty() {
-        Coverage::Nothing
-    } else {
-        Coverage::Part
-    }
+    if ranges.is_empty() { Coverage::Nothing } else { Coverage::Part }
 }

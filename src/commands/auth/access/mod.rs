@@ -85,9 +85,7 @@ impl Question {
             return Err(Error::usage("the key is empty").hint("for all keys, use '' --prefix"));
         }
         if !range.contains(range.key()) {
-            return Err(Error::usage(
-                "the range is empty: RANGE_END must come after KEY",
-            ));
+            return Err(Error::usage("the range is empty: RANGE_END must come after KEY"));
         }
         if let Some(warning) = self.keys.likely_mistake() {
             cx.reporter().warn(&warning);
@@ -121,12 +119,7 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
         };
         cx.reporter().warn(&format!("{AUTH_IS_OFF}{later}"));
     }
-    Ok(CanIOutput {
-        allowed: is_granted || !auth_enabled,
-        auth_enabled,
-        user,
-        roles,
-    })
+    Ok(CanIOutput { allowed: is_granted || !auth_enabled, auth_enabled, user, roles })
 }
 
 const AUTH_IS_OFF: &str = "authentication is off, so every client may do this";

@@ -168,9 +168,7 @@ async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Conte
     let connection = cx.connection_after_prompt();
     connection.confirm("changing users and roles").await?;
     let total = changes.len();
-    let progress = cx
-        .reporter()
-        .progress("applying", Some(total as u64), Unit::Items);
+    let progress = cx.reporter().progress("applying", Some(total as u64), Unit::Items);
     // Verify the result before setting new passwords, because the command may be unable to log in afterwards.
     let is_password = |change: &Change| matches!(change, Change::SetPassword(..));
     let last_checked = changes.iter().rposition(|change| !is_password(change));
@@ -190,10 +188,7 @@ async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Conte
 /// Fails if the cluster still differs from the file: another client can make changes after the plan.
 async fn check_result(wanted: &Definitions, prunes: bool, connection: &Connection) -> Result<()> {
     let current = read_definitions(&mut connection.auth().await?).await?;
-    let options = Options {
-        prunes,
-        ..Options::default()
-    };
+    let options = Options { prunes, ..Options::default() };
     if plan(&current, wanted, options)?.changes.is_empty() {
         return Ok(());
     }

@@ -39,10 +39,7 @@ pub(super) struct AuthChange {
 
 impl AuthApplyOutput {
     pub(super) fn new(changes: &[Change]) -> Self {
-        Self {
-            applied: false,
-            changes: changes.iter().map(AuthChange::new).collect(),
-        }
+        Self { applied: false, changes: changes.iter().map(AuthChange::new).collect() }
     }
 }
 
@@ -65,13 +62,7 @@ impl AuthChange {
             }
             _ => None,
         };
-        Self {
-            action,
-            user: user.cloned(),
-            role: role.cloned(),
-            permission,
-            sign,
-        }
+        Self { action, user: user.cloned(), role: role.cloned(), permission, sign }
     }
 }
 

@@ -68,11 +68,7 @@ impl Passwords<'_> {
                 is_unchecked |= differs.is_none();
                 differs.unwrap_or(true)
             };
-            passwords.extend(
-                password
-                    .filter(|_| is_set)
-                    .map(|password| (name.clone(), password)),
-            );
+            passwords.extend(password.filter(|_| is_set).map(|password| (name.clone(), password)));
         }
         if is_unchecked {
             reporter.warn(
@@ -85,10 +81,7 @@ impl Passwords<'_> {
                 "existing users keep their passwords without --update-passwords: {users}"
             ));
         }
-        if passwords
-            .values()
-            .any(|password| matches!(password, Password::Hash(_)))
-        {
+        if passwords.values().any(|password| matches!(password, Password::Hash(_))) {
             Box::pin(check_hashes_are_supported(self.cx)).await?;
         }
         Ok(passwords)
@@ -106,11 +99,8 @@ impl Passwords<'_> {
                 }
                 // Keep the path out of the error, because it may be a password in the wrong field.
                 if !path.exists() {
-                    return Err(
-                        Error::usage("the file named by password_file does not exist").hint(
-                            "relative paths are resolved from the directory of the auth file",
-                        ),
-                    );
+                    return Err(Error::usage("the file named by password_file does not exist")
+                        .hint("relative paths are resolved from the directory of the auth file"));
                 }
                 prompt::first_line_of(&path)?
             }

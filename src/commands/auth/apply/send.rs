@@ -52,13 +52,11 @@ async fn send(request: Request, connection: &Connection) -> Result<()> {
         Request::DeleteRole(role) => _ = auth.role_delete(role).await?,
         Request::Grant(role, keys, access) => {
             let permission = Permission::new(access.permission_type(), keys.key);
-            auth.role_grant_permission(role, permission.with_range_end(keys.end))
-                .await?;
+            auth.role_grant_permission(role, permission.with_range_end(keys.end)).await?;
         }
         Request::Revoke(role, keys) => {
             let options = RoleRevokePermissionOptions::new().with_range_end(keys.end);
-            auth.role_revoke_permission(role, keys.key, Some(options))
-                .await?;
+            auth.role_revoke_permission(role, keys.key, Some(options)).await?;
         }
         Request::AddUser(user, password) => _ = create(&user, password, auth).await?,
         Request::AddUserWithRandomPassword(user) => {

@@ -62,13 +62,11 @@ impl ExportArgs {
             Some(file) if !is_stream(file) => return Ok(()),
             _ => "needs the name of a regular file, which only its owner can read",
         };
-        Err(
-            Error::usage(format!("--with-passwords {reason}")).hint(message!(
-                "run `{}`, then `{}`",
-                Suggestion::on_cluster("snapshot save backup.db"),
-                Suggestion::local("auth export --from backup.db --with-passwords auth.yaml")
-            )),
-        )
+        Err(Error::usage(format!("--with-passwords {reason}")).hint(message!(
+            "run `{}`, then `{}`",
+            Suggestion::on_cluster("snapshot save backup.db"),
+            Suggestion::local("auth export --from backup.db --with-passwords auth.yaml")
+        )))
     }
 }
 
@@ -79,9 +77,7 @@ pub(super) async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) 
     args.overwrite.confirm(args.file(), source, cx)?;
     let definitions = match &args.from {
         Some(address) => Snapshot::new(address, &cx.storage())
-            .read(Verify::Checksum, |backend| {
-                Ok(Definitions::of_backup(backend)?)
-            })?,
+            .read(Verify::Checksum, |backend| Ok(Definitions::of_backup(backend)?))?,
         None => read_definitions(&mut connect(cx).await?).await?,
     };
     let definitions = definitions.for_file();
@@ -119,7 +115,6 @@ async fn write(
         "without passwords"
     };
     let file = file.display();
-    cx.reporter()
-        .status(&format!("wrote {users} and {roles} to {file}, {passwords}"));
+    cx.reporter().status(&format!("wrote {users} and {roles} to {file}, {passwords}"));
     Ok(())
 }

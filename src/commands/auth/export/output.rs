@@ -68,10 +68,7 @@ impl ExportedKeys {
     fn new(Keys { key, end }: &Keys, access: Access) -> Self {
         let field = |name: &str, bytes: &[u8]| match str::from_utf8(bytes) {
             Ok(text) => (name.to_owned(), KeysValue::Key(text.to_owned())),
-            Err(_) => (
-                format!("{name}_base64"),
-                KeysValue::Key(STANDARD.encode(bytes)),
-            ),
+            Err(_) => (format!("{name}_base64"), KeysValue::Key(STANDARD.encode(bytes))),
         };
         let fields = match Scope::of(key, end) {
             Scope::All => [("all".to_owned(), KeysValue::All(true))].into(),

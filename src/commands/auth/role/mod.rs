@@ -121,10 +121,7 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
     printer.check::<DoneOutput>()?;
     let mut auth = connect(cx).await?;
     if cx.must_ask(args.guard) {
-        cx.agree(&deletion_prompt(
-            role,
-            &holders(role, &mut auth).await?.users,
-        ))?;
+        cx.agree(&deletion_prompt(role, &holders(role, &mut auth).await?.users))?;
         auth = cx.connection_after_prompt().auth().await?;
     }
     let response = auth.role_delete(role).await?;
@@ -176,9 +173,7 @@ async fn read_details(roles: &[String], auth: &mut AuthClient) -> Result<Vec<Rol
     let users = with_roles(&auth.user_list().await?.0.users, auth).await?;
     let mut details = Vec::new();
     for role in read_roles(roles, auth).await? {
-        let holders = users
-            .iter()
-            .filter(|(_, held)| held.iter().any(|it| it == role.name()));
+        let holders = users.iter().filter(|(_, held)| held.iter().any(|it| it == role.name()));
         let users = holders.map(|(user, _)| user.clone()).collect();
         details.push(RoleDetails { role, users });
     }
@@ -191,8 +186,5 @@ pub(super) async fn read_roles(roles: &[String], auth: &AuthClient) -> Result<Ve
         let response = auth.clone().role_get(role.as_str()).await?.0;
         Ok(RoleGetOutput::new(role, response))
     });
-    stream::iter(requests)
-        .buffered(CONCURRENT)
-        .try_collect()
-        .await
+    stream::iter(requests).buffered(CONCURRENT).try_collect().await
 }

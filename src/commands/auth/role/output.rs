@@ -82,23 +82,14 @@ impl fmt::Display for Permission {
 impl RoleGetOutput {
     pub fn new(role: &str, response: PbAuthRoleGetResponse) -> Self {
         let permissions = if is_root(role, &response) {
-            vec![Permission::new(
-                PermissionType::Readwrite.into(),
-                b"",
-                b"\0",
-            )]
+            vec![Permission::new(PermissionType::Readwrite.into(), b"", b"\0")]
         } else {
             let permissions = response.perm.iter();
             permissions
                 .map(|perm| Permission::new(perm.perm_type, &perm.key, &perm.range_end))
                 .collect()
         };
-        Self {
-            header: response.header.into(),
-            role: role.to_owned(),
-            permissions,
-            response,
-        }
+        Self { header: response.header.into(), role: role.to_owned(), permissions, response }
     }
 
     pub(super) fn name(&self) -> &str {
@@ -138,19 +129,15 @@ impl Output for RoleGetOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "Role {}", self.role)?;
-        for (title, wanted) in [
-            ("KV Read:", PermissionType::Read),
-            ("KV Write:", PermissionType::Write),
-        ] {
+        for (title, wanted) in
+            [("KV Read:", PermissionType::Read), ("KV Write:", PermissionType::Write)]
+        {
             writeln!(out, "{title}")?;
             if is_root(&self.role, &self.response) {
                 writeln!(out, "\t[, <open ended>")?;
             }
             for perm in &self.response.perm {
-                if [wanted, PermissionType::Readwrite]
-                    .map(i32::from)
-                    .contains(&perm.perm_type)
-                {
+                if [wanted, PermissionType::Readwrite].map(i32::from).contains(&perm.perm_type) {
                     write_keys(out, &perm.key, &perm.range_end)?;
                 }
             }
@@ -233,21 +220,13 @@ impl RoleDetails {
     fn permissions(&self) -> String {
         let permissions = self.role.permissions.iter();
         let lines: Vec<String> = permissions.map(Permission::to_string).collect();
-        if lines.is_empty() {
-            NO_PERMISSIONS.to_owned()
-        } else {
-            lines.join("\n")
-        }
+        if lines.is_empty() { NO_PERMISSIONS.to_owned() } else { lines.join("\n") }
     }
 }
 
 impl From<PbAuthRoleListResponse> for RoleListOutput {
     fn from(response: PbAuthRoleListResponse) -> Self {
-        Self {
-            header: response.header.into(),
-            roles: response.roles,
-            details: None,
-        }
+        Self { header: response.header.into(), roles: response.roles, details: None }
     }
 }
 

@@ -61,9 +61,7 @@ pub struct RevokePermissionArgs {
 }
 
 fn permission_types() -> Vec<CompletionCandidate> {
-    ["read", "write", "readwrite"]
-        .map(CompletionCandidate::new)
-        .into()
+    ["read", "write", "readwrite"].map(CompletionCandidate::new).into()
 }
 
 impl GrantPermissionArgs {
@@ -147,9 +145,7 @@ pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<
     match revoked.map_err(Error::from) {
         Ok(response) => {
             let done = DoneOutput::new(response.0.header, message);
-            Ok(done.on_terminal(format!(
-                "Permission on {described} is revoked from role {role}"
-            )))
+            Ok(done.on_terminal(format!("Permission on {described} is revoked from role {role}")))
         }
         Err(error) if error.kind() == Kind::NotFound => {
             let hint = revocations(&mut auth, role, &written_key).await;
@@ -228,12 +224,7 @@ impl PermissionOptions {
     }
 
     pub(in crate::commands::auth) fn of_prefix(prefix: &OsString) -> Self {
-        Self {
-            key: prefix.clone(),
-            range_end: None,
-            prefix: true,
-            from_key: false,
-        }
+        Self { key: prefix.clone(), range_end: None, prefix: true, from_key: false }
     }
 
     /// Returns a warning if the range is valid but probably covers fewer or more keys than intended.
@@ -243,10 +234,7 @@ impl PermissionOptions {
         let is_single = !self.prefix && !self.from_key && end.is_empty();
         let shown = printable(&key);
         if key.ends_with(b"*") && (is_single || self.prefix) {
-            let length = key
-                .iter()
-                .rposition(|it| *it != b'*')
-                .map_or(0, |it| it + 1);
+            let length = key.iter().rposition(|it| *it != b'*').map_or(0, |it| it + 1);
             let start = shell_bytes(key.get(..length).unwrap_or_default());
             let part = if self.prefix { "prefix" } else { "key" };
             return Some(format!(
@@ -255,9 +243,7 @@ impl PermissionOptions {
         }
         if let Some(word) = [&key, &end].into_iter().find(|it| it.contains(&b'*')) {
             let (word, part) = (printable(word), if self.prefix { "prefix" } else { "key" });
-            return Some(format!(
-                "the * in '{word}' is part of the {part}, not a wildcard"
-            ));
+            return Some(format!("the * in '{word}' is part of the {part}, not a wildcard"));
         }
         if is_single && key.ends_with(b"/") {
             return Some(format!(
@@ -283,10 +269,7 @@ impl PermissionOptions {
             (false, true) => KeyRange::from_key(key),
             (false, false) => KeyRange::single(key),
         };
-        Ok((
-            range.key().to_vec(),
-            range.end().unwrap_or_default().to_vec(),
-        ))
+        Ok((range.key().to_vec(), range.end().unwrap_or_default().to_vec()))
     }
 }
 
@@ -297,10 +280,7 @@ mod tests {
     fn range(words: &str) -> Option<(Vec<u8>, Vec<u8>)> {
         let has = |flag| words.split(' ').any(|word| word == flag);
         let mut keys = words.split(' ').filter(|word| !word.starts_with("--"));
-        let mut key = || {
-            keys.next()
-                .map(|key| OsString::from(key.trim_matches('\'')))
-        };
+        let mut key = || keys.next().map(|key| OsString::from(key.trim_matches('\'')));
         let options = PermissionOptions {
             key: key().unwrap(),
             range_end: key(),
@@ -328,12 +308,9 @@ mod tests {
 
     #[test]
     fn contradictions_are_refused() {
-        for words in [
-            "k --prefix --from-key",
-            "'' --prefix --from-key",
-            "a b --prefix",
-            "a b --from-key",
-        ] {
+        for words in
+            ["k --prefix --from-key", "'' --prefix --from-key", "a b --prefix", "a b --from-key"]
+        {
             assert_eq!(range(words), None, "{words}");
         }
         assert_eq!(range("'' z"), None);

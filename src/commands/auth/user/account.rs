@@ -172,30 +172,21 @@ impl Account {
 
     fn role_outputs(&self) -> Vec<RoleGetOutput> {
         let roles = self.roles.iter();
-        roles
-            .map(|(name, role)| RoleGetOutput::new(name, role.clone()))
-            .collect()
+        roles.map(|(name, role)| RoleGetOutput::new(name, role.clone())).collect()
     }
 
     /// The user as `user get --detail` will show it.
     pub(super) fn preview(&self) -> UserDetailOutput {
-        let user = PbAuthUserGetResponse {
-            header: None,
-            roles: self.roles.keys().cloned().collect(),
-        };
+        let user =
+            PbAuthUserGetResponse { header: None, roles: self.roles.keys().cloned().collect() };
         UserDetailOutput::new(UserGetOutput::new(&self.user, user), self.role_outputs())
     }
 
     pub(super) fn confirm(&self, cx: &Context) -> Result<()> {
         let roles = self.role_outputs();
         for (role, permission) in roles.iter().flat_map(RoleGetOutput::permissions) {
-            let new = if self.missing.contains(role) {
-                "new "
-            } else {
-                ""
-            };
-            cx.reporter()
-                .line(&format!("  {new}role {role}: {permission}"));
+            let new = if self.missing.contains(role) { "new " } else { "" };
+            cx.reporter().line(&format!("  {new}role {role}: {permission}"));
         }
         let user = printable(self.user.as_bytes());
         cx.agree(&format!("Add the user {user} with these permissions?"))
@@ -206,8 +197,7 @@ impl Account {
             auth.role_add(role.as_str()).await?;
         }
         for permission in &self.permissions {
-            auth.role_grant_permission(self.user.as_str(), permission.clone())
-                .await?;
+            auth.role_grant_permission(self.user.as_str(), permission.clone()).await?;
         }
         Ok(())
     }
@@ -238,8 +228,6 @@ fn taken(role: &str, reason: &str) -> Error {
     let role = printable(role.as_bytes());
     let message = format!("the role {role} exists, and {reason}");
     let role = shell_word(&role);
-    Error::new(Kind::ConditionNotMet, message).hint(message!(
-        "`{}` shows it; to grant it as it is, use only --role {role}",
-        get
-    ))
+    Error::new(Kind::ConditionNotMet, message)
+        .hint(message!("`{}` shows it; to grant it as it is, use only --role {role}", get))
 }

@@ -71,13 +71,7 @@ async fn plan(args: &AddArgs, cx: &Context) -> Result<Account> {
     let name = args.name()?;
     let permissions = args.access.permissions(name, cx)?;
     cx.identify()?;
-    Account::plan(
-        name,
-        permissions,
-        &args.access.role,
-        &mut connect(cx).await?,
-    )
-    .await
+    Account::plan(name, permissions, &args.access.role, &mut connect(cx).await?).await
 }
 
 async fn add_with_access(args: &AddArgs, cx: &Context) -> Result<DoneOutput> {
@@ -120,13 +114,8 @@ pub(in crate::commands::auth) async fn create(
     let options = password.is_none().then_some(without_password);
     let password = password.unwrap_or_default();
     // The password is sent as it is: servers ignore the field for a hashed one, and would set an empty password.
-    let response = auth
-        .user_add(name, password.expose_secret(), options)
-        .await?;
-    Ok(DoneOutput::new(
-        response.0.header,
-        format!("User {name} created"),
-    ))
+    let response = auth.user_add(name, password.expose_secret(), options).await?;
+    Ok(DoneOutput::new(response.0.header, format!("User {name} created")))
 }
 
 impl AddArgs {
@@ -139,10 +128,7 @@ impl AddArgs {
     /// Splits NAME:PASSWORD. With `--no-password` or `--new-user-password`, a colon is part of the name.
     fn split(&self) -> Option<(&str, &str)> {
         let has_flag = self.no_password || self.given_password().is_some();
-        self.name
-            .expose_secret()
-            .split_once(':')
-            .filter(|_| !has_flag)
+        self.name.expose_secret().split_once(':').filter(|_| !has_flag)
     }
 
     fn name(&self) -> Result<&str> {

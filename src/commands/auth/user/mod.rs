@@ -219,9 +219,7 @@ pub(crate) async fn change_password(
     connection: &Connection,
 ) -> Result<DoneOutput> {
     let mut auth = connection.auth().await?;
-    let response = auth
-        .user_change_password(name, password.expose_secret())
-        .await?;
+    let response = auth.user_change_password(name, password.expose_secret()).await?;
     Ok(DoneOutput::new(response.0.header, "Password updated"))
 }
 

@@ -134,11 +134,7 @@ pub struct UserListOutput {
 
 impl From<PbAuthUserListResponse> for UserListOutput {
     fn from(response: PbAuthUserListResponse) -> Self {
-        Self {
-            header: response.header.into(),
-            users: response.users,
-            roles: None,
-        }
+        Self { header: response.header.into(), users: response.users, roles: None }
     }
 }
 

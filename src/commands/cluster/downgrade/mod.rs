@@ -113,9 +113,7 @@ impl DowngradeCommand {
                 // Validate first, so that the user is not asked to confirm a downgrade that etcd would refuse.
                 let valid = maintenance::validate_downgrade(&connection, target).await?;
                 let present = valid.version;
-                cx.agree(&format!(
-                    "Downgrade the cluster from {present} to {target}?"
-                ))?;
+                cx.agree(&format!("Downgrade the cluster from {present} to {target}?"))?;
                 connection = cx.connection_after_prompt();
             }
         }
@@ -171,10 +169,8 @@ fn refuse_without_conversion(survey: &Survey) -> Result<()> {
     let Some(old) = statuses.find(|it| is_3_5(&it.version)) else {
         return Ok(());
     };
-    let message = format!(
-        "etcd {} cannot be downgraded: its members would not start again",
-        old.version
-    );
+    let message =
+        format!("etcd {} cannot be downgraded: its members would not start again", old.version);
     Err(Error::new(Kind::ConditionNotMet, message)
         .hint("to go back, restore a snapshot taken with the earlier version"))
 }
@@ -233,12 +229,7 @@ async fn show_versions(cx: &Context) -> Result<Survey> {
         let state = match it.status() {
             Some(status) if status.storage_version.is_empty() => status.version.clone(),
             Some(status) => format!("{}, storage {}", status.version, status.storage_version),
-            None => it
-                .answer
-                .as_ref()
-                .err()
-                .map(Error::reason)
-                .unwrap_or_default(),
+            None => it.answer.as_ref().err().map(Error::reason).unwrap_or_default(),
         };
         let (name, state) = (naming::name(&it.member), printable(state.as_bytes()));
         cx.reporter().status(&format!("  {name}: {state}"));

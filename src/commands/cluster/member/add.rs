@@ -45,12 +45,7 @@ pub struct AddArgs {
     /// Name of the new member
     pub(crate) name: String,
     /// Peer URLs of the member, separated by commas
-    #[arg(
-        long,
-        value_name = "URLS",
-        default_value = "",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "URLS", default_value = "", hide_default_value = true)]
     pub(crate) peer_urls: String,
     /// Add it as a learner, which has no vote until it is promoted
     #[arg(long)]
@@ -82,10 +77,8 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         return show_existing(args, existing, cx, printer);
     }
     if args.if_absent
-        && let Some(namesake) = survey
-            .members
-            .iter()
-            .find(|it| it.member.name == args.name && !args.name.is_empty())
+        && let Some(namesake) =
+            survey.members.iter().find(|it| it.member.name == args.name && !args.name.is_empty())
     {
         return Err(has_other_urls(&namesake.member, args));
     }
@@ -97,9 +90,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     let connection = cx.connector().connection_within(deadline);
     let add =
         async |connection: &Connection| add(&urls, args.learner, &before, connection, cx).await;
-    let response = Waiting::for_change(&plan, cx)
-        .repeat(&connection, cx, is_unsettled, add)
-        .await;
+    let response = Waiting::for_change(&plan, cx).repeat(&connection, cx, is_unsettled, add).await;
     let response = match response {
         Ok(response) => response,
         // A concurrent run may have added the member.
@@ -118,10 +109,7 @@ fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
     let message = format!("member {name} already exists at {urls}: nothing was changed");
     let [update, replace] = ["member update", "member replace"].map(|command| {
         let command = Suggestion::on_cluster(command).operand(&args.name);
-        command
-            .words("--peer-urls")
-            .arg(&args.peer_urls)
-            .words("--dry-run")
+        command.words("--peer-urls").arg(&args.peer_urls).words("--dry-run")
     });
     Error::new(Kind::ConditionNotMet, message).hint(message!(
         "if it has moved with its data, see `{}`; if its data is lost, see `{}`",
@@ -137,11 +125,7 @@ fn find(
     members: Vec<PbMember>,
 ) -> Option<PbMemberAddResponse> {
     let member = members.iter().find(|it| lost_response::is_at(it, urls))?;
-    Some(PbMemberAddResponse {
-        header,
-        member: Some(member.clone()),
-        members,
-    })
+    Some(PbMemberAddResponse { header, member: Some(member.clone()), members })
 }
 
 /// With --if-absent, shows the new member if the connected member already lists it. Otherwise returns `error`.
@@ -157,15 +141,10 @@ async fn show_if_listed(
         && let Some(existing) = find(urls, list.header, list.members)
     {
         // Without a quorum, the list may come from an old member that returned after a recovery, so compare cluster IDs.
-        let (connector, ask) = (cx.connector(), async |connection: Connection| {
-            status(&connection).await
-        });
+        let (connector, ask) =
+            (cx.connector(), async |connection: Connection| status(&connection).await);
         let answers = connector
-            .ask_each_within(
-                connector.fresh_deadline(),
-                &connector.settings().endpoints,
-                ask,
-            )
+            .ask_each_within(connector.fresh_deadline(), &connector.settings().endpoints, ask)
             .await;
         check_one_cluster(headers(&answers))?;
         return show_existing(args, existing, cx, printer);
@@ -188,9 +167,7 @@ fn show_existing(
         let error = Error::usage(format!("--peer-urls: member {name} has the same URL"));
         return Err(error.hint("use that name, or other peer URLs"));
     }
-    cx.reporter().status(&format!(
-        "member {name} already exists: nothing was changed"
-    ));
+    cx.reporter().status(&format!("member {name} already exists: nothing was changed"));
     if has_started {
         cx.reporter().status("it has started before, and needs its data directory; without one, use 'member replace'");
     }
@@ -199,9 +176,8 @@ fn show_existing(
         cx.reporter().warn(&name_conflict(&args.name));
     }
     if member.is_learner && !args.learner {
-        cx.reporter().warn(&format!(
-            "member {name} is a learner: 'member promote' makes it a voter"
-        ));
+        cx.reporter()
+            .warn(&format!("member {name} is a learner: 'member promote' makes it a voter"));
     }
     printer.print(&MemberAddOutput {
         added: false,
@@ -336,10 +312,7 @@ impl Output for MemberAddOutput {
         if format == WriteOut::Simple {
             let ((id, learner), cluster) =
                 (self.new_member(" as learner"), self.header.cluster_id.0);
-            writeln!(
-                out,
-                "Member {id:16x} added{learner} to cluster {cluster:16x}\n"
-            )?;
+            writeln!(out, "Member {id:16x} added{learner} to cluster {cluster:16x}\n")?;
             let mut variables = self.variables().into_iter();
             return variables
                 .try_for_each(|(name, value)| writeln!(out, "{name}={}", quote(value.as_bytes())));

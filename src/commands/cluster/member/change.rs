@@ -39,11 +39,7 @@ pub(super) struct Confirmed {
 impl ChangeOptions {
     /// Refuses an output format that can't show the result or the plan, before any request is sent.
     pub(super) fn check_format<A: Output>(self, printer: &mut Printer) -> Result<()> {
-        if self.guard.dry_run {
-            printer.check::<PlanOutput<'_>>()
-        } else {
-            printer.check::<A>()
-        }
+        if self.guard.dry_run { printer.check::<PlanOutput<'_>>() } else { printer.check::<A>() }
     }
 
     /// Returns these options with `--yes`, for a later step of a change that is already confirmed.
@@ -97,11 +93,7 @@ impl ChangeOptions {
     ) -> Result<Option<Deadline>> {
         let refusal = plan.refusal();
         let asks = !self.guard.dry_run && cx.must_ask(self.guard);
-        for warning in plan
-            .name_conflict()
-            .into_iter()
-            .chain(plan.client_url_conflict())
-        {
+        for warning in plan.name_conflict().into_iter().chain(plan.client_url_conflict()) {
             if asks {
                 cx.reporter().warn_always(&warning);
             } else {
@@ -145,11 +137,7 @@ impl ChangeOptions {
 /// The endpoints of all members except `id`, which may stop before it responds. Falls back to the configured endpoints.
 pub(super) fn endpoints_without(id: u64, survey: &Survey, cx: &Context) -> Vec<Endpoint> {
     let others = survey.others(id);
-    if others.is_empty() {
-        cx.settings().connection.endpoints.clone()
-    } else {
-        others
-    }
+    if others.is_empty() { cx.settings().connection.endpoints.clone() } else { others }
 }
 
 /// Prints the result of a change. If the response was lost, `is_applied` looks for the change in the member list.

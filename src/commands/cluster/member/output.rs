@@ -52,10 +52,10 @@ pub(super) struct Member {
 
 impl From<PbMemberListResponse> for MemberListOutput {
     fn from(response: PbMemberListResponse) -> Self {
-        let members = response.members.into_iter().map(|member| ListedMember {
-            member: member.into(),
-            is_leader: None,
-        });
+        let members = response
+            .members
+            .into_iter()
+            .map(|member| ListedMember { member: member.into(), is_leader: None });
         Self {
             header: response.header.into(),
             leader: None,
@@ -120,9 +120,7 @@ fn table<'a>(members: impl IntoIterator<Item = &'a Member>) -> Table {
         "CLIENT URLS" => member.client_urls.join("\n"),
         "LEARNER" => Cell::flag(member.is_learner),
     });
-    table
-        .of_members()
-        .expendable(["PEER URLS", "STATUS", "CLIENT URLS"])
+    table.of_members().expendable(["PEER URLS", "STATUS", "CLIENT URLS"])
 }
 
 fn etcdctl_row(member: &Member) -> Vec<String> {
@@ -136,14 +134,8 @@ fn etcdctl_row(member: &Member) -> Vec<String> {
     ]
 }
 
-const ETCDCTL_COLUMNS: &[&str] = &[
-    "ID",
-    "Status",
-    "Name",
-    "Peer Addrs",
-    "Client Addrs",
-    "Is Learner",
-];
+const ETCDCTL_COLUMNS: &[&str] =
+    &["ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"];
 
 /// Writes a response with members as JSON or, for `protobuf`, its bytes.
 fn write_response<'a>(
@@ -251,9 +243,7 @@ impl MemberChangeOutput {
             header: header.into(),
             change,
             id: Id(id),
-            name: changed
-                .map(|member| member.name.clone())
-                .unwrap_or_default(),
+            name: changed.map(|member| member.name.clone()).unwrap_or_default(),
             members: members.into_iter().map(Member::from).collect(),
         }
     }

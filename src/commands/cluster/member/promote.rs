@@ -74,9 +74,7 @@ pub(super) async fn run_after(
     if !member.is_learner {
         return already_voter(survey, &member, cx, printer);
     }
-    if survey
-        .find(&args.member)
-        .is_ok_and(|it| it.is_healthy() || it.presence == Presence::Unknown)
+    if survey.find(&args.member).is_ok_and(|it| it.is_healthy() || it.presence == Presence::Unknown)
     {
         check().await?;
     }
@@ -90,16 +88,7 @@ pub(super) async fn run_after(
         let mut members = members.iter();
         members.any(|member| member.id == id && !member.is_learner)
     };
-    finish(
-        MemberChange::Promoted,
-        id,
-        answer,
-        is_voter,
-        &connection,
-        cx,
-        printer,
-    )
-    .await
+    finish(MemberChange::Promoted, id, answer, is_voter, &connection, cx, printer).await
 }
 
 fn already_voter(
@@ -127,11 +116,7 @@ fn already_voter(
 /// Waits until the learner is healthy, if that was requested. A member has no name before its first start.
 async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Result<Survey> {
     let start = Instant::now();
-    let reload = if args.has_unit {
-        "run `systemctl daemon-reload`, and "
-    } else {
-        ""
-    };
+    let reload = if args.has_unit { "run `systemctl daemon-reload`, and " } else { "" };
     let advice = message!(
         "{reload}start etcd on the learner's machine. If etcd exits, look for an old member's files in its --data-dir and --wal-dir. If etcd is already running, check that it listens at its peer URLs, and pass its log output to `{}`",
         Suggestion::on_cluster("diagnose --log").arg("FILE")
@@ -156,10 +141,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
             // Log in again, because a learner that has received a snapshot lacks the old token and accepts no login itself.
             cx.connector().renew_log_in();
         }
-        if !waiting
-            .pause("waiting for the learner to start", &advice, cx)
-            .await
-        {
+        if !waiting.pause("waiting for the learner to start", &advice, cx).await {
             // Report a timeout only if the learner was found. Before its first start it has no name, so the lookup can fail; the
             // caller reports that.
             return if waiting.is_on() && survey.find(&args.member).is_ok() {
@@ -225,10 +207,7 @@ fn with_leader_hint(error: Error, survey: &Survey) -> Error {
 async fn promote(id: u64, connection: &Connection) -> Result<PbMemberListResponse> {
     let mut cluster = connection.cluster().await?;
     let answer = cluster.member_promote(id).await?.0;
-    Ok(PbMemberListResponse {
-        header: answer.header,
-        members: answer.members,
-    })
+    Ok(PbMemberListResponse { header: answer.header, members: answer.members })
 }
 
 /// Whether the learner has to catch up first.

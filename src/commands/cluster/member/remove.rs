@@ -41,16 +41,9 @@ pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) 
     let Some(confirmed) = confirmed.await? else {
         return Ok(Outcome::DONE);
     };
-    let Confirmed {
-        id,
-        name,
-        connection,
-        mut waiting,
-    } = confirmed;
+    let Confirmed { id, name, connection, mut waiting } = confirmed;
     let remove = async |connection: &Connection| remove(id, connection, cx).await;
-    let response = waiting
-        .repeat(&connection, cx, is_unsettled, remove)
-        .await?;
+    let response = waiting.repeat(&connection, cx, is_unsettled, remove).await?;
     let mut removed =
         MemberChangeOutput::new(MemberChange::Removed, id, response.header, response.members);
     // Take the name from before the change, because the response no longer lists the member.
@@ -67,10 +60,8 @@ pub(super) async fn remove(
 ) -> Result<PbMemberListResponse> {
     let mut cluster = connection.cluster().await?;
     let answer = cluster.member_remove(id).await.map_err(Error::from);
-    let answer = answer.map(|answer| PbMemberListResponse {
-        header: answer.0.header,
-        members: answer.0.members,
-    });
+    let answer = answer
+        .map(|answer| PbMemberListResponse { header: answer.0.header, members: answer.0.members });
     let is_removed = |members: &[PbMember]| members.iter().all(|member| member.id != id);
     applied(answer, is_removed, connection, cx).await
 }

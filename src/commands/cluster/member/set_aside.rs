@@ -78,10 +78,8 @@ struct Moved {
 /// Parses a member ID, and normalizes it to the form that etcd prints.
 fn parse_id(text: &str) -> Result<String> {
     let id = u64::from_str_radix(hex_digits(text), 16).map_err(|_| {
-        Error::usage(format!("{} is not a member ID", printable(text.as_bytes()))).hint(message!(
-            "run `{}` to see the IDs",
-            Suggestion::on_cluster("member list")
-        ))
+        Error::usage(format!("{} is not a member ID", printable(text.as_bytes())))
+            .hint(message!("run `{}` to see the IDs", Suggestion::on_cluster("member list")))
     })?;
     Ok(format!("{id:x}"))
 }
@@ -102,22 +100,13 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
     }
     if !args.guard.dry_run {
         if cx.must_ask(args.guard) {
-            cx.agree(&format!(
-                "Move the data in {} aside?",
-                shown(&files.data_dir)
-            ))?;
+            cx.agree(&format!("Move the data in {} aside?", shown(&files.data_dir)))?;
         }
         move_aside(&plan, &files, cx)?;
     }
-    let moved = plan.moves.iter().map(|Move { from, to }| Moved {
-        from: shown(from),
-        to: shown(to),
-    });
-    Ok(SetAsideOutput {
-        member: id.clone(),
-        dry_run: args.guard.dry_run,
-        moved: moved.collect(),
-    })
+    let moved =
+        plan.moves.iter().map(|Move { from, to }| Moved { from: shown(from), to: shown(to) });
+    Ok(SetAsideOutput { member: id.clone(), dry_run: args.guard.dry_run, moved: moved.collect() })
 }
 
 /// Checks that the cluster works without the member `id`, and compares the files with it.
@@ -144,15 +133,9 @@ pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Resu
     }
     // Print the undo command before the first rename, because a run after an interruption knows only the remaining moves.
     // Restoring only the old WAL would break the member.
-    if plan
-        .moves
-        .first()
-        .is_some_and(|it| files.database().starts_with(&it.from))
-    {
-        cx.reporter()
-            .status("to get the old data back, stop etcd, and run:");
-        cx.reporter()
-            .status_verbatim(&format!("  {}", plan.undo(&files.database())));
+    if plan.moves.first().is_some_and(|it| files.database().starts_with(&it.from)) {
+        cx.reporter().status("to get the old data back, stop etcd, and run:");
+        cx.reporter().status_verbatim(&format!("  {}", plan.undo(&files.database())));
     }
     rename_all(plan)
 }
@@ -171,11 +154,7 @@ fn rename_all(plan: &Plan) -> Result<()> {
         let mut message = format!("cannot rename {}: {}", shown(from), system_reason(&error));
         for back in plan.rollback(done) {
             if fs::rename(&back.from, &back.to).is_err() {
-                message = format!(
-                    "{message}; {} is now {}",
-                    shown(&back.to),
-                    shown(&back.from)
-                );
+                message = format!("{message}; {} is now {}", shown(&back.to), shown(&back.from));
             }
         }
         let is_mount_point = error.kind() == io::ErrorKind::ResourceBusy;

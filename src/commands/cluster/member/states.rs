@@ -29,10 +29,7 @@ pub(super) fn note(survey: &Survey) -> Option<Message> {
     (!names.is_empty()).then(|| {
         let names = names.join(", ");
         let health = Suggestion::on_cluster("health");
-        message!(
-            "{names} could not be reached from here; `{}` shows why",
-            health
-        )
+        message!("{names} could not be reached from here; `{}` shows why", health)
     })
 }
 

@@ -31,12 +31,7 @@ pub struct UpdateArgs {
     #[arg(value_name = "ID|NAME", add = Candidates::Members)]
     pub(crate) member: String,
     /// Peer URLs of the member, separated by commas
-    #[arg(
-        long,
-        value_name = "URLS",
-        default_value = "",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "URLS", default_value = "", hide_default_value = true)]
     pub(crate) peer_urls: String,
     #[command(flatten)]
     change: ChangeOptions,
@@ -55,22 +50,11 @@ pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) 
     let mut cluster = connection.cluster().await?;
     let answer = cluster.member_update(id, urls.clone()).await;
     let answer = answer.map_err(Error::from);
-    let answer = answer.map(|answer| PbMemberListResponse {
-        header: answer.0.header,
-        members: answer.0.members,
-    });
+    let answer = answer
+        .map(|answer| PbMemberListResponse { header: answer.0.header, members: answer.0.members });
     let is_updated = |members: &[PbMember]| {
         let mut members = members.iter();
         members.any(|member| member.id == id && lost_response::is_at(member, &urls))
     };
-    finish(
-        MemberChange::Updated,
-        id,
-        answer,
-        is_updated,
-        &connection,
-        cx,
-        printer,
-    )
-    .await
+    finish(MemberChange::Updated, id, answer, is_updated, &connection, cx, printer).await
 }

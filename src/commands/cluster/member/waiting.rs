@@ -28,15 +28,8 @@ pub(super) struct Waiting {
 impl Waiting {
     /// Takes the value of `--wait`: `None` doesn't wait at all, and `Some(None)` waits without a deadline.
     pub(super) fn new(wait: Option<Option<Duration>>) -> Self {
-        let end = wait
-            .flatten()
-            .and_then(|time| Instant::now().checked_add(time));
-        Self {
-            is_on: wait.is_some(),
-            end,
-            last_message: "",
-            advice_due: None,
-        }
+        let end = wait.flatten().and_then(|time| Instant::now().checked_add(time));
+        Self { is_on: wait.is_some(), end, last_message: "", advice_due: None }
     }
 
     /// Waits for members that have just connected, for at most `--command-timeout` if that is given. Doesn't wait if etcd
@@ -66,13 +59,8 @@ impl Waiting {
             cx.reporter().status(message);
             (self.last_message, self.advice_due) = (message, Some(Instant::now() + LONG_WAIT));
         }
-        if self
-            .advice_due
-            .take_if(|due| *due <= Instant::now())
-            .is_some()
-        {
-            cx.reporter()
-                .warn(&message!("still {message}: {}", advice.clone()));
+        if self.advice_due.take_if(|due| *due <= Instant::now()).is_some() {
+            cx.reporter().warn(&message!("still {message}: {}", advice.clone()));
         }
         sleep(PAUSE).await;
         true
@@ -94,9 +82,7 @@ impl Waiting {
         let mut answer = change(connection).await;
         while let Err(error) = &answer
             && is_temporary(error)
-            && self
-                .pause("waiting until etcd accepts the change", &advice, cx)
-                .await
+            && self.pause("waiting until etcd accepts the change", &advice, cx).await
         {
             answer = change(&connection.with_command_timeout()).await;
         }

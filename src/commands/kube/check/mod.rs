@@ -97,10 +97,7 @@ pub(super) async fn run(
 
 async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOutput> {
     let source = cx.access().file_or_cluster(args.source.file());
-    let reader = args
-        .reader
-        .open(source, args.source.is_serializable(), cx)
-        .await?;
+    let reader = args.reader.open(source, args.source.is_serializable(), cx).await?;
     match args.wait {
         None | Some(Wait::No) => {}
         Some(Wait::UntilReady) => Box::pin(renewal::wait(&reader, args.timeout, cx)).await?,
@@ -140,12 +137,8 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
         cx.reporter().status_verbatim(note);
     }
     for object in &report.cancellable {
-        let command = naming(
-            args.reader.add_to(Suggestion::on_cluster("kube undelete")),
-            object,
-        );
-        cx.reporter()
-            .status_verbatim(&message!("if this deletion is a mistake: {}", command));
+        let command = naming(args.reader.add_to(Suggestion::on_cluster("kube undelete")), object);
+        cx.reporter().status_verbatim(&message!("if this deletion is a mistake: {}", command));
     }
     if has_commands && !is_backup {
         kubectl_context::warn(cx);
@@ -163,20 +156,12 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
 
 /// Prints the first orphaned objects, each with the command that keeps it.
 fn warn_of_orphans(orphans: &[ObjectProblem], cx: &Context) {
-    for ObjectProblem {
-        object,
-        reason,
-        command,
-        ..
-    } in orphans.iter().take(MAX_WARNINGS)
-    {
-        cx.reporter()
-            .labelled("warning", &format!("{object}: {reason}: {command}"));
+    for ObjectProblem { object, reason, command, .. } in orphans.iter().take(MAX_WARNINGS) {
+        cx.reporter().labelled("warning", &format!("{object}: {reason}: {command}"));
     }
     if let more @ 1.. = orphans.len().saturating_sub(MAX_WARNINGS) {
         let objects = counted(more, "more object has", "more objects have");
-        cx.reporter().warn(&format!(
-            "{objects} an owner that no longer exists: -o json lists them"
-        ));
+        cx.reporter()
+            .warn(&format!("{objects} an owner that no longer exists: -o json lists them"));
     }
 }

@@ -53,15 +53,12 @@ impl Output for KubeCheckOutput {
             (_, true) if self.encrypted > 0 => {
                 let problems = if count == 0 { "no problems" } else { &problems };
                 let unchecked = "not checked, because their key is unknown";
-                out.sentence(&format!(
-                    "{objects}, {problems}; {unchecked}: {}",
-                    self.encrypted
-                ))
+                out.sentence(&format!("{objects}, {problems}; {unchecked}: {}", self.encrypted))
             }
             (0, true) => out.sentence(&format!("{objects}, no problems")),
-            (0, false) => out.sentence(&format!(
-                "{objects}, result unknown: the check is incomplete"
-            )),
+            (0, false) => {
+                out.sentence(&format!("{objects}, result unknown: the check is incomplete"))
+            }
             (_, true) => out.sentence(&format!("{objects}, {problems}")),
             (_, false) => out.sentence(&format!("{objects}, {problems}; the check is incomplete")),
         }

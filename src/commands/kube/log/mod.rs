@@ -118,9 +118,7 @@ pub(super) async fn run(
         }
     };
     // With -A, a name can be in several namespaces.
-    let single = selected
-        .first()
-        .filter(|it| selection.is_single() && it.range.is_single);
+    let single = selected.first().filter(|it| selection.is_single() && it.range.is_single);
     let has_objects = single.is_none();
     let mut problems = Problems::new(cx.reporter());
     let mut logged = match single {
@@ -162,20 +160,15 @@ fn add_indexes(logged: &mut [LoggedChange], entries: &Entries, has_base: bool, c
     logged.sort_by_key(|change| change.revision);
     for change in logged {
         change.index = change.revision.map(i64::cast_unsigned);
-        change.revision = change
-            .index
-            .and_then(|it| entries.revisions.get(&it).copied());
+        change.revision = change.index.and_then(|it| entries.revisions.get(&it).copied());
         let doubtful = change.index.filter(|it| entries.undecided.contains(it));
         change.undecided = doubtful.is_some();
         undecided.extend(doubtful);
     }
     if let Some(first) = undecided.first() {
         let changes = counted(undecided.len(), "change", "changes");
-        let remedy = if has_base {
-            ""
-        } else {
-            ": --base FILE resolves more of them with a snapshot"
-        };
+        let remedy =
+            if has_base { "" } else { ": --base FILE resolves more of them with a snapshot" };
         cx.reporter().warn_always(&format!(
             "etcd may have refused {changes}, the first in entry {first}{remedy}"
         ));
@@ -196,8 +189,7 @@ impl Times {
             return;
         };
         change.time = Some(receipt.timestamp());
-        self.late
-            .extend(change.revision.filter(|_| receipt.is_late));
+        self.late.extend(change.revision.filter(|_| receipt.is_late));
     }
 
     fn warn_of_late(&self, cx: &Context) {
@@ -232,9 +224,7 @@ impl KubeLogArgs {
     }
 
     async fn open(&self, source: KeySource, cx: &Context) -> Result<ObjectReader> {
-        self.reader
-            .open(source, self.source.is_serializable(), cx)
-            .await
+        self.reader.open(source, self.source.is_serializable(), cx).await
     }
 
     /// The changes of one object, the oldest first.
@@ -342,11 +332,7 @@ impl KubeLogArgs {
         let (time, manager) = author.map(|it| (it.time, it.name)).unzip();
         Some(LoggedChange {
             object: object.clone(),
-            change: if is_same {
-                Logged::Changed
-            } else {
-                Logged::Recreated
-            },
+            change: if is_same { Logged::Changed } else { Logged::Recreated },
             time: time.flatten(),
             manager,
             revision: Some(revision),

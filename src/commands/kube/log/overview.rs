@@ -47,9 +47,7 @@ impl Log {
         let mut managers = managers(content);
         managers.retain_mut(|manager| {
             let is_status = |field: &str| field.split('.').next() == Some("status");
-            manager
-                .fields
-                .retain(|field| with_status || !is_status(field));
+            manager.fields.retain(|field| with_status || !is_status(field));
             !manager.fields.is_empty()
         });
         for change in LoggedChange::first(object, managers, entry) {
@@ -127,9 +125,7 @@ pub(super) async fn overview(
                 }
                 (Some(old), Some(new)) => {
                     let change = args.change(&name, [old, new], change.revision, false);
-                    change
-                        .into_iter()
-                        .for_each(|change| log.add(change, receipt));
+                    change.into_iter().for_each(|change| log.add(change, receipt));
                 }
                 (_, None) => log.add(LoggedChange::deletion(name, Some(change.revision)), receipt),
             }
@@ -156,11 +152,7 @@ pub(super) async fn overview(
         read.await?;
     }
     if objects == 0 && changed.is_empty() {
-        if let [
-            Selected {
-                named: Some(named), ..
-            },
-        ] = parts
+        if let [Selected { named: Some(named), .. }] = parts
             && !args.filter.has_labels()
         {
             return Err(not_found(named, parts));

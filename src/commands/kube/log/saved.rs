@@ -20,11 +20,7 @@ pub(super) struct Saved {
 impl Saved {
     /// Selects the history and its snapshots, and warns about the snapshots that are left out.
     pub(super) async fn find(backups: &Backups, at: Option<i64>, cx: &Context) -> Result<Self> {
-        let start = Start {
-            at,
-            revision: 0,
-            selects: false,
-        };
+        let start = Start { at, revision: 0, selects: false };
         let chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
         let (own, reporter) = (&chosen.backups, cx.reporter());
         let mut snapshots = Vec::from_iter(chosen.own_times().filter_map(|it| it.snapshot.clone()));
@@ -32,11 +28,7 @@ impl Saved {
             return Ok(Self { chosen, snapshots });
         }
         let found = own.catalog.snapshots(own.cluster, &cx.storage());
-        let listed = own
-            .timeline
-            .times()
-            .iter()
-            .filter_map(|it| it.snapshot.as_ref());
+        let listed = own.timeline.times().iter().filter_map(|it| it.snapshot.as_ref());
         let listed = HashSet::<String>::from_iter(listed.map(Address::to_string));
         let count = found.addresses.len();
         let unlisted = found.addresses.into_iter();
@@ -46,9 +38,7 @@ impl Saved {
             warn_of_left_out(left_out, BEFORE_RESTORE, reporter);
         }
         for file in &found.unreadable {
-            reporter.warn(&format!(
-                "leaving out {file}: it cannot be read as a snapshot"
-            ));
+            reporter.warn(&format!("leaving out {file}: it cannot be read as a snapshot"));
         }
         if count == 0 {
             reporter.warn(&format!("{} has no snapshots", backups.location));
@@ -64,14 +54,10 @@ impl Saved {
         let newest = self.chosen.own_times().rfind(|it| it.snapshot.is_some());
         let file = self.chosen.lineage.last_file();
         if let Some(file) = file.filter(|it| newest.is_none_or(|known| known.revision < it.last)) {
-            let target = Target {
-                file: Some(file.id),
-                ..Target::default()
-            };
+            let target = Target { file: Some(file.id), ..Target::default() };
             let route = self.chosen.backups.changes.route(target);
             match route.and_then(|it| {
-                it.map(|it| it.open(u64::MAX, Damage::Report, &cx.storage()))
-                    .transpose()
+                it.map(|it| it.open(u64::MAX, Damage::Report, &cx.storage())).transpose()
             }) {
                 Ok(Some(built)) => return Ok(KeyFile::new(built, Purpose::History).into()),
                 // Ignore a gap here, because it is reported when the changes are read.
@@ -82,15 +68,8 @@ impl Saved {
             }
         }
         let newest = newest.and_then(|it| it.snapshot.as_ref());
-        let missing = || {
-            Error::new(
-                Kind::NotFound,
-                "the backups have no snapshot of this history",
-            )
-        };
-        Ok(cx
-            .access()
-            .file(newest.ok_or_else(missing)?, Purpose::History))
+        let missing = || Error::new(Kind::NotFound, "the backups have no snapshot of this history");
+        Ok(cx.access().file(newest.ok_or_else(missing)?, Purpose::History))
     }
 
     /// The snapshots needed for the versions since the start. If the change files are complete, the last snapshot before the
@@ -104,8 +83,6 @@ impl Saved {
         let unneeded = unneeded.filter_map(|it| Some(it.snapshot.as_ref()?.to_string()));
         let unneeded = HashSet::<String>::from_iter(unneeded);
         let snapshots = self.snapshots.iter();
-        snapshots
-            .filter(|it| !unneeded.contains(&it.to_string()))
-            .collect()
+        snapshots.filter(|it| !unneeded.contains(&it.to_string())).collect()
     }
 }

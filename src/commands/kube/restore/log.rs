@@ -28,9 +28,7 @@ pub(super) async fn earlier(
     let (reporter, access) = (cx.reporter(), cx.access());
     let (all, is_chosen) = (KeyRange::prefix("/"), args.wal.has_end(&args.when));
     let options = args.reader.or_prefix(wal::prefix(log)?, cx);
-    let last = When::entry(log, end)
-        .open(&all, Purpose::Restore, &access)
-        .await?;
+    let last = When::entry(log, end).open(&all, Purpose::Restore, &access).await?;
     let last = options.open(last.keys, false, cx).await?;
     let selected = options.resolve_in_log(selection, &last, cx).await?;
     let options = options.or_prefix(Some(last.prefix()), cx);
@@ -43,9 +41,7 @@ pub(super) async fn earlier(
         };
         if index != end {
             let named = part.named.as_deref().unwrap_or_default();
-            reporter.status(&format!(
-                "reading entry {index}, before the deletion of the {named}"
-            ));
+            reporter.status(&format!("reading entry {index}, before the deletion of the {named}"));
         }
         parts.push((part, index));
     }
@@ -119,12 +115,7 @@ pub(super) async fn earlier(
         selected.retain(|it| it.range.key != key);
         selected.push(Selected { range, named: None });
     }
-    Ok(Earlier {
-        reader,
-        selected,
-        lacking,
-        later,
-    })
+    Ok(Earlier { reader, selected, lacking, later })
 }
 
 /// The entry to read an object from. As with `--rev`, that is the entry before the deletion if `end` removed the object, or if it

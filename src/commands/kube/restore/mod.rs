@@ -86,21 +86,14 @@ pub(super) async fn run(
         Some(When::Wal { index, .. }) if !args.wal.has_end(&args.when) => Some(*index),
         _ => None,
     };
-    let Earlier {
-        mut reader,
-        selected,
-        lacking,
-        later,
-    } = match when.unwrap_or(When::NOW) {
+    let Earlier { mut reader, selected, lacking, later } = match when.unwrap_or(When::NOW) {
         When::Wal { log, index, .. } => {
             Box::pin(log::earlier(args, &log, index, &selection, cx)).await?
         }
         when => earlier(args, &when, &selection, cx).await?,
     };
     let revision = reader.revision();
-    let parts = selected
-        .into_iter()
-        .map(|selected| Part { selected, revision });
+    let parts = selected.into_iter().map(|selected| Part { selected, revision });
     let mut parts: Vec<_> = parts.collect();
     if !is_log {
         deletion::go_before(&mut reader, &mut parts).await?;
@@ -166,18 +159,11 @@ async fn earlier(
     selection: &Selection,
     cx: &Context,
 ) -> Result<Earlier> {
-    let state = when
-        .open(&KeyRange::prefix(""), Purpose::Restore, &cx.access())
-        .await?;
+    let state = when.open(&KeyRange::prefix(""), Purpose::Restore, &cx.access()).await?;
     let reader = args.reader.open(state.keys, false, cx).await?;
     let reader = reader.at(state.revision);
     let selected = selection.resolve(&reader).await?;
-    Ok(Earlier {
-        reader,
-        selected,
-        lacking: 0,
-        later: Vec::new(),
-    })
+    Ok(Earlier { reader, selected, lacking: 0, later: Vec::new() })
 }
 
 /// Finds conflicts with the current cluster. That cluster may be lost, so a failure is only a warning.

@@ -13,9 +13,7 @@ use etcdtool_kubernetes::wording::{APPLY, naming, shown};
 pub(super) fn name_revisions(parts: &[Part], asked: i64, reporter: &Reporter) {
     for Part { selected, revision } in parts.iter().filter(|part| part.revision != asked) {
         let named = selected.named.as_ref().filter(|_| parts.len() > 1);
-        let named = named
-            .map(|name| format!(" of the {name}"))
-            .unwrap_or_default();
+        let named = named.map(|name| format!(" of the {name}")).unwrap_or_default();
         let message = format!("reading revision {revision}, before the deletion{named}");
         reporter.status(&printable(message.as_bytes()));
     }
@@ -49,14 +47,10 @@ impl Report<'_> {
             warn(warning);
         }
         for object in &self.conflicts.cancellable {
-            let (name, command) = (
-                shown(&arguments(object)),
-                naming(self.undelete.clone(), object),
-            );
-            self.reporter.warn_always(&message!(
-                "{name} still exists: `{}` cancels its deletion",
-                command
-            ));
+            let (name, command) =
+                (shown(&arguments(object)), naming(self.undelete.clone(), object));
+            self.reporter
+                .warn_always(&message!("{name} still exists: `{}` cancels its deletion", command));
         }
         for key in &self.plan.elsewhere {
             warn(&format!("{key} is left out: it is below another prefix"));
@@ -100,11 +94,8 @@ impl Report<'_> {
     }
 
     fn list_left_out(&self) {
-        let (events, others): (Vec<_>, Vec<_>) = self
-            .plan
-            .left_out
-            .values()
-            .partition(|(name, _)| name.kind == "event");
+        let (events, others): (Vec<_>, Vec<_>) =
+            self.plan.left_out.values().partition(|(name, _)| name.kind == "event");
         for (name, reason) in others {
             self.labelled("left out", &format!("{}: {reason}", arguments(name)));
         }
@@ -132,10 +123,7 @@ impl Report<'_> {
         }
         let finalizers = object.manifest.finalizers();
         if !finalizers.is_empty() {
-            self.status(&format!(
-                "{name} has the finalizer {}",
-                finalizers.join(", ")
-            ));
+            self.status(&format!("{name} has the finalizer {}", finalizers.join(", ")));
         }
     }
 
@@ -170,19 +158,14 @@ impl Report<'_> {
                 _ => "",
             };
             let message = format!("all of them exist{effect}; next: {}", command(verb));
-            return self
-                .reporter
-                .status_verbatim(&printable(message.as_bytes()));
+            return self.reporter.status_verbatim(&printable(message.as_bytes()));
         }
         self.list_existing(verb);
         print_first();
         if !plan.new_definitions.is_empty() {
             self.status("kubectl finds a custom kind only once its CRD exists: the first attempt reports errors");
             let names = Vec::from_iter(plan.new_definitions.iter().map(|name| shell_word(name)));
-            let wait = format!(
-                "kubectl wait --for condition=established crd {}",
-                names.join(" ")
-            );
+            let wait = format!("kubectl wait --for condition=established crd {}", names.join(" "));
             self.labelled("first", &format!("{} || {wait}", command(Verb::Apply)));
         }
         self.labelled("next", &command(verb));
@@ -195,10 +178,7 @@ impl Report<'_> {
     /// Lists the fields that were added later. They stay, because an apply does not remove other managers' fields.
     fn list_added_fields(&self) {
         for (name, fields) in &self.conflicts.added_fields {
-            self.labelled(
-                "kept",
-                &format!("{}: {}", arguments(name), fields.join(", ")),
-            );
+            self.labelled("kept", &format!("{}: {}", arguments(name), fields.join(", ")));
         }
         if !self.conflicts.added_fields.is_empty() {
             self.status("these fields were added since, and stay: `kubectl edit` removes them");

@@ -80,10 +80,7 @@ pub(super) async fn run(
     let selected = selection.resolve(&reader).await?;
     let named = selected_keys(&reader, &selected).await?;
     if named.is_empty() {
-        return Err(empty::not_found(
-            "no such object is being deleted",
-            &selected,
-        ));
+        return Err(empty::not_found("no such object is being deleted", &selected));
     }
     let mut before = Box::pin(Reading::read(&mut reader, &named, &[])).await?;
     let writer = Writer { reader: &reader };
@@ -105,12 +102,8 @@ pub(super) async fn run(
     for warning in Box::pin(list_gone(&mut reader, &mut plan, (&before, now), &restore)).await {
         cx.reporter().warn_always(&warning);
     }
-    let output = KubeUndeleteOutput::new(
-        &plan,
-        args.guard.dry_run,
-        saved.as_deref(),
-        cx.connection_flags(),
-    );
+    let output =
+        KubeUndeleteOutput::new(&plan, args.guard.dry_run, saved.as_deref(), cx.connection_flags());
     let shown = printer.print(&output);
     if let Some(after) = &after {
         mention_effects(&plan, after, cx);
@@ -154,10 +147,7 @@ async fn write(
         let error = error.about("nothing was changed");
         error.hint("use --save-to to save the old values to another file")
     })?;
-    cx.reporter().status(&format!(
-        "the old values are in {}",
-        shell_word(&file.to_string_lossy())
-    ));
+    cx.reporter().status(&format!("the old values are in {}", shell_word(&file.to_string_lossy())));
     let skipped = writer.write(&connection, before, &plan.steps).await?;
     // Warn about endangered disks now, because the warning is too urgent to wait for the verification.
     let warned = plan.disk_warnings(&before.facts);
@@ -221,11 +211,7 @@ fn show_steps(plan: &Plan, cx: &Context) {
             }
         });
     }
-    for entry in plan
-        .entries
-        .values()
-        .filter(|it| it.state != State::Planned)
-    {
+    for entry in plan.entries.values().filter(|it| it.state != State::Planned) {
         if let Some(error) = &entry.error {
             line(format!("{}: not kept: {error}", arguments(&entry.name)));
         }
@@ -235,17 +221,13 @@ fn show_steps(plan: &Plan, cx: &Context) {
 /// Reports the side effects of the writes. The old reclaim policy is not restored automatically, because an undetected deletion
 /// would then destroy the disk.
 fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
-    let mut remaining = plan
-        .entries
-        .values()
-        .filter(|entry| entry.state != State::Gone);
+    let mut remaining = plan.entries.values().filter(|entry| entry.state != State::Gone);
     let is_ok = remaining.all(|entry| entry.error.is_none());
     for (key, entry) in &plan.entries {
         let name = arguments(&entry.name);
         let mut steps = plan.steps.iter().filter(|_| entry.error.is_none());
         if steps.any(|step| step.key == *key && step.change == Change::AddFinalizer) {
-            cx.reporter()
-                .status_verbatim(&format!("{name} has the finalizer kubernetes again"));
+            cx.reporter().status_verbatim(&format!("{name} has the finalizer kubernetes again"));
         }
         if let Some(policy) = &entry.replaced_policy {
             // Suggest the command only if the claim is safe, because it would also accept a volume whose claim is still being
@@ -256,9 +238,8 @@ fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
             } else {
                 format!("do not set {policy} again before a run that keeps its PVC has succeeded")
             };
-            cx.reporter().status_verbatim(&format!(
-                "{name} now has the reclaim policy Retain; {advice}"
-            ));
+            cx.reporter()
+                .status_verbatim(&format!("{name} now has the reclaim policy Retain; {advice}"));
         }
         if entry.is_owned && entry.state == State::Cancelled {
             cx.reporter().status_verbatim(&format!(

@@ -62,19 +62,12 @@ impl DiffText {
         if !shows_secrets && states.any(is_secret) {
             return Ok("    a secret: x shows it\n".to_owned());
         }
-        self.text(&DiffOutput {
-            difference,
-            with_values: true,
-        })
+        self.text(&DiffOutput { difference, with_values: true })
     }
 
     pub(super) fn text(&mut self, difference: &DiffOutput) -> Result<String> {
         self.printer.print(difference)?;
-        let mut buffer = self
-            .printed
-            .0
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
+        let mut buffer = self.printed.0.lock().unwrap_or_else(PoisonError::into_inner);
         let text = String::from_utf8_lossy(&take(&mut *buffer)).into_owned();
         let lines = text.split_once('\n').map_or("", |(_, lines)| lines);
         Ok(lines.to_owned())
@@ -130,9 +123,7 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
         ..Content::default()
     };
     for (text, kv) in changes {
-        content
-            .versions
-            .extend(kv.map(|kv| (content.lines.len(), kv)));
+        content.versions.extend(kv.map(|kv| (content.lines.len(), kv)));
         content.lines.extend(lines(&text, diff_line));
     }
     Ok(content)
@@ -149,10 +140,7 @@ fn change(
     let revision = kv.as_ref().map_or(0, |kv| kv.mod_revision);
     let kv = kv.filter(|_| event.r#type != DELETE);
     let name = if kv.is_some() { "put" } else { "delete" };
-    let difference = KeyDifference {
-        old: event.prev_kv.as_ref().map(owned),
-        new: kv.clone(),
-    };
+    let difference = KeyDifference { old: event.prev_kv.as_ref().map(owned), new: kv.clone() };
     let lines = diff.of(difference, shows_secrets)?;
     Ok((format!("revision {revision} {name}\n{lines}"), kv))
 }

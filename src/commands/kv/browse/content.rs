@@ -50,11 +50,7 @@ impl Content {
     }
 
     pub(super) fn of_lines(summary: String, lines: Vec<Line<'static>>) -> Self {
-        Self {
-            summary,
-            lines,
-            ..Self::default()
-        }
+        Self { summary, lines, ..Self::default() }
     }
 
     pub(super) fn of_value(kv: &PbKeyValue, shows_secrets: bool) -> Self {
@@ -70,10 +66,7 @@ impl Content {
                 Self::of_lines(summary, lines(text, json_line))
             }
             Some(text) => Self::of_text(summary, text),
-            None => Self::of_lines(
-                summary,
-                hex(&kv.value).into_iter().map(Line::from).collect(),
-            ),
+            None => Self::of_lines(summary, hex(&kv.value).into_iter().map(Line::from).collect()),
         };
         // Copy the stored text, because the displayed text may be reformatted. Kubernetes objects are copied as displayed.
         let is_original = text.is_some() && !syntax.starts_with("Kubernetes");
@@ -93,11 +86,7 @@ impl Content {
 
     pub(super) fn of_directory(name: &[u8], keys: &PbRangeResponse) -> Self {
         let part = |key: &[u8]| printable(key.get(name.len()..).unwrap_or_default()).into_owned();
-        let mut lines: Vec<_> = keys
-            .kvs
-            .iter()
-            .map(|kv| Line::from(part(&kv.key)))
-            .collect();
+        let mut lines: Vec<_> = keys.kvs.iter().map(|kv| Line::from(part(&kv.key))).collect();
         if keys.more {
             lines.push("…".into());
         }
@@ -107,11 +96,7 @@ impl Content {
         if keys.count >= MAX_COUNTED {
             summary += &format!(" at revision {revision}");
         }
-        Self {
-            keys: keys.count,
-            revision,
-            ..Self::of_lines(summary, lines)
-        }
+        Self { keys: keys.count, revision, ..Self::of_lines(summary, lines) }
     }
 }
 
@@ -127,10 +112,7 @@ pub(super) fn lines(text: &str, styled: fn(&str) -> Line<'static>) -> Vec<Line<'
     let end = ends.find(|end| text.is_char_boundary(*end));
     let (shown, rest) = text.split_at(end.unwrap_or_default());
     let shown = without_controls(shown.as_bytes());
-    let mut lines: Vec<_> = shown
-        .lines()
-        .map(|line| styled(&line.replace('\t', TAB)))
-        .collect();
+    let mut lines: Vec<_> = shown.lines().map(|line| styled(&line.replace('\t', TAB))).collect();
     if !rest.is_empty() {
         lines.push(format!("… and {} more", readable_size(rest.len() as u64)).into());
     }
@@ -156,10 +138,7 @@ pub(super) fn preview(kv: &PbKeyValue) -> String {
     if is_object(&kv.value) {
         let object = object_of(kv);
         let kind = object.as_ref().and_then(|it| it.get("kind")?.as_str());
-        return format!(
-            "{}, {size}",
-            printable(kind.unwrap_or("Kubernetes object").as_bytes())
-        );
+        return format!("{}, {size}", printable(kind.unwrap_or("Kubernetes object").as_bytes()));
     }
     let Some(text) = as_text(&kv.value) else {
         return format!("binary, {size}");
@@ -170,9 +149,7 @@ pub(super) fn preview(kv: &PbKeyValue) -> String {
 }
 
 fn as_text(value: &[u8]) -> Option<&str> {
-    std::str::from_utf8(value)
-        .ok()
-        .filter(|text| !text.contains('\0'))
+    std::str::from_utf8(value).ok().filter(|text| !text.contains('\0'))
 }
 
 /// The kind of the value, and its text unless it is binary.
@@ -183,11 +160,7 @@ fn text_of(kv: &PbKeyValue, shows_secrets: bool) -> (&'static str, Option<String
             // Hide managedFields, because it can be longer than the rest of the object.
             metadata.remove("managedFields");
         }
-        let kind = if is_hidden {
-            "Kubernetes secret (x shows it)"
-        } else {
-            "Kubernetes object"
-        };
+        let kind = if is_hidden { "Kubernetes secret (x shows it)" } else { "Kubernetes object" };
         return (kind, Some(kube_objects::to_yaml(&object)));
     }
     let Some(text) = as_text(&kv.value) else {
@@ -214,9 +187,7 @@ fn hide_secret(object: &mut Value) -> bool {
     }
     for field in ["data", "stringData"] {
         if let Some(Value::Object(values)) = object.get_mut(field) {
-            values
-                .values_mut()
-                .for_each(|value| *value = "hidden".into());
+            values.values_mut().for_each(|value| *value = "hidden".into());
         }
     }
     true
@@ -241,13 +212,8 @@ fn hex(bytes: &[u8]) -> Vec<String> {
         .map(|(number, bytes)| {
             let digits: String = bytes.iter().map(|byte| format!("{byte:02x} ")).collect();
             let is_shown = |byte: &u8| matches!(byte, b' '..=b'~');
-            let text = bytes.iter().map(|byte| {
-                if is_shown(byte) {
-                    char::from(*byte)
-                } else {
-                    '.'
-                }
-            });
+            let text =
+                bytes.iter().map(|byte| if is_shown(byte) { char::from(*byte) } else { '.' });
             let text: String = text.collect();
             format!("{:04x}  {digits:24}{text}", number * BYTES_PER_LINE)
         })
@@ -265,10 +231,7 @@ mod tests {
 
     fn lines(value: &[u8]) -> Vec<String> {
         let value = value.to_vec();
-        let kv = PbKeyValue {
-            value,
-            ..PbKeyValue::default()
-        };
+        let kv = PbKeyValue { value, ..PbKeyValue::default() };
         let lines = Content::of_value(&kv, false).lines;
         lines.iter().map(Line::to_string).collect()
     }
@@ -280,10 +243,7 @@ mod tests {
         assert_eq!(lines(json), ["{", "  \"b\": 1.10,", "  \"a\": []", "}"]);
         assert_eq!(
             lines(b"\x00\xffkey \x1b[3"),
-            [
-                "0000  00 ff 6b 65 79 20 1b 5b ..key .[",
-                "0008  33                      3"
-            ]
+            ["0000  00 ff 6b 65 79 20 1b 5b ..key .[", "0008  33                      3"]
         );
         assert_eq!(lines(&vec![0; 70_000]).len(), MAX_BINARY / 8 + 1);
         assert_eq!(lines("é".repeat(MAX_TEXT).as_bytes()).len(), 2);
@@ -293,18 +253,10 @@ mod tests {
     fn values_of_secrets_are_hidden() {
         let secret = br#"{"apiVersion":"v1","kind":"Secret","data":{"a":"cHc="}}"#;
         let shown = lines(secret).join("\n");
-        assert!(
-            shown.contains("a: hidden") && !shown.contains("cHc"),
-            "{shown}"
-        );
+        assert!(shown.contains("a: hidden") && !shown.contains("cHc"), "{shown}");
         // The history asks for this.
-        let kv = |value: &[u8]| PbKeyValue {
-            value: value.to_vec(),
-            ..PbKeyValue::default()
-        };
+        let kv = |value: &[u8]| PbKeyValue { value: value.to_vec(), ..PbKeyValue::default() };
         assert!(is_secret(&kv(secret)));
-        assert!(!is_secret(&kv(
-            br#"{"apiVersion":"v1","kind":"ConfigMap"}"#
-        )));
+        assert!(!is_secret(&kv(br#"{"apiVersion":"v1","kind":"ConfigMap"}"#)));
     }
 }

@@ -69,20 +69,14 @@ pub(super) fn draw(frame: &mut Frame<'_>, state: &State, heading: &Heading) {
     } else {
         frame.render_widget(Paragraph::new(rows::lines(state)), tree);
         if !tree.is_empty() && !pane.is_empty() {
-            let between = Rect {
-                x: tree.right(),
-                width: 1,
-                ..tree
-            };
+            let between = Rect { x: tree.right(), width: 1, ..tree };
             frame.render_widget(Block::new().borders(Borders::LEFT), between);
         }
         frame.render_widget(Paragraph::new(pane_lines(state)), pane);
         frame.render_widget(Paragraph::new(state.bottom_lines(whole.as_size())), bottom);
     }
     if !heading.has_colors {
-        frame
-            .buffer_mut()
-            .set_style(whole, Style::new().fg(Color::Reset));
+        frame.buffer_mut().set_style(whole, Style::new().fg(Color::Reset));
     }
 }
 
@@ -99,11 +93,7 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
     };
     let mut line = Line::from(vec![status, Span::raw("  ")]);
     if let Some(filter) = &state.filter {
-        let part = if filter.has_values {
-            "key or value"
-        } else {
-            "key"
-        };
+        let part = if filter.has_values { "key or value" } else { "key" };
         // Leaves room for the number of matches.
         let room = usize::from(state.areas.top.width) / 4;
         let text = without_middle(&printable(filter.text.as_bytes()), room);
@@ -111,10 +101,7 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
         line.push_span(Span::styled(text, Modifier::REVERSED));
         line.push_span("  ");
     }
-    let position = state
-        .pane
-        .position()
-        .filter(|_| !state.areas.pane.is_empty());
+    let position = state.pane.position().filter(|_| !state.areas.pane.is_empty());
     let position = position.map(|position| format!("{position}%"));
     let numbers = counts(state).into_iter().chain(position);
     let mut numbers: String = numbers.map(|it| format!("  {it}")).collect();
@@ -141,10 +128,7 @@ fn counts(state: &State) -> Option<String> {
         return keys;
     }
     let rows = state.tree.rows().iter();
-    let matches = match (
-        rows.filter(|it| !it.is_gap()).count(),
-        state.has_all_matches(),
-    ) {
+    let matches = match (rows.filter(|it| !it.is_gap()).count(), state.has_all_matches()) {
         (0, false) if !state.has_unread_keys => return Some("searching".to_owned()),
         (1, true) => "1 match".to_owned(),
         (count, true) => format!("{} matches", grouped(count as u64)),
@@ -163,10 +147,7 @@ fn pane_lines(state: &State) -> Vec<Line<'static>> {
     } else {
         Modifier::DIM
     };
-    let heading = pane
-        .heading()
-        .into_iter()
-        .map(|line| Line::styled(line, style));
+    let heading = pane.heading().into_iter().map(|line| Line::styled(line, style));
     // Dim the content while it still belongs to the previously selected row.
     let is_old = state.subject() != pane.subject;
     let lines = pane.visible().map(|(line, is_selected)| {

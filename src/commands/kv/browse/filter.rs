@@ -20,9 +20,8 @@ impl Filter {
     /// Creates a filter that ignores case unless the text has a capital letter.
     pub(super) fn new(text: &str, has_values: bool) -> Result<Self> {
         let ignores_case = !text.contains(char::is_uppercase);
-        let pattern = RegexBuilder::new(&regex::escape(text))
-            .case_insensitive(ignores_case)
-            .build();
+        let pattern =
+            RegexBuilder::new(&regex::escape(text)).case_insensitive(ignores_case).build();
         Ok(Self {
             pattern: pattern.map_err(|error| Error::usage(error.to_string()))?,
             text: text.to_owned(),

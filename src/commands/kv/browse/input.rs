@@ -96,9 +96,7 @@ impl State {
                 self.pane.next_match(c == 'N')
             }
             KeyCode::Char(c @ ('n' | 'N')) => {
-                return Action::Find {
-                    is_backward: c == 'N',
-                };
+                return Action::Find { is_backward: c == 'N' };
             }
             KeyCode::Char('y') => {
                 if let Some(row) = self.tree.selected_row() {
@@ -278,20 +276,12 @@ impl State {
                     None => format!("Delete '{name}'?"),
                 };
                 let (name, revision) = (row.name.clone(), content.revision);
-                let delete = Confirmed::Delete {
-                    name,
-                    keys,
-                    revision,
-                };
+                let delete = Confirmed::Delete { name, keys, revision };
                 self.prompt = Some(Prompt::confirmation(delete, &question));
                 ""
             }
             _ => {
-                return self
-                    .pane
-                    .version()
-                    .cloned()
-                    .map_or(Action::Draw, Action::Revert);
+                return self.pane.version().cloned().map_or(Action::Draw, Action::Revert);
             }
         };
         self.notice = notice.into();
@@ -302,10 +292,7 @@ impl State {
     fn has_outdated_list(&self, prefix: &[u8]) -> bool {
         let listed = self.pane.content.keys;
         listed >= MAX_COUNTED
-            && self
-                .counts
-                .get(prefix)
-                .is_some_and(|now| now != listed.unsigned_abs())
+            && self.counts.get(prefix).is_some_and(|now| now != listed.unsigned_abs())
     }
 
     /// Opens a directory, or goes to the value. Enter closes an open directory, and shows a value in the whole screen.

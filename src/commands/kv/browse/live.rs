@@ -47,9 +47,7 @@ impl Live {
     /// Watches the keys of the reader from this revision on.
     pub(super) fn new(connection: Connection, reader: &Reader, revision: i64) -> Self {
         let reporter = connection.reporter().clone();
-        let policy = RetryPolicy::Native {
-            give_up_after: Some(GIVE_UP_AFTER),
-        };
+        let policy = RetryPolicy::Native { give_up_after: Some(GIVE_UP_AFTER) };
         let mut watcher = Watcher::new(connection, reporter, policy);
         for range in &reader.ranges {
             watcher.add(WatchRequest {
@@ -60,10 +58,7 @@ impl Live {
                 only: None,
             });
         }
-        Self {
-            watcher,
-            filter: reader.filter.clone(),
-        }
+        Self { watcher, filter: reader.filter.clone() }
     }
 
     /// Waits for a change, then returns it with all others that arrive within `PAUSE`.
@@ -91,10 +86,7 @@ impl Live {
         }
         let changes = response.events.into_iter().filter_map(|event| {
             let kv = event.kv?;
-            let is_shown = self
-                .filter
-                .as_ref()
-                .is_none_or(|it| it.matches(&kv.key, &kv.value));
+            let is_shown = self.filter.as_ref().is_none_or(|it| it.matches(&kv.key, &kv.value));
             let is_deletion = event.r#type == DELETE;
             let is_new = kv.create_revision == kv.mod_revision;
             Some(Change {

@@ -210,10 +210,7 @@ impl Loads {
     /// Polls the lease's remaining time, because its owner may renew it.
     fn request_lease(&mut self, id: i64) {
         self.lease.take_if(|(requested, _)| *requested != id);
-        let cluster = self
-            .reader
-            .live_cluster()
-            .filter(|_| id != 0 && self.lease.is_none());
+        let cluster = self.reader.live_cluster().filter(|_| id != 0 && self.lease.is_none());
         let Some(connection) = cluster.cloned() else {
             return;
         };
@@ -317,9 +314,7 @@ impl Loads {
                 self.page = None;
             }
             Message::Content(_, content) => {
-                self.has_failed = content
-                    .as_ref()
-                    .is_err_and(|it| it.kind() == Kind::Unreachable);
+                self.has_failed = content.as_ref().is_err_and(|it| it.kind() == Kind::Unreachable);
                 self.content = None;
             }
             Message::Previews(_) => self.previews = None,

@@ -70,14 +70,12 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
         )));
     }
     if printer.requested_format() != Format::Ours(OutputChoice::Auto) {
-        return Err(
-            Error::usage("browse has no output formats: remove -o and -w").hint(message!(
-                "use `{}`, `{}` or `{}`",
-                Suggestion::on_cluster("ls"),
-                Suggestion::on_cluster("tree"),
-                Suggestion::on_cluster("get")
-            )),
-        );
+        return Err(Error::usage("browse has no output formats: remove -o and -w").hint(message!(
+            "use `{}`, `{}` or `{}`",
+            Suggestion::on_cluster("ls"),
+            Suggestion::on_cluster("tree"),
+            Suggestion::on_cluster("get")
+        )));
     }
     let (source, request) = args.levels.open(true, cx).await?;
     // Warn now, because the reporter is silent while the screen is open. The screen shows a file that cannot be opened.

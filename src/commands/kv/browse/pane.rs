@@ -70,9 +70,8 @@ impl Pane {
             // New versions are inserted at the top, so find the selected version again by its revision.
             let revision = self.version().map(|kv| kv.mod_revision);
             let mut versions = content.versions.iter();
-            self.version = versions
-                .position(|(_, kv)| Some(kv.mod_revision) == revision)
-                .unwrap_or(0);
+            self.version =
+                versions.position(|(_, kv)| Some(kv.mod_revision) == revision).unwrap_or(0);
         } else {
             (self.first, self.version) = (0, 0);
         }
@@ -92,16 +91,9 @@ impl Pane {
         let mut lines = wrap_words(&self.content.summary, self.width);
         if self.content.lease != 0 {
             let left = self.time_to_live.map(|left| {
-                format!(
-                    ", expires in {}",
-                    human_duration(left.as_secs().cast_signed())
-                )
+                format!(", expires in {}", human_duration(left.as_secs().cast_signed()))
             });
-            let lease = format!(
-                "lease {}{}",
-                hex_id(self.content.lease),
-                left.unwrap_or_default()
-            );
+            let lease = format!("lease {}{}", hex_id(self.content.lease), left.unwrap_or_default());
             lines.extend(wrap_words(&lease, self.width));
         }
         if let Some(search) = &self.search {
@@ -162,11 +154,7 @@ impl Pane {
         let last = self.content.versions.len().saturating_sub(1);
         self.version = self.version.saturating_add_signed(versions).min(last);
         let start = |version: usize| {
-            let line = self
-                .content
-                .versions
-                .get(version)
-                .map_or(usize::MAX, |it| it.0);
+            let line = self.content.versions.get(version).map_or(usize::MAX, |it| it.0);
             self.lines.partition_point(|part| part.original < line)
         };
         let (start, end) = (start(self.version), start(self.version + 1));
@@ -266,10 +254,7 @@ mod tests {
         pane.show(None, Content::of_text(String::new(), "abcdef\n界界界\n\nz"));
         assert_eq!(visible(&pane), "abcd|ef");
         pane.scroll(3);
-        assert_eq!(
-            (visible(&pane).as_str(), pane.position()),
-            ("界|", Some(75))
-        );
+        assert_eq!((visible(&pane).as_str(), pane.position()), ("界|", Some(75)));
         pane.scroll(isize::MAX);
         assert_eq!(visible(&pane), "|z");
         pane.fit(10, 9);
@@ -282,10 +267,7 @@ mod tests {
         let filler = format!("{}\n", "x".repeat(60)).repeat(30);
         let mut pane = Pane::default();
         pane.fit(20, 9);
-        pane.show(
-            None,
-            Content::of_text(String::new(), &format!("{filler}needle\n{filler}")),
-        );
+        pane.show(None, Content::of_text(String::new(), &format!("{filler}needle\n{filler}")));
         pane.search("needle");
         for (width, height) in [(20, 9), (80, 9), (80, 3)] {
             pane.fit(width, height);
@@ -297,13 +279,7 @@ mod tests {
     fn search_selects_the_version_of_its_match() {
         let mut history = Content::of_text(String::new(), "3\nnew\n2\nold\n1\nolder");
         for (line, mod_revision) in [(0, 3), (2, 2), (4, 1)] {
-            history.versions.push((
-                line,
-                PbKeyValue {
-                    mod_revision,
-                    ..PbKeyValue::default()
-                },
-            ));
+            history.versions.push((line, PbKeyValue { mod_revision, ..PbKeyValue::default() }));
         }
         let mut pane = Pane::default();
         pane.fit(80, 9);

@@ -52,10 +52,7 @@ pub(super) struct Description {
 
 impl Description {
     pub(super) fn new(verb: &str, noun: &str, object: &str) -> Self {
-        Self {
-            done: format!("{verb} {object}"),
-            name: format!("the {noun} of {object}"),
-        }
+        Self { done: format!("{verb} {object}"), name: format!("the {noun} of {object}") }
     }
 }
 
@@ -74,10 +71,7 @@ impl Written {
     }
 
     pub(super) fn undelete_hint(&self) -> Message {
-        message!(
-            "`{}` restores them; q prints this command in one line",
-            self.undelete_command()
-        )
+        message!("`{}` restores them; q prints this command in one line", self.undelete_command())
     }
 }
 
@@ -99,36 +93,20 @@ impl Plan {
             Intent::Create { key, value } => {
                 require_absent(connection, &[KeyRange::single(&*key)]).await?;
                 let description = Description::new("created", "creation", &quoted(&key));
-                let new = Some(PbKeyValue {
-                    key,
-                    value,
-                    ..PbKeyValue::default()
-                });
+                let new = Some(PbKeyValue { key, value, ..PbKeyValue::default() });
                 let changes = vec![KeyDifference { old: None, new }];
-                Ok(Self::of(
-                    changes,
-                    "Create this key?".to_owned(),
-                    description,
-                ))
+                Ok(Self::of(changes, "Create this key?".to_owned(), description))
             }
-            Intent::Rename {
-                from,
-                to,
-                is_directory,
-            } => rename(connection, &from, &to, is_directory).await,
+            Intent::Rename { from, to, is_directory } => {
+                rename(connection, &from, &to, is_directory).await
+            }
             Intent::Revert(earlier) => revert(connection, earlier).await,
             Intent::Undo(written) => undo(connection, &written).await,
         }
     }
 
     fn of(changes: Vec<KeyDifference>, question: String, description: Description) -> Self {
-        Self {
-            changes,
-            question,
-            description,
-            is_undo: false,
-            lost_leases: 0,
-        }
+        Self { changes, question, description, is_undo: false, lost_leases: 0 }
     }
 
     /// The first key that exists after the write.
@@ -174,28 +152,17 @@ impl Plan {
             // etcd compares the revision of a missing key as 0.
             let seen = change.old.as_ref().map_or(0, |kv| kv.mod_revision);
             let write = match &change.new {
-                Some(kv) => Write::Put {
-                    key,
-                    value: &kv.value,
-                    lease: kv.lease,
-                },
+                Some(kv) => Write::Put { key, value: &kv.value, lease: kv.lease },
                 None => Write::Delete { key },
             };
-            batch.add(
-                &[condition::equal(key, CompareTarget::ModRevision(seen))],
-                &[write],
-            );
+            batch.add(&[condition::equal(key, CompareTarget::ModRevision(seen))], &[write]);
         }
         let answer = connection.write(&batch).await?;
         if !answer.succeeded {
             return Err(refusal("another client has written a key since the prompt"));
         }
         Ok(Written {
-            ranges: self
-                .changes
-                .iter()
-                .map(|it| KeyRange::single(it.key()))
-                .collect(),
+            ranges: self.changes.iter().map(|it| KeyRange::single(it.key())).collect(),
             revision: answer.revision,
             description: self.description.clone(),
         })
@@ -208,11 +175,7 @@ async fn rename(
     to: &[u8],
     is_directory: bool,
 ) -> Result<Plan> {
-    let range = if is_directory {
-        KeyRange::prefix(from)
-    } else {
-        KeyRange::single(from)
-    };
+    let range = if is_directory { KeyRange::prefix(from) } else { KeyRange::single(from) };
     let keys = read(connection, &[range], 0).await?;
     // Each key needs a put and a delete, so only half as many keys fit into the transaction.
     if keys.len() > OPERATIONS / 2 {
@@ -227,10 +190,7 @@ async fn rename(
         let key = [to, old.key.get(from.len()..).unwrap_or_default()].concat();
         names.push(KeyRange::single(&*key));
         let new = Some(PbKeyValue { key, ..old.clone() });
-        changes.push(KeyDifference {
-            old: Some(old),
-            new: None,
-        });
+        changes.push(KeyDifference { old: Some(old), new: None });
         changes.push(KeyDifference { old: None, new });
     }
     require_absent(connection, &names).await?;
@@ -248,24 +208,11 @@ async fn revert(connection: &Connection, earlier: PbKeyValue) -> Result<Plan> {
     if current.value == earlier.value {
         return Err(refusal("the key has this value"));
     }
-    let question = format!(
-        "Write the value of revision {} again?",
-        earlier.mod_revision
-    );
-    let object = format!(
-        "{} to revision {}",
-        quoted(&earlier.key),
-        earlier.mod_revision
-    );
+    let question = format!("Write the value of revision {} again?", earlier.mod_revision);
+    let object = format!("{} to revision {}", quoted(&earlier.key), earlier.mod_revision);
     let description = Description::new("reverted", "revert", &object);
-    let new = Some(PbKeyValue {
-        lease: current.lease,
-        ..earlier
-    });
-    let changes = vec![KeyDifference {
-        old: Some(current),
-        new,
-    }];
+    let new = Some(PbKeyValue { lease: current.lease, ..earlier });
+    let changes = vec![KeyDifference { old: Some(current), new }];
     Ok(Plan::of(changes, question, description))
 }
 
@@ -297,10 +244,7 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
         let [current, written] = [new.as_ref(), after.get(&key)]
             .map(|kv| kv.map(|kv| (&kv.value, is_deleted.then_some(kv.lease))));
         if current != written {
-            return Err(refusal(&format!(
-                "'{}' has changed since your write",
-                printable(&key)
-            )));
+            return Err(refusal(&format!("'{}' has changed since your write", printable(&key))));
         }
         if let (Some(old), Some(new)) = (&mut old, &new) {
             old.lease = new.lease;
@@ -321,11 +265,7 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     let name = &written.description.name;
     let description = Description::new("undone:", "undo", name);
     let plan = Plan::of(changes, format!("Undo {name}?"), description);
-    Ok(Plan {
-        is_undo: true,
-        lost_leases,
-        ..plan
-    })
+    Ok(Plan { is_undo: true, lost_leases, ..plan })
 }
 
 async fn require_absent(connection: &Connection, keys: &[KeyRange]) -> Result<()> {
@@ -339,11 +279,8 @@ async fn require_absent(connection: &Connection, keys: &[KeyRange]) -> Result<()
 async fn read(connection: &Connection, ranges: &[KeyRange], revision: i64) -> Result<Keys> {
     let mut keys = Keys::new();
     for range in ranges {
-        let request = GetRequest {
-            revision,
-            limit: OPERATIONS as i64 + 1,
-            ..GetRequest::of(range.clone())
-        };
+        let request =
+            GetRequest { revision, limit: OPERATIONS as i64 + 1, ..GetRequest::of(range.clone()) };
         let mut kv = connection.with_command_timeout().kv().await?;
         let found = kv.get(range.key(), Some(request.options())).await?.0;
         keys.extend(found.kvs.into_iter().map(|kv| (kv.key.clone(), kv)));
@@ -356,8 +293,5 @@ fn too_many() -> Error {
 }
 
 fn refusal(reason: &str) -> Error {
-    Error::new(
-        Kind::ConditionNotMet,
-        format!("nothing was changed: {reason}"),
-    )
+    Error::new(Kind::ConditionNotMet, format!("nothing was changed: {reason}"))
 }

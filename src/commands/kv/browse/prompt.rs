@@ -40,23 +40,14 @@ pub(super) enum Purpose {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Confirmed {
     /// Delete a key, or a directory that holds `keys` keys, unless it has changed since `revision`.
-    Delete {
-        name: Vec<u8>,
-        keys: Option<i64>,
-        revision: i64,
-    },
+    Delete { name: Vec<u8>, keys: Option<i64>, revision: i64 },
     /// The change that the pane shows.
     Proposal,
 }
 
 impl Prompt {
     pub(super) fn new(purpose: Purpose, question: impl Into<String>, answer: &[u8]) -> Self {
-        Self {
-            purpose,
-            question: question.into(),
-            before: answer.to_vec(),
-            after: Vec::new(),
-        }
+        Self { purpose, question: question.into(), before: answer.to_vec(), after: Vec::new() }
     }
 
     pub(super) fn confirmation(write: Confirmed, question: &str) -> Self {

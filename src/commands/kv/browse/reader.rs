@@ -77,13 +77,7 @@ impl Reader {
         };
         let keys = response.kvs.iter().map(|kv| kv.key.as_slice());
         let revision = response.header.map_or(0, |header| header.revision);
-        Ok(Page::new(
-            wanted,
-            &self.shown_levels(),
-            keys,
-            response.more,
-            revision,
-        ))
+        Ok(Page::new(wanted, &self.shown_levels(), keys, response.more, revision))
     }
 
     /// The first or the last keys of a range that pass the filter, without values.
@@ -133,10 +127,7 @@ impl Reader {
                 }
             }
         }
-        let without_value = |key| PbKeyValue {
-            key,
-            ..PbKeyValue::default()
-        };
+        let without_value = |key| PbKeyValue { key, ..PbKeyValue::default() };
         response.kvs = found.into_iter().map(without_value).collect();
         Ok(response)
     }
@@ -148,10 +139,8 @@ impl Reader {
         name: &[u8],
         is_backward: bool,
     ) -> Result<Option<Vec<u8>>> {
-        let (before, after) = (
-            KeyRange::between("\0", name),
-            KeyRange::from_key(end_of(name, false)),
-        );
+        let (before, after) =
+            (KeyRange::between("\0", name), KeyRange::from_key(end_of(name, false)));
         let near = if is_backward { before } else { after };
         for range in [near, KeyRange::prefix("")] {
             let found = self.matches(filter, &range, 1, is_backward).await?;
@@ -214,10 +203,7 @@ impl Reader {
 
     /// The parts of a range that can be read.
     fn readable(&self, range: &KeyRange) -> Vec<KeyRange> {
-        self.ranges
-            .iter()
-            .filter_map(|it| it.common(range))
-            .collect()
+        self.ranges.iter().filter_map(|it| it.common(range)).collect()
     }
 
     async fn keys(&self, range: KeyRange, limit: i64) -> Result<PbRangeResponse> {
@@ -249,10 +235,7 @@ impl Reader {
     }
 
     pub(super) async fn value(&self, key: &[u8]) -> Result<Option<PbKeyValue>> {
-        let request = GetRequest {
-            range: KeyRange::single(key),
-            ..self.request.clone()
-        };
+        let request = GetRequest { range: KeyRange::single(key), ..self.request.clone() };
         Ok(self.read(request).await?.kvs.into_iter().next())
     }
 

@@ -57,11 +57,8 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
         if row == selected {
             // Pad the line, so that the selection highlight spans the whole tree.
             pad(line, width);
-            let mark = if state.focus == Focus::Tree {
-                Modifier::REVERSED
-            } else {
-                Modifier::UNDERLINED
-            };
+            let mark =
+                if state.focus == Focus::Tree { Modifier::REVERSED } else { Modifier::UNDERLINED };
             line.style = Style::new().add_modifier(mark);
         }
     }
@@ -86,19 +83,14 @@ impl Indent {
     fn new(width: usize, deepest: usize, selected: usize) -> Self {
         let most = (width / 2).saturating_sub(2);
         Self {
-            level: if deepest * 2 <= width / 3 {
-                "│ "
-            } else {
-                "│"
-            },
+            level: if deepest * 2 <= width / 3 { "│ " } else { "│" },
             hidden: deepest.min(selected + 1).saturating_sub(most),
             most,
         }
     }
 
     fn of(&self, row: &Row) -> String {
-        self.level
-            .repeat(row.depth.saturating_sub(self.hidden).min(self.most))
+        self.level.repeat(row.depth.saturating_sub(self.hidden).min(self.most))
     }
 }
 
@@ -115,10 +107,7 @@ fn name_line(state: &State, row: &Row, indent: String, width: usize) -> Line<'st
     };
     let indent = Span::styled(indent, Modifier::DIM);
     let name = without_middle(name, width.saturating_sub(indent.width() + 2));
-    let found = state
-        .filter
-        .iter()
-        .flat_map(|it| it.find_in(name.as_bytes()));
+    let found = state.filter.iter().flat_map(|it| it.find_in(name.as_bytes()));
     let found = found.map(|bytes| (bytes, MATCH));
     let mut line = Line::from(vec![indent, Span::styled(sign, style)]);
     line.extend(highlighted(&[Span::styled(&*name, style)], 0, found));

@@ -12,12 +12,8 @@ use super::filter::Filter;
 /// The search ends after this number of matches.
 const MAX_MATCHES: usize = 10_000;
 
-pub(super) const MATCH: Style = Style::new()
-    .fg(Color::Cyan)
-    .add_modifier(Modifier::UNDERLINED);
-const CURRENT: Style = Style::new()
-    .fg(Color::Cyan)
-    .add_modifier(Modifier::REVERSED);
+pub(super) const MATCH: Style = Style::new().fg(Color::Cyan).add_modifier(Modifier::UNDERLINED);
+const CURRENT: Style = Style::new().fg(Color::Cyan).add_modifier(Modifier::REVERSED);
 
 pub(super) struct Search {
     text: Filter,
@@ -30,12 +26,7 @@ pub(super) struct Search {
 
 impl Search {
     pub(super) fn new(text: Filter, content: &Content) -> Self {
-        let mut search = Self {
-            text,
-            matches: Vec::new(),
-            current: 0,
-            stored_at: None,
-        };
+        let mut search = Self { text, matches: Vec::new(), current: 0, stored_at: None };
         search.update(content);
         search
     }
@@ -46,10 +37,7 @@ impl Search {
         self.matches.clear();
         for (number, line) in content.lines.iter().enumerate() {
             let line = line.to_string();
-            let found = self
-                .text
-                .find_in(line.as_bytes())
-                .map(|bytes| (number, bytes));
+            let found = self.text.find_in(line.as_bytes()).map(|bytes| (number, bytes));
             let room = MAX_MATCHES - self.matches.len();
             self.matches.extend(found.take(room));
         }
@@ -71,11 +59,7 @@ impl Search {
     /// Describes the search result for the heading. `is_whole` is whether the lines show the whole value.
     pub(super) fn summary(&self, is_whole: bool) -> String {
         let (text, count) = (printable(self.text.text.as_bytes()), self.matches.len());
-        let scope = if is_whole {
-            ""
-        } else {
-            " in the formatted text"
-        };
+        let scope = if is_whole { "" } else { " in the formatted text" };
         if count == 0 {
             return match self.stored_at {
                 Some(byte) => format!("'{text}': at byte {byte} of the stored value, not{scope}"),

@@ -23,10 +23,7 @@ pub(super) fn split_at_prefixes(range: &KeyRange, key: &[u8]) -> Vec<KeyRange> {
 
 /// Splits a range into parts that cover about equal shares of the key space.
 pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
-    let mut ends = vec![
-        range.key().to_vec(),
-        range.end().unwrap_or_default().to_vec(),
-    ];
+    let mut ends = vec![range.key().to_vec(), range.end().unwrap_or_default().to_vec()];
     for _ in 0..HALVINGS {
         let pairs = ends.iter().zip(ends.iter().skip(1));
         let halves = pairs.flat_map(|(low, high)| {
@@ -38,9 +35,7 @@ pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
         ends = ends.iter().take(1).cloned().chain(halves).collect();
     }
     let pairs = ends.iter().zip(ends.iter().skip(1));
-    pairs
-        .map(|(low, high)| KeyRange::between(&**low, &**high))
-        .collect()
+    pairs.map(|(low, high)| KeyRange::between(&**low, &**high)).collect()
 }
 
 /// A short key halfway between `low` and `high`, which are read as base-256 fractions. A `high` of NUL means no upper bound.

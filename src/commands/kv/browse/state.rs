@@ -115,11 +115,7 @@ impl State {
     /// Adapts to the size of the terminal.
     pub(super) fn fit(&mut self, size: Size) {
         let bottom = u16::try_from(self.bottom_lines(size).len()).unwrap_or(u16::MAX);
-        let rows = [
-            Constraint::Length(1),
-            Constraint::Fill(1),
-            Constraint::Length(bottom),
-        ];
+        let rows = [Constraint::Length(1), Constraint::Fill(1), Constraint::Length(bottom)];
         let [top, middle, bottom] =
             Layout::vertical(rows).areas(Rect::new(0, 0, size.width, size.height));
         let tree_width = match self.focus {
@@ -131,26 +127,13 @@ impl State {
             _ => size.width * 2 / 5,
         };
         // Leave two columns between the tree and the pane, for a vertical line and a space.
-        let between = if (1..size.width).contains(&tree_width) {
-            2
-        } else {
-            0
-        };
+        let between = if (1..size.width).contains(&tree_width) { 2 } else { 0 };
         let columns = Layout::horizontal([Constraint::Length(tree_width), Constraint::Fill(1)]);
         let [tree, pane] = columns.spacing(between).areas(middle);
-        self.areas = Areas {
-            top,
-            tree,
-            pane,
-            bottom,
-        };
+        self.areas = Areas { top, tree, pane, bottom };
         self.line = self.line.min(self.height().saturating_sub(1));
         // Wrap a hidden pane at the full width, because it will be shown at that width.
-        let width = if pane.is_empty() {
-            size.width
-        } else {
-            pane.width
-        };
+        let width = if pane.is_empty() { size.width } else { pane.width };
         self.pane.fit(width.into(), self.height());
     }
 
@@ -165,11 +148,8 @@ impl State {
         if let Some(prompt) = &self.prompt {
             lines.extend(prompt.lines(width));
         } else if let Some(text) = notice.as_ref().or(self.problem.as_ref()) {
-            lines.extend(
-                wrap_words(&printable(text.as_bytes()), width)
-                    .into_iter()
-                    .map(Line::from),
-            );
+            lines
+                .extend(wrap_words(&printable(text.as_bytes()), width).into_iter().map(Line::from));
         } else {
             let keys = match self.focus {
                 Focus::Tree if self.filter.is_some() => FILTER_KEYS,
@@ -194,25 +174,17 @@ impl State {
     /// The first visible row of the tree, chosen so that no space stays empty while rows are hidden above.
     pub(super) fn first_row(&self) -> usize {
         let last_page = self.tree.rows().len().saturating_sub(self.height());
-        self.tree
-            .selected()
-            .saturating_sub(self.line)
-            .min(last_page)
+        self.tree.selected().saturating_sub(self.line).min(last_page)
     }
 
     pub(super) fn visible_rows(&self) -> impl Iterator<Item = &Row> + Clone {
-        self.tree
-            .rows()
-            .iter()
-            .skip(self.first_row())
-            .take(self.height())
+        self.tree.rows().iter().skip(self.first_row()).take(self.height())
     }
 
     /// The gap to load next: the one nearest to the selection, on the screen or within one page of it.
     pub(super) fn wanted(&self) -> Option<Wanted> {
         let (first, height) = (self.first_row(), self.height().max(1));
-        self.tree
-            .wanted(first.saturating_sub(height)..first + 2 * height)
+        self.tree.wanted(first.saturating_sub(height)..first + 2 * height)
     }
 
     /// The keys whose values must be loaded for their rows.
@@ -268,8 +240,7 @@ impl State {
     /// Shows a change, and asks whether to write it.
     pub(super) fn propose(&mut self, key: &[u8], change: Content, question: &str) {
         self.pane.search("");
-        self.pane
-            .show(Some(Subject::Proposal(key.to_vec())), change);
+        self.pane.show(Some(Subject::Proposal(key.to_vec())), change);
         self.prompt = Some(Prompt::confirmation(Confirmed::Proposal, question));
     }
 
@@ -294,11 +265,7 @@ impl State {
     /// Moves the selection down by this number of rows.
     pub(super) fn step(&mut self, rows: isize) {
         let waiting = std::mem::take(&mut self.steps);
-        let waiting = if waiting.signum() == rows.signum() {
-            waiting
-        } else {
-            0
-        };
+        let waiting = if waiting.signum() == rows.signum() { waiting } else { 0 };
         self.steps = self.follow(|tree| tree.step(rows + waiting));
     }
 

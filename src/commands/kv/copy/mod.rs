@@ -78,9 +78,7 @@ impl CopyArgs {
             .words(if self.if_absent { "--if-absent" } else { "" })
             .words(if self.guard.dry_run { "--dry-run" } else { "" });
         match &self.to {
-            Some(to) => self
-                .destination_options
-                .add_to(command.words("--to").arg(to)),
+            Some(to) => self.destination_options.add_to(command.words("--to").arg(to)),
             None => command,
         }
     }
@@ -140,15 +138,8 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
         }
     }
     let work = async {
-        let copied = copy_or_count(
-            &request,
-            args.if_absent,
-            confirmed_at,
-            is_dry,
-            total,
-            &stop,
-            cx,
-        );
+        let copied =
+            copy_or_count(&request, args.if_absent, confirmed_at, is_dry, total, &stop, cx);
         let (revision, counts) = copied.await?;
         kubernetes::warn(&counts.broken_objects, cx);
         if counts.leases_dropped > 0 {
@@ -212,32 +203,18 @@ async fn copy_or_count(
 ) -> Result<(i64, CopyStats)> {
     let action = if is_dry_run { "comparing" } else { "copying" };
     let progress = cx.reporter().progress(action, Some(total), Unit::Items);
-    let options = CopyOptions {
-        if_absent,
-        confirmed_at,
-        is_dry_run,
-        stop,
-        progress: &progress,
-    };
-    copy(request, options)
-        .await
-        .map_err(|error| name_side(error, request))
+    let options = CopyOptions { if_absent, confirmed_at, is_dry_run, stop, progress: &progress };
+    copy(request, options).await.map_err(|error| name_side(error, request))
 }
 
 /// Says whether the source or the destination has failed, if the copy goes to another cluster.
 fn name_side(error: Error, request: &CopyRequest) -> Error {
     let has_failed = |side: &Connection| {
         let list = side.endpoint_list();
-        let mut endpoints = error
-            .causes()
-            .iter()
-            .filter_map(|it| it.endpoint.as_deref());
+        let mut endpoints = error.causes().iter().filter_map(|it| it.endpoint.as_deref());
         endpoints.any(|endpoint| list.split(',').any(|it| it.trim() == endpoint))
     };
-    match (
-        has_failed(&request.source),
-        has_failed(&request.destination),
-    ) {
+    match (has_failed(&request.source), has_failed(&request.destination)) {
         (true, false) => error.about("at the source"),
         (false, true) => error.about("at the destination"),
         _ => error,

@@ -60,11 +60,7 @@ pub(crate) async fn warn(
             command.words("--exact").operand(from).operand(&meant),
         );
         let is_single = selection.keys == 1;
-        return Ok(Some(if is_single {
-            Mistake::Key(meant)
-        } else {
-            Mistake::Prefix
-        }));
+        return Ok(Some(if is_single { Mistake::Key(meant) } else { Mistake::Prefix }));
     }
     if is_folder(to) {
         // If no key is below `from/`, the slash is probably intended, as in renaming `job-1` to `jobs/1`.

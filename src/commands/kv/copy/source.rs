@@ -78,11 +78,7 @@ pub(crate) async fn select(
     } else if keys == 0 {
         cx.reporter().status("the source has no matching keys");
     }
-    Ok(Selection {
-        keys,
-        is_ambiguous,
-        is_key,
-    })
+    Ok(Selection { keys, is_ambiguous, is_key })
 }
 
 /// Whether the name is certainly meant as a prefix.

@@ -25,9 +25,7 @@ pub(super) async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> 
     let connection = cx.endless_connection();
     let options = ScanOptions::new(cx.command_timeout());
     let scan = Scan::start(connection.clone(), request, options).await?;
-    let mut scan = scan
-        .filtered(&args.filter.patterns(), 0)
-        .with_progress(cx.reporter());
+    let mut scan = scan.filtered(&args.filter.patterns(), 0).with_progress(cx.reporter());
     let mut selected = Vec::new();
     while let Some(chunk) = scan.next().await? {
         for pair in chunk.pairs() {
@@ -42,10 +40,7 @@ pub(super) async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> 
     if cx.must_ask(args.guard) && !selected.is_empty() {
         let keys = selected.iter().map(|unchanged| unchanged.key.as_slice());
         cx.reporter().some_keys(keys, selected.len());
-        cx.agree(&format!(
-            "Delete {}?",
-            counted(selected.len(), "key", "keys")
-        ))?;
+        cx.agree(&format!("Delete {}?", counted(selected.len(), "key", "keys")))?;
     }
     // Handle signals, so that the undo command is printed even after an interruption.
     let (stopper, stop) = watch::channel(false);
@@ -63,22 +58,15 @@ async fn delete(
 ) -> Result<()> {
     let (key, is_prefix) = scope(&selected);
     arrange_for_deletion(&mut selected);
-    let progress = cx
-        .reporter()
-        .progress("deleting", Some(selected.len() as u64), Unit::Items);
-    let options = BulkOptions {
-        stop: Some(stop.clone()),
-        ..BulkOptions::default()
-    };
+    let progress = cx.reporter().progress("deleting", Some(selected.len() as u64), Unit::Items);
+    let options = BulkOptions { stop: Some(stop.clone()), ..BulkOptions::default() };
     let mut writer = BulkWriter::new(connection, options);
     let mut written = Ok(());
     // `arrange_for_deletion` needs the first transaction to finish before the others are sent, which the writer ensures.
     for (index, unchanged) in selected.iter().enumerate() {
         let entry = Entry {
             conditions: std::slice::from_ref(unchanged),
-            writes: &[Write::Delete {
-                key: &unchanged.key,
-            }],
+            writes: &[Write::Delete { key: &unchanged.key }],
         };
         written = writer.write(entry, index).await;
         if written.is_err() || *stop.borrow() {
@@ -105,14 +93,7 @@ async fn delete(
             WriteResult::Refused(error) => refused = refused.and(Err(*error)),
         }
     }
-    undo::report(
-        &revisions,
-        checksum,
-        writer.has_unknown_revisions(),
-        &key,
-        is_prefix,
-        cx,
-    );
+    undo::report(&revisions, checksum, writer.has_unknown_revisions(), &key, is_prefix, cx);
     let is_stopped = *stop.borrow();
     match refused.and(written) {
         // After a signal the writer stops waiting for the cluster, so report the interruption instead of this error.
@@ -142,9 +123,6 @@ async fn delete(
 fn scope(selected: &[Compare]) -> (Vec<u8>, bool) {
     let [first, last] =
         [selected.first(), selected.last()].map(|it| it.map_or(&[][..], |it| &it.key));
-    let common = first
-        .iter()
-        .zip(last)
-        .take_while(|(one, other)| one == other);
+    let common = first.iter().zip(last).take_while(|(one, other)| one == other);
     (common.map(|(byte, _)| *byte).collect(), first != last)
 }

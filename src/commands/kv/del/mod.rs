@@ -64,10 +64,7 @@ pub struct DelArgs {
 
 impl DelArgs {
     pub fn request(&self) -> DeleteRequest {
-        DeleteRequest {
-            range: self.keys.range(),
-            prev_kv: self.prev_kv,
-        }
+        DeleteRequest { range: self.keys.range(), prev_kv: self.prev_kv }
     }
 
     /// The first given flag that has no effect inside a transaction.
@@ -81,9 +78,7 @@ impl DelArgs {
             (self.conditions.if_value.is_some(), "--if-value"),
             (self.conditions.fence.is_given(), "--fence"),
         ];
-        flags
-            .into_iter()
-            .find_map(|(given, flag)| given.then_some(flag))
+        flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
     }
 
     /// Rejects probable mistakes. A dry run only warns about a missing `--all`, so that it can show the effect.
@@ -105,8 +100,9 @@ impl DelArgs {
             return Err(Error::usage(message));
         }
         if self.keys.range_end.is_some() && !self.range {
-            return Err(Error::usage("two keys are a range, which needs --range")
-                .hint("to remove two keys, call del twice; to remove all keys in between, add --range"));
+            return Err(Error::usage("two keys are a range, which needs --range").hint(
+                "to remove two keys, call del twice; to remove all keys in between, add --range",
+            ));
         }
         if request.range.is_whole_keyspace() && !self.all && self.filter.accepts_all() {
             let message = "deleting every key in the store needs --all";
@@ -150,9 +146,7 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     let conditions = args.conditions.compares(request.range.key());
     if !conditions.is_empty() || fence.is_given() {
-        return printer
-            .run(delete_if(&connection, &request, &conditions, fence))
-            .await;
+        return printer.run(delete_if(&connection, &request, &conditions, fence)).await;
     }
     let deleted = if request.range.is_single() || request.prev_kv {
         delete(&connection, &request).await?
@@ -190,11 +184,8 @@ async fn delete_range(
     let deleted = deleted.map(|deleted| deleted.0).map_err(Error::from);
     let find_applied = async |reading: &Connection| {
         let count = async |revision| {
-            let count = GetRequest {
-                revision,
-                count_only: true,
-                ..GetRequest::of(request.range.clone())
-            };
+            let count =
+                GetRequest { revision, count_only: true, ..GetRequest::of(request.range.clone()) };
             let found = reading.kv().await?.get(key, Some(count.options())).await?;
             Ok::<_, Error>(found.0)
         };
@@ -222,10 +213,7 @@ pub(crate) async fn delete_unchanged(
     key: &[u8],
     revision: i64,
 ) -> Result<DelOutput> {
-    let request = DeleteRequest {
-        range: KeyRange::single(key),
-        prev_kv: false,
-    };
+    let request = DeleteRequest { range: KeyRange::single(key), prev_kv: false };
     let unchanged = condition::equal(key, CompareTarget::ModRevision(revision));
     delete_if(connection, &request, &[unchanged], &FenceOptions::default()).await
 }
@@ -237,15 +225,9 @@ pub(crate) async fn delete_unchanged_prefix(
     (keys, revision): (i64, i64),
     cx: &Context,
 ) -> Result<DelOutput> {
-    let request = DeleteRequest {
-        range: KeyRange::prefix(prefix),
-        prev_kv: false,
-    };
+    let request = DeleteRequest { range: KeyRange::prefix(prefix), prev_kv: false };
     if keys <= MAX_COMPARED {
-        let confirmed = Confirmed {
-            count: keys,
-            revision,
-        };
+        let confirmed = Confirmed { count: keys, revision };
         delete_confirmed(connection, &request, &confirmed, &FenceOptions::default()).await
     } else if count(connection, &request.range).await?.count == keys {
         delete_range(connection, &request, cx).await
@@ -291,11 +273,8 @@ async fn delete_confirmed(
     let next = confirmed.revision + 1;
     let unchanged = etcd_client::Compare::mod_revision(key, CompareOp::Less, next).with_range(end);
     let delete = TxnOp::delete(key, Some(request.options()));
-    let PbTxnResponse {
-        header, responses, ..
-    } = fence
-        .run(connection, vec![unchanged], vec![delete], Vec::new())
-        .await?;
+    let PbTxnResponse { header, responses, .. } =
+        fence.run(connection, vec![unchanged], vec![delete], Vec::new()).await?;
     match responses.into_iter().next().and_then(|it| it.response) {
         Some(PbTxnOpResponse::ResponseDeleteRange(deleted)) => {
             Ok(PbDeleteResponse { header, ..deleted }.into())
@@ -311,10 +290,7 @@ fn changed_since_prompt() -> Error {
 }
 
 async fn count(connection: &Connection, range: &KeyRange) -> Result<PbRangeResponse> {
-    let request = GetRequest {
-        count_only: true,
-        ..GetRequest::of(range.clone())
-    };
+    let request = GetRequest { count_only: true, ..GetRequest::of(range.clone()) };
     let mut kv = connection.kv().await?;
     Ok(kv.get(range.key(), Some(request.options())).await?.0)
 }
@@ -326,27 +302,17 @@ async fn dry_run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<GetOutput>()?;
-    args.conditions
-        .check(request.range.key(), "deleted", cx)
-        .await?;
+    args.conditions.check(request.range.key(), "deleted", cx).await?;
     let request = GetRequest {
         keys_only: !args.filter.needs_values(),
         ..GetRequest::of(request.range.clone())
     };
     let options = ScanOptions::new(cx.command_timeout());
     let scan = Scan::start(cx.endless_connection(), request, options).await?;
-    let mut scan = scan
-        .filtered(&args.filter.patterns(), 0)
-        .with_progress(cx.reporter());
-    let style = GetStyle {
-        keys_only: true,
-        ..GetStyle::default()
-    };
+    let mut scan = scan.filtered(&args.filter.patterns(), 0).with_progress(cx.reporter());
+    let style = GetStyle { keys_only: true, ..GetStyle::default() };
     show_list(style, &mut scan, printer.list()?).await?;
-    cx.reporter().status(&format!(
-        "{} would be deleted",
-        counted(scan.keys(), "key", "keys")
-    ));
+    cx.reporter().status(&format!("{} would be deleted", counted(scan.keys(), "key", "keys")));
     Ok(Outcome::DONE)
 }
 

@@ -97,14 +97,9 @@ pub struct DiffArgs {
 
 fn instead_of_old(at: Arg) -> Arg {
     let summary = "Compare the last known state before TIME (UTC by default) with the current one";
-    let general = at
-        .get_long_help()
-        .map(ToString::to_string)
-        .unwrap_or_default();
+    let general = at.get_long_help().map(ToString::to_string).unwrap_or_default();
     let (_, details) = general.split_once("\n\n").unwrap_or_default();
-    at.conflicts_with_all(["old", "rev"])
-        .help(summary)
-        .long_help(format!("{summary}\n\n{details}"))
+    at.conflicts_with_all(["old", "rev"]).help(summary).long_help(format!("{summary}\n\n{details}"))
 }
 
 pub(crate) fn source() -> impl TypedValueParser<Value = Compared> {
@@ -132,25 +127,16 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
         return Err(Error::usage("--exclude: an empty prefix excludes all keys"));
     }
     if args.sources().iter().all(Compared::is_stdin) {
-        return Err(Error::usage(
-            "only one of OLD and NEW can be standard input",
-        ));
+        return Err(Error::usage("only one of OLD and NEW can be standard input"));
     }
     // Reject an unsupported output format before anything is sent.
     printer.check::<DiffSummaryOutput>()?;
-    let mut show = if args.summary {
-        None
-    } else {
-        Some(printer.stream::<DiffOutput>()?)
-    };
+    let mut show = if args.summary { None } else { Some(printer.stream::<DiffOutput>()?) };
     let started = start(args, cx).await;
     let mut diff = started.map_err(|error| mention_format(args, error))?;
     while let Some(difference) = diff.next().await? {
         if let Some(show) = &mut show {
-            let shown = show.add(&DiffOutput {
-                difference,
-                with_values: args.values,
-            });
+            let shown = show.add(&DiffOutput { difference, with_values: args.values });
             if shown.is_err() {
                 return Outcome::of_verdict(shown, Some(Kind::ConditionNotMet));
             }
@@ -162,9 +148,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     let (stats, (old_revision, new_revision)) = (diff.stats(), diff.revisions());
     // Drop the diff now to remove its progress bar.
     drop(diff);
-    let text_files = args
-        .sources()
-        .map(|it| it.text_file(&args.files, cx).is_some());
+    let text_files = args.sources().map(|it| it.text_file(&args.files, cx).is_some());
     if Some(stats.different()) != args.limit {
         warn_of_wrong_prefix(args, stats, text_files, cx);
     }
@@ -175,11 +159,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     };
     let shown = match show {
         Some(show) => show.end(),
-        None => printer.print(&DiffSummaryOutput {
-            stats,
-            old_revision,
-            new_revision,
-        }),
+        None => printer.print(&DiffSummaryOutput { stats, old_revision, new_revision }),
     };
     if only_in_store > 0 && args.prefix.is_empty() && args.new_prefix.is_none() {
         cx.reporter()
@@ -211,10 +191,7 @@ fn warn_of_wrong_prefix(args: &DiffArgs, stats: DiffStats, text_files: [bool; 2]
     };
     if !prefix.is_empty() {
         let prefix = bytes_of(prefix);
-        let message = format!(
-            "{subject} to compare with the prefix '{}'",
-            printable(&prefix)
-        );
+        let message = format!("{subject} to compare with the prefix '{}'", printable(&prefix));
         cx.reporter().warn(&message);
     }
 }
@@ -255,9 +232,7 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
     if args.rev > 0 {
         for source in [old.stored(), new.stored()].into_iter().flatten() {
             if source.revision > 0 {
-                return Err(Error::usage(
-                    "--rev and rev=REVISION cannot be used together",
-                ));
+                return Err(Error::usage("--rev and rev=REVISION cannot be used together"));
             }
             source.revision = args.rev;
         }
@@ -289,9 +264,7 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
         timeout,
     };
     let diff = KeyDiff::between(old, new, &options).await?;
-    Ok(diff
-        .skipping_leased(args.skip_leased)
-        .with_progress(progress))
+    Ok(diff.skipping_leased(args.skip_leased).with_progress(progress))
 }
 
 /// The output of `diff --summary`.
@@ -310,10 +283,7 @@ impl Output for DiffSummaryOutput {
         let stats = &self.stats;
         let (added, removed, changed) = (stats.added, stats.removed, stats.changed);
         let equal = stats.equal;
-        writeln!(
-            out,
-            "{added} added, {removed} removed, {changed} changed, {equal} equal"
-        )
+        writeln!(out, "{added} added, {removed} removed, {changed} changed, {equal} equal")
     }
 
     fn table(&self) -> Table {

@@ -130,11 +130,7 @@ impl Compared {
             Self::Context(name) => of_context(name, cx)?.connection,
             Self::Endpoints(list) => of_endpoints(list, cx)?,
         };
-        Ok(DiffSource {
-            keys: connect(settings, cx).await?,
-            prefix,
-            revision: 0,
-        })
+        Ok(DiffSource { keys: connect(settings, cx).await?, prefix, revision: 0 })
     }
 }
 
@@ -142,11 +138,7 @@ impl Compared {
 pub(super) async fn stored(when: &When, prefix: Vec<u8>, cx: &Context) -> Result<DiffSource> {
     let range = KeyRange::prefix(prefix.clone());
     let State { keys, revision, .. } = when.open(&range, Purpose::Show, &cx.access()).await?;
-    Ok(DiffSource {
-        keys,
-        prefix,
-        revision,
-    })
+    Ok(DiffSource { keys, prefix, revision })
 }
 
 pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Result<KeySource> {
@@ -190,23 +182,10 @@ mod tests {
         let parse = |text: &str| Compared::parse(text.into());
         let file = |text: &str| Ok(Compared::File(Address::new(text)));
         let endpoints = |text: &str| Ok(Compared::Endpoints(text.into()));
-        for text in [
-            "backup.db",
-            "./rev=5",
-            "./a:b",
-            "../@x",
-            "/var/lib/etcd",
-            ".",
-        ] {
+        for text in ["backup.db", "./rev=5", "./a:b", "../@x", "/var/lib/etcd", "."] {
             assert_eq!(parse(text), file(text));
         }
-        for text in [
-            "host:2379",
-            "https://host",
-            "[::1]:2379",
-            "a:1,b:2",
-            "unix:///s",
-        ] {
+        for text in ["host:2379", "https://host", "[::1]:2379", "a:1,b:2", "unix:///s"] {
             assert_eq!(parse(text), endpoints(text));
         }
         assert_eq!(parse("@prod"), Ok(Compared::Context("@prod".into())));

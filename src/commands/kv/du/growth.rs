@@ -64,11 +64,7 @@ impl Row for Growth {
 
     fn view(&self) -> GrowthDocument<'_> {
         GrowthDocument {
-            kind: if self.is_total {
-                Kind::Total
-            } else {
-                Kind::Directory
-            },
+            kind: if self.is_total { Kind::Total } else { Kind::Directory },
             key: (&self.name).into(),
             keys: self.keys,
             bytes: self.bytes,

@@ -163,14 +163,8 @@ async fn growth(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let (depth, mut ranking) = args.layout(&levels, printer);
     let mut show = ShowRows::new((), printer)?;
     let (earlier, revision) = args.earlier(&source, &request.range, cx).await?;
-    let earlier_request = GetRequest {
-        revision,
-        ..request.clone()
-    };
-    let ranges = [
-        (&earlier, earlier_request.clone()),
-        (&source, request.clone()),
-    ];
+    let earlier_request = GetRequest { revision, ..request.clone() };
+    let ranges = [(&earlier, earlier_request.clone()), (&source, request.clone())];
     let progress = reading::progress("comparing", ranges, cx).await?;
     let (timeout, levels) = (cx.command_timeout(), (levels, depth));
     let mut old = Directories::start(earlier, earlier_request, timeout, levels.clone()).await?;

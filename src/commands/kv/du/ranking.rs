@@ -44,12 +44,7 @@ struct Largest<R> {
 impl<R: Ranked> Ranking<R> {
     /// With `levels`, a level is shown only if the one above it has a single directory.
     pub(super) fn new(levels: Option<Levels>) -> Self {
-        Self {
-            levels,
-            rows: BTreeMap::new(),
-            last: Vec::new(),
-            omitted: 0,
-        }
+        Self { levels, rows: BTreeMap::new(), last: Vec::new(), omitted: 0 }
     }
 
     pub(super) fn row(&mut self, row: R) {
@@ -58,10 +53,7 @@ impl<R: Ranked> Ranking<R> {
         }
         let levels = self.levels.as_ref();
         let level = levels.map_or(1, |levels| level(row.name(), levels));
-        let largest = self.rows.entry(level).or_insert(Largest {
-            rows: Vec::new(),
-            count: 0,
-        });
+        let largest = self.rows.entry(level).or_insert(Largest { rows: Vec::new(), count: 0 });
         largest.count += 1;
         largest.rows.push(row);
         if largest.rows.len() >= 2 * MAX_ROWS {
@@ -73,9 +65,7 @@ impl<R: Ranked> Ranking<R> {
         let directories = self.take();
         let mut table = table_of_keys(&["PREFIX", "KEYS", "SIZE", "REVISIONS"], names);
         let line = |row: &R| (row.name().to_vec(), row.note(), row.numbers());
-        let rest = self
-            .rest(&directories)
-            .map(|rest| (Vec::new(), prefixes::OTHER_KEYS, rest));
+        let rest = self.rest(&directories).map(|rest| (Vec::new(), prefixes::OTHER_KEYS, rest));
         let lines = directories.iter().map(line).chain(rest);
         for (name, note, numbers) in lines.chain(self.last.iter().map(line)) {
             let cells = iter::once(prefixes::label(out, &name, note));
@@ -92,12 +82,10 @@ impl<R: Ranked> Ranking<R> {
         for row in directories {
             let others = directories.iter().map(R::name);
             let is_covered =
-                others
-                    .filter(|other| *other != row.name())
-                    .any(|other| match self.levels {
-                        Some(_) => other.starts_with(row.name()),
-                        None => row.name().starts_with(other),
-                    });
+                others.filter(|other| *other != row.name()).any(|other| match self.levels {
+                    Some(_) => other.starts_with(row.name()),
+                    None => row.name().starts_with(other),
+                });
             if !is_covered {
                 iter::zip(&mut rest, row.numbers()).for_each(|(rest, number)| *rest -= number);
             }
@@ -133,8 +121,7 @@ fn level(directory: &[u8], levels: &Levels) -> usize {
     let start = levels.prefix.len();
     let next = |known: &usize| levels.below(directory, *known).map(<[u8]>::len);
     let ends = iter::successors(next(&start), next);
-    ends.filter(|end| *end > start + levels.separator.len())
-        .count()
+    ends.filter(|end| *end > start + levels.separator.len()).count()
 }
 
 fn keep_largest<R: Ranked>(rows: &mut Vec<R>) {

@@ -32,12 +32,7 @@ impl Editor {
         let command = process::split_command(&line);
         process::check_command(&command)
             .map_err(|error| error.hint("set VISUAL or EDITOR to your editor"))?;
-        Ok(Self {
-            command,
-            suffix: format!(".{extension}"),
-            text: None,
-            saved: None,
-        })
+        Ok(Self { command, suffix: format!(".{extension}"), text: None, saved: None })
     }
 
     /// Opens the text in the editor, and returns the saved text.
@@ -58,9 +53,7 @@ impl Editor {
         };
         let status = process::command(program, arguments).arg(&path).status();
         let name = program.to_string_lossy();
-        let status = status
-            .await
-            .map_err(|error| failed(&format!("cannot run {name}"), &error))?;
+        let status = status.await.map_err(|error| failed(&format!("cannot run {name}"), &error))?;
         // Open the file again by its path, because some editors replace it.
         let saved = fs::read(&path);
         self.saved = saved.as_ref().ok().cloned();

@@ -128,10 +128,7 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
             limited.read_to_end(&mut output).await.map_err(failed)?;
         }
         if output.len() > MAX_OUTPUT {
-            return Err(unwritten(&format!(
-                "printed more than {} MiB",
-                MAX_OUTPUT >> 20
-            )));
+            return Err(unwritten(&format!("printed more than {} MiB", MAX_OUTPUT >> 20)));
         }
         Ok(output)
     };
@@ -187,14 +184,10 @@ fn json_damage(before: &[u8], after: &[u8]) -> Option<String> {
     };
     let added = new.difference(&old);
     let added: HashMap<_, _> = added.filter_map(|it| Some((large(it)?, it))).collect();
-    let mut integers = old
-        .difference(&new)
-        .filter(|it| !it.contains(['.', 'e', 'E']));
+    let mut integers = old.difference(&new).filter(|it| !it.contains(['.', 'e', 'E']));
     integers.find_map(|integer| {
         let rounded = added.get(&large(integer)?)?;
-        Some(format!(
-            "the filter has probably rounded {integer} to {rounded}"
-        ))
+        Some(format!("the filter has probably rounded {integer} to {rounded}"))
     })
 }
 

@@ -26,9 +26,7 @@ pub(super) fn merge(ours: &str, theirs: &str, revision: i64) -> String {
             continue;
         }
         let end = format!("{THEIRS}revision {revision}\n");
-        [&[OURS], old, &[BETWEEN], new, &[end.as_str()]]
-            .into_iter()
-            .for_each(&mut add);
+        [&[OURS], old, &[BETWEEN], new, &[end.as_str()]].into_iter().for_each(&mut add);
     }
     merged
 }

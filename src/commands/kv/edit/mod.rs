@@ -51,12 +51,7 @@ pub struct EditArgs {
     #[arg(last = true, value_name = "FILTER")]
     filter: Vec<OsString>,
     /// Pass VALUE to FILTER if the key does not exist, and create the key
-    #[arg(
-        long,
-        value_name = "VALUE",
-        requires = "filter",
-        allow_negative_numbers = true
-    )]
+    #[arg(long, value_name = "VALUE", requires = "filter", allow_negative_numbers = true)]
     default: Option<OsString>,
     #[command(flatten)]
     guard: GuardOptions,
@@ -118,13 +113,7 @@ async fn write(
             cx.reporter().status(SAME);
             return Ok(None);
         };
-        if !confirm(
-            args,
-            &edit.difference(&value),
-            edit.mistake(&value),
-            cx,
-            printer,
-        )? {
+        if !confirm(args, &edit.difference(&value), edit.mistake(&value), cx, printer)? {
             return Ok(None);
         }
         let connection = cx.connection_after_prompt();

@@ -39,13 +39,7 @@ impl Edit {
         let current = current.ok_or_else(|| missing(key).hint(hint()))?;
         let syntax = Syntax::of(text_of(&current)?);
         let extension = syntax.map_or_else(|| "txt".to_owned(), |it| it.name().to_lowercase());
-        Ok(Self {
-            editor: Editor::new(&extension)?,
-            current,
-            syntax,
-            indents: true,
-            merged: None,
-        })
+        Ok(Self { editor: Editor::new(&extension)?, current, syntax, indents: true, merged: None })
     }
 
     /// Makes the editor open the value as it is stored, without indenting JSON.
@@ -129,15 +123,9 @@ impl Edit {
 }
 
 pub(super) fn difference(current: &PbKeyValue, value: &[u8]) -> DiffOutput {
-    let new = PbKeyValue {
-        value: value.to_vec(),
-        ..current.clone()
-    };
+    let new = PbKeyValue { value: value.to_vec(), ..current.clone() };
     DiffOutput {
-        difference: KeyDifference {
-            old: exists(current).then(|| current.clone()),
-            new: Some(new),
-        },
+        difference: KeyDifference { old: exists(current).then(|| current.clone()), new: Some(new) },
         with_values: true,
     }
 }

@@ -35,9 +35,7 @@ pub(super) async fn run(
         etcdtool_keys::split(source, &request, args.jobs, cx.command_timeout()).await?;
     drop(dividing);
     request.revision = counted.revision;
-    let progress = cx
-        .reporter()
-        .progress("exporting", Some(counted.keys), Unit::Items);
+    let progress = cx.reporter().progress("exporting", Some(counted.keys), Unit::Items);
     let of = u64::try_from(ranges.len()).unwrap_or(u64::MAX);
     let mut jobs = Vec::new();
     for (number, range) in (1..).zip(ranges) {
@@ -86,9 +84,7 @@ async fn fill(
 pub(super) fn names(file: &Path, jobs: u64) -> Vec<PathBuf> {
     match jobs {
         1 => vec![file.to_owned()],
-        of => (1..=of)
-            .map(|number| named(file, FilePart { number, of }))
-            .collect(),
+        of => (1..=of).map(|number| named(file, FilePart { number, of })).collect(),
     }
 }
 

@@ -91,10 +91,7 @@ impl ExportArgs {
     }
 
     pub(super) fn filter(&self) -> KeyFilter {
-        KeyFilter {
-            skips_leased: self.skip_leased,
-            ..self.filter.patterns()
-        }
+        KeyFilter { skips_leased: self.skip_leased, ..self.filter.patterns() }
     }
 
     /// The file to write; `None` for standard output.
@@ -140,14 +137,10 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
     // A signal drops the export future, which removes the incomplete file.
     let exported = export(args, state, tree, cx, printer);
     let exported = Signals::for_command()?.until_signal(exported).await;
-    if let Some(file) = args
-        .file()
-        .filter(|_| exported.as_ref().is_err_and(Error::is_signal))
-    {
+    if let Some(file) = args.file().filter(|_| exported.as_ref().is_err_and(Error::is_signal)) {
         let file = file.display();
-        cx.reporter().problem(&format!(
-            "interrupted: {file} was not written; run the same command again"
-        ));
+        cx.reporter()
+            .problem(&format!("interrupted: {file} was not written; run the same command again"));
     }
     exported.map(|()| Outcome::DONE)
 }
@@ -171,11 +164,8 @@ async fn export(
     };
     let Some(file) = args.file() else {
         let progress = work.progress(cx).await?;
-        let (header, exported) = work
-            .read(cx, Path::new(STDOUT_NAME), &progress, |bytes| {
-                printer.chunk(bytes)
-            })
-            .await?;
+        let (header, exported) =
+            work.read(cx, Path::new(STDOUT_NAME), &progress, |bytes| printer.chunk(bytes)).await?;
         drop(progress);
         cx.reporter().status(&format!(
             "exported {} ({}) as of revision {}",

@@ -54,10 +54,7 @@ impl ExportOutput {
 
 impl From<Vec<ExportOutput>> for ExportJobsOutput {
     fn from(files: Vec<ExportOutput>) -> Self {
-        Self {
-            keys: files.iter().map(|file| file.keys).sum(),
-            files,
-        }
+        Self { keys: files.iter().map(|file| file.keys).sum(), files }
     }
 }
 
@@ -65,10 +62,7 @@ impl Output for ExportOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let keys = counted(self.keys, "key", "keys");
         let (revision, size) = (self.revision, readable_size(self.size));
-        write!(
-            out,
-            "exported {keys} ({size}) as of revision {revision} to "
-        )?;
+        write!(out, "exported {keys} ({size}) as of revision {revision} to ")?;
         writeln!(out, "{}", self.file)
     }
 

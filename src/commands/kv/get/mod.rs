@@ -132,11 +132,7 @@ impl GetArgs {
         // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with them.
         let needs_values = self.filter.needs_values() || self.keys_only && shows_fields;
         Ok(GetRequest {
-            limit: if is_filtered || counts_here {
-                0
-            } else {
-                request.limit
-            },
+            limit: if is_filtered || counts_here { 0 } else { request.limit },
             sort: request.sort.explicit(),
             keys_only: (self.keys_only || counts_here) && !needs_values,
             count_only: self.count_only && !counts_here,
@@ -189,9 +185,7 @@ impl GetArgs {
             (!self.keys.each().is_empty(), "--each"),
             (self.source.when.time.at.is_some(), "--at"),
         ];
-        flags
-            .into_iter()
-            .find_map(|(given, flag)| given.then_some(flag))
+        flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
     }
 
     pub(crate) fn check_format(&self, format: Format) -> Result<()> {
@@ -200,25 +194,17 @@ impl GetArgs {
             && self.count_only
             && format != WriteOut::Fields
         {
-            return Err(Error::usage(
-                "--count-only is only for `--write-out=fields`",
-            ));
+            return Err(Error::usage("--count-only is only for `--write-out=fields`"));
         }
         if self.print_value_only && !plain {
-            return Err(Error::usage(
-                "print-value-only is only for `--write-out=simple`",
-            ));
+            return Err(Error::usage("print-value-only is only for `--write-out=simple`"));
         }
         if self.decode && !plain {
-            return Err(Error::usage("--decode is for plain output").hint(message!(
-                "`{}` has objects as JSON",
-                Suggestion::on_cluster("kube get")
-            )));
+            return Err(Error::usage("--decode is for plain output")
+                .hint(message!("`{}` has objects as JSON", Suggestion::on_cluster("kube get"))));
         }
         if (self.raw || self.null) && !plain {
-            return Err(Error::usage(
-                "--raw and --null are for plain output: remove -o and -w",
-            ));
+            return Err(Error::usage("--raw and --null are for plain output: remove -o and -w"));
         }
         Ok(())
     }
@@ -226,11 +212,7 @@ impl GetArgs {
 
 pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let is_plain = args.print_value_only || args.decode || args.raw || args.null;
-    let format = if is_plain {
-        printer.requested_format()
-    } else {
-        printer.format()
-    };
+    let format = if is_plain { printer.requested_format() } else { printer.format() };
     args.check_format(format)?;
     if (args.print_value_only || args.raw) && args.keys.has_duplicates() {
         let message = "--each names a key twice, but its value would be printed only once";
@@ -248,14 +230,9 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         printer.decode_objects();
     }
     let when = args.source.when.get();
-    let state = when
-        .open(&request.range, Purpose::Show, &cx.access())
-        .await?;
+    let state = when.open(&request.range, Purpose::Show, &cx.access()).await?;
     let (source, revision) = (state.keys, state.revision);
-    let request = GetRequest {
-        revision,
-        ..request
-    };
+    let request = GetRequest { revision, ..request };
     let each = args.keys.each();
     let mut parts = if args.keys.readable {
         readable(&request, cx).await?
@@ -281,29 +258,16 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let printed = if args.lists_values() && printer.is_auto_on_terminal() && !printer.is_hex() {
         Box::pin(terminal::show_entries(&mut scan, &mut leases, printer)).await
     } else if !args.count_only && printer.is_table_on_terminal() {
-        Box::pin(terminal::show_table(
-            args.style(),
-            &mut scan,
-            &mut leases,
-            printer,
-        ))
-        .await
+        Box::pin(terminal::show_table(args.style(), &mut scan, &mut leases, printer)).await
     } else {
         print(args, &request, &mut scan, printer).await
     };
     printed.map_err(|error| {
-        if error.is(ServerError::Compacted) {
-            error.hint(COMPACTED_HINT)
-        } else {
-            error
-        }
+        if error.is(ServerError::Compacted) { error.hint(COMPACTED_HINT) } else { error }
     })?;
     let count = usize::try_from(found(&request, &scan)).unwrap_or(usize::MAX);
     if count < each.len() {
-        let message = format!(
-            "found only {count} of {}",
-            counted(each.len(), "key", "keys")
-        );
+        let message = format!("found only {count} of {}", counted(each.len(), "key", "keys"));
         // Fail if only values are printed, because a script could mistake another key's value for the missing one.
         if args.exit_code || args.print_value_only || args.raw {
             return Err(Error::new(Kind::NotFound, message));
@@ -313,10 +277,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     let none = count == 0;
     if none && args.exit_code {
-        return Err(Error::new(
-            Kind::NotFound,
-            missing::nothing_in(&request.range),
-        ));
+        return Err(Error::new(Kind::NotFound, missing::nothing_in(&request.range)));
     }
     if none && printer.is_terminal() {
         cx.reporter().status(&missing::nothing_in(&request.range));
@@ -340,20 +301,13 @@ fn limit_note(args: &GetArgs, request: &GetRequest, scan: &Scan) -> String {
     if args.filter.is_empty() && !request.has_bounds() {
         format!("{} of {} keys (--limit)", scan.keys(), scan.count())
     } else {
-        format!(
-            "stopped after {} (--limit)",
-            counted(scan.keys(), "key", "keys")
-        )
+        format!("stopped after {} (--limit)", counted(scan.keys(), "key", "keys"))
     }
 }
 
 /// The number of keys that a complete scan for this request has found.
 fn found(request: &GetRequest, scan: &Scan) -> i64 {
-    if request.count_only {
-        scan.count()
-    } else {
-        i64::try_from(scan.keys()).unwrap_or(i64::MAX)
-    }
+    if request.count_only { scan.count() } else { i64::try_from(scan.keys()).unwrap_or(i64::MAX) }
 }
 
 pub(crate) async fn print(
@@ -383,11 +337,8 @@ pub(super) async fn show_list(
     scan: &mut Scan,
     mut show: ShowList<'_, GetOutput>,
 ) -> Result<()> {
-    let mut listed = GetOutput {
-        header: Some(*scan.header()).into(),
-        style,
-        ..GetOutput::default()
-    };
+    let mut listed =
+        GetOutput { header: Some(*scan.header()).into(), style, ..GetOutput::default() };
     // Read the first chunk before the output begins, so that nothing is printed if that read fails.
     let mut next = scan.next().await?;
     show.begin(&listed)?;

@@ -86,11 +86,7 @@ impl Output for GetOutput {
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
-        if self.style.count_only {
-            out.line(self)
-        } else {
-            out.all(&self.kvs)
-        }
+        if self.style.count_only { out.line(self) } else { out.all(&self.kvs) }
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
@@ -133,11 +129,7 @@ impl List for GetOutput {
     }
 
     fn table<'i>(&self, items: impl IntoIterator<Item = Pair<'i>>) -> Table {
-        let values = if self.style.keys_only {
-            Values::Absent
-        } else {
-            Values::Cut
-        };
+        let values = if self.style.keys_only { Values::Absent } else { Values::Cut };
         key_value::table(items, values, self.lease_times.as_ref())
     }
 
@@ -184,10 +176,7 @@ impl List for GetOutput {
 
             // Concatenated protobuf encodings form one message, so the response can be written part by part.
             (WriteOut::Protobuf, ListPart::Begin) => {
-                let range = PbRangeResponse {
-                    header,
-                    ..PbRangeResponse::default()
-                };
+                let range = PbRangeResponse { header, ..PbRangeResponse::default() };
                 out.write_all(&range.encode_to_vec())
             }
             (WriteOut::Protobuf, ListPart::Item { item, .. }) => out.write_all(item.wire),

@@ -131,9 +131,7 @@ fn write_complete(kvs: &[PbKeyValue], times: &LeaseTimes, out: &mut Text<'_>) ->
 
 fn write_entries(kvs: &[PbKeyValue], times: &LeaseTimes, out: &mut Text<'_>) -> io::Result<()> {
     for kv in kvs {
-        out.in_tone(Tone::Heading, |out| {
-            write!(out, "{}", literal::key(&kv.key))
-        })?;
+        out.in_tone(Tone::Heading, |out| write!(out, "{}", literal::key(&kv.key)))?;
         if let Some(remark) = times.remark(kv.lease) {
             out.in_tone(Tone::Dim, |out| write!(out, "   {remark}"))?;
         }

@@ -23,11 +23,7 @@ pub(super) async fn show(
     mut show: ShowList<'_, HistoryOutput>,
 ) -> Result<Outcome> {
     let (at, reporter) = (args.at.as_ref().map(|it| it.seconds), cx.reporter());
-    let start = Start {
-        at,
-        revision: args.rev,
-        selects: true,
-    };
+    let start = Start { at, revision: args.rev, selects: true };
     let mut chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
     chosen.backups.warn_of_problems(reporter);
     let (mut saved, header, compacted) = if chosen.is_live {
@@ -53,14 +49,9 @@ pub(super) async fn show(
     let is_complete = is_complete && !events.has_damage && saved.agrees_with(&events.events);
     add_snapshots(&mut chosen, &mut saved, is_complete, args.diff, cx)?;
     if !saved.add_events(std::mem::take(&mut events.events)) {
-        let choice = chosen
-            .lineage
-            .last_file()
-            .map(|it| it.choice())
-            .unwrap_or_default();
-        reporter.warn(&format!(
-            "leaving out the saved changes: they are {BEFORE_RESTORE}; {choice}"
-        ));
+        let choice = chosen.lineage.last_file().map(|it| it.choice()).unwrap_or_default();
+        reporter
+            .warn(&format!("leaving out the saved changes: they are {BEFORE_RESTORE}; {choice}"));
         (events, chosen.route) = (SavedEvents::default(), None);
     }
 
@@ -84,11 +75,7 @@ pub(super) async fn show(
     }
     let mut changes = saved.since(first).peekable();
     if changes.peek().is_none() {
-        let current = if chosen.is_live {
-            header.revision
-        } else {
-            i64::MAX
-        };
+        let current = if chosen.is_live { header.revision } else { i64::MAX };
         explain_nothing(&range, first, current, cx);
     }
     list.warnings = reporter.warnings();
@@ -128,10 +115,8 @@ fn add_snapshots(
                     return Ok(false);
                 }
                 Err(_) if cx.storage().is_gone(address) => {
-                    cx.reporter().warn(&format!(
-                        "leaving out {}: it was removed meanwhile",
-                        time.name
-                    ));
+                    cx.reporter()
+                        .warn(&format!("leaving out {}: it was removed meanwhile", time.name));
                     damaged += 1;
                     return Ok(false);
                 }

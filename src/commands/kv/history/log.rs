@@ -51,11 +51,9 @@ pub(super) fn show(
     list.warnings = cx.reporter().warnings();
     show.end(&list)?;
     // Replace the default hint, because it names a flag that this command does not have.
-    log.check_intact()
-        .map_err(|error| error.hint("use the write-ahead log of another member"))?;
+    log.check_intact().map_err(|error| error.hint("use the write-ahead log of another member"))?;
     if is_empty {
-        cx.reporter()
-            .status("the write-ahead log has no matching writes");
+        cx.reporter().status("the write-ahead log has no matching writes");
     }
     Ok(Outcome::DONE)
 }
@@ -131,10 +129,7 @@ fn notes(write: &LoggedWrite<'_>) -> Vec<String> {
     };
     let user = (!write.user.is_empty()).then(|| format!("by {}", printable(write.user)));
     let object = KeyNames::object(write.key).map(|it| printable(it.as_bytes()).into_owned());
-    [object, change, user, write.describe()]
-        .into_iter()
-        .flatten()
-        .collect()
+    [object, change, user, write.describe()].into_iter().flatten().collect()
 }
 
 impl List for LogHistoryOutput {
@@ -178,9 +173,7 @@ impl List for LogHistoryOutput {
             write!(out, " ({})", notes.join(", "))?;
         }
         out.write_all(b"\n")?;
-        write
-            .value()
-            .map_or(Ok(()), |value| write_value(value, out))
+        write.value().map_or(Ok(()), |value| write_value(value, out))
     }
 
     fn table<'i>(&self, writes: impl IntoIterator<Item = Self::Item<'i>>) -> Table {

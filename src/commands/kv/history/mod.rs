@@ -83,22 +83,12 @@ impl HistoryArgs {
 
 pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let key = bytes_of(&args.key);
-    let range = if args.prefix {
-        KeyRange::prefix(key)
-    } else {
-        KeyRange::single(key)
-    };
+    let range = if args.prefix { KeyRange::prefix(key) } else { KeyRange::single(key) };
     if let Some(warning) = args.at.as_ref().and_then(|it| it.warning.as_ref()) {
         cx.reporter().warn(warning);
     }
     if let Some(log) = args.log.open(args.from.as_ref(), &cx.storage())? {
-        return log::show(
-            &log,
-            &range,
-            args.at.as_ref().map(|it| it.seconds),
-            cx,
-            printer,
-        );
+        return log::show(&log, &range, args.at.as_ref().map(|it| it.seconds), cx, printer);
     }
     let mut show = printer.list::<HistoryOutput>()?;
     if let Some(backups) = args.history.of(args.backups.as_ref()) {

@@ -65,11 +65,7 @@ struct Change<'a> {
 
 impl ChangeType {
     fn of(event: &Event) -> Self {
-        if event.r#type == DELETE {
-            Self::Delete
-        } else {
-            Self::Put
-        }
+        if event.r#type == DELETE { Self::Delete } else { Self::Put }
     }
 
     pub(super) fn name(self) -> &'static str {

@@ -63,8 +63,7 @@ pub(super) async fn confirm(
     let list = |sign: &[u8], keys: &[KeyDifference], total: usize| {
         let keys = keys.iter().take(MAX_LISTED_KEYS);
         let lines: Vec<_> = keys.map(|it| [sign, it.key()].concat()).collect();
-        cx.reporter()
-            .some_keys(lines.iter().map(Vec::as_slice), total);
+        cx.reporter().some_keys(lines.iter().map(Vec::as_slice), total);
     };
     let total = usize::try_from(changed).unwrap_or(usize::MAX);
     if stale.is_empty() {
@@ -84,10 +83,7 @@ async fn may_break_objects(inspected: &[Inspected], cx: &Context) -> Result<bool
     let folders = inspected.iter().flat_map(|file| &file.suspicious_folders);
     for folder in BTreeSet::from_iter(folders) {
         // Assume that there are no objects if the read fails, for example without permission.
-        if has_objects(&cx.endless_connection(), folder)
-            .await
-            .unwrap_or(false)
-        {
+        if has_objects(&cx.endless_connection(), folder).await.unwrap_or(false) {
             return Ok(true);
         }
     }

@@ -34,10 +34,7 @@ pub(super) async fn run(
             inspected.push(file);
         }
     }
-    let plan = &ImportOptions {
-        overridden: overridden(&mut inspected),
-        ..plan.clone()
-    };
+    let plan = &ImportOptions { overridden: overridden(&mut inspected), ..plan.clone() };
     let headers = parts::headers(&inspected);
     parts::check(&headers)?;
     let stale = prune::find(plan, &inspected, cx).await?;
@@ -77,9 +74,7 @@ pub(super) async fn preview(
             break;
         };
         importer.begin_file(source.label());
-        importer
-            .preview(&mut feed, &mut stop, &progress, &mut preview)
-            .await?;
+        importer.preview(&mut feed, &mut stop, &progress, &mut preview).await?;
         ended = ended.and(check_end(args, &source.name(), importer.file_error()));
     }
     preview.failed = importer.stats().clone();

@@ -91,28 +91,13 @@ pub struct ImportArgs {
     #[arg(long, conflicts_with_all = ["leases", "lease_ttl"])]
     skip_leased: bool,
     /// Import only keys with this prefix [default: all keys]
-    #[arg(
-        long,
-        value_name = "PREFIX",
-        default_value = "",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "PREFIX", default_value = "", hide_default_value = true)]
     prefix: OsString,
     /// Strip PREFIX from each key
-    #[arg(
-        long,
-        value_name = "PREFIX",
-        default_value = "",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "PREFIX", default_value = "", hide_default_value = true)]
     strip_prefix: OsString,
     /// Add PREFIX to each key
-    #[arg(
-        long,
-        value_name = "PREFIX",
-        default_value = "",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "PREFIX", default_value = "", hide_default_value = true)]
     add_prefix: OsString,
     /// What to do with leases
     ///
@@ -147,9 +132,8 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
     let plan = args.plan(&stop)?;
     git_bash::warn_if_converted(args.add_prefix.as_encoded_bytes(), cx);
     let sources = ImportSource::all(args, cx)?;
-    let undoing = sources
-        .iter()
-        .find(|source| !source.is_stdin() && UndoFile::is_undo_file(source.path()));
+    let undoing =
+        sources.iter().find(|source| !source.is_stdin() && UndoFile::is_undo_file(source.path()));
     if let Some(source) = undoing {
         let name = source.name();
         if let Some(flag) = args.flag_without_effect_on_undo() {

@@ -109,10 +109,7 @@ impl View for ImportOutput {
             problems: problems(tally),
             formats: names(&self.formats),
             warnings: &self.warnings,
-            undecided: self
-                .restored
-                .as_ref()
-                .and_then(|it| it.undecided.as_deref()),
+            undecided: self.restored.as_ref().and_then(|it| it.undecided.as_deref()),
         }
     }
 }
@@ -202,11 +199,7 @@ impl View for ImportDryRunOutput<'_> {
             problems: problems(&preview.failed),
             formats: names(&preview.formats),
             first_keys: preview.first_keys.iter().map(Key::from).collect(),
-            first_changes: preview
-                .first_changes
-                .iter()
-                .map(DiffDocument::from)
-                .collect(),
+            first_changes: preview.first_changes.iter().map(DiffDocument::from).collect(),
             first_pruned: preview.first_pruned.iter().map(Key::from).collect(),
         }
     }

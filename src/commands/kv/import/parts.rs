@@ -50,8 +50,7 @@ pub(super) fn warn_missing(headers: &[Header], cx: &Context) -> bool {
         .collect();
     if !missing.is_empty() {
         let missing = missing.join(", ");
-        cx.reporter()
-            .problem(&format!("missing parts of the export: {missing} of {of}"));
+        cx.reporter().problem(&format!("missing parts of the export: {missing} of {of}"));
     }
     !missing.is_empty()
 }

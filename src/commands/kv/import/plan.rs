@@ -52,12 +52,12 @@ impl ImportArgs {
             (LeaseChoice::Drop, None) => Ok(LeaseMode::Drop),
             (LeaseChoice::Keep, ttl) => Ok(LeaseMode::Keep(ttl)),
             (LeaseChoice::New, Some(ttl)) => Ok(LeaseMode::New(ttl)),
-            (LeaseChoice::New, None) => Err(Error::usage(
-                "--leases new needs --lease-ttl: files do not contain TTLs",
-            )),
-            (LeaseChoice::Drop, Some(_)) => Err(Error::usage(
-                "--lease-ttl needs --leases new or --leases keep",
-            )),
+            (LeaseChoice::New, None) => {
+                Err(Error::usage("--leases new needs --lease-ttl: files do not contain TTLs"))
+            }
+            (LeaseChoice::Drop, Some(_)) => {
+                Err(Error::usage("--lease-ttl needs --leases new or --leases keep"))
+            }
         }
     }
 

@@ -34,13 +34,6 @@ pub(super) async fn find(
 /// Prints the command that undoes the import, if keys were written or deleted.
 pub(super) fn report_undo(prefix: &[u8], tally: &ImportStats, cx: &Context) {
     if let Some(checksum) = tally.checksum {
-        undo::report(
-            &tally.revisions,
-            checksum,
-            tally.has_unknown_revisions,
-            prefix,
-            true,
-            cx,
-        );
+        undo::report(&tally.revisions, checksum, tally.has_unknown_revisions, prefix, true, cx);
     }
 }

@@ -28,14 +28,7 @@ pub(in crate::commands::kv) fn report_notices<'a>(
 
 /// Reports the lines that were not written, also with `--quiet`.
 pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {
-    for LineProblem {
-        file,
-        line,
-        key,
-        reason,
-        ..
-    } in tally.problems()
-    {
+    for LineProblem { file, line, key, reason, .. } in tally.problems() {
         let file = file.as_ref().map(|file| format!("{file}: "));
         let file = file.unwrap_or_default();
         let location = match (line, key.as_slice()) {
@@ -43,8 +36,7 @@ pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {
             (line, []) => format!("line {line}"),
             (line, key) => format!("line {line} ({})", printable(key)),
         };
-        cx.reporter()
-            .problem(&format!("{file}{location}: {reason}"));
+        cx.reporter().problem(&format!("{file}{location}: {reason}"));
     }
     let shown = u64::try_from(tally.problems().len()).unwrap_or(u64::MAX);
     let others = (tally.failed + tally.conflicts).saturating_sub(shown);
@@ -71,10 +63,7 @@ pub(super) fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context)
     };
     let others = match repeated.count - 1 {
         0 => String::new(),
-        others => format!(
-            ", and {}",
-            counted(others, "more repeated key", "more repeated keys")
-        ),
+        others => format!(", and {}", counted(others, "more repeated key", "more repeated keys")),
     };
     cx.reporter().warn_always(&format!(
         "{file} has '{key}' {location}{others}: one value of each key remains"
@@ -113,8 +102,7 @@ pub(super) fn warn_left_out(
 pub(super) fn report_formats(formats: &[RecordFormat], cx: &Context) {
     let mut names: Vec<_> = formats.iter().map(|format| format.name()).collect();
     names.dedup();
-    cx.reporter()
-        .status(&format!("format: {}", names.join(", ")));
+    cx.reporter().status(&format!("format: {}", names.join(", ")));
 }
 
 /// Fails if the file could not be read to its end, unless `--partial` allows that.
@@ -127,11 +115,7 @@ pub(super) fn check_end(args: &ImportArgs, file: &str, broken: Option<&RecordErr
                 Some(advice) => message!("{written}; {}", advice),
                 None => written.into(),
             };
-            Err(if args.guard.dry_run {
-                error
-            } else {
-                error.hint(hint)
-            })
+            Err(if args.guard.dry_run { error } else { error.hint(hint) })
         }
         _ => Ok(()),
     }

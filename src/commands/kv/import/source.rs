@@ -48,12 +48,12 @@ impl ImportSource {
             options: args.reading.read_options(path),
             is_one_of_several,
             stamp: stamp(path),
-            snapshot: Some(Address::new(path))
-                .filter(|it| is_snapshot(it, &cx.storage()))
-                .map(|address| {
+            snapshot: Some(Address::new(path)).filter(|it| is_snapshot(it, &cx.storage())).map(
+                |address| {
                     let keys = cx.access().file(&address, Purpose::Restore);
                     (keys, KeyRange::prefix(bytes_of(&args.prefix)))
-                }),
+                },
+            ),
         });
         let sources: Vec<_> = sources.collect();
         match sources.iter().find(|source| source.is_stream()) {
@@ -94,11 +94,7 @@ impl ImportSource {
     }
 
     pub(super) fn name(&self) -> String {
-        if self.is_stdin() {
-            STDIN.to_owned()
-        } else {
-            self.path.display().to_string()
-        }
+        if self.is_stdin() { STDIN.to_owned() } else { self.path.display().to_string() }
     }
 
     /// The file's name, if there are several files.
@@ -208,11 +204,7 @@ pub(super) fn total_keys(sources: &[ImportSource], inspected: &[Inspected]) -> O
 /// Finds the records that a later record overrides, and frees the memory that this needed.
 pub(super) fn overridden(inspected: &mut [Inspected]) -> OverriddenRecords {
     let files = inspected.iter_mut();
-    OverriddenRecords::find(
-        files
-            .flat_map(|file| std::mem::take(&mut file.key_hashes))
-            .collect(),
-    )
+    OverriddenRecords::find(files.flat_map(|file| std::mem::take(&mut file.key_hashes)).collect())
 }
 
 /// A progress bar that covers all files.

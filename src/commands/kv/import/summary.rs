@@ -49,10 +49,7 @@ impl RestoredKeys {
 
     /// A summary with only the number of keys, not their names.
     pub fn counted(total: Option<u64>) -> Self {
-        Self {
-            total,
-            ..Self::default()
-        }
+        Self { total, ..Self::default() }
     }
 }
 

@@ -56,19 +56,12 @@ async fn undo(
     let (connection, is_dry) = (cx.endless_connection(), args.guard.dry_run);
     let lines = Some(file.lines());
     let progress = progress("undoing", lines, cx);
-    let mut revert = Revert::new(
-        connection,
-        cx.command_timeout(),
-        args.bulk(&stop),
-        None,
-        is_dry,
-    );
+    let mut revert = Revert::new(connection, cx.command_timeout(), args.bulk(&stop), None, is_dry);
     let worked = revert.run(&mut file, &mut stop, &progress).await;
     drop(progress);
     let is_stopped = *stop.borrow();
     if is_dry {
-        cx.reporter()
-            .status("dry run: nothing is written; the import would report:");
+        cx.reporter().status("dry run: nothing is written; the import would report:");
     }
     let keys = RestoredKeys::counted(lines);
     report_restored(worked, revert.stats(), is_stopped, keys, cx, printer)?;

@@ -114,8 +114,7 @@ async fn write(
         if check_tally(importer.stats()).is_ok() {
             Box::pin(importer.prune(stale, &mut stop, &progress)).await?;
         } else {
-            cx.reporter()
-                .warn_always("nothing was deleted, because not all keys were written");
+            cx.reporter().warn_always("nothing was deleted, because not all keys were written");
         }
         Ok(Ok(()))
     }
@@ -178,10 +177,8 @@ pub(in crate::commands::kv) async fn start_undo_log(
     let cluster_id = cluster_id(&cx.connection()).await?;
     let log = UndoLog::open(path, cluster_id)?;
     if log.earlier > 0 {
-        let (path, writes) = (
-            path.display(),
-            counted(log.earlier, "earlier write", "earlier writes"),
-        );
+        let (path, writes) =
+            (path.display(), counted(log.earlier, "earlier write", "earlier writes"));
         let message = format!("appending to {path}: importing it also undoes {writes}");
         cx.reporter().status(&message);
     }

@@ -17,10 +17,7 @@ pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Resul
         let instead = format!("set ETCDTOOL_DEST_PASSWORD for the user {name}");
         cx.ask_secret("Destination Password: ", &instead)
     };
-    let settings = ConnectionSettings {
-        is_destination: true,
-        ..settings
-    };
+    let settings = ConnectionSettings { is_destination: true, ..settings };
     connect_with(settings, ask, cx).await
 }
 
@@ -51,8 +48,7 @@ pub(in crate::commands) async fn connect_with(
         (None, None) => return Ok(connection),
     };
     let endpoints = connection.endpoint_list();
-    cx.reporter()
-        .status(&format!("connecting to {endpoints} {route}"));
+    cx.reporter().status(&format!("connecting to {endpoints} {route}"));
     Ok(connection)
 }
 

@@ -114,10 +114,8 @@ impl MirrorArgs {
         if let Some(key) = &checkpoint_key
             && (key.is_empty() || key.starts_with(&to) && !key.starts_with(CHECKPOINT_PREFIX))
         {
-            return Err(
-                Error::usage("the checkpoint key is one of the mirrored keys")
-                    .hint("use a --checkpoint-key outside the prefix at the destination"),
-            );
+            return Err(Error::usage("the checkpoint key is one of the mirrored keys")
+                .hint("use a --checkpoint-key outside the prefix at the destination"));
         }
         Ok(MirrorOptions {
             rewrite: PrefixRewrite::new(prefix, to),
@@ -125,9 +123,7 @@ impl MirrorArgs {
             once: self.once,
             checkpoint,
             max_changes: self.max_changes.map(|most| most as usize),
-            retry_policy: RetryPolicy::Native {
-                give_up_after: self.give_up_after,
-            },
+            retry_policy: RetryPolicy::Native { give_up_after: self.give_up_after },
         })
     }
 }
@@ -136,8 +132,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     let (flags, environment) = (&args.destination_options, cx.environment());
     flags.warn_of_visible_password(cx.reporter());
     let settings =
-        cx.settings()
-            .named_destination(&args.destination, flags, environment, cx.reporter())?;
+        cx.settings().named_destination(&args.destination, flags, environment, cx.reporter())?;
     let (counts, plan) = (Arc::new(SharedStats::default()), args.plan()?);
     git_bash::warn_if_converted(plan.rewrite.to(), cx);
     let metrics = match &args.metrics_addr {
@@ -164,16 +159,11 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         printer.print(&differences)?;
         if differences.extra > 0 {
             // A running mirror repeats each deletion of the source, even of a key that it has never copied.
-            let bound = if args.once || args.prune {
-                ""
-            } else {
-                "at least "
-            };
+            let bound = if args.once || args.prune { "" } else { "at least " };
             let deleted = counted(differences.removed, "key", "keys");
             let extra = counted(differences.extra, "key exists", "keys exist");
-            cx.reporter().status(&format!(
-                "would delete {bound}{deleted}; {extra} only at the destination"
-            ));
+            cx.reporter()
+                .status(&format!("would delete {bound}{deleted}; {extra} only at the destination"));
         }
         return Ok(Outcome::DONE);
     }
@@ -183,27 +173,18 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     if cx.must_ask(args.guard) {
         ask(&mirror, cx).await?;
     }
-    cx.reporter()
-        .status(&format!("mirroring to {}", args.destination));
+    cx.reporter().status(&format!("mirroring to {}", args.destination));
     let work = Box::pin(async {
         tokio::select! {
             ended = mirror.run() => ended,
             error = lasting_tls_error(&mirror), if args.once => Err(error),
         }
     });
-    let shown = show_until_end(
-        work,
-        &counts,
-        show,
-        Mirroring::Continuous,
-        is_plain_number,
-        cx,
-    );
+    let shown = show_until_end(work, &counts, show, Mirroring::Continuous, is_plain_number, cx);
     let Some(metrics) = metrics else {
         return shown.await;
     };
-    cx.reporter()
-        .status(&format!("metrics are at {}", metrics.url()));
+    cx.reporter().status(&format!("metrics are at {}", metrics.url()));
     let counts = Arc::clone(&counts);
     tokio::select! {
         outcome = shown => outcome,
@@ -262,17 +243,11 @@ async fn check(
     is_dry_run: bool,
     cx: &Context,
 ) -> Result<()> {
-    let retry_policy = if is_dry_run {
-        RetryPolicy::NEVER
-    } else {
-        plan.retry_policy
-    };
+    let retry_policy = if is_dry_run { RetryPolicy::NEVER } else { plan.retry_policy };
     let mut is_reported = false;
     let checked = retry_unreachable(source, retry_policy, async || {
-        let (source, destination) = (
-            source.with_command_timeout(),
-            destination.with_command_timeout(),
-        );
+        let (source, destination) =
+            (source.with_command_timeout(), destination.with_command_timeout());
         match is_same_cluster(&source, &destination, &plan.rewrite).await {
             Err(error) if can_pass(&error) => {
                 if !is_dry_run && !std::mem::replace(&mut is_reported, true) {

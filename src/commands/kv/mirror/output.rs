@@ -44,13 +44,7 @@ impl Output for MirrorOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let Self {
-            puts,
-            deletes,
-            revision,
-            is_plain_number,
-            ..
-        } = self;
+        let Self { puts, deletes, revision, is_plain_number, .. } = self;
         if *is_plain_number {
             return writeln!(out, "{}", puts + deletes);
         }

@@ -41,10 +41,7 @@ pub(crate) async fn show_until_end<T>(
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let (reporter, mut rate) = (cx.reporter(), Rate::new());
     let (mut count, mut live) = (0, None);
-    let mirrored = || MirrorOutput {
-        is_plain_number,
-        ..MirrorOutput::written(stats)
-    };
+    let mirrored = || MirrorOutput { is_plain_number, ..MirrorOutput::written(stats) };
     let ended = loop {
         tokio::select! {
             ended = &mut work => break ended.map(|_| Outcome::DONE),
@@ -60,8 +57,7 @@ pub(crate) async fn show_until_end<T>(
             // Remove the live line, because the comparison shows its own progress.
             live = None;
         } else if reporter.is_terminal() {
-            live.get_or_insert_with(|| reporter.live())
-                .say(rate.line(stats));
+            live.get_or_insert_with(|| reporter.live()).say(rate.line(stats));
         } else if is_due {
             reporter.detail(&rate.line(stats));
         }
@@ -71,10 +67,7 @@ pub(crate) async fn show_until_end<T>(
         show.next(&mirrored())?;
     }
     show.end()?;
-    if ended
-        .as_ref()
-        .is_ok_and(|outcome| *outcome != Outcome::DONE)
-    {
+    if ended.as_ref().is_ok_and(|outcome| *outcome != Outcome::DONE) {
         let next = match (mirroring, stats.get().revision) {
             (Mirroring::Simple, revision @ 1..) => format!("--rev {} continues", revision + 1),
             _ => "run the same command again to continue".to_owned(),
@@ -98,10 +91,7 @@ struct Rate {
 
 impl Rate {
     fn new() -> Self {
-        Self {
-            keys: 0,
-            at: Instant::now(),
-        }
+        Self { keys: 0, at: Instant::now() }
     }
 
     fn line(&mut self, stats: &SharedStats) -> String {

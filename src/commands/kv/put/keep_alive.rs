@@ -34,18 +34,11 @@ pub(super) async fn run(
     let mut signals = Signals::for_command()?;
     let session = Session::new(cx.endless_connection())?;
     let lease = session.id();
-    let mut registration = Registration {
-        cx,
-        session,
-        request: PutRequest { lease, ..request },
-        ttl,
-    };
+    let mut registration =
+        Registration { cx, session, request: PutRequest { lease, ..request }, ttl };
     let ended = registration.hold(args, &mut signals, printer).await;
     // Skip the revocation on kine, because nothing was written and its leases are only numbers.
-    if ended
-        .as_ref()
-        .is_err_and(|error| error.is(ServerError::Kine))
-    {
+    if ended.as_ref().is_err_and(|error| error.is(ServerError::Kine)) {
         return ended;
     }
     let key = printable(&registration.request.key);
@@ -153,10 +146,7 @@ impl Registration<'_> {
                 Err(error) => {
                     // NotFound means that the lease is gone, so reopen it without waiting for the next renewal to fail.
                     is_lost |= error.kind() == Kind::NotFound;
-                    Some(format!(
-                        "cannot check or restore '{key}': {}",
-                        error.summary()
-                    ))
+                    Some(format!("cannot check or restore '{key}': {}", error.summary()))
                 }
             };
             if let Some(problem) = problem.as_ref().filter(|_| problem != reported) {
@@ -174,13 +164,7 @@ impl Registration<'_> {
         let mut present = connection.kv().await?.get(key, None).await?.0.kvs.pop();
         if present.is_none() {
             let absent = [condition::equal(key, CompareTarget::CreateRevision(0))];
-            let put = put_if(
-                &connection,
-                &self.request,
-                &absent,
-                &FenceOptions::default(),
-            )
-            .await?;
+            let put = put_if(&connection, &self.request, &absent, &FenceOptions::default()).await?;
             present = put.present.map(|kv| kv.0);
         }
         Ok(match present {

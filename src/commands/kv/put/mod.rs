@@ -133,10 +133,8 @@ fn read(file: &PathBuf, limit: u64) -> Result<Vec<u8>> {
 /// Rejects an empty value, which is probably a mistake in a script.
 fn not_empty(value: Vec<u8>) -> Result<Vec<u8>> {
     if value.is_empty() {
-        return Err(
-            Error::usage("no value on the command line or standard input")
-                .hint("for an empty value, use '' or --file /dev/null"),
-        );
+        return Err(Error::usage("no value on the command line or standard input")
+            .hint("for an empty value, use '' or --file /dev/null"));
     }
     Ok(value)
 }
@@ -185,11 +183,7 @@ fn show(args: &PutArgs, put: &PutOutput, printer: &mut Printer) -> Result<Outcom
     if matches!(printer.format(), Format::Ours(_)) {
         printer.print(put)?;
     }
-    Err(condition::not_met(
-        &bytes_of(&args.key),
-        put.present.as_ref().map(|kv| &kv.0),
-        "written",
-    ))
+    Err(condition::not_met(&bytes_of(&args.key), put.present.as_ref().map(|kv| &kv.0), "written"))
 }
 
 /// The change that the request would make. Fails as the write would if a condition does not hold.
@@ -216,13 +210,7 @@ async fn dry_run(args: &PutArgs, request: PutRequest, cx: &Context) -> Result<Di
         new.lease = request.lease;
     }
     cx.reporter().status("dry run: nothing was written");
-    Ok(DiffOutput {
-        difference: KeyDifference {
-            old,
-            new: Some(new),
-        },
-        with_values: true,
-    })
+    Ok(DiffOutput { difference: KeyDifference { old, new: Some(new) }, with_values: true })
 }
 
 pub(crate) async fn put(connection: &Connection, request: &PutRequest) -> Result<PutOutput> {

@@ -21,14 +21,7 @@ pub(super) async fn run(
     let (cluster, range) = (cx.endless_connection(), options.range());
     let undo = match options.when.time.backups() {
         Some(backups) => {
-            Box::pin(find_saved_undo(
-                &backups,
-                &range,
-                revisions,
-                checksum,
-                &cx.access(),
-            ))
-            .await?
+            Box::pin(find_saved_undo(&backups, &range, revisions, checksum, &cx.access())).await?
         }
         None => {
             let progress = cx.reporter().progress("searching", None, Unit::Items);

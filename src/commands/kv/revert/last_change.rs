@@ -29,10 +29,7 @@ pub(super) async fn find(key: &KeyRange, cx: &Context) -> Result<LastChange> {
 }
 
 async fn read(cluster: &Connection, key: &KeyRange, revision: i64) -> Result<Option<PbKeyValue>> {
-    let request = GetRequest {
-        revision,
-        ..GetRequest::of(key.clone())
-    };
+    let request = GetRequest { revision, ..GetRequest::of(key.clone()) };
     let mut kv = cluster.with_command_timeout().kv().await?;
     let found = kv.get(key.key(), Some(request.options())).await?;
     Ok(found.0.kvs.into_iter().next())

@@ -56,11 +56,7 @@ pub(crate) struct RestoreOptions {
 impl RestoreOptions {
     pub(crate) fn range(&self) -> KeyRange {
         let key = bytes_of(&self.key);
-        if self.prefix {
-            KeyRange::prefix(key)
-        } else {
-            KeyRange::single(key)
-        }
+        if self.prefix { KeyRange::prefix(key) } else { KeyRange::single(key) }
     }
 
     /// Opens the earlier state of the keys.
@@ -68,17 +64,14 @@ impl RestoreOptions {
         if self.when.from == Some(Address::Stdin) {
             cx.expect_input();
         }
-        when.open(&self.range(), Purpose::Restore, &cx.access())
-            .await
+        when.open(&self.range(), Purpose::Restore, &cx.access()).await
     }
 
     /// The keys whose earlier state differs from the current one.
     pub(crate) async fn changes(&self, state: &State, cx: &Context) -> Result<Changes> {
         let (source, revision) = (state.keys.clone(), state.revision);
         if revision == 0 && source.address().is_none() {
-            return Err(Error::usage(
-                "--rev 0 is the current state: revisions count from 1",
-            ));
+            return Err(Error::usage("--rev 0 is the current state: revisions count from 1"));
         }
         let cluster = cx.endless_connection();
         let (range, timeout) = (self.range(), cx.command_timeout());
@@ -145,11 +138,7 @@ pub(crate) async fn restore(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let Restoration {
-        differences,
-        conflicts,
-        ..
-    } = &restoration;
+    let Restoration { differences, conflicts, .. } = &restoration;
     report_notices(&restoration.notice, cx);
     if options.guard.dry_run {
         if !conflicts.is_empty() {
@@ -161,12 +150,7 @@ pub(crate) async fn restore(
         return Ok(Outcome::DONE);
     }
     // A time without a zone may mean a different day than the user intended, so confirm even a single key.
-    let doubtful = options
-        .when
-        .time
-        .at
-        .as_ref()
-        .filter(|at| at.warning.is_some());
+    let doubtful = options.when.time.at.as_ref().filter(|at| at.warning.is_some());
     // With --backups, also confirm a single key after any warning, because only a warning shows that the backups come from
     // another cluster or history.
     let is_plain = doubtful.is_none()
@@ -230,18 +214,10 @@ async fn write(
 ) -> Result<()> {
     let differences = restoration.differences;
     let undo = start_undo_log(options.undo.as_deref(), cx).await?;
-    let keys = RestoredKeys::new(
-        &differences,
-        undecided,
-        &options.range(),
-        cx.connection_flags(),
-    );
+    let keys = RestoredKeys::new(&differences, undecided, &options.range(), cx.connection_flags());
     let progress = cx.reporter().progress("restoring", keys.total, Unit::Items);
-    let bulk = BulkOptions {
-        repeats_lost: true,
-        stop: Some(stop.clone()),
-        ..BulkOptions::default()
-    };
+    let bulk =
+        BulkOptions { repeats_lost: true, stop: Some(stop.clone()), ..BulkOptions::default() };
     let (connection, timeout) = (cx.endless_connection(), cx.command_timeout());
     let mut revert = Revert::new(connection, timeout, bulk, undo, false);
     revert.add_conflicts(&restoration.conflicts);

@@ -48,11 +48,7 @@ impl ConditionOptions {
 }
 
 pub(crate) fn equal(key: &[u8], target: CompareTarget) -> kv::Compare {
-    kv::Compare {
-        key: key.to_vec(),
-        operator: CompareOperator::Equal,
-        target,
-    }
+    kv::Compare { key: key.to_vec(), operator: CompareOperator::Equal, target }
 }
 
 /// The result of an operation under conditions.
@@ -88,10 +84,7 @@ pub(crate) async fn run_if(
 pub(crate) fn not_met(key: &[u8], present: Option<&PbKeyValue>, done: &str) -> Error {
     let key = printable(key);
     let why = match present {
-        Some(kv) => format!(
-            "'{key}' exists, last written by revision {}",
-            kv.mod_revision
-        ),
+        Some(kv) => format!("'{key}' exists, last written by revision {}", kv.mod_revision),
         None => format!("'{key}' doesn't exist"),
     };
     let message = format!("not {done}, the condition did not hold: {why}");

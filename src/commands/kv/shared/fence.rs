@@ -61,11 +61,7 @@ impl FenceOptions {
         let txn = Txn::new().when(conditions).and_then(writes).or_else(reads);
         let mut response = Box::pin(connection.txn(txn)).await?;
         if let Some((key, lease)) = lock.filter(|_| !response.succeeded)
-            && response
-                .responses
-                .pop()
-                .and_then(key_of)
-                .is_none_or(|kv| kv.lease != lease)
+            && response.responses.pop().and_then(key_of).is_none_or(|kv| kv.lease != lease)
         {
             return Err(not_held(&key, "is no longer held"));
         }

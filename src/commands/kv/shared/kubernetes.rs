@@ -13,11 +13,7 @@ pub(crate) fn warn(broken: &BrokenObjects, cx: &Context) {
     if broken.count() == 0 {
         return;
     }
-    let objects = counted(
-        broken.count(),
-        "Kubernetes object is",
-        "Kubernetes objects are",
-    );
+    let objects = counted(broken.count(), "Kubernetes object is", "Kubernetes objects are");
     let first = printable(broken.first_key());
     cx.reporter().warn_always(&format!(
         "{objects} replaced by other data, first '{first}': `kubectl get` fails for all objects of the same kind"

@@ -34,10 +34,7 @@ impl LevelsOptions {
         if self.separator.is_empty() {
             return Err(Error::usage("--separator cannot be empty"));
         }
-        Ok(Levels {
-            prefix: bytes_of(&self.prefix),
-            separator: bytes_of(&self.separator),
-        })
+        Ok(Levels { prefix: bytes_of(&self.prefix), separator: bytes_of(&self.separator) })
     }
 
     /// Opens the source of the keys, and returns it with the request that reads them.

@@ -33,10 +33,7 @@ async fn mention_keys_below(source: KeySource, request: &GetRequest, cx: &Contex
     if !directory.ends_with(b"/") {
         directory.push(b'/');
     }
-    let below = GetRequest {
-        range: KeyRange::prefix(directory.clone()),
-        ..request.clone()
-    };
+    let below = GetRequest { range: KeyRange::prefix(directory.clone()), ..request.clone() };
     // Ignore errors, because the command itself has succeeded and this is only a note.
     let Ok(found) = count_keys(source, below, cx.command_timeout()).await else {
         return;
@@ -78,9 +75,7 @@ pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
         return;
     }
     // Suggest --prefix only for a trailing star, because the text before a star in the middle would select too many keys.
-    let is_prefix = key
-        .strip_suffix(b"*")
-        .is_some_and(|start| !start.contains(&b'*'));
+    let is_prefix = key.strip_suffix(b"*").is_some_and(|start| !start.contains(&b'*'));
     let advice = if key == b"*" {
         "'' --prefix selects all keys"
     } else if is_prefix {
@@ -88,8 +83,7 @@ pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
     } else {
         "--match takes a pattern"
     };
-    cx.reporter()
-        .status(&format!("note: * is not a wildcard in a key: {advice}"));
+    cx.reporter().status(&format!("note: * is not a wildcard in a key: {advice}"));
 }
 
 /// The message for a key or a range that was not found.

@@ -75,12 +75,7 @@ pub struct Rows<R: Row> {
 
 impl<R: Row> Rows<R> {
     pub fn new(style: R::Style) -> Self {
-        Self {
-            header: Header::default(),
-            entries: [],
-            style,
-            replaces_plain: false,
-        }
+        Self { header: Header::default(), entries: [], style, replaces_plain: false }
     }
 }
 
@@ -111,10 +106,6 @@ impl<R: Row> List for Rows<R> {
     }
 
     fn table<'i>(&self, rows: impl IntoIterator<Item = &'i R>) -> Table {
-        if self.replaces_plain {
-            R::terminal_table(self.style, rows)
-        } else {
-            R::table(rows)
-        }
+        if self.replaces_plain { R::terminal_table(self.style, rows) } else { R::table(rows) }
     }
 }

@@ -13,10 +13,7 @@ pub(crate) struct ShowRows<'a, R: Row> {
 
 impl<'a, R: Row> ShowRows<'a, R> {
     pub(crate) fn new(style: R::Style, printer: &'a mut Printer) -> Result<Self> {
-        Ok(Self {
-            rows: Rows::new(style),
-            list: printer.list()?,
-        })
+        Ok(Self { rows: Rows::new(style), list: printer.list()? })
     }
 
     /// Shows the rows as [`Row::terminal_table`].

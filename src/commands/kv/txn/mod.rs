@@ -94,9 +94,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         None => read_stdin(args, cx)?,
     };
     if !args.all && deletes_everything(&request) {
-        return Err(Error::usage(
-            "a request deletes every key in the store: this needs --all",
-        ));
+        return Err(Error::usage("a request deletes every key in the store: this needs --all"));
     }
     if let Some(key) = duplicate_key(&request) {
         let key = printable(key);
@@ -163,10 +161,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
     let mut is_wrong = false;
     let mut read_line = cx.line_reader(cx.request_limit());
     while reader.step() != Step::Done {
-        let prompt = reader
-            .step()
-            .prompt()
-            .filter(|_| prompted != Some(reader.step()));
+        let prompt = reader.step().prompt().filter(|_| prompted != Some(reader.step()));
         prompted = Some(reader.step());
         if let Some(prompt) = prompt
             && (typed || args.interactive)

@@ -61,9 +61,9 @@ enum OperationView<'a> {
 impl<'a> From<&'a Option<PbTxnOpResponse>> for OperationView<'a> {
     fn from(response: &'a Option<PbTxnOpResponse>) -> Self {
         match response {
-            Some(PbTxnOpResponse::ResponsePut(put)) => Self::Put {
-                prev_kv: put.prev_kv.as_ref().map(KeyValue::from),
-            },
+            Some(PbTxnOpResponse::ResponsePut(put)) => {
+                Self::Put { prev_kv: put.prev_kv.as_ref().map(KeyValue::from) }
+            }
             Some(PbTxnOpResponse::ResponseRange(range)) => Self::Get {
                 kvs: key_value::views(&range.kvs),
                 count: range.count,
@@ -97,11 +97,7 @@ impl Output for TxnOutput {
     }
 
     fn table(&self) -> Table {
-        let branch = if self.response.succeeded {
-            "success"
-        } else {
-            "failure"
-        };
+        let branch = if self.response.succeeded { "success" } else { "failure" };
         let mut rows: Vec<_> = (self.view().responses.iter())
             .map(|response| match response {
                 OperationView::Put { .. } => ("put", "OK".to_owned()),
@@ -130,11 +126,7 @@ impl Output for TxnOutput {
 }
 
 fn write_text(response: &PbTxnResponse, out: &mut Text<'_>) -> io::Result<()> {
-    let result = if response.succeeded {
-        "SUCCESS"
-    } else {
-        "FAILURE"
-    };
+    let result = if response.succeeded { "SUCCESS" } else { "FAILURE" };
     writeln!(out, "{result}")?;
     for operation in &response.responses {
         out.write_all(b"\n")?;

@@ -75,11 +75,7 @@ fn table_of(lines: &[Line<'_>], may_cut: bool) -> Table {
 }
 
 fn lines<'a>(request: &TxnRequest, response: &'a PbTxnResponse) -> Vec<Line<'a>> {
-    let operations = if response.succeeded {
-        &request.success
-    } else {
-        &request.failure
-    };
+    let operations = if response.succeeded { &request.success } else { &request.failure };
     let mut lines = Vec::new();
     for (operation, response) in operations.iter().zip(&response.responses) {
         match (operation, &response.response) {
@@ -126,10 +122,7 @@ fn add_read<'a>(get: &GetRequest, response: &'a PbRangeResponse, lines: &mut Vec
         lines.push(Line::sentence(
             "get",
             describe(&get.range),
-            format!(
-                "(stopped after {}: --limit)",
-                counted(response.kvs.len(), "key", "keys")
-            ),
+            format!("(stopped after {}: --limit)", counted(response.kvs.len(), "key", "keys")),
         ));
     }
 }
@@ -143,11 +136,7 @@ fn describe(range: &KeyRange) -> String {
 
 impl<'a> Line<'a> {
     fn sentence(request: &'static str, keys: impl Into<String>, text: impl Into<String>) -> Self {
-        Self {
-            request,
-            keys: keys.into(),
-            result: LineResult::Sentence(text.into()),
-        }
+        Self { request, keys: keys.into(), result: LineResult::Sentence(text.into()) }
     }
 
     /// The line for a value that a request has overwritten or deleted.

@@ -88,10 +88,7 @@ async fn has_later_entries(log: &WriteAheadLog, cx: &Context) -> Result<bool> {
         return Ok(false);
     }
     match cluster::list_members(&connection, false).await {
-        Ok(list) => Ok(list
-            .members
-            .iter()
-            .any(|member| member.id == log.content().member)),
+        Ok(list) => Ok(list.members.iter().any(|member| member.id == log.content().member)),
         Err(error) if error.kind() == Kind::Unreachable => Err(error),
         Err(_) => Ok(true),
     }

@@ -92,10 +92,7 @@ async fn nothing_to_restore(options: &RestoreOptions, state: State, cx: &Context
         Some(file) => file.to_string(),
         None => format!("revision {revision}"),
     };
-    let read = GetRequest {
-        revision,
-        ..GetRequest::of(options.range())
-    };
+    let read = GetRequest { revision, ..GetRequest::of(options.range()) };
     missing::mention_prefix(source, &read, cx).await;
     let keys = undelete::describe_keys(&read.range);
     Error::new(Kind::NotFound, format!("{state} does not have {keys}"))
@@ -107,8 +104,7 @@ async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
     drop(progress);
     let is_directory = range.is_single() && range.key().ends_with(b"/");
     if matches!(found, LastDeletion::None) && is_directory {
-        cx.reporter()
-            .status("note: this is one key; use --prefix to search the keys below it");
+        cx.reporter().status("note: this is one key; use --prefix to search the keys below it");
     }
     let (deletion, notice) = undelete::accept(found, range, &HISTORY)?;
     report_notices([&notice], cx);

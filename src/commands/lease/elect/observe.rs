@@ -58,10 +58,7 @@ pub(crate) async fn show_leaders(
         let begun = Instant::now();
         let show_new = |leader: PbLeaderResponse| {
             last_answer = Instant::now();
-            let this = leader
-                .kv
-                .as_ref()
-                .map(|kv| (kv.key.clone(), kv.mod_revision));
+            let this = leader.kv.as_ref().map(|kv| (kv.key.clone(), kv.mod_revision));
             // Skip a repeated leader, because after a failover the new member sends the current one again.
             if last == this {
                 return Ok(());
@@ -103,10 +100,7 @@ pub(super) async fn proclaim(
     let connection = cx.connection();
     connection.require_one_cluster().await?;
     let header = concurrency::proclaim(&connection, leader, proposal).await?;
-    printer.print(&PutOutput::from(PbPutResponse {
-        header,
-        prev_kv: None,
-    }))?;
+    printer.print(&PutOutput::from(PbPutResponse { header, prev_kv: None }))?;
     Ok(Outcome::DONE)
 }
 
@@ -117,11 +111,7 @@ fn leader_key(name: &[u8], cx: &Context) -> Option<LeaderKey> {
     let lease = key.as_bytes().strip_prefix(name)?.strip_prefix(b"/")?;
     let lease = std::str::from_utf8(lease).ok()?;
     let leader = LeaderKey::new().with_name(name).with_key(key);
-    Some(
-        leader
-            .with_rev(revision.parse().ok()?)
-            .with_lease(lease_id(lease).ok()?),
-    )
+    Some(leader.with_rev(revision.parse().ok()?).with_lease(lease_id(lease).ok()?))
 }
 
 fn got(leader: PbLeaderResponse) -> GetOutput {

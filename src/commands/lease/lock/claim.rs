@@ -177,10 +177,7 @@ impl Claim<'_> {
         self.cx.lend_terminal();
         let mut command = process::command(program, arguments);
         let revision = (self.revision)(place).to_string();
-        let variables = [
-            (env::LOCK_KEY, os_string(&place.key)?),
-            (env::LOCK_REV, revision.into()),
-        ];
+        let variables = [(env::LOCK_KEY, os_string(&place.key)?), (env::LOCK_REV, revision.into())];
         command.envs(variables);
         Job::spawn_supervised(&mut command, self.cx.reporter()).map_err(|error| {
             Error::failed(format!("cannot run {}", program.to_string_lossy()))

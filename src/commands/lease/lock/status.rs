@@ -28,10 +28,7 @@ pub(super) async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput
     // Read every key below the name, because waiting clients treat all of them as part of the queue.
     let request = GetRequest {
         limit: MAX_SHOWN,
-        sort: Sort {
-            target: SortTarget::Create,
-            order: SortOrder::Ascend,
-        },
+        sort: Sort { target: SortTarget::Create, order: SortOrder::Ascend },
         ..GetRequest::of(KeyRange::prefix([name, b"/"].concat()))
     };
     let options = ScanOptions::new(cx.command_timeout()).with_mode(ReadMode::SingleCall);
@@ -42,19 +39,13 @@ pub(super) async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput
         return Err(Error::new(Kind::NotFound, message));
     }
     if found.more {
-        let warning = format!(
-            "only the first {MAX_SHOWN} of {} keys are shown",
-            found.count
-        );
+        let warning = format!("only the first {MAX_SHOWN} of {} keys are shown", found.count);
         cx.reporter().warn(&warning);
     }
     let keys = found.kvs.into_iter().enumerate();
     let requests = keys.map(|(index, kv)| contender(index == 0, kv, &connection));
     let queue = stream::iter(requests).buffered(CONCURRENT);
-    Ok(LockStatusOutput {
-        header: found.header.into(),
-        queue: queue.try_collect().await?,
-    })
+    Ok(LockStatusOutput { header: found.header.into(), queue: queue.try_collect().await? })
 }
 
 async fn contender(is_holder: bool, kv: PbKeyValue, connection: &Connection) -> Result<Contender> {
@@ -95,8 +86,7 @@ impl Contender {
     }
 
     fn ttl(&self) -> String {
-        self.ttl
-            .map_or_else(|| "none".to_owned(), |ttl| format!("{ttl}s"))
+        self.ttl.map_or_else(|| "none".to_owned(), |ttl| format!("{ttl}s"))
     }
 }
 

@@ -33,10 +33,7 @@ pub(super) fn confirm_lock(
     let action = match command {
         [] => "hold it until Ctrl-C".to_owned(),
         [program] if Path::new(program).is_file() => return Ok(()),
-        [program] => format!(
-            "run the program '{}'",
-            printable(program.as_encoded_bytes())
-        ),
+        [program] => format!("run the program '{}'", printable(program.as_encoded_bytes())),
         _ => return Ok(()),
     };
     let warning = format!(

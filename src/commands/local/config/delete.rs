@@ -35,11 +35,7 @@ pub fn run(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Out
         }
         Ok(was_current)
     })?;
-    let and = if was_current {
-        "; there is no current context"
-    } else {
-        ""
-    };
+    let and = if was_current { "; there is no current context" } else { "" };
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
         context: Some(name.to_owned()),

@@ -26,9 +26,6 @@ pub fn run(_: &ExplainArgs, cx: &Context, printer: &mut Printer) -> Result<Outco
     for (secret, flag) in &settings.visible_secrets {
         cx.reporter().warn_of_visible(secret, flag);
     }
-    printer.print(&ConfigExplainOutput::new(
-        &settings.contexts,
-        &settings.explained,
-    ))?;
+    printer.print(&ConfigExplainOutput::new(&settings.contexts, &settings.explained))?;
     Ok(Outcome::DONE)
 }

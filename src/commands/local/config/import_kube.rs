@@ -75,12 +75,10 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
     let (path, name) = (file(cx)?, args.name.as_str());
     edit(&path, |before, editor| {
         refuse_existing(before, name)?;
-        settings
-            .iter()
-            .try_for_each(|(setting, value)| match setting_named(setting) {
-                Some(setting) => editor.set(name, setting, value),
-                None => Ok(()),
-            })
+        settings.iter().try_for_each(|(setting, value)| match setting_named(setting) {
+            Some(setting) => editor.set(name, setting, value),
+            None => Ok(()),
+        })
     })?;
     let overrides = access.overrides.iter().flat_map(|list| list.split(','));
     for (resource, servers) in overrides.filter_map(|it| it.split_once('#')) {
@@ -115,35 +113,20 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
 async fn try_context(name: &str, cx: &Context) -> Result<()> {
     let mut settings = of_context(&format!("@{name}"), cx)?;
     // Reuse the open tunnel, so that the user logs in only once.
-    settings
-        .connection
-        .tunnel
-        .clone_from(&cx.settings().connection.tunnel);
-    let (config, tunnel) = (
-        settings.encryption_config.as_deref(),
-        settings.connection.tunnel.as_ref(),
-    );
+    settings.connection.tunnel.clone_from(&cx.settings().connection.tunnel);
+    let (config, tunnel) =
+        (settings.encryption_config.as_deref(), settings.connection.tunnel.as_ref());
     let key_ring = KeyRing::open(config, tunnel, cx.reporter())?;
     if let Some(Err(error)) = config.map(|_| key_ring.configuration(&[], "")) {
-        cx.reporter()
-            .warn(&format!("encrypted objects cannot be read: {error}"));
+        cx.reporter().warn(&format!("encrypted objects cannot be read: {error}"));
     }
     settings.connection.discover(cx.reporter()).await?;
     let connector = Connector::new(settings.connection, cx.reporter().clone());
     let connection = connector.connection();
-    let (source, prefix) = (
-        KeySource::Cluster(connection),
-        settings.etcd_prefix.as_deref(),
-    );
-    let reader = ObjectReader::open(
-        source,
-        false,
-        cx.command_timeout(),
-        prefix,
-        None,
-        KeyRing::empty(),
-    )
-    .await?;
+    let (source, prefix) = (KeySource::Cluster(connection), settings.etcd_prefix.as_deref());
+    let reader =
+        ObjectReader::open(source, false, cx.command_timeout(), prefix, None, KeyRing::empty())
+            .await?;
     if reader.is_empty().await? {
         cx.reporter().warn_always(&format!(
             "the context is saved, but etcd has no Kubernetes objects below {}",
@@ -156,9 +139,8 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
         for (endpoint, answer) in answers.await {
             if let Err(error) = answer {
                 let reason = error.reason();
-                cx.reporter().warn_always(&format!(
-                    "the endpoint {endpoint} does not work now: {reason}"
-                ));
+                cx.reporter()
+                    .warn_always(&format!("the endpoint {endpoint} does not work now: {reason}"));
             }
         }
     }
@@ -166,14 +148,8 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
 }
 
 fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static str, &Path)> {
-    let files = [
-        ("cacert", &access.cacert),
-        ("cert", &access.cert),
-        ("key", &access.key),
-    ];
-    files
-        .into_iter()
-        .filter_map(|(name, path)| Some((name, path.as_deref()?)))
+    let files = [("cacert", &access.cacert), ("cert", &access.cert), ("key", &access.key)];
+    files.into_iter().filter_map(|(name, path)| Some((name, path.as_deref()?)))
 }
 
 /// Drops the installations whose CA file cannot be read, unless that would leave none. This is needed because below a folder
@@ -195,19 +171,14 @@ async fn settings_on_host(
     tunnel: &Tunnel,
     cx: &Context,
 ) -> Result<Vec<(&'static str, String)>> {
-    let keys = access
-        .encryption_config
-        .as_deref()
-        .map(|path| ("encryption-config", path));
+    let keys = access.encryption_config.as_deref().map(|path| ("encryption-config", path));
     let files = Vec::from_iter(tls_files(access).chain(keys));
     let paths = Vec::from_iter(files.iter().filter_map(|(_, path)| path.to_str()));
     let mut settings = vec![("via", tunnel.via().to_string())];
     for ((name, file), path) in files.iter().zip(&paths) {
         if !path.starts_with('/') {
-            return Err(
-                Error::usage(format!("the API server uses a relative path for {path}"))
-                    .hint("set the files with `config set`, as via:/ABSOLUTE/PATH"),
-            );
+            return Err(Error::usage(format!("the API server uses a relative path for {path}"))
+                .hint("set the files with `config set`, as via:/ABSOLUTE/PATH"));
         }
         match tunnel.read_on_host(path, &paths).await {
             Ok(_) => settings.push((name, file_on_host(file).display().to_string())),
@@ -226,10 +197,7 @@ async fn settings_on_host(
 
 fn not_one(found: &[EtcdAccess], name: &str, tunnel: Option<&Tunnel>) -> Error {
     if let Some(tunnel) = tunnel.filter(|_| found.is_empty()) {
-        let message = format!(
-            "{} has no API server, and no certificate for etcd",
-            tunnel.via()
-        );
+        let message = format!("{} has no API server, and no certificate for etcd", tunnel.via());
         return Error::new(Kind::NotFound, message).hint("specify a control plane node");
     }
     if found.is_empty() {
@@ -241,16 +209,9 @@ fn not_one(found: &[EtcdAccess], name: &str, tunnel: Option<&Tunnel>) -> Error {
             Suggestion::on_config("config set").arg(name).words("endpoints=https://10.0.0.1:2379 cacert=ca.crt cert=client.crt key=client.key")
         ));
     }
-    let endpoints: Vec<_> = found
-        .iter()
-        .map(|access| format!("{} by {}", access.endpoints, access.origin))
-        .collect();
-    let message = format!(
-        "there are several clusters here: {}",
-        endpoints.join(" and ")
-    );
-    Error::usage(message).hint(message!(
-        "choose one with `{}`",
-        Suggestion::on_config("config set")
-    ))
+    let endpoints: Vec<_> =
+        found.iter().map(|access| format!("{} by {}", access.endpoints, access.origin)).collect();
+    let message = format!("there are several clusters here: {}", endpoints.join(" and "));
+    Error::usage(message)
+        .hint(message!("choose one with `{}`", Suggestion::on_config("config set")))
 }

@@ -70,9 +70,7 @@ impl ContextSummary {
     fn addresses(&self) -> String {
         let endpoints = self.endpoints.clone().or(self.discovery_srv.clone());
         let via = self.via.as_ref().map(|via| format!("via {via}"));
-        one_per_line(Some(
-            Vec::from_iter(endpoints.into_iter().chain(via)).join(","),
-        ))
+        one_per_line(Some(Vec::from_iter(endpoints.into_iter().chain(via)).join(",")))
     }
 }
 
@@ -89,11 +87,7 @@ impl From<ConfigFile> for ConfigContextsOutput {
             protected: context.is_protected(),
             line: context.line,
         });
-        Self {
-            contexts: contexts.collect(),
-            current_context: current,
-            file: FilePath(file.path),
-        }
+        Self { contexts: contexts.collect(), current_context: current, file: FilePath(file.path) }
     }
 }
 
@@ -175,11 +169,7 @@ impl From<NamedContext> for Context {
             line: setting.line,
             toml: setting.toml(),
         });
-        Self {
-            settings: settings.collect(),
-            name: context.name,
-            line: context.line,
-        }
+        Self { settings: settings.collect(), name: context.name, line: context.line }
     }
 }
 
@@ -188,12 +178,7 @@ impl From<ConfigFile> for ConfigViewOutput {
         Self {
             current_context: current_context(&file),
             file: FilePath(file.path),
-            contexts: file
-                .config
-                .contexts
-                .into_iter()
-                .map(Context::from)
-                .collect(),
+            contexts: file.config.contexts.into_iter().map(Context::from).collect(),
         }
     }
 }

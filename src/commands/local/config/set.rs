@@ -78,12 +78,8 @@ async fn kube_record(
     settings: &[(&Setting, &str)],
     cx: &Context,
 ) -> Result<Option<(String, String)>> {
-    let given = |key| {
-        settings
-            .iter()
-            .rfind(|(setting, _)| setting.name == key)
-            .map(|(_, value)| *value)
-    };
+    let given =
+        |key| settings.iter().rfind(|(setting, _)| setting.name == key).map(|(_, value)| *value);
     let is_kube =
         given("via").is_some_and(|via| Via::parse(via).is_ok_and(|via| via.names_cluster()));
     let context = match given("kube-context") {

@@ -10,11 +10,7 @@ use super::{table, topics};
 const MAX_WIDTH: usize = 100;
 
 pub(super) fn render(page: &str, width: usize, color: bool) -> String {
-    let styles = if color {
-        Styles::styled()
-    } else {
-        Styles::plain()
-    };
+    let styles = if color { Styles::styled() } else { Styles::plain() };
     let mut text = Text {
         width: width.min(MAX_WIDTH),
         styles,
@@ -117,13 +113,10 @@ impl Text {
 /// Removes bold markup, and replaces links to manual pages with the command that shows them.
 fn inline(text: &str) -> String {
     // Every second part is inline code, where stars are patterns and must stay.
-    let parts = text
-        .split('`')
-        .enumerate()
-        .map(|(index, part)| match index % 2 {
-            0 => part.replace("**", ""),
-            _ => part.to_owned(),
-        });
+    let parts = text.split('`').enumerate().map(|(index, part)| match index % 2 {
+        0 => part.replace("**", ""),
+        _ => part.to_owned(),
+    });
     let text = parts.collect::<Vec<_>>().join("`");
     let (mut plain, mut rest) = (String::new(), text.as_str());
     while let Some((before, after)) = rest.split_once("](")

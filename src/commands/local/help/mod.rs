@@ -64,17 +64,11 @@ pub async fn run(
 }
 
 fn unknown(command: &[String]) -> Error {
-    let (name, parents) = command
-        .split_last()
-        .map_or(("", &[][..]), |(name, parents)| (name.as_str(), parents));
+    let (name, parents) =
+        command.split_last().map_or(("", &[][..]), |(name, parents)| (name.as_str(), parents));
     let advice = suggestion(&parents.join(" "), name).map(str::to_owned);
     let similar = || nearest(name, topics::names()).map(|topic| format!("did you mean {topic}?"));
-    let lists = || {
-        message!(
-            "`{}` lists the commands and topics",
-            Suggestion::local("help")
-        )
-    };
+    let lists = || message!("`{}` lists the commands and topics", Suggestion::local("help"));
     let command = command.join(" ");
     Error::usage(format!("there is no command or topic '{command}'"))
         .hint(advice.or_else(similar).map_or_else(lists, Message::from))

@@ -15,10 +15,7 @@ pub(super) fn lines(rows: &[Vec<String>], width: usize, style: &Style) -> Vec<St
     };
     let width_of = |column| {
         let cells = rows.iter().filter_map(|row| row.get(column));
-        cells
-            .map(|it: &String| it.chars().count())
-            .max()
-            .unwrap_or(0)
+        cells.map(|it: &String| it.chars().count()).max().unwrap_or(0)
     };
     let mut widths = Vec::from_iter((0..heading.len()).map(width_of));
     let last = widths.pop().unwrap_or(0);
@@ -76,10 +73,7 @@ mod tests {
         let rows = [["flag", "meaning"], ["--limit", "read at most N keys"]];
         let rows = rows.map(|row| Vec::from(row.map(str::to_owned)));
         let shown = |width| lines(&rows, width, &Style::new()).join("\n");
-        assert_eq!(
-            shown(40),
-            "  flag     meaning\n  --limit  read at most N keys"
-        );
+        assert_eq!(shown(40), "  flag     meaning\n  --limit  read at most N keys");
         let narrow = "  flag\n  - --limit\n      meaning: read at\n        most N keys";
         assert_eq!(shown(26), narrow);
     }

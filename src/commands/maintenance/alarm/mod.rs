@@ -120,9 +120,7 @@ async fn warn_of_full_members(cx: &Context) {
     };
     let ask = async |connection| maintenance::status(&connection).await;
     for (endpoint, status) in cx.connector().ask_each(&endpoints, ask).await {
-        let used = status
-            .ok()
-            .and_then(|it| (it.db_size * 100).checked_div(it.db_size_quota));
+        let used = status.ok().and_then(|it| (it.db_size * 100).checked_div(it.db_size_quota));
         if let Some(used @ NEARLY_FULL..) = used {
             cx.reporter().warn(&message!(
                 "{endpoint} still uses {used}% of its quota, and will soon raise the alarm again: `{}` frees space",
@@ -143,10 +141,7 @@ impl DisarmArgs {
             let removed = alarms.iter().map(|alarm| alarm.member_id);
             let removed = removed.filter(|id| members.iter().all(|member| member.id != *id));
             let mut known = members.to_vec();
-            known.extend(removed.map(|id| PbMember {
-                id,
-                ..PbMember::default()
-            }));
+            known.extend(removed.map(|id| PbMember { id, ..PbMember::default() }));
             known.sort_by_key(|member| member.id);
             known.dedup_by_key(|member| member.id);
             let id = naming::find(&known, name)?.id;
@@ -163,14 +158,8 @@ mod tests {
 
     #[test]
     fn alarms_of_removed_members_are_found_by_id() {
-        let args = |member: &str| DisarmArgs {
-            kind: None,
-            member: Some(member.to_owned()),
-        };
-        let removed = PbAlarmMember {
-            member_id: 0xd4,
-            alarm: 1,
-        };
+        let args = |member: &str| DisarmArgs { kind: None, member: Some(member.to_owned()) };
+        let removed = PbAlarmMember { member_id: 0xd4, alarm: 1 };
         let selected = args("d4").select(vec![removed], &[]);
         assert_eq!(selected.map(|alarms| alarms.len()).unwrap(), 1);
         assert!(args("m2").select(vec![removed], &[]).is_err());

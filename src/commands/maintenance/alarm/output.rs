@@ -42,10 +42,7 @@ impl AlarmOutput {
             name: name(alarm.member_id),
             alarm: alarm_type(alarm.alarm),
         });
-        Self {
-            alarms: alarms.collect(),
-            response,
-        }
+        Self { alarms: alarms.collect(), response }
     }
 
     /// Writes a sentence for each disarmed alarm, because a table would look like the active alarms of `alarm list`.

@@ -57,10 +57,8 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
             return Ok(outcome);
         }
     }
-    Err(
-        Error::failed("the backups were removed faster than they could be checked")
-            .hint("configure the other job to keep more backups"),
-    )
+    Err(Error::failed("the backups were removed faster than they could be checked")
+        .hint("configure the other job to keep more backups"))
 }
 
 /// Checks the selected backups once. Returns `None` if another job replaced all backups of a cluster during the check.
@@ -115,8 +113,7 @@ async fn check_location(
             it.problem.is_some() || unchecked.iter().any(|(name, _)| *name == it.name)
         };
         for name in catalog.removed_since(backups.iter().filter(has_failed)) {
-            cx.reporter()
-                .status(&format!("{name} was removed during the check"));
+            cx.reporter().status(&format!("{name} was removed during the check"));
             backups.retain(|it| it.name != name);
             unchecked.retain(|(other, _)| *other != name);
             if backups.iter().all(|it| it.name.cluster != name.cluster) {
@@ -135,11 +132,7 @@ async fn check_location(
     }
     let mut is_good = true;
     for backup in backups.iter().filter(|it| !it.may_be_good()) {
-        match backup
-            .problem
-            .as_ref()
-            .filter(|_| backup.is_leftover(&backups))
-        {
+        match backup.problem.as_ref().filter(|_| backup.is_leftover(&backups)) {
             Some(problem) => cx.reporter().warn_always(&format!(
                 "{} is incomplete, and a newer backup replaces it: {problem}",
                 backup.name
@@ -147,16 +140,9 @@ async fn check_location(
             None => is_good = false,
         }
     }
-    for (cluster, catalog) in whole
-        .iter()
-        .flat_map(|it| it.clusters().into_iter().zip(repeat(it)))
+    for (cluster, catalog) in whole.iter().flat_map(|it| it.clusters().into_iter().zip(repeat(it)))
     {
-        let own = Vec::from_iter(
-            backups
-                .iter()
-                .filter(|it| it.name.cluster == cluster)
-                .cloned(),
-        );
+        let own = Vec::from_iter(backups.iter().filter(|it| it.name.cluster == cluster).cloned());
         // Skip the changes if the newest snapshot could not be checked: they would fail for the same reason, such as a missing
         // key.
         let newest = own.last().map(|it| it.name);
@@ -173,8 +159,7 @@ async fn check_location(
     }
     let result = if is_good { unchecked.pop() } else { None };
     for (name, error) in &unchecked {
-        cx.reporter()
-            .warn_always(&format!("{name} was not checked: {}", error.reason()));
+        cx.reporter().warn_always(&format!("{name} was not checked: {}", error.reason()));
     }
     if let Some((_, error)) = result {
         return Err(error);

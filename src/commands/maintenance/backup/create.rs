@@ -77,20 +77,14 @@ const MAX_CONFLICTS: usize = 10;
 
 pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupCreateOutput>()?;
-    if args
-        .pipe
-        .as_deref()
-        .is_some_and(|command| command.trim().is_empty())
-    {
+    if args.pipe.as_deref().is_some_and(|command| command.trim().is_empty()) {
         return Err(Error::usage("--pipe: the command is empty"));
     }
     if let Some(address) = &args.location {
         offer_directory(address, cx)?;
     }
     // On a signal, `create` is dropped, which removes unfinished files and ends the command.
-    let created = Signals::for_command()?
-        .until_signal(create(args, cx))
-        .await?;
+    let created = Signals::for_command()?.until_signal(create(args, cx)).await?;
     printer.print(&created)?;
     Ok(Outcome::DONE)
 }
@@ -100,14 +94,9 @@ fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
     let Some(path) = address.file().filter(|_| cx.is_interactive()) else {
         return Ok(());
     };
-    let is_missing = path
-        .symlink_metadata()
-        .is_err_and(|it| it.kind() == ErrorKind::NotFound);
+    let is_missing = path.symlink_metadata().is_err_and(|it| it.kind() == ErrorKind::NotFound);
     let is_url = address.intended_url().is_some() || path.to_string_lossy().contains("://");
-    let prompt = format!(
-        "The directory {} does not exist. Create it?",
-        path.display()
-    );
+    let prompt = format!("The directory {} does not exist. Create it?", path.display());
     if !is_missing || is_url || !cx.offer(&prompt) {
         return Ok(());
     }
@@ -146,12 +135,7 @@ async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
         None => Ok(Vec::new()),
     };
     let removed = removed.map_err(|error| error.about("the backup is complete"))?;
-    Ok(BackupCreateOutput::new(
-        name,
-        location.as_ref(),
-        record,
-        &removed,
-    ))
+    Ok(BackupCreateOutput::new(name, location.as_ref(), record, &removed))
 }
 
 /// Warns if the store's listing lacks the new backup, as happens on MinIO when the location is also an object's name. With a
@@ -240,11 +224,7 @@ async fn back_up(
             return Err(kv::missing_in_kine("saving a snapshot", None));
         }
         return Err(Error::new(Kind::Unreachable, "no healthy member was found")
-            .cause(
-                Stage::Quorum,
-                Some(source.endpoint.as_str().to_owned()),
-                "it has no leader",
-            )
+            .cause(Stage::Quorum, Some(source.endpoint.as_str().to_owned()), "it has no leader")
             .hint(message!(
                 "`{}` saves its data, which may be old",
                 Suggestion::on_cluster("snapshot save")
@@ -266,10 +246,8 @@ async fn back_up(
         None => None,
     };
     // Warn only if there is no retention policy, because pruning later reads all backups and reports their problems.
-    if let Some(problems) = recent
-        .as_ref()
-        .filter(|_| args.keep.policy().is_empty())
-        .and_then(Catalog::problems)
+    if let Some(problems) =
+        recent.as_ref().filter(|_| args.keep.policy().is_empty()).and_then(Catalog::problems)
     {
         cx.reporter().warn_always(&problems);
     }
@@ -280,11 +258,7 @@ async fn back_up(
         ..Position::default()
     });
     let next_history = |writes: Option<&LastWrites>| {
-        Some(
-            recent
-                .as_ref()?
-                .next_history(changes.as_ref(), &now, writes),
-        )
+        Some(recent.as_ref()?.next_history(changes.as_ref(), &now, writes))
     };
     let history = next_history(None).map_or(0, |it| it.number);
     let earlier = recent.as_ref().and_then(Catalog::last_writes);
@@ -296,14 +270,7 @@ async fn back_up(
     let mut record = match (&args.pipe, location) {
         (Some(command), _) => pipe(command, name, &source, &mut samples, cx).await?,
         (None, Some(location)) => {
-            store(
-                location,
-                (name, history),
-                &source,
-                (encoding, &mut samples),
-                cx,
-            )
-            .await?
+            store(location, (name, history), &source, (encoding, &mut samples), cx).await?
         }
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
@@ -367,14 +334,11 @@ async fn locate_in_history(
         Err(error) if args.must_be_current => return Err(error),
         Err(error) => {
             // A learner never answers the read, so its lower revision has to count as a restore.
-            let last = recent
-                .and_then(Catalog::last_known)
-                .filter(|_| !source.status.is_learner);
+            let last = recent.and_then(Catalog::last_known).filter(|_| !source.status.is_learner);
             if let Some(last) = last.filter(|it| Some(header.revision) < it.revision) {
-                return Err(error.about(&format!(
-                    "{} has older data than {}",
-                    source.endpoint, last.name
-                )));
+                return Err(
+                    error.about(&format!("{} has older data than {}", source.endpoint, last.name))
+                );
             }
             None
         }

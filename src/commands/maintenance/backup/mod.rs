@@ -66,17 +66,14 @@ impl SelectionArgs {
     fn named_snapshot(&self, cx: &Context) -> Option<Snapshot> {
         let name = BackupName::of_argument(self.location.split()?.1)?;
         let is_one = self.cluster.is_none_or(|id| id == name.cluster)
-            && !Location::new(&self.location, &cx.storage())
-                .ok()?
-                .has_backups();
+            && !Location::new(&self.location, &cx.storage()).ok()?.has_backups();
         let (directory, file) = self.location.split().filter(|_| is_one)?;
         let location = Location::new(&directory, &cx.storage()).ok()?;
         let Ok(Some(backup)) = Catalog::backup_of(&location, file) else {
             return Some(Snapshot::new(&self.location, &cx.storage()));
         };
         if let Some(problem) = &backup.problem {
-            cx.reporter()
-                .warn_always(&format!("{name} has a problem: {problem}"));
+            cx.reporter().warn_always(&format!("{name} has a problem: {problem}"));
         }
         Some(backup.snapshot(&location, &cx.storage()))
     }

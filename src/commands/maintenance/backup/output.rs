@@ -51,9 +51,7 @@ pub(super) struct ListedBackup {
 
 impl From<Vec<Backup>> for BackupListOutput {
     fn from(backups: Vec<Backup>) -> Self {
-        Self {
-            backups: backups.into_iter().map(ListedBackup::from).collect(),
-        }
+        Self { backups: backups.into_iter().map(ListedBackup::from).collect() }
     }
 }
 
@@ -121,9 +119,7 @@ impl Output for BackupListOutput {
             "NOTES" => Cell::verdict(it.notes(), it.problem.is_none()),
         })
         .if_empty("no backups");
-        table
-            .expendable(["ETCD", "SIZE", "REVISION"])
-            .only_on_terminal("AGE")
+        table.expendable(["ETCD", "SIZE", "REVISION"]).only_on_terminal("AGE")
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
@@ -155,11 +151,7 @@ impl BackupCreateOutput {
         Self {
             name: name.to_string(),
             file: location.map(|it| {
-                FilePath(
-                    it.address_of(&name.snapshot(record.form()))
-                        .as_written()
-                        .into(),
-                )
+                FilePath(it.address_of(&name.snapshot(record.form())).as_written().into())
             }),
             backup: record,
             removed: removed.iter().map(ToString::to_string).collect(),
@@ -220,11 +212,7 @@ impl BackupPruneOutput {
             keep: !it.reasons.is_empty(),
             reasons: it.reasons,
         });
-        Self {
-            dry_run,
-            removed_changes,
-            backups: backups.collect(),
-        }
+        Self { dry_run, removed_changes, backups: backups.collect() }
     }
 }
 

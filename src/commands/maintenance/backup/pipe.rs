@@ -33,17 +33,11 @@ pub(super) async fn pipe(
 ) -> Result<BackupRecord> {
     let revision = source.status.header.unwrap_or_default().revision;
     // The warning is created first, so that it is dropped last and does not delay the kill.
-    let mut warning = IncompleteWarning {
-        name,
-        reporter: cx.reporter(),
-        is_due: false,
-    };
+    let mut warning = IncompleteWarning { name, reporter: cx.reporter(), is_due: false };
     let mut receiver = Receiver::start(command, name, revision, cx)?;
     warning.is_due = true;
     let write = async |chunk: &[u8]| receiver.write(chunk).await;
-    let mut record = source
-        .send(name, (&Encoding::default(), samples), cx, write)
-        .await?;
+    let mut record = source.send(name, (&Encoding::default(), samples), cx, write).await?;
     receiver.finish().await?;
     warning.is_due = false;
     record.piped = true;
@@ -80,11 +74,8 @@ impl Receiver {
     fn start(command: &str, name: BackupName, revision: i64, cx: &Context) -> Result<Self> {
         // On a terminal, the command shares our process group, because only that group can prompt for a passphrase.
         let shares_group = cx.is_interactive();
-        let script = if shares_group {
-            [IGNORE_SIGNALS, SCRIPT].concat()
-        } else {
-            SCRIPT.to_owned()
-        };
+        let script =
+            if shares_group { [IGNORE_SIGNALS, SCRIPT].concat() } else { SCRIPT.to_owned() };
         let words = ["-c", &script, "sh", command].map(Into::into);
         let mut shell = process::command(OsStr::new("sh"), &words);
         shell
@@ -98,10 +89,7 @@ impl Receiver {
             let failed = Error::failed("cannot run sh").hint("--pipe needs sh in PATH");
             failed.local_cause(system_reason(&error))
         })?;
-        Ok(Self {
-            command,
-            last: Vec::new(),
-        })
+        Ok(Self { command, last: Vec::new() })
     }
 
     async fn write(&mut self, chunk: &[u8]) -> Result<()> {

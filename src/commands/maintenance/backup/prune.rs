@@ -125,19 +125,11 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         remove(&plan, catalog.location())?;
     }
     if changes > 0 {
-        let action = if args.guard.dry_run {
-            "would remove"
-        } else {
-            "removed"
-        };
+        let action = if args.guard.dry_run { "would remove" } else { "removed" };
         reporter.status(&format!("{action} {files} of changes"));
     }
     let judged = plan.check_judged();
-    let shown = printer.print(&BackupPruneOutput::new(
-        args.guard.dry_run,
-        plan.backups,
-        changes,
-    ));
+    let shown = printer.print(&BackupPruneOutput::new(args.guard.dry_run, plan.backups, changes));
     judged.and(shown)?;
     Ok(Outcome::DONE)
 }
@@ -182,9 +174,7 @@ pub(super) fn remove(plan: &PrunePlan, location: &Location) -> Result<()> {
         })?;
     }
     let failure = ChangeFolder::of(location).remove(&plan.changes).err();
-    let errors = plan
-        .removed()
-        .filter_map(|backup| location.remove(backup).err());
+    let errors = plan.removed().filter_map(|backup| location.remove(backup).err());
     let errors = Vec::from_iter(errors.take(MAX_FAILED_REMOVALS));
     errors.into_iter().next().or(failure).map_or(Ok(()), Err)
 }

@@ -63,10 +63,7 @@ impl RestoreArgs {
 
     /// Warns if the user probably meant a different time, and asks for confirmation on a terminal.
     fn confirm_time(&self, cx: &Context) -> Result<()> {
-        let Some((at, warning)) = self
-            .at
-            .as_ref()
-            .and_then(|at| Some((at, at.warning.as_ref()?)))
+        let Some((at, warning)) = self.at.as_ref().and_then(|at| Some((at, at.warning.as_ref()?)))
         else {
             return Ok(());
         };
@@ -113,10 +110,7 @@ pub(super) async fn run(
         backup: named,
         since: None,
     };
-    let plan = chosen.plan(
-        &Changes::new(&listing, catalog.backups(), name.cluster),
-        target,
-    )?;
+    let plan = chosen.plan(&Changes::new(&listing, catalog.backups(), name.cluster), target)?;
     for warning in &plan.warnings {
         reporter.warn_always(warning);
     }
@@ -172,10 +166,7 @@ async fn restore_changes(
         ("--rev", args.rev.map(|it| it.to_string())),
     ];
     command.extend(
-        flags
-            .into_iter()
-            .filter_map(|(flag, value)| Some([flag.to_owned(), value?]))
-            .flatten(),
+        flags.into_iter().filter_map(|(flag, value)| Some([flag.to_owned(), value?])).flatten(),
     );
     restore(&snapshot, Some(&command), &args.options, cx, printer).await
 }
@@ -184,10 +175,7 @@ fn nothing_to_restore(args: &RestoreArgs) -> Error {
     let location = args.selection.location.to_string();
     let before = args.at().map(time::date_and_time);
     let before = before.map(|time| format!(" from before {time}"));
-    let message = format!(
-        "{location} has no good backup{}",
-        before.unwrap_or_default()
-    );
+    let message = format!("{location} has no good backup{}", before.unwrap_or_default());
     let list = Suggestion::local("backup list").operand(location);
     Error::new(Kind::NotFound, message).hint(message!(
         "`{}` lists its backups; 'snapshot restore' accepts any single snapshot",

@@ -15,13 +15,7 @@ impl Source {
         fetched: &Fetched,
         revision: i64,
     ) -> BackupRecord {
-        BackupRecord::new(
-            name,
-            self.endpoint.as_str(),
-            &self.status.version,
-            revision,
-            fetched,
-        )
+        BackupRecord::new(name, self.endpoint.as_str(), &self.status.version, revision, fetched)
     }
 
     /// Streams a snapshot to `write`, checking its pages and filling the samples on the way.

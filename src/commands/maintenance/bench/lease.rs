@@ -57,9 +57,7 @@ async fn measure(
 ) -> LoadResult<Report> {
     let (grant, keep_alive, revoke) = (Step::new()?, Step::new()?, Step::new()?);
     // Each client renews its leases on a stream of its own.
-    let streams: Vec<_> = (0..session.plan.clients)
-        .map(|_| RefCell::default())
-        .collect();
+    let streams: Vec<_> = (0..session.plan.clients).map(|_| RefCell::default()).collect();
     let measured = session.load.measure(session.plan, async |client| {
         let (connection, stream) = (client.connection, streams.get(client.number));
         let stream = stream.ok_or_else(|| Error::failed("no such client"))?;
@@ -79,10 +77,7 @@ async fn measure(
         parts.push(keep_alive.part("keep-alive", took));
     }
     parts.push(revoke.part("revoke", took));
-    Ok(Report {
-        parts,
-        ..Report::from(measured)
-    })
+    Ok(Report { parts, ..Report::from(measured) })
 }
 
 /// Renews a lease on the client's stream. A failed stream is dropped, and the next call opens a new one.

@@ -53,9 +53,7 @@ pub(super) async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) ->
     let locks = args.locks.map_or(clients, |locks| locks as usize);
     let mut sessions = Vec::new();
     let ended = measure(&mut session, &keys, locks, ttl, &mut sessions).await;
-    let cleaned = session
-        .load
-        .clean_up(close(sessions), |error| leases_left(error, ttl));
+    let cleaned = session.load.clean_up(close(sessions), |error| leases_left(error, ttl));
     let cleaned = cleaned.await;
     match cleaned.problem {
         Some(_) => session.finish(ended, cleaned),
@@ -104,9 +102,7 @@ async fn measure(
 /// Revokes the leases of all sessions, which also deletes their keys.
 async fn close(sessions: Vec<concurrency::Session>) -> Result<i64> {
     stream::iter(sessions.into_iter().map(Ok))
-        .try_for_each_concurrent(MAX_CONCURRENT, async |session| {
-            session.close().await.map(drop)
-        })
+        .try_for_each_concurrent(MAX_CONCURRENT, async |session| session.close().await.map(drop))
         .await?;
     Ok(0)
 }

@@ -118,10 +118,7 @@ fn latency(measured: &Measured) -> Option<Latency> {
 
 fn histogram(measured: &Measured) -> Vec<Bucket> {
     let buckets = measured.buckets().into_iter();
-    let bucket = |(below_seconds, count)| Bucket {
-        below_seconds,
-        count,
-    };
+    let bucket = |(below_seconds, count)| Bucket { below_seconds, count };
     buckets.map(bucket).collect()
 }
 
@@ -189,10 +186,7 @@ impl Output for BenchOutput {
         let seconds = self.measured.took.as_secs_f64();
         for (name, measured) in self.measurements() {
             let (count, per_second) = (measured.answered(), measured.per_second());
-            writeln!(
-                out,
-                "{name}: {count} in {seconds:.3} s, {per_second:.1} a second"
-            )?;
+            writeln!(out, "{name}: {count} in {seconds:.3} s, {per_second:.1} a second")?;
             for (name, latency) in latencies(measured) {
                 writeln!(out, "{name}: {latency}")?;
             }
@@ -225,11 +219,7 @@ impl Output for BenchOutput {
             }
         }
         if let Some(Watching { missing, .. }) = self.watching {
-            table.row([
-                "missing".into(),
-                Cell::verdict(missing, missing == 0),
-                "".into(),
-            ]);
+            table.row(["missing".into(), Cell::verdict(missing, missing == 0), "".into()]);
         }
         for Failures { reason, count } in Failures::of(&self.measured) {
             table.row(["failed".into(), Cell::new(count, Tone::Bad), reason.into()]);

@@ -144,11 +144,7 @@ pub(super) async fn range(
 }
 
 fn read_options(serializable: bool) -> GetOptions {
-    if serializable {
-        GetOptions::new().with_serializable()
-    } else {
-        GetOptions::new()
-    }
+    if serializable { GetOptions::new().with_serializable() } else { GetOptions::new() }
 }
 
 pub(super) async fn txn(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -162,8 +158,7 @@ pub(super) async fn txn(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> 
     run(session, &keys, false, async |mut kv| {
         let puts = keys.next_distinct(args.txn_ops).into_iter();
         let puts = puts.map(|key| TxnOp::put(key, keys.value(), None));
-        kv.txn(Txn::new().and_then(puts.collect::<Vec<_>>()))
-            .await?;
+        kv.txn(Txn::new().and_then(puts.collect::<Vec<_>>())).await?;
         Ok(())
     })
     .await
@@ -189,9 +184,7 @@ async fn measure(
     if reads {
         write_all(session, keys).await?;
     }
-    let measured = session
-        .load
-        .measure(session.plan, async |client| request(client.kv).await);
+    let measured = session.load.measure(session.plan, async |client| request(client.kv).await);
     Ok(measured.await?.into())
 }
 
@@ -199,11 +192,7 @@ async fn write_all(session: &mut Session<'_>, keys: &Keys) -> LoadResult<()> {
     let count = counted(keys.count, "key", "keys");
     let reporter = session.cx.reporter();
     reporter.status(&format!("writing {count} to be read"));
-    let plan = Plan {
-        rate: None,
-        until: Until::Requests(keys.count),
-        ..session.plan
-    };
+    let plan = Plan { rate: None, until: Until::Requests(keys.count), ..session.plan };
     let next = std::cell::Cell::new(0);
     let written = session.load.measure(plan, async |mut client| {
         let key = keys.key(next.replace(next.get() + 1));

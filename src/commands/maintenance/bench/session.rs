@@ -106,11 +106,7 @@ pub(super) struct Report {
 
 impl From<Measured> for Report {
     fn from(measured: Measured) -> Self {
-        Self {
-            measured,
-            parts: Vec::new(),
-            watching: None,
-        }
+        Self { measured, parts: Vec::new(), watching: None }
     }
 }
 
@@ -132,16 +128,11 @@ impl<'a> Session<'a> {
             Some(others) => Some(format!("holds {}", counted(others, "key", "keys"))),
             None => Some("may hold keys".to_owned()),
         };
-        let guard = GuardOptions {
-            yes: options.yes,
-            dry_run: false,
-        };
+        let guard = GuardOptions { yes: options.yes, dry_run: false };
         if let Some(key_status) = key_status
             && cx.must_ask(guard)
         {
-            cx.agree(&format!(
-                "Run the benchmark on a cluster that {key_status}?"
-            ))?;
+            cx.agree(&format!("Run the benchmark on a cluster that {key_status}?"))?;
         }
         Ok(Self {
             cx,

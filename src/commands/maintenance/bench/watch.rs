@@ -67,20 +67,16 @@ pub(super) async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -
 }
 
 async fn measure(session: &mut Session<'_>, keys: &Keys, args: &WatchArgs) -> LoadResult<Report> {
-    let puts = Puts {
-        keys,
-        args,
-        events: Events::new()?,
-    };
+    let puts = Puts { keys, args, events: Events::new()? };
     let kv = session.cx.endless_connection().kv().await?;
     let mut watchers = puts.watchers(session, kv.clone()).await?;
     let reporter = session.cx.reporter();
     reporter.status(&format!("waiting for {} watches", args.watchers));
     let load = async {
         session.load.prepare(puts.reach_each_watcher(&kv)).await?;
-        let measured = session.load.measure(session.plan, async |client| {
-            puts.send(client.kv, keys.next_number()).await
-        });
+        let measured = session
+            .load
+            .measure(session.plan, async |client| puts.send(client.kv, keys.next_number()).await);
         let measured = measured.await?;
         let settled = async {
             puts.events.settle().await;
@@ -113,11 +109,7 @@ impl WatchArgs {
     /// How many watchers receive the events of `key`, out of `keys` keys in total.
     fn watchers_of(&self, key: u64, keys: u64) -> u64 {
         let watchers = u64::from(self.watchers);
-        if self.per_key {
-            watchers / keys + u64::from(key < watchers % keys)
-        } else {
-            watchers
-        }
+        if self.per_key { watchers / keys + u64::from(key < watchers % keys) } else { watchers }
     }
 }
 
@@ -163,21 +155,17 @@ impl Puts<'_> {
 
     /// Sends every watcher one event and waits for it to arrive, so that all watches are active before the measurement.
     async fn reach_each_watcher(&self, kv: &KvClient) -> Result<()> {
-        let keys = if self.args.per_key {
-            self.keys.count.min(u64::from(self.args.watchers))
-        } else {
-            1
-        };
+        let keys =
+            if self.args.per_key { self.keys.count.min(u64::from(self.args.watchers)) } else { 1 };
         stream::iter((0..keys).map(Ok))
             .try_for_each_concurrent(MAX_CONCURRENT, async |key| self.send(kv.clone(), key).await)
             .await?;
         self.events.settle().await;
         match self.events.missing() {
             0 => self.events.take(std::time::Duration::ZERO).map(drop),
-            missing => Err(Error::new(
-                Kind::Unreachable,
-                format!("{missing} watches did not start"),
-            )),
+            missing => {
+                Err(Error::new(Kind::Unreachable, format!("{missing} watches did not start")))
+            }
         }
     }
 

@@ -102,9 +102,7 @@ pub(super) async fn run(
     let member = cx.connector().endless_connection_to(endpoint.clone());
     let before = memory(&member).await?;
     let (count, bytes, clients) = (args.keys_written(), KEY_SIZE + VALUE_SIZE, plan.clients);
-    cx.reporter().status(&format!(
-        "writing {count} keys of {bytes} bytes with {clients} clients"
-    ));
+    cx.reporter().status(&format!("writing {count} keys of {bytes} bytes with {clients} clients"));
     let after = Box::pin(memory(&member));
     let ended = Box::pin(args.load.run(&mut load, plan, &keys, after, cx));
     let (measured, cleaned, signal, after) = ended.await?;
@@ -115,11 +113,7 @@ pub(super) async fn run(
     let scale = args.scale(endpoint.as_str(), [before, after?], measured, cleaned);
     printer.print(&scale)?;
     scale.cleaned.check()?;
-    if scale.passed() {
-        Ok(Outcome::DONE)
-    } else {
-        Err(Error::already_reported(Kind::Unhealthy))
-    }
+    if scale.passed() { Ok(Outcome::DONE) } else { Err(Error::already_reported(Kind::Unhealthy)) }
 }
 
 /// The resident memory of the member, in bytes.

@@ -55,12 +55,7 @@ enum Size {
 #[derive(Args, Clone, Debug)]
 pub(crate) struct LoadOptions {
     /// Size of the load: s, m, l or xl
-    #[arg(
-        long = "load",
-        value_name = "SIZE",
-        default_value = "s",
-        hide_possible_values = true
-    )]
+    #[arg(long = "load", value_name = "SIZE", default_value = "s", hide_possible_values = true)]
     size: Size,
     /// Compact the history at the end
     #[arg(long)]

@@ -72,10 +72,7 @@ impl PerfArgs {
         CheckPerfOutput {
             load: self.load.size_name(),
             clients: self.plan().clients,
-            performance: Performance {
-                wanted_per_second: self.writes_per_second(),
-                measured,
-            },
+            performance: Performance { wanted_per_second: self.writes_per_second(), measured },
             cleaned,
         }
     }
@@ -184,15 +181,7 @@ impl Output for CheckPerfOutput {
         } else {
             writeln!(out, "PASS: Stddev is {stddev:.6}s")?
         }
-        writeln!(
-            out,
-            "{}",
-            if self.performance.passed() {
-                "PASS"
-            } else {
-                "FAIL"
-            }
-        )
+        writeln!(out, "{}", if self.performance.passed() { "PASS" } else { "FAIL" })
     }
 
     fn table(&self) -> Table {
@@ -201,11 +190,7 @@ impl Output for CheckPerfOutput {
         let wanted = f64::from(self.performance.wanted_per_second) * MIN_THROUGHPUT;
         let (slowest, stddev) = (measured.slowest(), measured.stddev());
         let percentile = |percent| Cell::from(milliseconds(measured.percentile(percent)));
-        let verdict = if self.performance.passed() {
-            "PASS"
-        } else {
-            "FAIL"
-        };
+        let verdict = if self.performance.passed() { "PASS" } else { "FAIL" };
         table!([
             (
                 "writes a second",

@@ -88,9 +88,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
     for learner in &targets.learners {
         let reporter = cx.reporter();
-        reporter.status(&format!(
-            "skipping {learner}: a learner can't be defragmented"
-        ));
+        reporter.status(&format!("skipping {learner}: a learner can't be defragmented"));
     }
     if targets.members.is_empty() && targets.failed.is_empty() {
         let error = Error::failed("all endpoints are learners: none was defragmented");
@@ -219,9 +217,7 @@ async fn defragment(
     let names: Vec<_> = failures.iter().map(|(name, _)| name.as_str()).collect();
     let message = format!("defragmenting failed at {}", names.join(", "));
     let error = failures.iter().fold(Error::new(kind, message), add);
-    let left: Vec<_> = members
-        .map(|(target, _)| target.label().to_owned())
-        .collect();
+    let left: Vec<_> = members.map(|(target, _)| target.label().to_owned()).collect();
     Err(if left.is_empty() {
         error
     } else {
@@ -247,14 +243,10 @@ pub(in crate::commands) async fn defragment_one(
         Some(live) => live.say(printable(line.as_bytes())),
         None => reporter.status(&line),
     }
-    let done = signals
-        .until_signal(target.defragment(cx.connector()))
-        .await;
+    let done = signals.until_signal(target.defragment(cx.connector())).await;
     drop(live);
     if done.as_ref().is_err_and(Error::is_signal) {
-        reporter.status(&format!(
-            "{name} continues in the background: it cannot be stopped"
-        ));
+        reporter.status(&format!("{name} continues in the background: it cannot be stopped"));
         if number < count {
             let others = counted(count - number, "member was", "members were");
             reporter.problem(&format!(

@@ -77,11 +77,7 @@ impl DefragOutput {
     pub fn done(target: Target, done: Result<PbStatusResponse, Error>, took: Duration) -> Self {
         Self {
             ok: done.is_ok(),
-            state: if done.is_ok() {
-                State::Done
-            } else {
-                State::Failed
-            },
+            state: if done.is_ok() { State::Done } else { State::Failed },
             db_size_after: done.as_ref().ok().map(|after| after.db_size),
             error: done.err().as_ref().map(Error::reason),
             took,
@@ -158,10 +154,7 @@ impl Output for DefragOutput {
         match self.state {
             State::Planned => writeln!(out, "Would defragment etcd member[{endpoint}]"),
             State::Done => {
-                writeln!(
-                    out,
-                    "Finished defragmenting etcd member[{endpoint}]. took {took}"
-                )
+                writeln!(out, "Finished defragmenting etcd member[{endpoint}]. took {took}")
             }
             // etcdctl reports failures on stderr.
             State::Failed => Ok(()),

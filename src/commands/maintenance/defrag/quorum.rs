@@ -18,9 +18,7 @@ pub(super) async fn warn_if_blocked(targets: &[Target], cx: &Context) {
         return;
     };
     let deadline = Deadline::after(STEP_TIMEOUT * 2);
-    let connection = cx
-        .connector()
-        .connection_to([first.endpoint.clone()], deadline);
+    let connection = cx.connector().connection_to([first.endpoint.clone()], deadline);
     // Silence messages about slow members, because the user has not asked about them.
     cx.reporter().set_silent(cx.settings().output.verbose == 0);
     let survey = match cluster::list_members(&connection, false).await {
@@ -34,11 +32,7 @@ pub(super) async fn warn_if_blocked(targets: &[Target], cx: &Context) {
     let Some(survey) = survey else {
         return;
     };
-    let voters: Vec<_> = survey
-        .members
-        .iter()
-        .filter(|it| !it.member.is_learner)
-        .collect();
+    let voters: Vec<_> = survey.members.iter().filter(|it| !it.member.is_learner).collect();
     let down: Vec<_> = voters
         .iter()
         .filter(|it| it.is_confirmed_down)
@@ -57,7 +51,6 @@ pub(super) async fn warn_if_blocked(targets: &[Target], cx: &Context) {
         [only] => only.label(),
         _ => "a member",
     };
-    cx.reporter().warn(&format!(
-        "the cluster has no quorum while {member} defragments, because {reason}"
-    ));
+    cx.reporter()
+        .warn(&format!("the cluster has no quorum while {member} defragments, because {reason}"));
 }

@@ -50,16 +50,12 @@ impl FileOptions {
     }
 
     pub(super) fn read(&self, cx: &Context) -> Result<Files> {
-        let (mut directories, mut logs): (Vec<_>, Vec<_>) = self
-            .paths
-            .iter()
-            .partition(|it| !is_stdin(it) && it.is_dir());
+        let (mut directories, mut logs): (Vec<_>, Vec<_>) =
+            self.paths.iter().partition(|it| !is_stdin(it) && it.is_dir());
         directories.extend(&self.data_dir);
         logs.extend(&self.log);
         if directories.len() > 1 {
-            return Err(Error::usage(
-                "only one data directory can be checked at a time",
-            ));
+            return Err(Error::usage("only one data directory can be checked at a time"));
         }
         if directories.is_empty() && self.wal_dir.is_some() {
             return Err(Error::usage("--wal-dir needs --data-dir"));
@@ -68,10 +64,7 @@ impl FileOptions {
             return Err(Error::usage("only one log can be read from standard input"));
         }
         let read = |data_dir| MemberFiles::read(data_dir, self.wal_dir.as_deref());
-        let member = directories
-            .first()
-            .map(|it| read(it.as_path()))
-            .transpose()?;
+        let member = directories.first().map(|it| read(it.as_path())).transpose()?;
         let logs = logs.iter().map(|path| read_log(path, cx));
         let mut logs = logs.collect::<Result<Vec<_>>>()?;
         LogOutput::connect(&mut logs);
@@ -100,12 +93,7 @@ impl Files {
     }
 
     pub(super) fn with<'a>(&'a self, seen: Option<&'a Observation>) -> Sources<'a> {
-        Sources {
-            seen,
-            logs: &self.logs,
-            files: self.member.as_ref(),
-            now: time::now(),
-        }
+        Sources { seen, logs: &self.logs, files: self.member.as_ref(), now: time::now() }
     }
 }
 

@@ -102,11 +102,7 @@ fn report_notes(output: &DiagnoseOutput, cx: &Context) {
         cx.reporter().status(&format!("note: {}", note.line()));
     }
     if !omitted.is_empty() {
-        let count = counted(
-            omitted.len(),
-            "further repeated message",
-            "further repeated messages",
-        );
+        let count = counted(omitted.len(), "further repeated message", "further repeated messages");
         cx.reporter().status(&format!("note: -o json has {count}"));
     }
 }

@@ -63,10 +63,7 @@ impl LogNoteView {
     /// The note as a line for stderr.
     pub(super) fn line(&self) -> String {
         let colon = if self.message.is_empty() { "" } else { ": " };
-        let line = format!(
-            "in {}: {}{colon}{}",
-            self.source, self.summary, self.message
-        );
+        let line = format!("in {}: {}{colon}{}", self.source, self.summary, self.message);
         printable(line.as_bytes()).into_owned()
     }
 }
@@ -132,22 +129,16 @@ impl DiagnoseOutput {
     /// Builds the output. `flags` are the connection flags to add to suggested commands.
     pub fn new(diagnosis: Diagnosis, flags: &ConnectionFlags) -> Self {
         let findings = diagnosis.further_findings().into_iter();
-        let Diagnosis {
-            causes,
-            gaps,
-            notes,
-            ..
-        } = diagnosis;
+        let Diagnosis { causes, gaps, notes, .. } = diagnosis;
         let result = match () {
             () if !causes.is_empty() => Conclusion::Found,
             () if gaps.iter().any(|gap| gap.is_essential) => Conclusion::Unknown,
             () => Conclusion::NothingFound,
         };
         let causes = causes.into_iter().map(|it| FoundCause::new(it, flags));
-        let gaps = gaps.into_iter().map(|gap| NotChecked {
-            subject: gap.subject,
-            needs: gap.needs.render(flags),
-        });
+        let gaps = gaps
+            .into_iter()
+            .map(|gap| NotChecked { subject: gap.subject, needs: gap.needs.render(flags) });
         Self {
             ok: result == Conclusion::NothingFound,
             result,
@@ -169,11 +160,7 @@ impl FoundCause {
                 Step::Shell(command) => (command, true),
                 Step::Advice(text) => (text.render(flags), false),
             };
-            RemedyStep {
-                text,
-                is_command,
-                is_one_line,
-            }
+            RemedyStep { text, is_command, is_one_line }
         };
         Self {
             cause: cause.id,

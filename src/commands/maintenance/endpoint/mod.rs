@@ -60,10 +60,7 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
         // kine reports a made-up address, so keep the given endpoints.
         return Ok(cx.settings().connection.endpoints.clone());
     }
-    let silent = listed
-        .members
-        .iter()
-        .filter(|it| it.client_ur_ls.is_empty());
+    let silent = listed.members.iter().filter(|it| it.client_ur_ls.is_empty());
     warn(silent.map(left_out), cx);
     if cluster::is_of_proxy(&listed) {
         let warning =
@@ -110,8 +107,7 @@ pub(super) fn warn_of_missing_rows<T>(
     for (endpoint, answer) in answers {
         if let Err(error) = answer {
             let reason = error.reason();
-            cx.reporter()
-                .warn_always(&format!("no {subject} from {endpoint}: {reason}"));
+            cx.reporter().warn_always(&format!("no {subject} from {endpoint}: {reason}"));
         }
     }
 }

@@ -125,8 +125,7 @@ fn excludable_check() -> PossibleValuesParser {
 impl HealthArgs {
     /// How long --wait waits: zero without the flag, and forever without a value.
     pub fn wait_timeout(&self) -> Duration {
-        self.wait
-            .map_or(Duration::ZERO, |limit| limit.unwrap_or(Duration::MAX))
+        self.wait.map_or(Duration::ZERO, |limit| limit.unwrap_or(Duration::MAX))
     }
 
     /// Whether the command reads saved measurements, and so needs no cluster.
@@ -170,8 +169,7 @@ impl HealthArgs {
         let limit = limit.map_or_else(String::new, |it| format!(" up to {}", go_duration(it)));
         if let Some(worst) = health::not_excluded(findings).next() {
             let worst = &worst.message;
-            cx.reporter()
-                .status(&format!("waiting{limit} for a healthy cluster: {worst}"));
+            cx.reporter().status(&format!("waiting{limit} for a healthy cluster: {worst}"));
         }
     }
 }
@@ -237,17 +235,9 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     args.overwrite.confirm(&args.save, None, cx)?;
     let draft = args.save.as_deref().map(Draft::beside).transpose()?;
     let draft = draft.map(|draft| args.overwrite.protect(draft));
-    let waited = cx
-        .settings()
-        .connection
-        .tunnel
-        .as_ref()
-        .map(|tunnel| tunnel.waited());
-    let (start, limit) = (
-        Instant::now(),
-        args.wait_timeout()
-            .saturating_sub(waited.unwrap_or_default()),
-    );
+    let waited = cx.settings().connection.tunnel.as_ref().map(|tunnel| tunnel.waited());
+    let (start, limit) =
+        (Instant::now(), args.wait_timeout().saturating_sub(waited.unwrap_or_default()));
     let mut reported = None;
     let mut warned = HashSet::new();
     let seen = loop {

@@ -133,9 +133,7 @@ impl Output for HealthOutput {
 
     /// Writes the verdict and what needs attention.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        out.in_tone(tone_of_verdict(self.verdict), |out| {
-            write!(out, "{}", self.verdict.name())
-        })?;
+        out.in_tone(tone_of_verdict(self.verdict), |out| write!(out, "{}", self.verdict.name()))?;
         // Hide release notes from scripts, because they compare a healthy cluster's output with the bare verdict.
         let shows_notes = out.is_human_readable() && !self.is_for_plugin;
         let is_shown =
@@ -153,17 +151,12 @@ impl Output for HealthOutput {
         let mut levels: BTreeMap<_, u32> = BTreeMap::new();
         for HealthFinding { result, excluded } in &self.findings {
             let member = result.member.as_deref().unwrap_or_default();
-            *levels
-                .entry((result.check, member, result.level.name(), *excluded))
-                .or_default() += 1;
+            *levels.entry((result.check, member, result.level.name(), *excluded)).or_default() += 1;
         }
         let mut text = MetricsText::new("etcdtool_");
         text.family("health", "Whether this is the health of the cluster.");
         for verdict in Verdict::ALL {
-            text.sample(
-                &[("verdict", verdict.name())],
-                u8::from(verdict == self.verdict),
-            );
+            text.sample(&[("verdict", verdict.name())], u8::from(verdict == self.verdict));
         }
         text.family("health_findings", "Number of results of a check.");
         for ((check, member, level, is_excluded), count) in levels {
@@ -172,11 +165,7 @@ impl Output for HealthOutput {
             labels.extend(is_excluded.then_some(("excluded", "true")));
             text.sample(&labels, count);
         }
-        text.single(
-            "health_measured_seconds",
-            "Unix time of the measurement.",
-            self.taken,
-        );
+        text.single("health_measured_seconds", "Unix time of the measurement.", self.taken);
         out.write_all(text.finish().as_bytes())
     }
 

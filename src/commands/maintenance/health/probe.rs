@@ -64,24 +64,13 @@ fn unless_refused<T>(answer: Result<T>) -> std::result::Result<Option<T>, String
 
 /// A connection to the member's peer port: `url` if given, or port 2380 if the endpoint uses etcd's default port 2379.
 fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
-    let default = match cx
-        .settings()
-        .connection
-        .endpoints
-        .first()
-        .map(Endpoint::address)
-    {
+    let default = match cx.settings().connection.endpoints.first().map(Endpoint::address) {
         Some(Address::Tcp(host, 2379)) if host.contains(':') => Some(format!("[{host}]:2380")),
         Some(Address::Tcp(host, 2379)) => Some(format!("{host}:2380")),
         _ => None,
     };
-    let url = url
-        .or(default.as_deref())
-        .map(|url| Endpoint::parse(url, false));
-    Ok(url.transpose()?.map(|it| {
-        cx.connector()
-            .connection_to([it], cx.connector().deadline())
-    }))
+    let url = url.or(default.as_deref()).map(|url| Endpoint::parse(url, false));
+    Ok(url.transpose()?.map(|it| cx.connector().connection_to([it], cx.connector().deadline())))
 }
 
 /// The liveness probe. It also passes for two kinds of unresponsive member, because a restart would only make them start over:
@@ -124,11 +113,7 @@ async fn ready(connection: &Connection) -> Probed {
         has_status = true;
     }
     let read = async {
-        connection
-            .kv()
-            .await?
-            .get(etcdtool_client::kv::HEALTH_KEY, None)
-            .await?;
+        connection.kv().await?.get(etcdtool_client::kv::HEALTH_KEY, None).await?;
         Ok::<_, Error>(())
     };
     Ok(match (has_status, unless_refused(read.await)?.is_some()) {

@@ -66,8 +66,7 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
         }
         printer.print(&pinged)?;
         if pinged.is_brief && pinged.is_well() {
-            cx.reporter()
-                .status("no step has failed; -v shows the steps and their details");
+            cx.reporter().status("no step has failed; -v shows the steps and their details");
         }
         warn(&pinged, cx);
         return outcome(failure(&pinged));
@@ -111,10 +110,8 @@ fn warn(pinged: &PingOutput, cx: &Context) {
 
 async fn ping(endpoints: &[Endpoint], args: &PingArgs, cx: &Context) -> Result<PingOutput> {
     let ping = async |connection: Connection| maintenance::ping(&connection, args.gateway).await;
-    let pinged = cx
-        .connector()
-        .ask_each_within(cx.connector().fresh_deadline(), endpoints, ping)
-        .await;
+    let pinged =
+        cx.connector().ask_each_within(cx.connector().fresh_deadline(), endpoints, ping).await;
     let pinged = pinged.into_iter();
     let pinged = pinged.map(|(endpoint, probed)| Ok((endpoint, probed?)));
     Ok(PingOutput {
@@ -207,9 +204,5 @@ fn failure(pinged: &PingOutput) -> Option<Kind> {
             step == Step::Authentication && error.kind() == Kind::Refused
         })
     };
-    Some(if endpoints.all(is_refused) {
-        Kind::Refused
-    } else {
-        Kind::Unhealthy
-    })
+    Some(if endpoints.all(is_refused) { Kind::Refused } else { Kind::Unhealthy })
 }

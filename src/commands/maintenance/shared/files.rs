@@ -11,12 +11,9 @@ pub(crate) fn unchanged(file: &Path, error: etcd_files::Error) -> Error {
     let name = file.display();
     let error = match error {
         etcd_files::Error::Damage(damage) => {
-            return Error::new(
-                Kind::Unhealthy,
-                format!("{name} is damaged; it was not changed"),
-            )
-            .local_cause(damage.to_string())
-            .hint("restore a snapshot, or remove the member and add it again");
+            return Error::new(Kind::Unhealthy, format!("{name} is damaged; it was not changed"))
+                .local_cause(damage.to_string())
+                .hint("restore a snapshot, or remove the member and add it again");
         }
         etcd_files::Error::Io(error) => error,
     };

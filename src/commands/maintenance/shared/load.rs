@@ -66,9 +66,7 @@ impl Failures {
             *counts.entry(failed.error.reason()).or_default() += failed.count;
         }
         let counts = counts.into_iter();
-        counts
-            .map(|(reason, count)| Self { reason, count })
-            .collect()
+        counts.map(|(reason, count)| Self { reason, count }).collect()
     }
 }
 
@@ -101,10 +99,7 @@ impl<'a> From<&'a Cleaned> for CleanUp<'a> {
 pub(crate) fn write_clean_up(out: &mut Text<'_>, cleaned: &Cleaned) -> io::Result<()> {
     if let Some(problem) = &cleaned.problem {
         let reason = problem.etcdctl_text();
-        writeln!(
-            out,
-            "FAIL: Cleanup failed during key deletion: ERROR({reason})"
-        )?;
+        writeln!(out, "FAIL: Cleanup failed during key deletion: ERROR({reason})")?;
     }
     if let Some(revision) = cleaned.compacted {
         writeln!(out, "Compacting with revision {revision}")?;

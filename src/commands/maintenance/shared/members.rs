@@ -38,32 +38,20 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
     let answers = cx.connector().ask_each(endpoints, ask).await;
     // Search all lists, because a responding member's list also names the members that are down.
     let members = answers.iter().flat_map(|(_, (_, listed))| &listed.members);
-    let names = endpoints
-        .iter()
-        .zip(&answers)
-        .map(|(endpoint, (_, (_, listed)))| {
-            let id = endpoint.member().map(|it| it.member);
-            let id = id.or(listed.header.map(|it| it.member_id));
-            let is_meant = |member: &&PbMember| match id {
-                Some(id) => member.id == id,
-                None => etcdtool_cluster::client_urls(member, cx.connector())
-                    .any(|it| is_same_endpoint(&it, endpoint, cx)),
-            };
-            let member = listed
-                .members
-                .iter()
-                .chain(members.clone())
-                .find(is_meant)?;
-            Some(member.name.clone()).filter(|name| !name.is_empty())
-        });
+    let names = endpoints.iter().zip(&answers).map(|(endpoint, (_, (_, listed)))| {
+        let id = endpoint.member().map(|it| it.member);
+        let id = id.or(listed.header.map(|it| it.member_id));
+        let is_meant = |member: &&PbMember| match id {
+            Some(id) => member.id == id,
+            None => etcdtool_cluster::client_urls(member, cx.connector())
+                .any(|it| is_same_endpoint(&it, endpoint, cx)),
+        };
+        let member = listed.members.iter().chain(members.clone()).find(is_meant)?;
+        Some(member.name.clone()).filter(|name| !name.is_empty())
+    });
     let names = Names(names.collect());
     let answers = answers.into_iter();
-    (
-        answers
-            .map(|(endpoint, (answer, _))| (endpoint, answer))
-            .collect(),
-        names,
-    )
+    (answers.map(|(endpoint, (answer, _))| (endpoint, answer)).collect(), names)
 }
 
 /// Whether a member's client URL is this endpoint. For a person, the spelling may differ, as without a scheme. In a pipe it may

@@ -23,9 +23,7 @@ pub(crate) fn expendable<'a>(
     let mut names = names.into_iter();
     let are_distinct = names.all(|name| name.is_some_and(|name| seen.insert(name)));
     let columns = columns.iter().copied();
-    columns
-        .filter(|column| are_distinct || *column != "ENDPOINT")
-        .collect()
+    columns.filter(|column| are_distinct || *column != "ENDPOINT").collect()
 }
 
 #[cfg(test)]

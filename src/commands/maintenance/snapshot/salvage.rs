@@ -58,8 +58,7 @@ pub(super) async fn run(
         ));
     }
     export::check_name(&args.keys)?;
-    args.overwrite
-        .confirm([&args.keys], args.damaged.file(), cx)?;
+    args.overwrite.confirm([&args.keys], args.damaged.file(), cx)?;
     printer.check::<SnapshotSalvageOutput>()?;
     let (file, mut loss) = KeyFile::salvage(&args.damaged, &cx.storage())?;
     let log = file.snapshot().missing_writes();
@@ -95,12 +94,7 @@ pub(super) async fn run(
     // From here on there is an incomplete file, which a signal must not leave behind.
     let written = work.write(&args.keys, args.overwrite, cx);
     let written = Signals::for_command()?.until_signal(written).await?;
-    printer.print(&SnapshotSalvageOutput::new(
-        written,
-        &loss,
-        missing_entries,
-        checksum,
-    ))?;
+    printer.print(&SnapshotSalvageOutput::new(written, &loss, missing_entries, checksum))?;
     Ok(Outcome::DONE)
 }
 
@@ -154,9 +148,7 @@ impl Output for SnapshotSalvageOutput {
             Some(changes) => format!("at least {}", counted(changes, "change", "changes")),
             None => "an unknown number of changes".to_owned(),
         };
-        out.sentence(&format!(
-            "lost: {damaged}, and {changes} since the last compaction"
-        ))?;
+        out.sentence(&format!("lost: {damaged}, and {changes} since the last compaction"))?;
         if self.damaged > 0 {
             out.sentence("keys can have older values, and deleted keys can be there again")?;
         }

@@ -76,35 +76,18 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
     let databases = survey.members.iter();
     let databases: Vec<_> = databases.map(|it| database(it, &alarms, &quotas)).collect();
     let has_errors = databases.iter().any(|database| database.sizes.is_err());
-    let keys = if args.keys {
-        Some(read_keys(cx).await?)
-    } else {
-        None
-    };
+    let keys = if args.keys { Some(read_keys(cx).await?) } else { None };
     let strays = alarms.into_iter();
     let strays = strays.filter(|alarm| !survey.has_member(alarm.member));
-    let output = SpaceOutput {
-        databases,
-        stray_alarms: strays.collect(),
-        keys,
-    };
+    let output = SpaceOutput { databases, stray_alarms: strays.collect(), keys };
     printer.print(&output)?;
     // Report errors on stderr, because the table on a terminal has no column for them.
-    for database in output
-        .databases
-        .iter()
-        .filter(|_| printer.is_human_readable())
-    {
+    for database in output.databases.iter().filter(|_| printer.is_human_readable()) {
         if let Err(error) = &database.sizes {
-            cx.reporter()
-                .problem(&format!("{}: {}", database.name, error.reason()));
+            cx.reporter().problem(&format!("{}: {}", database.name, error.reason()));
         }
     }
-    if !has_errors {
-        Ok(Outcome::DONE)
-    } else {
-        Err(Error::already_reported(Kind::Unhealthy))
-    }
+    if !has_errors { Ok(Outcome::DONE) } else { Err(Error::already_reported(Kind::Unhealthy)) }
 }
 
 async fn read_keys(cx: &Context) -> Result<KeySpace> {
@@ -123,11 +106,7 @@ fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Databas
         }
         Err(error) => (None, Err(error.clone())),
     };
-    Database {
-        name: naming::short_name(&member.member),
-        endpoint,
-        sizes,
-    }
+    Database { name: naming::short_name(&member.member), endpoint, sizes }
 }
 
 fn of_file(file: &Address, cx: &Context) -> Result<SpaceOutput> {
@@ -137,18 +116,9 @@ fn of_file(file: &Address, cx: &Context) -> Result<SpaceOutput> {
         let keys = KeySpace::of_file(backend, &summary)?;
         Ok((backend.database().size(), summary.size_in_use, keys))
     })?;
-    let sizes = Sizes {
-        size,
-        in_use,
-        quota: None,
-        alarms: Vec::new(),
-    };
+    let sizes = Sizes { size, in_use, quota: None, alarms: Vec::new() };
     Ok(SpaceOutput {
-        databases: vec![Database {
-            name: file.to_string(),
-            endpoint: None,
-            sizes: Ok(sizes),
-        }],
+        databases: vec![Database { name: file.to_string(), endpoint: None, sizes: Ok(sizes) }],
         stray_alarms: Vec::new(),
         keys: Some(keys),
     })

@@ -131,15 +131,12 @@ struct PrefixView<'a> {
 
 impl<'a> From<&'a KeySpace> for KeySpaceView<'a> {
     fn from(space: &'a KeySpace) -> Self {
-        let prefixes = space
-            .prefixes
-            .iter()
-            .map(|Prefix { name, sizes }| PrefixView {
-                prefix: name.into(),
-                keys: sizes.keys,
-                bytes: sizes.bytes,
-                written_bytes: sizes.written,
-            });
+        let prefixes = space.prefixes.iter().map(|Prefix { name, sizes }| PrefixView {
+            prefix: name.into(),
+            keys: sizes.keys,
+            bytes: sizes.bytes,
+            written_bytes: sizes.written,
+        });
         Self {
             revision: space.revision,
             oldest_revision: space.since,
@@ -205,9 +202,7 @@ impl SpaceOutput {
     /// Writes the databases for scripts.
     fn write_databases(&self, out: &mut Text<'_>) -> io::Result<()> {
         let [size, in_use, free, quota] = ["SIZE", "IN USE", "FREE", "QUOTA"];
-        out.heading(&format!(
-            "{size:>9} {in_use:>9} {free:>9}  {quota:<18} DATABASE"
-        ))?;
+        out.heading(&format!("{size:>9} {in_use:>9} {free:>9}  {quota:<18} DATABASE"))?;
         for Database { name, sizes, .. } in &self.databases {
             match sizes {
                 Ok(sizes) => {
@@ -237,16 +232,11 @@ impl SpaceOutput {
         if keys.revision == keys.since {
             return Some("There are no old revisions".to_owned());
         }
-        let sizes = self
-            .databases
-            .iter()
-            .filter_map(|it| it.sizes.as_ref().ok());
+        let sizes = self.databases.iter().filter_map(|it| it.sizes.as_ref().ok());
         let in_use = sizes.map(|sizes| sizes.in_use).max()?;
         let estimate = in_use.saturating_sub(keys.total.bytes);
         let estimate = readable_size(estimate);
-        Some(format!(
-            "Old revisions and etcd's own data use about {estimate}"
-        ))
+        Some(format!("Old revisions and etcd's own data use about {estimate}"))
     }
 }
 

@@ -87,11 +87,7 @@ impl<'a> Charts<'a> {
             for (column, (number, metric)) in columns.iter().zip(&mut metrics) {
                 let members = self.members.iter();
                 let bars = members.map(|it| history.bars(&it.id, number, self.bars()));
-                let color = if has_colors {
-                    metric.color
-                } else {
-                    Color::Reset
-                };
+                let color = if has_colors { metric.color } else { Color::Reset };
                 self.draw_metric(frame, *column, metric, &Vec::from_iter(bars), color);
                 self.draw_times(frame, *column, history.bar_time(self.bars()));
             }
@@ -107,14 +103,7 @@ impl<'a> Charts<'a> {
     fn rows(&self, column: Rect) -> impl Iterator<Item = Rect> {
         let height = self.height;
         let starts = (column.y + 1..column.bottom()).step_by(height.into());
-        starts.map(move |y| {
-            Rect {
-                y,
-                height,
-                ..column
-            }
-            .intersection(column)
-        })
+        starts.map(move |y| Rect { y, height, ..column }.intersection(column))
     }
 
     fn draw_metric(
@@ -136,11 +125,7 @@ impl<'a> Charts<'a> {
             let current = (metric.value)(member).map_or_else(|| "-".to_owned(), metric.format);
             frame.render_widget(Line::from(current).right_aligned(), row);
             // A multi-line chart starts one line lower, so that the line with the value separates the members.
-            let chart = Rect {
-                y: row.y + u16::from(self.height > 1),
-                width: self.bars(),
-                ..row
-            };
+            let chart = Rect { y: row.y + u16::from(self.height > 1), width: self.bars(), ..row };
             let chart = chart.intersection(row);
             let steps = f64::from(chart.height) * EIGHTHS;
             // Draw zero as the lowest bar, so that only a missing value leaves a gap.

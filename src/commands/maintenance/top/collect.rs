@@ -61,9 +61,7 @@ impl<'c> Collector<'c> {
         } else {
             self.writes.stop();
         }
-        let timeout = (options.interval / 2)
-            .max(MIN_TIMEOUT)
-            .min(self.cx.command_timeout());
+        let timeout = (options.interval / 2).max(MIN_TIMEOUT).min(self.cx.command_timeout());
         let (last, members) = (self.last, &mut self.members);
         let collect = async {
             if let Some(last) = last {
@@ -97,7 +95,6 @@ impl<'c> Collector<'c> {
         let last = self.term.replace(term).unwrap_or(term);
         let new = term.saturating_sub(last).min(MAX_ELECTIONS);
         self.elections.extend((0..new).map(|_| now));
-        self.elections
-            .retain(|time| now.duration_since(*time) < RECENT);
+        self.elections.retain(|time| now.duration_since(*time) < RECENT);
     }
 }

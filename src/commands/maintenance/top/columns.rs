@@ -21,18 +21,11 @@ pub(super) struct Cell {
 
 impl Cell {
     fn text(text: impl Into<String>) -> Self {
-        Self {
-            text: text.into(),
-            level: Level::Ok,
-            value: None,
-        }
+        Self { text: text.into(), level: Level::Ok, value: None }
     }
 
     fn number(value: Option<f64>, format: impl Fn(f64) -> String) -> Self {
-        Self {
-            value,
-            ..Self::text(value.map_or_else(|| "-".to_owned(), format))
-        }
+        Self { value, ..Self::text(value.map_or_else(|| "-".to_owned(), format)) }
     }
 
     fn size(bytes: Option<u64>) -> Self {
@@ -84,11 +77,7 @@ pub(super) const COLUMNS: [Column; 16] = [
         about: "part of the quota that the file has used",
         cell: |member| {
             let threshold = thresholds::QUOTA_USED_PERCENT;
-            Cell::judged(
-                member.quota_used_percent,
-                |used| format!("{used:.0}%"),
-                threshold,
-            )
+            Cell::judged(member.quota_used_percent, |used| format!("{used:.0}%"), threshold)
         },
     },
     Column {

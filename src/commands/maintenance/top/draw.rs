@@ -18,9 +18,8 @@ use crate::commands::shared::wrap::{without_middle, wrap_words};
 use crate::output::go_duration;
 
 /// The columns that a narrow terminal hides, in this order.
-const EXPENDABLE: [&str; 9] = [
-    "IN-USE", "MEM", "CPU", "VERSION", "WATCH", "DB", "READ", "PEERS", "ROLE",
-];
+const EXPENDABLE: [&str; 9] =
+    ["IN-USE", "MEM", "CPU", "VERSION", "WATCH", "DB", "READ", "PEERS", "ROLE"];
 /// The charts leave a third of the free lines for the table of writes by prefix, within these limits.
 const MIN_WRITES: u16 = 2;
 const MAX_WRITES: u16 = 9;
@@ -87,10 +86,7 @@ pub(super) fn draw(
     let id = load.cluster_id.as_deref().unwrap_or("-");
     let name = without_middle(&format!("cluster {id}  {cluster}"), area.width.into());
     let name = Line::styled(name, HEADING);
-    frame.render_widget(
-        Paragraph::new(vec![name, summary(load, state, styles)]),
-        top,
-    );
+    frame.render_widget(Paragraph::new(vec![name, summary(load, state, styles)]), top);
     let sort = COLUMNS.get(state.sort).unwrap_or(&COLUMNS[0]);
     let sorted = sorted(&load.members, sort);
     draw_members(frame, members, &sorted, sort, styles);
@@ -124,14 +120,8 @@ fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
     } else {
         Span::styled("no quorum", styles.of(Level::Critical))
     };
-    let absent = if level == Level::Unknown {
-        "unknown"
-    } else {
-        "none"
-    };
-    let leader = load
-        .leader()
-        .map_or_else(|| absent.to_owned(), MemberLoad::label);
+    let absent = if level == Level::Unknown { "unknown" } else { "none" };
+    let leader = load.leader().map_or_else(|| absent.to_owned(), MemberLoad::label);
     let time = load.time.split_once('T').map_or("", |(_, time)| time);
     let pace = if state.is_paused {
         Span::styled("PAUSED", Style::new().add_modifier(Modifier::REVERSED))
@@ -224,11 +214,7 @@ fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
         let right = |text: String| Line::from(text).right_aligned();
         Row::new([right(rate(writes)), right(size(bytes)), Line::from(prefix)])
     };
-    let total = row(
-        writes.writes_per_second,
-        writes.bytes_per_second,
-        "all keys".to_owned(),
-    );
+    let total = row(writes.writes_per_second, writes.bytes_per_second, "all keys".to_owned());
     let prefixes = writes.prefixes.iter().map(|it| {
         let prefix = match it.prefix.as_slice() {
             [] => "keys without a /".to_owned(),
@@ -236,11 +222,7 @@ fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
         };
         row(it.writes_per_second, it.bytes_per_second, prefix)
     });
-    let widths = [
-        Constraint::Length(6),
-        Constraint::Length(7),
-        Constraint::Fill(1),
-    ];
+    let widths = [Constraint::Length(6), Constraint::Length(7), Constraint::Fill(1)];
     let rows = std::iter::once(total).chain(prefixes);
     let headings = Row::new(["KEYS/S", "BYTES/S", "PREFIX"]).style(HEADING);
     let table = Table::new(rows, widths).header(headings);

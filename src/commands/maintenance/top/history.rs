@@ -134,10 +134,7 @@ mod tests {
     const SECOND: Duration = Duration::from_secs(1);
 
     fn add(history: &mut History, second: u32, writes_per_second: Option<f64>) {
-        let member = MemberLoad {
-            writes_per_second,
-            ..MemberLoad::default()
-        };
+        let member = MemberLoad { writes_per_second, ..MemberLoad::default() };
         history.add(&[member], SECOND * second, SECOND);
     }
 

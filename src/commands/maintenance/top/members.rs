@@ -75,9 +75,8 @@ impl<'c> Members<'c> {
     /// Measures all members at once, each for at most `timeout` per step. `interval` is the time since the last call.
     pub(super) async fn observe(&mut self, interval: Duration, timeout: Duration) -> Observation {
         let endpoints = self.endpoints().into_iter();
-        let requests: Vec<_> = endpoints
-            .map(|endpoint| ask(self.connection(&endpoint), endpoint, timeout))
-            .collect();
+        let requests: Vec<_> =
+            endpoints.map(|endpoint| ask(self.connection(&endpoint), endpoint, timeout)).collect();
         let responses = join_all(requests).await;
         let listed = self.newest_list(&responses);
         let answers = responses.into_iter().map(|it| (it.endpoint, it.status));
@@ -178,12 +177,7 @@ impl<'c> Members<'c> {
         let activity = &mut metrics.activity;
         peer_round_trip = activity.peer_round_trip_p99.or(peer_round_trip);
         activity.peer_round_trip_p99 = peer_round_trip;
-        let latest = Latest {
-            sample,
-            peer_round_trip,
-            cpu_cores,
-            writes_per_second,
-        };
+        let latest = Latest { sample, peer_round_trip, cpu_cores, writes_per_second };
         self.samples.insert(id, latest);
         metrics
     }
@@ -204,11 +198,7 @@ async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> R
     } else {
         cluster::list_members(&bounded, false).await.ok()
     };
-    Response {
-        endpoint,
-        status,
-        listed,
-    }
+    Response { endpoint, status, listed }
 }
 
 /// Duration of a read through the member, and its metrics.

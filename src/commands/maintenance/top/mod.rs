@@ -71,9 +71,7 @@ pub async fn run(args: &TopArgs, cx: &Context, printer: &mut Printer) -> Result<
     };
     let is_live = printer.is_terminal() && cx.has_keyboard();
     let is_live = is_live && printer.format() == Format::Ours(OutputChoice::Auto);
-    let styles = Styles {
-        has_colors: printer.is_colorful(),
-    };
+    let styles = Styles { has_colors: printer.is_colorful() };
     let show = printer.stream::<TopOutput>()?;
     let collector = Collector::start(cx).await?;
     // Silence the reporter, because the output itself shows connection problems from now on.

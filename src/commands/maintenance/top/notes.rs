@@ -11,15 +11,11 @@ const MAX_FINDINGS: usize = 6;
 
 /// The findings to show below the members, worst first.
 pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, String)> {
-    let findings = load
-        .findings
-        .iter()
-        .filter(|it| it.level > Level::Ok && !it.is_release_note());
+    let findings = load.findings.iter().filter(|it| it.level > Level::Ok && !it.is_release_note());
     // Hide the quorum finding while there is a quorum, because the summary line already shows the number of voters.
     let findings = findings.filter(|it| it.check != QUORUM || !load.has_quorum);
-    let mut notes: Vec<_> = findings
-        .map(|finding| (finding.level, finding.sentence().render(flags)))
-        .collect();
+    let mut notes: Vec<_> =
+        findings.map(|finding| (finding.level, finding.sentence().render(flags))).collect();
     if load.elections > 0 {
         let elections = counted(load.elections as u64, "election", "elections");
         let level = ELECTIONS.severity(load.elections as f64).into();

@@ -139,10 +139,7 @@ impl TopOutput {
     pub fn new(seen: &Observation, elections: usize, writes: Option<Writes>) -> Self {
         let members = seen.members.as_deref().unwrap_or_default();
         let voters = || members.iter().filter(|member| !member.is_learner);
-        let (all, healthy) = (
-            voters().count(),
-            voters().filter(|it| has_leader(it)).count(),
-        );
+        let (all, healthy) = (voters().count(), voters().filter(|it| has_leader(it)).count());
         let alarms = members.iter().flat_map(|member| &member.alarms);
         let alarms = alarms.chain(seen.stray_alarms.iter().map(|alarm| &alarm.name));
         Self {
@@ -192,9 +189,7 @@ impl MemberLoad {
         let lag = |(last, status): (u64, &Status)| last.saturating_sub(status.raft_applied_index);
         let size = status.map(|status| status.db_size);
         let quota = member.quota();
-        let used = size
-            .zip(quota)
-            .map(|(size, quota)| size as f64 / quota * 100.0);
+        let used = size.zip(quota).map(|(size, quota)| size as f64 / quota * 100.0);
         Self {
             id: member.id.clone(),
             name: member.name.clone(),
@@ -232,9 +227,7 @@ impl MemberLoad {
 }
 
 fn role(member: &Member, all: &[Member]) -> &'static str {
-    let mut leaders = all
-        .iter()
-        .filter_map(|it| it.status.as_ref().ok()?.leader.as_ref());
+    let mut leaders = all.iter().filter_map(|it| it.status.as_ref().ok()?.leader.as_ref());
     match &member.status {
         Ok(status) if status.leader.as_ref() == Some(&member.id) => "leader",
         Ok(_) if member.is_learner => "learner",
@@ -286,9 +279,7 @@ impl Output for TopOutput {
             self.healthy_voters,
             self.voters,
             leader.as_deref().unwrap_or("-"),
-            shown(self.highest(|it| it.quota_used_percent), |used| format!(
-                "{used}%"
-            )),
+            shown(self.highest(|it| it.quota_used_percent), |used| format!("{used}%")),
             shown(self.highest(|it| it.raft_lag.map(|lag| lag as f64)), rate),
             shown(self.highest(|it| it.wal_fsync_p99_seconds), latency),
             shown(self.highest(|it| it.backend_commit_p99_seconds), latency),

@@ -62,11 +62,7 @@ impl PrefixCounts {
 
 /// The key's prefix of at most `levels` levels, up to and including a `/`. A leading `/` does not count as a level.
 fn directory(key: &[u8], levels: usize) -> &[u8] {
-    let ends = key
-        .iter()
-        .enumerate()
-        .skip(1)
-        .filter(|(_, byte)| **byte == b'/');
+    let ends = key.iter().enumerate().skip(1).filter(|(_, byte)| **byte == b'/');
     let end = ends.take(levels).last().map(|(index, _)| index + 1);
     let end = end.unwrap_or_else(|| usize::from(key.starts_with(b"/")));
     key.get(..end).unwrap_or(key)
@@ -88,11 +84,7 @@ mod tests {
             ("//a", 2, "//"),
             ("", 1, ""),
         ] {
-            assert_eq!(
-                directory(key.as_bytes(), levels),
-                prefix.as_bytes(),
-                "{key}"
-            );
+            assert_eq!(directory(key.as_bytes(), levels), prefix.as_bytes(), "{key}");
         }
     }
 

@@ -34,9 +34,7 @@ pub(super) async fn run(
         while state.options == options {
             if let Some(load) = &load {
                 let earlier = paused.take();
-                paused = state
-                    .is_paused
-                    .then(|| earlier.unwrap_or_else(|| history.clone()));
+                paused = state.is_paused.then(|| earlier.unwrap_or_else(|| history.clone()));
                 let history = paused.as_ref().unwrap_or(&history);
                 screen.draw(|frame| draw(frame, cluster, flags, load, history, &state, styles))?;
             }

@@ -30,13 +30,7 @@ pub(super) enum Action {
 
 impl State {
     pub(super) fn new(options: Options) -> Self {
-        Self {
-            options,
-            sort: 0,
-            is_paused: false,
-            shows_charts: true,
-            shows_help: false,
-        }
+        Self { options, sort: 0, is_paused: false, shows_charts: true, shows_help: false }
     }
 
     pub(super) fn press(&mut self, key: KeyEvent) -> Action {
@@ -82,11 +76,7 @@ mod tests {
     use super::*;
 
     fn state() -> State {
-        State::new(Options {
-            interval: Duration::from_secs(2),
-            counts_writes: true,
-            levels: 2,
-        })
+        State::new(Options { interval: Duration::from_secs(2), counts_writes: true, levels: 2 })
     }
 
     fn press(state: &mut State, keys: &str) -> Action {

@@ -68,10 +68,7 @@ impl<'c> WriteCounter<'c> {
             self.fail("no voter is healthy".to_owned());
             return;
         }
-        let connection = self
-            .cx
-            .connector()
-            .connection_to(endpoints, Deadline::never());
+        let connection = self.cx.connector().connection_to(endpoints, Deadline::never());
         let reporter = self.cx.reporter().clone();
         let mut watcher = Watcher::new(connection, reporter, RetryPolicy::BRIEFLY);
         watcher.add(WatchRequest {

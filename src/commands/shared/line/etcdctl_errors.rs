@@ -18,36 +18,21 @@ const CHECKED: &[(&str, &str)] = &[
 /// Numbers that etcdctl parses itself, with their base.
 const NUMBERS: &[(&str, u32, &str)] = &[
     ("--lease", 16, "bad lease ID ({}), expecting ID in Hex"),
-    (
-        "<LEASE_ID>",
-        16,
-        "bad lease ID arg ({}), expecting ID in Hex",
-    ),
+    ("<LEASE_ID>", 16, "bad lease ID arg ({}), expecting ID in Hex"),
     ("<TTL>", 10, "bad TTL ({})"),
 ];
 /// Switches with a short form, as cobra names them.
-const SHORT: &[(&str, &str)] = &[
-    ("--interactive", "-i, --interactive"),
-    ("--listen", "-l, --listen"),
-];
+const SHORT: &[(&str, &str)] =
+    &[("--interactive", "-i, --interactive"), ("--listen", "-l, --listen")];
 /// Errors for mutually exclusive arguments. The first entry whose name appears in clap's message is used.
 const EXCLUSIVE: &[(&str, &str)] = &[
     (
         "RANGE_END",
         "too many arguments, only accept one argument when `--prefix` or `--from-key` is set",
     ),
-    (
-        "--keys-only",
-        "`--keys-only` and `--count-only` cannot be set at the same time, choose one",
-    ),
-    (
-        "--ignore-value",
-        "put command needs only 1 argument when 'ignore-value' is set",
-    ),
-    (
-        "--from-key",
-        "`--prefix` and `--from-key` cannot be set at the same time, choose one",
-    ),
+    ("--keys-only", "`--keys-only` and `--count-only` cannot be set at the same time, choose one"),
+    ("--ignore-value", "put command needs only 1 argument when 'ignore-value' is set"),
+    ("--from-key", "`--prefix` and `--from-key` cannot be set at the same time, choose one"),
 ];
 
 /// etcdctl's message for this clap error, if it has one.
@@ -86,10 +71,7 @@ pub(super) fn message(error: &Error, words: &[String]) -> Option<String> {
 /// The errors for too few and for too many arguments.
 fn argument_counts(command: &str) -> Option<(&'static str, &'static str)> {
     ARGUMENT_COUNTS.lines().find_map(|line| {
-        let (few, many) = line
-            .strip_prefix(command)?
-            .strip_prefix(" | ")?
-            .split_once(" | ")?;
+        let (few, many) = line.strip_prefix(command)?.strip_prefix(" | ")?.split_once(" | ")?;
         Some((few, if many == "=" { few } else { many }))
     })
 }
@@ -181,18 +163,14 @@ fn invalid_value(error: &Error, argument: &str, words: &[String]) -> Option<Stri
     }
     let value = quote(value.as_bytes());
     if flag == "<SHELL>" {
-        return Some(format!(
-            "invalid argument {value} for \"etcdctl completion\""
-        ));
+        return Some(format!("invalid argument {value} for \"etcdctl completion\""));
     }
     let reason = std::error::Error::source(error)?;
     // The commands of `user` have an --interactive without a short form.
     let is_user = words.iter().any(|word| word == "user");
     let short = find(SHORT, flag).filter(|_| !is_user);
     let flag = short.unwrap_or(flag);
-    Some(format!(
-        "invalid argument {value} for \"{flag}\" flag: {reason}"
-    ))
+    Some(format!("invalid argument {value} for \"{flag}\" flag: {reason}"))
 }
 
 /// Whether the line ends where the value of a flag is expected.
@@ -212,9 +190,8 @@ pub(super) fn command(error: &Error) -> String {
     let words = usage
         .split_whitespace()
         .skip_while(|word| ["Usage:", "etcdctl", "etcdutl", "etcdtool"].contains(word));
-    let names: Vec<_> = words
-        .take_while(|word| word.starts_with(|c: char| c.is_ascii_lowercase()))
-        .collect();
+    let names: Vec<_> =
+        words.take_while(|word| word.starts_with(|c: char| c.is_ascii_lowercase())).collect();
     names.join(" ")
 }
 

@@ -51,10 +51,7 @@ pub fn reason(error: &clap::Error) -> String {
         _ => {
             let rendered = error.to_string().replace("[=<BOOL>]", "");
             let message = one_line(rendered.split("\n\n").next().unwrap_or_default());
-            message
-                .strip_prefix("error: ")
-                .unwrap_or(&message)
-                .to_owned()
+            message.strip_prefix("error: ").unwrap_or(&message).to_owned()
         }
     }
 }
@@ -109,11 +106,7 @@ fn invalid_value(error: &clap::Error, argument: &str) -> String {
             None => format!("{argument} needs a value"),
         };
     }
-    let shown = if is_short(&value) {
-        format!(" '{value}'")
-    } else {
-        String::new()
-    };
+    let shown = if is_short(&value) { format!(" '{value}'") } else { String::new() };
     let why = why.filter(|why| !shown.is_empty() || !why.contains(&value));
     let why = why.map(|why| format!(": {why}")).unwrap_or_default();
     format!("invalid value{shown} for {argument}{why}")

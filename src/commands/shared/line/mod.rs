@@ -32,11 +32,7 @@ pub fn read_line<T: CommandFactory + FromArgMatches>(
     values::mark(words, mode);
     let mut ignores = false;
     loop {
-        let grammar = if ignores {
-            ignoring(T::command())
-        } else {
-            T::command()
-        };
+        let grammar = if ignores { ignoring(T::command()) } else { T::command() };
         let mut grammar = like_cobra(grammar, mode);
         let error = match grammar.try_get_matches_from_mut(words.iter()) {
             Ok(matches) => return T::from_arg_matches(&matches),
@@ -72,9 +68,9 @@ pub fn ignoring(grammar: Grammar) -> Grammar {
     match last.map(|last| (last.get_id().clone(), last.is_required_set())) {
         None => grammar.arg(words),
         // Insert the ignored words before the `--` argument, because the words after the separator must still be parsed.
-        Some((last, false)) => grammar
-            .arg(words.index(position))
-            .mut_arg(last, |last| last.index(position + 1)),
+        Some((last, false)) => {
+            grammar.arg(words.index(position)).mut_arg(last, |last| last.index(position + 1))
+        }
         Some((_, true)) => grammar,
     }
 }
@@ -89,15 +85,11 @@ pub fn turned_off(error: &clap::Error, words: &[OsString]) -> Option<usize> {
         boolean::parse(value)
     };
     let options = words.iter().take_while(|word| *word != "--");
-    let position = options
-        .clone()
-        .position(|word| value(word) == Some(false))?;
+    let position = options.clone().position(|word| value(word) == Some(false))?;
     let name = |word: &OsString| word.to_str()?.split('=').next().map(str::to_owned);
     let switch = words.get(position).and_then(name)?;
     // The last occurrence of a switch wins, so remove earlier ones first.
-    let mut same = options
-        .enumerate()
-        .filter(|(_, word)| name(word).as_ref() == Some(&switch));
+    let mut same = options.enumerate().filter(|(_, word)| name(word).as_ref() == Some(&switch));
     same.next().map(|(first, _)| first.min(position))
 }
 

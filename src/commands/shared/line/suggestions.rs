@@ -80,23 +80,14 @@ mod tests {
             let expected = format!("did you mean {name}?");
             assert_eq!(hint_for(line), Some(expected), "{line}");
         }
-        assert!(
-            hint_for("get k --timeout 1s")
-                .unwrap()
-                .contains("--command-timeout")
-        );
+        assert!(hint_for("get k --timeout 1s").unwrap().contains("--command-timeout"));
     }
 
     #[test]
     fn without_a_similar_name_there_is_no_guess() {
-        for line in [
-            "frobnicate",
-            "snapshot x",
-            "x",
-            "member xyz",
-            "get k --xyz",
-            "get k --sort-by abc",
-        ] {
+        for line in
+            ["frobnicate", "snapshot x", "x", "member xyz", "get k --xyz", "get k --sort-by abc"]
+        {
             let hint = hint_for(line).unwrap_or_default();
             assert!(!hint.contains("did you mean"), "{line}: {hint}");
         }

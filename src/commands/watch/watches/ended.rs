@@ -24,20 +24,12 @@ impl Watches<'_> {
         };
         self.watcher.check_history(&watch.request.range).await?;
         let (cx, show) = (self.cx, &mut self.show);
-        let resync = Resync {
-            connector: cx.connector(),
-            retry_policy,
-            missing,
-        };
+        let resync = Resync { connector: cx.connector(), retry_policy, missing };
         let stopper = &self.stopper;
         let report = async |response, gap: Option<Gap>| {
             let stop = stopper.subscribe();
             exec::check_not_stopped(&stop)?;
-            let output = WatchOutput {
-                response,
-                synthetic: gap.is_none(),
-                gap,
-            };
+            let output = WatchOutput { response, synthetic: gap.is_none(), gap };
             show.next(&output)?;
             if gap.is_some() {
                 return Ok(None);
@@ -47,10 +39,7 @@ impl Watches<'_> {
         if let Some(failed) = resync.run(tracker, report).await? {
             return Ok(Some(End::Command(failed)));
         }
-        let request = WatchRequest {
-            revision: tracker.next_revision(),
-            ..watch.request.clone()
-        };
+        let request = WatchRequest { revision: tracker.next_revision(), ..watch.request.clone() };
         let queue = watch.queue;
         self.watcher.expect_write(tracker.last_writes());
         self.watcher.add_again(number, request);
@@ -77,11 +66,7 @@ impl Watches<'_> {
             self.refused(message.watch, reason)
         };
         let reason = reason.to_owned();
-        Ok(Some(End::Watch(Canceled {
-            error,
-            reason,
-            response: message.response,
-        })))
+        Ok(Some(End::Watch(Canceled { error, reason, response: message.response })))
     }
 
     fn compacted(&self, next: i64, oldest: i64) -> Error {

@@ -218,11 +218,7 @@ impl<'a> Watches<'a> {
     }
 
     fn flush(&mut self) -> Result<()> {
-        if std::mem::take(&mut self.is_buffered) {
-            self.show.flush()
-        } else {
-            Ok(())
-        }
+        if std::mem::take(&mut self.is_buffered) { self.show.flush() } else { Ok(()) }
     }
 
     /// Saves the cursors. Flushes the output first, so that a cursor is never ahead of the printed events.
@@ -282,11 +278,7 @@ impl<'a> Watches<'a> {
         let Some(number) = queue else {
             return Ok(None);
         };
-        let first = message
-            .response
-            .events
-            .first()
-            .and_then(|it| it.kv.as_ref());
+        let first = message.response.events.first().and_then(|it| it.kv.as_ref());
         let revisions = first.map(|kv| kv.mod_revision).into_iter();
         self.oldest_received = revisions.chain(self.oldest_received).min();
         let ends_between_revisions = self.is_tracked() || self.deadline.end().is_some();
@@ -337,11 +329,7 @@ impl<'a> Watches<'a> {
                 self.show.add(&watched)?;
                 self.is_buffered = true;
             }
-            let shown = Shown {
-                watch: source,
-                output: watched,
-                next_revision,
-            };
+            let shown = Shown { watch: source, output: watched, next_revision };
             match &mut self.burst {
                 Some(burst) if !is_progress || !burst.is_empty() => burst.add(shown),
                 _ if is_progress || watch.command.is_empty() => self.advance(&shown),
@@ -388,11 +376,7 @@ impl<'a> Watches<'a> {
         self.commands.push(Box::pin(async move {
             let outputs = Vec::from_iter(messages.iter().map(|shown| &shown.output));
             let failed = exec::run(&command, &outputs, delivery, stop, reporter).await?;
-            Ok(Finished {
-                queue,
-                messages,
-                failed,
-            })
+            Ok(Finished { queue, messages, failed })
         }));
         Ok(())
     }

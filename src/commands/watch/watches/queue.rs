@@ -38,11 +38,7 @@ impl Queue {
                 (None, Some(_)) => false,
                 (_, None) => true,
             };
-            let index = self
-                .parts
-                .iter()
-                .rposition(stays_ahead)
-                .map_or(0, |it| it + 1);
+            let index = self.parts.iter().rposition(stays_ahead).map_or(0, |it| it + 1);
             self.parts.insert(index, Part { message, is_last });
         }
     }
@@ -55,10 +51,7 @@ impl Queue {
 
     /// Returns a message that was just taken to the front.
     pub(super) fn put_back(&mut self, message: Message) {
-        self.parts.push_front(Part {
-            message,
-            is_last: false,
-        });
+        self.parts.push_front(Part { message, is_last: false });
     }
 
     pub(super) fn drain(&mut self) -> impl Iterator<Item = Message> {

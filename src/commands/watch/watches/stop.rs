@@ -93,8 +93,7 @@ impl Watches<'_> {
     /// Stops the commands that are still running, with `signal` unless they have got one before. The cursors move only past the
     /// events whose command succeeds.
     pub(in crate::commands::watch) async fn stop_commands(&mut self, signal: Signal) {
-        self.stopper
-            .send_modify(|sent| *sent = sent.or(Some(signal)));
+        self.stopper.send_modify(|sent| *sent = sent.or(Some(signal)));
         while let Some(finished) = self.commands.next().await {
             // Ignore errors, because the watch already ends for another reason.
             let _ = finished.and_then(|finished| self.command_finished(finished));

@@ -23,11 +23,7 @@ impl Watches<'_> {
     pub(super) async fn end_at_timeout(&mut self) -> Result<Result<Outcome>> {
         self.flush()?;
         // Without this check, the silence of a dead or lagging member would look like a time without changes.
-        let limit = self
-            .deadline
-            .allowed()
-            .max(MIN_CHECK)
-            .min(self.cx.command_timeout());
+        let limit = self.deadline.allowed().max(MIN_CHECK).min(self.cx.command_timeout());
         let current = self.watcher.current_revision(limit).await;
         let is_behind = match current {
             Some(current) => match self.catch_up(current).await? {

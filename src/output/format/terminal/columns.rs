@@ -17,9 +17,8 @@ const KEY_TOLERANCE: usize = 16;
 /// The maximum width of a column, so that one huge cell does not fill the other rows with spaces.
 const MAX_WIDTH: usize = 200;
 /// The units that can follow a number.
-const UNITS: &[&str] = &[
-    "", "%", "B", "kB", "MB", "GB", "TB", "MiB", "ns", "µs", "ms", "s", "m", "h", "d",
-];
+const UNITS: &[&str] =
+    &["", "%", "B", "kB", "MB", "GB", "TB", "MiB", "ns", "µs", "ms", "s", "m", "h", "d"];
 
 /// The columns of a table.
 pub(super) struct Columns {
@@ -57,11 +56,7 @@ impl Columns {
         hidden.sort_unstable();
         let indexes = shown.iter().map(|column| column.index);
         let numeric = indexes.filter(|it| is_numeric(table, *it)).collect();
-        Self {
-            shown,
-            hidden,
-            numeric,
-        }
+        Self { shown, hidden, numeric }
     }
 }
 
@@ -186,10 +181,7 @@ fn without_details(table: &Table, all: &[Column], more: MoreRows, width: usize) 
 fn hiding_order(table: &Table, all: &[Column]) -> Vec<usize> {
     let mut order: Vec<usize> = table.indexes_of(&table.expendable).collect();
     for column in all {
-        if table
-            .column(column.index)
-            .any(|cell| cell.kind == Kind::Command)
-        {
+        if table.column(column.index).any(|cell| cell.kind == Kind::Command) {
             order.push(column.index);
         }
     }
@@ -203,9 +195,8 @@ fn total_width(columns: &[Column]) -> usize {
 
 /// Whether at least two thirds of the column are numbers. A failure, such as `unknown` for a dead member, does not count.
 fn is_numeric(table: &Table, index: usize) -> bool {
-    let filled = table
-        .column(index)
-        .filter(|cell| !cell.shown().is_empty() && cell.tone != Tone::Bad);
+    let filled =
+        table.column(index).filter(|cell| !cell.shown().is_empty() && cell.tone != Tone::Bad);
     let is_number = |cell: &&Cell| cell.kind == Kind::Text && is_quantity(cell.shown());
     let numbers = filled.clone().filter(is_number).count();
     numbers > 0 && numbers * 3 >= filled.count() * 2

@@ -77,10 +77,7 @@ impl TerminalTable {
 
     /// Whether each row is one line within the terminal, and nothing is hidden or cut.
     pub(super) fn fits_whole(table: &Table, style: TableStyle) -> bool {
-        let style = TableStyle {
-            color: false,
-            ..style
-        };
+        let style = TableStyle { color: false, ..style };
         let mut drawn = Self::new(table, MoreRows::None, style);
         let width = drawn.width.unwrap_or(usize::MAX);
         for row in &table.rows {
@@ -89,10 +86,7 @@ impl TerminalTable {
                 _ => return false,
             }
         }
-        drawn
-            .losses
-            .sentence(&drawn.header, MoreRows::None)
-            .is_none()
+        drawn.losses.sentence(&drawn.header, MoreRows::None).is_none()
     }
 
     pub(super) fn write_row(&mut self, row: &[Cell], out: &mut Sink) -> io::Result<()> {
@@ -210,11 +204,7 @@ fn sort_members(table: &mut Table) {
 
 /// The short form of a value that is binary or wider than `room`; `None` if the cell is shown whole.
 fn shortened(cell: &Cell, room: usize, style: TableStyle) -> Option<String> {
-    let room = if room < MIN_VALUE {
-        PREFERRED_VALUE
-    } else {
-        room
-    };
+    let room = if room < MIN_VALUE { PREFERRED_VALUE } else { room };
     match cell.kind {
         Kind::Binary { size } if !style.is_wide => Some(literal::binary_label(size)),
         Kind::Value if cell.shown().width() > room => Some(cut(cell.shown(), room)),

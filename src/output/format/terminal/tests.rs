@@ -34,10 +34,7 @@ fn drawn(write: impl FnOnce(&mut Sink) -> io::Result<()>) -> String {
 }
 
 fn style(columns: usize) -> TableStyle {
-    TableStyle {
-        columns: Some(columns),
-        ..TableStyle::default()
-    }
+    TableStyle { columns: Some(columns), ..TableStyle::default() }
 }
 
 fn shown(table: &Table, columns: usize) -> String {
@@ -56,22 +53,10 @@ fn hidden_columns_are_announced_unless_they_are_empty() {
     let table = table!("NAME" => "m1", "URL" => "http://a.example", "TERM" => 7, "NOTES" => "");
     let table = table.expendable(["TERM", "URL"]);
     for (columns, expected) in [
-        (
-            38,
-            "NAME   URL                TERM   NOTES\nm1     http://a.example      7   -\n",
-        ),
-        (
-            37,
-            "NAME   URL                TERM\nm1     http://a.example      7\n",
-        ),
-        (
-            29,
-            "NAME   URL\nm1     http://a.example\nTERM is hidden (-o wide shows all)\n",
-        ),
-        (
-            22,
-            "NAME   TERM\nm1        7\nURL is hidden (-o wide shows all)\n",
-        ),
+        (38, "NAME   URL                TERM   NOTES\nm1     http://a.example      7   -\n"),
+        (37, "NAME   URL                TERM\nm1     http://a.example      7\n"),
+        (29, "NAME   URL\nm1     http://a.example\nTERM is hidden (-o wide shows all)\n"),
+        (22, "NAME   TERM\nm1        7\nURL is hidden (-o wide shows all)\n"),
         (1, "NAME\nm1\nURL and TERM are hidden (-o wide shows all)\n"),
     ] {
         assert_eq!(shown(&table, columns), expected, "{columns}");
@@ -81,10 +66,7 @@ fn hidden_columns_are_announced_unless_they_are_empty() {
 #[test]
 fn wide_hides_and_cuts_nothing() {
     let table = values(&[("a", &"x".repeat(50)), ("b", "\0")]).expendable(["KEY"]);
-    let wide = TableStyle {
-        is_wide: true,
-        ..style(20)
-    };
+    let wide = TableStyle { is_wide: true, ..style(20) };
     let expected = format!("KEY   VALUE\na     {}\nb     \"\\x00\"\n", "x".repeat(50));
     assert_eq!(drawn(|out| table.write(out, wide)), expected);
 }
@@ -112,11 +94,7 @@ fn long_key_moves_only_its_own_row() {
 
 #[test]
 fn members_are_sorted_and_their_errors_follow_the_table() {
-    let members = [
-        ("c:1", "", "refused"),
-        ("b:1", "m10", ""),
-        ("a:1", "m9", "slow\nfull"),
-    ];
+    let members = [("c:1", "", "refused"), ("b:1", "m10", ""), ("a:1", "m9", "slow\nfull")];
     let table = table!(members, |(endpoint, name, error)| {
         "ENDPOINT" => endpoint,
         "NAME" => name,

@@ -38,15 +38,10 @@ fn private(path: &Path) {
 #[test]
 fn comments_and_order_stay() {
     let before = "# mine\ncurrent-context = 'b'   # this one\n\n[contexts.b] # b\n# about the time\ndial-timeout = '1s' # short\nendpoints = ['x:1']\n\n[contexts.a]\nuser='u'\n";
-    let after = written_by(
-        before,
-        "b",
-        &[("dial-timeout", "3s"), ("protected", "true")],
-    );
-    let expected = before.replace("'1s'", "\"3s\"").replace(
-        "endpoints = ['x:1']\n",
-        "endpoints = ['x:1']\nprotected = true\n",
-    );
+    let after = written_by(before, "b", &[("dial-timeout", "3s"), ("protected", "true")]);
+    let expected = before
+        .replace("'1s'", "\"3s\"")
+        .replace("endpoints = ['x:1']\n", "endpoints = ['x:1']\nprotected = true\n");
     assert_eq!(after, expected);
 }
 
@@ -92,10 +87,7 @@ fn an_empty_value_removes_the_key_and_inline_tables_stay_so() {
 fn it_is_for_its_owner_only_and_a_link_stays_one() {
     use std::os::unix::fs::PermissionsExt;
     let folder = folder();
-    let (link, path) = (
-        folder.path().join("link.toml"),
-        folder.path().join("real.toml"),
-    );
+    let (link, path) = (folder.path().join("link.toml"), folder.path().join("real.toml"));
     fs::write(&path, "").unwrap();
     fs::set_permissions(&path, PermissionsExt::from_mode(0o644)).unwrap();
     std::os::unix::fs::symlink(&path, &link).unwrap();
@@ -118,8 +110,5 @@ fn concurrent_changes_are_kept() {
     })
     .unwrap();
     let text = fs::read_to_string(path).unwrap();
-    assert!(
-        text.contains("# edited") && text.contains("[contexts.a]"),
-        "{text}"
-    );
+    assert!(text.contains("# edited") && text.contains("[contexts.a]"), "{text}");
 }

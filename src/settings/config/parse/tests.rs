@@ -64,10 +64,7 @@ fn errors_have_a_line_number_and_a_correction() {
         ("CA_CERT = ''", "did you mean cacert?"),
         ("xyz = 1", "the keys are endpoints, via, discovery-srv"),
         ("endpoints = []", "expected endpoints, as in"),
-        (
-            "endpoints = [1]",
-            r#"endpoints, as in ["a:2379", "b:2379"]"#,
-        ),
+        ("endpoints = [1]", r#"endpoints, as in ["a:2379", "b:2379"]"#),
         ("endpoints = ['a:b']", "'b' is not a port"),
         ("endpoints = 'u:secret@a:1'", "cannot contain a user name"),
         ("protected = 'true'", "true or false, without quotes"),
@@ -83,10 +80,7 @@ fn errors_have_a_line_number_and_a_correction() {
         ("password = 'secret'", "password-file or password-command"),
         ("auth-jwt-token = 'secret'", "auth-jwt-token-file"),
         ("user = 'root:secret'", "passwords cannot be stored"),
-        (
-            "password-command = 'pass show x'",
-            "not run through a shell",
-        ),
+        ("password-command = 'pass show x'", "not run through a shell"),
         ("password-command = []", "a program and its arguments"),
         ("password-file = 'x'", "no effect without user"),
         ("cert = 'x'", "no effect without key"),

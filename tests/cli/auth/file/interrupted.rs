@@ -54,10 +54,7 @@ fn access_that_the_file_keeps_exists_after_each_request() {
         let flags = format!("--prune --endpoints {} --dial-timeout 60s", proxy.url());
         setup.apply(AFTER, &flags).expect(0);
         let results = results.lock().unwrap().clone();
-        assert!(
-            results.len() > 15 && !results.contains(&false),
-            "{results:?}"
-        );
+        assert!(results.len() > 15 && !results.contains(&false), "{results:?}");
         assert_eq!(setup.apply(AFTER, "--prune").expect(0).stdout_text(), "");
     }
 }
@@ -94,11 +91,7 @@ fn second_run_completes_after_an_interruption() {
     for made in [6, 14, requests] {
         let (last, member) = (reset() + made, endpoint.clone());
         let proxy = Proxy::filtering(endpoint, move |_, _| {
-            if auth_revision(&member) < last {
-                Action::Forward
-            } else {
-                Action::Disconnect
-            }
+            if auth_revision(&member) < last { Action::Forward } else { Action::Disconnect }
         });
         let url = proxy.url();
         let flags = format!("--prune --retries 0 --endpoints {url} --dial-timeout 60s");
@@ -110,9 +103,7 @@ fn second_run_completes_after_an_interruption() {
         setup.apply(&after, "--prune").expect(0);
         assert_eq!(state(), expected, "after {made} requests");
         setup.run("snapshot save backup.db").expect(0);
-        setup
-            .run("auth export --from backup.db --with-passwords hashes.yaml")
-            .expect(0);
+        setup.run("auth export --from backup.db --with-passwords hashes.yaml").expect(0);
         assert!(setup.read("hashes.yaml").contains(HASH), "after {made}");
     }
     for role in ["apply/password/bob", "apply/permission/a"] {

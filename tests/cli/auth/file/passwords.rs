@@ -43,8 +43,7 @@ fn password_that_etcd_would_ignore_is_refused() {
 #[test]
 fn passwords_move_through_a_private_file_and_the_empty_one_never_works() {
     let old = Setup::new(&versions()[0], 1, &[]).with_auth();
-    old.apply(format!("{SHOP}  node: {{no_password: true}}"), "")
-        .expect(0);
+    old.apply(format!("{SHOP}  node: {{no_password: true}}"), "").expect(0);
     // etcd 3.4 stores this password, but never accepts it.
     block_on(async {
         let endpoint = &old.cluster.endpoints[0];
@@ -81,10 +80,7 @@ fn passwords_move_through_a_private_file_and_the_empty_one_never_works() {
         let flags = format!("-vv --endpoints {} --dial-timeout 60s", proxy.url());
         has_no_hash(new.apply(old.read("auth.yaml"), &flags).expect(0));
         let results = results.lock().unwrap().clone();
-        assert!(
-            results.len() > 10 && !results.contains(&true),
-            "{results:?}"
-        );
+        assert!(results.len() > 10 && !results.contains(&true), "{results:?}");
         assert!(new.can_log_in("alice", "pw"));
         assert!(!new.can_log_in("alice", "") && !new.can_log_in("node", ""));
         assert_eq!(new.stdout("role list"), "root\nshop\n");

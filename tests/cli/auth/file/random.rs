@@ -63,11 +63,7 @@ fn random_file(random: &mut Rng) -> (Value, Vec<Permission>) {
             for _ in 0..random.u8(..4) {
                 let (fields, contains) = random_keys(random);
                 list.push(fields);
-                permissions.push(Permission {
-                    role,
-                    access,
-                    contains,
-                });
+                permissions.push(Permission { role, access, contains });
             }
             file["roles"][role][access] = json!(list);
         }
@@ -82,10 +78,7 @@ fn random_file(random: &mut Rng) -> (Value, Vec<Permission>) {
 }
 
 async fn assert_permits(endpoint: &str, user: &str, file: &Value, permissions: &[Permission]) {
-    let (client, roles) = (
-        log_in(endpoint, user, "pw").await,
-        &file["users"][user]["roles"],
-    );
+    let (client, roles) = (log_in(endpoint, user, "pw").await, &file["users"][user]["roles"]);
     assert_eq!(client.is_some(), roles.is_array(), "{user} in {file}");
     let (Some(mut client), Some(roles)) = (client, roles.as_array()) else {
         return;

@@ -38,57 +38,40 @@ async fn change(
     let has_room = store.roles.get(role).map_or(0, Vec::len) < MAX_PERMISSIONS;
     match rng.u8(..24) {
         0..=2 => (store.add_role(role), client.role_add(role).await.map(drop)),
-        3 => (
-            store.delete_role(role),
-            client.role_delete(role).await.map(drop),
-        ),
+        3 => (store.delete_role(role), client.role_delete(role).await.map(drop)),
         4..=5 => (
             store.add_user(user, Some(password)),
             client.user_add(user, password, None).await.map(drop),
         ),
         6 => {
             let options = Some(UserAddOptions::new().with_no_pwd());
-            (
-                store.add_user(user, None),
-                client.user_add(user, "", options).await.map(drop),
-            )
+            (store.add_user(user, None), client.user_add(user, "", options).await.map(drop))
         }
-        7 => (
-            store.delete_user(user),
-            client.user_delete(user).await.map(drop),
-        ),
+        7 => (store.delete_user(user), client.user_delete(user).await.map(drop)),
         // A new password of root would end the session of the test.
         8 if user != "root" => (
             store.set_password(user, password),
             client.user_change_password(user, password).await.map(drop),
         ),
-        8..=11 => (
-            store.grant_role(user, role),
-            client.user_grant_role(user, role).await.map(drop),
-        ),
-        12..=14 => (
-            store.revoke_role(user, role),
-            client.user_revoke_role(user, role).await.map(drop),
-        ),
+        8..=11 => {
+            (store.grant_role(user, role), client.user_grant_role(user, role).await.map(drop))
+        }
+        12..=14 => {
+            (store.revoke_role(user, role), client.user_revoke_role(user, role).await.map(drop))
+        }
         15..=21 if has_room => {
             let permission = etcd_client::Permission::new(kind, key).with_range_end(end);
             let (key, end) = (key.to_vec(), end.to_vec());
             (
                 store.grant(role, Permission { key, end, access }),
-                client
-                    .role_grant_permission(role, permission)
-                    .await
-                    .map(drop),
+                client.role_grant_permission(role, permission).await.map(drop),
             )
         }
         _ => {
             let options = Some(RoleRevokePermissionOptions::new().with_range_end(end));
             (
                 store.revoke(role, key, end),
-                client
-                    .role_revoke_permission(role, key, options)
-                    .await
-                    .map(drop),
+                client.role_revoke_permission(role, key, options).await.map(drop),
             )
         }
     }
@@ -104,10 +87,7 @@ fn assert_same_response(expected: Response, found: ServerResponse, store: &Store
 }
 
 async fn assert_same_state(store: &Store, root: &mut Client) {
-    let (users, roles) = (
-        root.user_list().await.unwrap(),
-        root.role_list().await.unwrap(),
-    );
+    let (users, roles) = (root.user_list().await.unwrap(), root.role_list().await.unwrap());
     assert!(store.users.keys().eq(users.users()), "{users:?}: {store:?}");
     assert!(store.roles.keys().eq(roles.roles()), "{roles:?}: {store:?}");
     for (name, user) in &store.users {
@@ -120,28 +100,17 @@ async fn assert_same_state(store: &Store, root: &mut Client) {
         let found = found.iter().map(|found| Permission {
             key: found.key().to_vec(),
             end: found.range_end().to_vec(),
-            access: TYPES
-                .iter()
-                .find(|(_, kind)| *kind as i32 == found.get_type())
-                .unwrap()
-                .0,
+            access: TYPES.iter().find(|(_, kind)| *kind as i32 == found.get_type()).unwrap().0,
         });
         assert_eq!(Vec::from_iter(found), *permissions, "{name}");
     }
 }
 
 async fn assert_same_access(store: &Store, name: &str, endpoint: &str) {
-    let password = store
-        .users
-        .get(name)
-        .and_then(|user| user.password.as_deref());
+    let password = store.users.get(name).and_then(|user| user.password.as_deref());
     for tried in ["pw", "other"] {
         let client = log_in(endpoint, name, tried).await;
-        assert_eq!(
-            client.is_some(),
-            password == Some(tried),
-            "{name}: {store:?}"
-        );
+        assert_eq!(client.is_some(), password == Some(tried), "{name}: {store:?}");
         let Some(mut client) = client else {
             continue;
         };
@@ -152,14 +121,8 @@ async fn assert_same_access(store: &Store, name: &str, endpoint: &str) {
             access |= (reads | writes) << (2 * place);
         }
         assert_eq!(access, store.access(name, &PROBES), "{name}: {store:?}");
-        let expected = store
-            .authorize(name)
-            .and_then(|()| store.clone().delete_user("nobody"));
-        assert_same_response(
-            expected,
-            client.user_delete("nobody").await.map(drop),
-            store,
-        );
+        let expected = store.authorize(name).and_then(|()| store.clone().delete_user("nobody"));
+        assert_same_response(expected, client.user_delete("nobody").await.map(drop), store);
     }
 }
 
@@ -179,19 +142,14 @@ async fn compare(endpoint: &str, rng: &mut Rng) {
         }
         assert_same_state(&store, &mut client).await;
         has_duplicate |= store.roles.values().any(|permissions| {
-            let ranges = permissions
-                .iter()
-                .map(|permission| (&permission.key, &permission.end));
+            let ranges = permissions.iter().map(|permission| (&permission.key, &permission.end));
             BTreeSet::from_iter(ranges).len() < permissions.len()
         });
         if store.is_enabled && step % 4 == 0 {
             assert_same_access(&store, rng.choice(&USERS[1..]).unwrap(), endpoint).await;
         }
     }
-    assert!(
-        has_duplicate && refusals.len() == 7,
-        "{has_duplicate}, {refusals:?}"
-    );
+    assert!(has_duplicate && refusals.len() == 7, "{has_duplicate}, {refusals:?}");
 }
 
 /// Turns authentication on, and returns a client of root.
@@ -213,9 +171,6 @@ fn random_requests_have_the_same_responses_and_effects() {
     let seed = std::env::var("AUTH_SEED").map_or(1, |seed| seed.parse().unwrap());
     for version in versions() {
         let setup = Setup::new(&version, 1, &[]);
-        block_on(compare(
-            &setup.cluster.endpoints[0],
-            &mut Rng::with_seed(seed),
-        ));
+        block_on(compare(&setup.cluster.endpoints[0], &mut Rng::with_seed(seed)));
     }
 }

@@ -55,10 +55,7 @@ fn large_reads_are_complete_after_a_change_of_roles() {
     let server = Cluster::start(&newest(), 1, &["--auth"]);
     for number in 0..20 {
         let value = "v".repeat(1_000_000);
-        tool(&server, ["put", &format!("large/{number}")])
-            .stdin(value)
-            .run()
-            .expect(0);
+        tool(&server, ["put", &format!("large/{number}")]).stdin(value).run().expect(0);
     }
     let mut lines = vec!["get large/ --prefix", "export --prefix large/"];
     if server.version.at_least(&[3, 7]) {
@@ -89,12 +86,9 @@ fn user_of_a_certificate_writes_while_roles_change() {
             "--client-cert-auth".to_owned(),
         ];
         let mut server = TlsMember::start(version, &folder, &files);
-        for line in [
-            "user add root:pw",
-            "role add root",
-            "user grant-role root root",
-            "auth enable",
-        ] {
+        for line in
+            ["user add root:pw", "role add root", "user grant-role root root", "auth enable"]
+        {
             let line = format!("{line} --endpoints {}", server.plain);
             tool_as("etcdctl", words(&line)).run().expect(0);
         }
@@ -106,20 +100,13 @@ fn user_of_a_certificate_writes_while_roles_change() {
         let variables = variables.map(|(name, value)| (name.to_owned(), value));
         server.cluster.environment.extend(variables);
         let pair = authority.sign("root", &certificate(&[], "root"));
-        let place = format!(
-            "--endpoints {} {} {}",
-            server.tls,
-            authority.flag(),
-            pair.flags()
-        );
+        let place = format!("--endpoints {} {} {}", server.tls, authority.flag(), pair.flags());
         while_roles_change(&server.cluster, 2, || {
             for number in 0..10 {
                 let line = format!("put k{number} v {place}");
                 offline_line(&line).run().expect(0);
                 tool_as("etcdctl", words(&line)).run().expect(0);
-                offline_line(&format!("lease grant 60 {place}"))
-                    .run()
-                    .expect(0);
+                offline_line(&format!("lease grant 60 {place}")).run().expect(0);
             }
         });
     });

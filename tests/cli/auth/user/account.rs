@@ -14,31 +14,16 @@ fn user_gets_exactly_the_access_of_its_flags() {
         let cluster = Cluster::start(&version, 1, &[]);
         let line =
             "user add shop:pw --readwrite shop/ --read config/ --write log/ --read ü/ --write ü/";
-        let planned = run(&cluster, &format!("{line} --dry-run -o json"))
-            .expect(0)
-            .json();
+        let planned = run(&cluster, &format!("{line} --dry-run -o json")).expect(0).json();
         check("user-get", &planned);
         assert_eq!(stdout_of(&cluster, "role list"), "");
         let added = run(&cluster, line).expect(0);
-        assert_eq!(
-            added.stdout_text(),
-            "User shop created with the role shop\n"
-        );
-        assert!(
-            added
-                .stderr_text()
-                .contains("only after `etcdtool auth enable`"),
-            "{added}"
-        );
-        let stored = run(&cluster, "user get shop --detail -o json")
-            .expect(0)
-            .json();
+        assert_eq!(added.stdout_text(), "User shop created with the role shop\n");
+        assert!(added.stderr_text().contains("only after `etcdtool auth enable`"), "{added}");
+        let stored = run(&cluster, "user get shop --detail -o json").expect(0).json();
         assert_eq!(stored["permissions"], planned["permissions"]);
-        for line in [
-            "user add twin:pw --role shop",
-            "user add root:pw --role root",
-            "auth enable",
-        ] {
+        for line in ["user add twin:pw --role shop", "user add root:pw --role root", "auth enable"]
+        {
             run(&cluster, line).expect(0);
         }
         for (line, code) in [
@@ -72,12 +57,7 @@ fn user_add_changes_nothing_if_the_access_would_differ() {
     }
     for (name, flags, code, reason) in [
         ("used", "--readwrite used/", 5, "has other permissions"),
-        (
-            "used",
-            "--read used/ --read more/",
-            5,
-            "other users have it",
-        ),
+        ("used", "--read used/ --read more/", 5, "other users have it"),
         ("wide", "--read wide/", 5, "has other permissions"),
         ("typo", "--read typo/ --role wied", 4, "no such role: wied"),
         ("unset", "--readwrite ''", 2, "the prefix is empty"),
@@ -101,9 +81,7 @@ fn user_add_continues_with_the_role_of_an_interrupted_run() {
     run(server, "role add again").expect(0);
     run(server, "role grant-permission again read a/ --prefix").expect(0);
     run(server, "user add again --no-password --read a/ --read b/").expect(0);
-    let user = run(server, "user get again --detail -o json")
-        .expect(0)
-        .json();
+    let user = run(server, "user get again --detail -o json").expect(0).json();
     assert_eq!(user["roles"], json!(["again"]));
     assert_eq!(user["permissions"][1]["key"], "b/");
 }
@@ -122,10 +100,7 @@ fn terminal_shows_a_preview_and_the_roles_of_users() {
     }
     let (shown, _) = Terminal::start(tool(server, words("user list"))).end();
     let has_role = |line: &str| line.matches("seen").count() == 2;
-    assert!(
-        shown.contains("ROLES") && shown.lines().any(has_role),
-        "{shown}"
-    );
+    assert!(shown.contains("ROLES") && shown.lines().any(has_role), "{shown}");
     assert!(!stdout_of(server, "user list -o table").contains("ROLES"));
 }
 
@@ -133,23 +108,12 @@ fn terminal_shows_a_preview_and_the_roles_of_users() {
 fn permission_on_a_directory_without_prefix_causes_a_warning() {
     let server = SERVERS.newest();
     run(server, "role add slash").expect(0);
-    for (keys, warns) in [
-        ("a/", true),
-        ("b/*", true),
-        ("c/ --prefix", false),
-        ("d/ e", false),
-        ("f", false),
-    ] {
+    for (keys, warns) in
+        [("a/", true), ("b/*", true), ("c/ --prefix", false), ("d/ e", false), ("f", false)]
+    {
         let line = format!("role grant-permission slash read {keys}");
         let granted = run(server, &line).expect(0);
-        assert_eq!(
-            granted.stderr_text().contains("/ --prefix"),
-            warns,
-            "{granted}"
-        );
-        assert_eq!(
-            drop_in(server, words(&line)).run().expect(0).stderr_text(),
-            ""
-        );
+        assert_eq!(granted.stderr_text().contains("/ --prefix"), warns, "{granted}");
+        assert_eq!(drop_in(server, words(&line)).run().expect(0).stderr_text(), "");
     }
 }

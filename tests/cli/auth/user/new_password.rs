@@ -10,12 +10,7 @@ fn new_password_is_read_from_its_source() {
     let path = path.to_str().unwrap();
     let add = |name: &str| tool(server, ["user", "add", name, "--new-password-file", path]);
     add("by-file").run().expect(0);
-    tool(
-        server,
-        ["user", "passwd", "by-file", "--new-password-file", path],
-    )
-    .run()
-    .expect(0);
+    tool(server, ["user", "passwd", "by-file", "--new-password-file", path]).run().expect(0);
     for line in [
         "user add unknown --new-password-file /no/such",
         "user add unknown --new-password-stdin",
@@ -42,18 +37,11 @@ fn new_password_without_a_terminal_needs_a_flag() {
     let server = SERVERS.newest();
     let alone = |line: &str| tool(server, words(line)).without_terminal().run();
     let add = alone("user add unknown").expect(2);
-    assert!(
-        add.stderr_text()
-            .contains("no terminal for the password prompt"),
-        "{add}"
-    );
+    assert!(add.stderr_text().contains("no terminal for the password prompt"), "{add}");
     for line in ["user add unknown", "user passwd unknown"] {
         let refused = tool(server, words(line)).without_terminal().stdin("pw\n");
         let refused = refused.run().expect(2);
-        assert!(
-            refused.stderr_text().contains("--new-password-stdin"),
-            "{refused}"
-        );
+        assert!(refused.stderr_text().contains("--new-password-stdin"), "{refused}");
     }
     let get = alone("get a --user ann").expect(2);
     assert!(get.stderr_text().contains("ETCDTOOL_PASSWORD"), "{get}");
@@ -62,10 +50,7 @@ fn new_password_without_a_terminal_needs_a_flag() {
 #[test]
 fn new_password_on_the_command_line_causes_a_warning() {
     let server = SERVERS.newest();
-    for line in [
-        "user add warned:s3cret",
-        "user add warned2 --new-user-password s3cret",
-    ] {
+    for line in ["user add warned:s3cret", "user add warned2 --new-user-password s3cret"] {
         let added = run(server, line).expect(0);
         assert!(added.stderr_text().starts_with("warning: "), "{added}");
         assert!(!added.stderr_text().contains("s3cret"), "{added}");
@@ -109,10 +94,7 @@ fn new_password_is_typed_twice() {
     let (rest, code) = terminal.end();
     assert_eq!(code, 0);
     assert!(rest.contains("User typed created"), "{rest}");
-    assert!(
-        !between.contains("s3cret") && !rest.contains("s3cret"),
-        "{between}{rest}"
-    );
+    assert!(!between.contains("s3cret") && !rest.contains("s3cret"), "{between}{rest}");
 
     let mut terminal = start("user passwd typed");
     terminal.wait_for("Password of typed: ");
@@ -153,18 +135,12 @@ fn ignored_password_is_reported() {
             member.tool(words(&line)).run().expect(0);
         }
         let unchecked = passwd("root", "").expect(0);
-        assert!(
-            unchecked.stderr_text().contains("was not checked"),
-            "{unchecked}"
-        );
+        assert!(unchecked.stderr_text().contains("was not checked"), "{unchecked}");
         member.tool(["auth", "enable"]).run().expect(0);
         for (name, remedy) in [("app", "add it again"), ("root", "--role root")] {
             let ignored = passwd(name, "--user admin:old").expect(1);
             let stderr = ignored.stderr_text();
-            assert!(
-                stderr.contains("has no effect") && stderr.contains(remedy),
-                "{ignored}"
-            );
+            assert!(stderr.contains("has no effect") && stderr.contains(remedy), "{ignored}");
             assert_eq!(ignored.stdout_text(), "");
         }
         let own = passwd("admin", "--user admin:old").expect(0);

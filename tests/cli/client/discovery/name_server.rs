@@ -11,10 +11,7 @@ pub(super) struct Srv {
 }
 
 pub(super) fn srv(priority: u16, weight: u16, port: u16, host: &'static str) -> Srv {
-    Srv {
-        numbers: [priority, weight, port],
-        host,
-    }
+    Srv { numbers: [priority, weight, port], host }
 }
 
 /// Responds until it is dropped.
@@ -26,10 +23,8 @@ impl NameServer {
     /// Starts a server with these names and records.
     pub(super) fn start(zone: &[(&str, Vec<Srv>)]) -> Self {
         let records = |records: &Vec<Srv>| records.iter().map(data).collect::<Vec<_>>();
-        let zone: HashMap<Vec<u8>, Vec<Vec<u8>>> = zone
-            .iter()
-            .map(|(name, data)| (wire(name), records(data)))
-            .collect();
+        let zone: HashMap<Vec<u8>, Vec<Vec<u8>>> =
+            zone.iter().map(|(name, data)| (wire(name), records(data))).collect();
         let socket = Arc::new(UdpSocket::bind("127.0.0.1:0").unwrap());
         let listener = Arc::clone(&socket);
         std::thread::spawn(move || {

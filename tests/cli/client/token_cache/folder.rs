@@ -15,10 +15,7 @@ fn token_cache_open_to_others_is_ignored_with_a_warning() {
         for quiet in ["", " -q"] {
             let got = cluster.run(&format!("get k{quiet}")).expect(0);
             let stderr = got.stderr_text();
-            assert_eq!(
-                stderr.contains("warning: the token cache is not used: "),
-                quiet.is_empty()
-            );
+            assert_eq!(stderr.contains("warning: the token cache is not used: "), quiet.is_empty());
             assert_eq!(
                 stderr.contains(problem) && stderr.contains(remedy),
                 quiet.is_empty(),
@@ -38,10 +35,7 @@ fn token_cache_open_to_others_is_ignored_with_a_warning() {
     check("is open to others", &format!("rm {}", file.display()));
     set(&file, 0o600);
     set(&tokens, 0o750);
-    check(
-        "is open to others",
-        &format!("chmod 700 {}", tokens.display()),
-    );
+    check("is open to others", &format!("chmod 700 {}", tokens.display()));
     set(&tokens, 0o700);
 
     let moved = secret.join("moved");
@@ -59,24 +53,16 @@ fn token_cache_open_to_others_is_ignored_with_a_warning() {
     symlink(&secret, &tokens).unwrap();
     check("is a symbolic link", &format!("rm {}", tokens.display()));
     let forgot = cluster.run("auth forget").expect(1);
-    assert!(
-        forgot.stderr_text().contains("is a symbolic link"),
-        "{forgot}"
-    );
+    assert!(forgot.stderr_text().contains("is a symbolic link"), "{forgot}");
     assert!(moved.exists());
     fs::remove_file(&tokens).unwrap();
     fs::write(&tokens, "").unwrap();
     check("is not a directory", "rm ");
     fs::remove_file(&tokens).unwrap();
 
-    let program = cluster
-        .program("get k")
-        .env("XDG_RUNTIME_DIR", "/proc/nowhere");
+    let program = cluster.program("get k").env("XDG_RUNTIME_DIR", "/proc/nowhere");
     let got = program.run().expect(0);
-    assert!(
-        got.stderr_text().contains("the token cache is not used"),
-        "{got}"
-    );
+    assert!(got.stderr_text().contains("the token cache is not used"), "{got}");
 }
 
 #[test]
@@ -109,20 +95,11 @@ fn token_cache_is_created_only_on_request() {
     assert!(is_used(&cluster.folder) && !is_used(&cache) && !is_used(&home));
     asked().without_env("XDG_RUNTIME_DIR").run().expect(0);
     assert!(is_used(&cache) && !is_used(&home));
-    let at_home = || {
-        asked()
-            .without_env("XDG_RUNTIME_DIR")
-            .without_env("XDG_CACHE_HOME")
-    };
+    let at_home = || asked().without_env("XDG_RUNTIME_DIR").without_env("XDG_CACHE_HOME");
     at_home().run().expect(0);
     assert!(home.join(".cache/etcdtool/tokens").exists());
     let nowhere = at_home().without_env("HOME").run().expect(2);
-    assert!(
-        nowhere
-            .stderr_text()
-            .contains("no directory for the tokens"),
-        "{nowhere}"
-    );
+    assert!(nowhere.stderr_text().contains("no directory for the tokens"), "{nowhere}");
     offline_line("get k --token-cache=maybe").run().expect(2);
 }
 
@@ -131,26 +108,15 @@ fn auth_forget_empties_the_token_cache() {
     let cluster = CachedCluster::new("forget", &newest(), &[]);
     let forget = |line: &str| {
         let program = offline(words(line)).env("XDG_RUNTIME_DIR", &cluster.folder);
-        program
-            .env("XDG_CACHE_HOME", cluster.folder.join("cache"))
-            .run()
+        program.env("XDG_CACHE_HOME", cluster.folder.join("cache")).run()
     };
-    assert_eq!(
-        forget("auth forget").expect(0).stdout_text(),
-        "There was no token\n"
-    );
+    assert_eq!(forget("auth forget").expect(0).stdout_text(), "There was no token\n");
     cluster.run("user add guest:pw").expect(0);
     cluster.as_guest("get k", "pw").run().expect(7);
     let program = cluster.program("get k").without_env("XDG_RUNTIME_DIR");
-    program
-        .env("XDG_CACHE_HOME", cluster.folder.join("cache"))
-        .run()
-        .expect(0);
+    program.env("XDG_CACHE_HOME", cluster.folder.join("cache")).run().expect(0);
     let document = forget("auth forget -o json").expect(0).json();
-    let folders = [
-        cluster.tokens(),
-        cluster.folder.join("cache/etcdtool/tokens"),
-    ];
+    let folders = [cluster.tokens(), cluster.folder.join("cache/etcdtool/tokens")];
     assert_eq!(
         document,
         serde_json::json!({"folders": [
@@ -158,24 +124,10 @@ fn auth_forget_empties_the_token_cache() {
             {"folder": folders[1], "tokens": 1},
         ]})
     );
-    assert!(
-        folders
-            .iter()
-            .all(|folder| fs::read_dir(folder).unwrap().count() == 0)
-    );
+    assert!(folders.iter().all(|folder| fs::read_dir(folder).unwrap().count() == 0));
     cluster.run("get k").expect(0);
-    assert_eq!(
-        forget("auth forget").expect(0).stdout_text(),
-        "1 token removed\n"
-    );
-    assert_eq!(
-        forget("auth forget -o jsonl")
-            .expect(0)
-            .stdout_text()
-            .lines()
-            .count(),
-        2
-    );
+    assert_eq!(forget("auth forget").expect(0).stdout_text(), "1 token removed\n");
+    assert_eq!(forget("auth forget -o jsonl").expect(0).stdout_text().lines().count(), 2);
     for format in ["-o table", "-o yaml"] {
         let shown = forget(&format!("auth forget {format}")).expect(0);
         assert!(shown.stdout_text().contains("etcdtool/tokens"), "{shown}");

@@ -56,9 +56,7 @@ impl Site {
         };
         (0..3).for_each(|place| site.start_member(place));
         let kubelet = kubelet::start(&program("kubectl"), site.ports.clone());
-        wait_for("the API server", || {
-            site.kubectl("get --raw /readyz").run().code == 0
-        });
+        wait_for("the API server", || site.kubectl("get --raw /readyz").run().code == 0);
         site.kubectl("create namespace shop").run().expect(0);
         site.create(&json!({
             "apiVersion": "v1", "kind": "Node", "metadata": {"name": "node"},
@@ -99,10 +97,7 @@ impl Site {
     fn create_pod(&self, name: &str, place: usize) {
         let client = port(&self.members.client_urls[place]);
         let peer = port(&self.members.peer_urls[place]);
-        let ports = [
-            ((name.to_owned(), 2379), client),
-            ((name.to_owned(), peer), peer),
-        ];
+        let ports = [((name.to_owned(), 2379), client), ((name.to_owned(), peer), peer)];
         self.ports.lock().unwrap().extend(ports);
         self.create(&json!({
             "apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"app": "etcd"}},
@@ -112,9 +107,7 @@ impl Site {
             },
         }));
         let running = r#"--subresource=status --patch={"status":{"phase":"Running"}}"#;
-        self.kubectl(&format!("patch pod {name} {running}"))
-            .run()
-            .expect(0);
+        self.kubectl(&format!("patch pod {name} {running}")).run().expect(0);
     }
 
     fn delete_pods(&self) {
@@ -149,14 +142,9 @@ impl Site {
     }
 
     fn tool(&self, line: &str) -> Program {
-        let path = format!(
-            "{}:{}",
-            program("").display(),
-            std::env::var("PATH").unwrap()
-        );
+        let path = format!("{}:{}", program("").display(), std::env::var("PATH").unwrap());
         let tool = self.with_kubeconfig(client(&self.members, line));
-        tool.env("PATH", path)
-            .env("ETCDTOOL_VIA", "kube://shop/etcd")
+        tool.env("PATH", path).env("ETCDTOOL_VIA", "kube://shop/etcd")
     }
 
     /// The processes of our program.
@@ -185,11 +173,7 @@ fn start_api_server(storage: &Cluster, authority: &Authority) -> Child {
         "contexts": [{"name": "test", "context": {"cluster": "test", "user": "admin"}}],
     });
     fs::write(authority.file("kubeconfig"), config.to_string()).unwrap();
-    fs::write(
-        authority.file("tokens.csv"),
-        "token,admin,admin,system:masters\n",
-    )
-    .unwrap();
+    fs::write(authority.file("tokens.csv"), "token,admin,admin,system:masters\n").unwrap();
     let flags = format!(
         "--etcd-servers {} --bind-address 127.0.0.1 --advertise-address 127.0.0.1 --secure-port {port}
         --tls-cert-file api.pem --tls-private-key-file api-key.pem --token-auth-file tokens.csv
@@ -200,9 +184,7 @@ fn start_api_server(storage: &Cluster, authority: &Authority) -> Child {
     );
     spawn(|command| {
         command.arg(program("kube-apiserver")).args(words(&flags));
-        command
-            .current_dir(authority.file(""))
-            .stderr(Stdio::null());
+        command.current_dir(authority.file("")).stderr(Stdio::null());
     })
 }
 
@@ -222,25 +204,15 @@ fn members_are_reached_through_their_pods() {
 
 fn errors_name_the_part_that_failed(site: &Site) {
     let missing = stderr_of(site.tool("get k --via kube://shop/other"), 3);
-    assert!(
-        missing.contains("kubectl: Error from server (NotFound)"),
-        "{missing}"
-    );
+    assert!(missing.contains("kubectl: Error from server (NotFound)"), "{missing}");
     let closed = (("pod-a".to_owned(), 1), free_ports(1));
     site.ports.lock().unwrap().extend([closed]);
-    let ping = site
-        .tool("ping -o json --via kube://shop/pod/pod-a:1")
-        .run();
+    let ping = site.tool("ping -o json --via kube://shop/pod/pod-a:1").run();
     let step = failed_step(&ping.expect(3));
-    assert!(
-        step.starts_with("connect: kubectl: ") && step.contains("refused"),
-        "{step}"
-    );
+    assert!(step.starts_with("connect: kubectl: ") && step.contains("refused"), "{step}");
 
     let tool = |line: &str| site.tool(line).env("ETCDTOOL_CONFIG", "config.toml");
-    tool("config set shop via=kube://shop/etcd protected=true")
-        .run()
-        .expect(0);
+    tool("config set shop via=kube://shop/etcd protected=true").run().expect(0);
     let refused = stderr_of(tool("put k v --context= --via kube://shop/pod/pod-a"), 2);
     assert!(refused.contains("shop is protected"), "{refused}");
 }
@@ -266,9 +238,7 @@ fn context_stays_with_its_cluster(site: &Site) {
     assert!(one_pod.contains("uses kubectl's context test"), "{one_pod}");
     change(r#""test""#, r#""renamed""#);
     assert_eq!(stderr_of(put(), 0), "");
-    let twice = fs::read_to_string(site.authority.file("ca.pem"))
-        .unwrap()
-        .repeat(2);
+    let twice = fs::read_to_string(site.authority.file("ca.pem")).unwrap().repeat(2);
     fs::write(site.authority.file("other-ca.pem"), twice).unwrap();
     change("ca.pem", "other-ca.pem");
     assert!(stderr_of(put(), 0).contains("has another API server"));
@@ -276,9 +246,7 @@ fn context_stays_with_its_cluster(site: &Site) {
     terminal.wait_for("Type the name");
     terminal.type_line("no");
     assert_eq!(terminal.end().1, 5);
-    tool("config set prod via=kube://shop/etcd protected=true")
-        .run()
-        .expect(0);
+    tool("config set prod via=kube://shop/etcd protected=true").run().expect(0);
     Terminal::start(put()).wait_for("'prod' is protected");
     tool("config set prod protected=false").run().expect(0);
 
@@ -289,18 +257,13 @@ fn context_stays_with_its_cluster(site: &Site) {
     tool("config set shop kube-context=test").run().expect(0);
     change("https://127.0.0.1", "https://127.0.0.2");
     let get = tool("get k --context shop").run();
-    assert!(
-        get.stderr_text().contains("has another API server"),
-        "{get}"
-    );
+    assert!(get.stderr_text().contains("has another API server"), "{get}");
     fs::write(&file, original).unwrap();
 }
 
 fn watch_continues_at_a_new_pod(site: &mut Site) {
     let put = |site: &Site, value: &str| {
-        site.direct(0, &format!("put watched {value}"))
-            .run()
-            .expect(0);
+        site.direct(0, &format!("put watched {value}")).run().expect(0);
     };
     put(site, "1");
     let mut watches = ["pod/pod-a", "etcd"].map(|object| {

@@ -158,10 +158,7 @@ struct Headers {
 
 impl Headers {
     fn new(dictionary: &[u8]) -> Self {
-        let mut headers = Self {
-            inflater: Decompress::new(false),
-            is_first: true,
-        };
+        let mut headers = Self { inflater: Decompress::new(false), is_first: true };
         // The library takes no dictionary. Earlier data has the same effect.
         headers.inflate(&uncompressed(dictionary));
         headers
@@ -169,9 +166,7 @@ impl Headers {
 
     fn inflate(&mut self, block: &[u8]) -> Vec<u8> {
         let mut text = Vec::with_capacity(4096);
-        self.inflater
-            .decompress_vec(block, &mut text, FlushDecompress::Sync)
-            .unwrap();
+        self.inflater.decompress_vec(block, &mut text, FlushDecompress::Sync).unwrap();
         text
     }
 
@@ -191,21 +186,12 @@ impl Headers {
             String::from_utf8_lossy(string).into_owned()
         };
         let fields = (0..number(&text)).map(|_| (next(), next())).collect();
-        (
-            fields,
-            [start, &uncompressed(&[0; 4]), &uncompressed(b"")].concat(),
-        )
+        (fields, [start, &uncompressed(&[0; 4]), &uncompressed(b"")].concat())
     }
 }
 
 /// A block of deflate.
 fn uncompressed(data: &[u8]) -> Vec<u8> {
     let length = data.len() as u16;
-    [
-        &[0][..],
-        &length.to_le_bytes(),
-        &(!length).to_le_bytes(),
-        data,
-    ]
-    .concat()
+    [&[0][..], &length.to_le_bytes(), &(!length).to_le_bytes(), data].concat()
 }

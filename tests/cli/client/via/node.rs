@@ -35,35 +35,17 @@ fn write(path: &Path, content: &[u8], mode: u32) {
 /// Replaces the SSH host. Returns the home of its user.
 fn make_node(site: &mut Site) -> PathBuf {
     let (folder, node) = (site.members.folder(), site.members.folder().join("node"));
-    let keys = PathBuf::from(concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/cli/kube/encryption.yaml"
-    ));
+    let keys =
+        PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/kube/encryption.yaml"));
     for (source, name, mode) in [
         (folder.join("ca.pem"), "etcd/ca.crt", 0o644),
-        (
-            folder.join("client.pem"),
-            "apiserver-etcd-client.crt",
-            0o644,
-        ),
-        (
-            folder.join("client-key.pem"),
-            "apiserver-etcd-client.key",
-            0,
-        ),
+        (folder.join("client.pem"), "apiserver-etcd-client.crt", 0o644),
+        (folder.join("client-key.pem"), "apiserver-etcd-client.key", 0),
         (keys, "encryption.yaml", 0),
     ] {
-        write(
-            &node.join("etc/it's kubernetes/pki").join(name),
-            &fs::read(source).unwrap(),
-            mode,
-        );
+        write(&node.join("etc/it's kubernetes/pki").join(name), &fs::read(source).unwrap(), mode);
     }
-    write(
-        &node.join("url"),
-        site.members.client_urls[0].as_bytes(),
-        0o644,
-    );
+    write(&node.join("url"), site.members.client_urls[0].as_bytes(), 0o644);
     let id = Program::new("id", ["-u", "daemon"]).run().expect(0);
     let id = id.stdout_text().trim();
     write(
@@ -73,11 +55,7 @@ fn make_node(site: &mut Site) -> PathBuf {
     );
     write(&node.join("start"), NODE.as_bytes(), 0o644);
     write(&node.join("bin/sudo"), SUDO.as_bytes(), 0o755);
-    let enter = format!(
-        "{} unshare -mpf --mount-proc bash {}/start",
-        site.enter,
-        node.display()
-    );
+    let enter = format!("{} unshare -mpf --mount-proc bash {}/start", site.enter, node.display());
     site.bastion = Bastion::start(&Vec::from_iter(words(&enter)));
     append(
         &site.bastion,
@@ -93,23 +71,13 @@ fn keys_of_a_node_are_read_with_sudo_and_stay_there() {
     let mut site = Site::start(3);
     let node = make_node(&mut site);
     let objects = include_bytes!("../../kube/before.jsonl.zst");
-    site.inside("import -")
-        .stdin(objects.as_slice())
-        .run()
-        .expect(0);
+    site.inside("import -").stdin(objects.as_slice()).run().expect(0);
     let home = tempfile::tempdir().unwrap();
     fs::create_dir(home.path().join("backups")).unwrap();
     let tool = |line: &str| {
-        let program = site
-            .bastion
-            .client(offline_line(line))
-            .in_folder(home.path());
-        let program = program
-            .env("HOME", home.path())
-            .env("ETCDTOOL_CONFIG", "config.toml");
-        program
-            .env("ETCDTOOL_DIAL_TIMEOUT", "20s")
-            .env("ETCDTOOL_COMMAND_TIMEOUT", "60s")
+        let program = site.bastion.client(offline_line(line)).in_folder(home.path());
+        let program = program.env("HOME", home.path()).env("ETCDTOOL_CONFIG", "config.toml");
+        program.env("ETCDTOOL_DIAL_TIMEOUT", "20s").env("ETCDTOOL_COMMAND_TIMEOUT", "60s")
     };
     let import = "config import-kube prod --via ssh://bastion";
     let refused = stderr_of(tool(import), 7);
@@ -125,22 +93,13 @@ fn keys_of_a_node_are_read_with_sudo_and_stay_there() {
     tool(import).run().expect(0);
     fs::remove_file(node.join("sudo.log")).unwrap();
     let log_ins = site.bastion.log_ins();
-    tool("health --context prod --sample 0 --fail-on critical")
-        .run()
-        .expect(0);
+    tool("health --context prod --sample 0 --fail-on critical").run().expect(0);
     assert_eq!(site.bastion.log_ins(), log_ins + 1);
     let log = fs::read_to_string(node.join("sudo.log")).unwrap();
-    assert!(
-        !log.is_empty() && log.lines().all(|line| line.ends_with("client.key")),
-        "{log}"
-    );
-    let secrets = tool("kube get secrets -n shop --context prod -o yaml")
-        .run()
-        .expect(0);
+    assert!(!log.is_empty() && log.lines().all(|line| line.ends_with("client.key")), "{log}");
+    let secrets = tool("kube get secrets -n shop --context prod -o yaml").run().expect(0);
     assert!(secrets.stdout_text().contains("kind: Secret"), "{secrets}");
-    tool("backup create backups --context prod -vv")
-        .run()
-        .expect(0);
+    tool("backup create backups --context prod -vv").run().expect(0);
 
     let key = fs::read_to_string(site.members.folder().join("client-key.pem")).unwrap();
     let folders =
@@ -166,42 +125,26 @@ fn context_of_a_node_explains_what_does_not_work() {
     append(&site.bastion, "sshd_config", "MaxSessions 1");
     let home = tempfile::tempdir().unwrap();
     let tool = |line: &str| {
-        let program = site
-            .bastion
-            .client(offline_line(line))
-            .in_folder(home.path());
+        let program = site.bastion.client(offline_line(line)).in_folder(home.path());
         program
             .env("ETCDTOOL_CONFIG", "config.toml")
             .env("ETCDTOOL_DIAL_TIMEOUT", "20s")
             .env("ETCDTOOL_COMMAND_TIMEOUT", "60s")
     };
     let imported = stderr_of(tool("config import-kube prod --via ssh://bastion"), 0);
-    assert!(
-        imported.contains("saved, but etcd has no Kubernetes objects"),
-        "{imported}"
-    );
+    assert!(imported.contains("saved, but etcd has no Kubernetes objects"), "{imported}");
 
     let objects = include_bytes!("../../kube/before.jsonl.zst");
-    site.inside("import -")
-        .stdin(objects.as_slice())
-        .run()
-        .expect(0);
+    site.inside("import -").stdin(objects.as_slice()).run().expect(0);
     let working = stderr_of(tool("config import-kube second --via ssh://bastion"), 0);
     assert!(!working.contains("warning"), "{working}");
     let warning = "check that kubectl's current context selects the cluster";
-    tool("snapshot save monday.db --context prod")
-        .run()
-        .expect(0);
-    let restored = stderr_of(
-        tool("kube restore ns/shop --from monday.db --context prod"),
-        0,
-    );
+    tool("snapshot save monday.db --context prod").run().expect(0);
+    let restored = stderr_of(tool("kube restore ns/shop --from monday.db --context prod"), 0);
     assert_eq!(restored.matches(warning).count(), 1, "{restored}");
 
     // No member listens on the node's own address.
-    tool("config set second endpoints=https://127.0.0.1:2379")
-        .run()
-        .expect(0);
+    tool("config set second endpoints=https://127.0.0.1:2379").run().expect(0);
     let down = stderr_of(tool("get k --context second"), 3);
     assert!(
         down.contains("--context second --endpoints") && !down.contains("config set"),
@@ -216,17 +159,9 @@ fn context_of_a_node_explains_what_does_not_work() {
     let defrag = stderr_of(tool("defrag --context second"), 3);
     assert!(!defrag.contains(hint), "{defrag}");
 
-    let off = format!(
-        "health --context prod --via ssh://{}",
-        free_url().trim_start_matches("http://")
-    );
+    let off =
+        format!("health --context prod --via ssh://{}", free_url().trim_start_matches("http://"));
     let metrics = tool(&format!("{off} -o metrics")).run().expect(6);
-    assert!(
-        metrics.stdout_text().contains("verdict=\"unknown\"} 1"),
-        "{metrics}"
-    );
-    assert_eq!(
-        tool(&format!("{off} -o json")).run().json()["verdict"],
-        "unknown"
-    );
+    assert!(metrics.stdout_text().contains("verdict=\"unknown\"} 1"), "{metrics}");
+    assert_eq!(tool(&format!("{off} -o json")).run().json()["verdict"], "unknown");
 }

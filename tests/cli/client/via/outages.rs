@@ -17,11 +17,8 @@ fn add_relay(site: &Site, commands: &str) {
     );
     fs::write(&relay, script).unwrap();
     let (relay, rest) = (relay.display(), fs::read_to_string(&config).unwrap());
-    fs::write(
-        config,
-        format!("Host relayed\n    ProxyCommand bash {relay} %h %p\n{rest}"),
-    )
-    .unwrap();
+    fs::write(config, format!("Host relayed\n    ProxyCommand bash {relay} %h %p\n{rest}"))
+        .unwrap();
 }
 
 #[test]
@@ -31,15 +28,11 @@ fn commands_wait_for_the_host_and_do_not_blame_the_members() {
     let gate = site.bastion.file("open");
     add_relay(&site, "touch tried && test -e open");
     let tool = |line: &str| site.tool(&format!("{line} --via ssh://relayed"));
-    let waiting = [
-        "put k v --wait-for-server 2m",
-        "health --wait 2m --sample 0 --fail-on critical",
-    ];
+    let waiting =
+        ["put k v --wait-for-server 2m", "health --wait 2m --sample 0 --fail-on critical"];
     let waiting = waiting.map(|line| {
         let running = Running::start(tool(line));
-        wait_for("an attempt", || {
-            fs::remove_file(site.bastion.file("tried")).is_ok()
-        });
+        wait_for("an attempt", || fs::remove_file(site.bastion.file("tried")).is_ok());
         running
     });
     fs::write(&gate, "").unwrap();
@@ -102,15 +95,8 @@ fn script_sends_no_password_to_a_jump_host_and_does_not_try_again() {
     let site = Site::start(1);
     let config = site.bastion.file("sshd_config");
     let text = fs::read_to_string(&config).unwrap();
-    fs::write(
-        config,
-        text.replace("Methods publickey", "Methods password"),
-    )
-    .unwrap();
-    let refused = stderr_of(
-        site.tool("get k --via ssh://behind --wait-for-server 1h"),
-        3,
-    );
+    fs::write(config, text.replace("Methods publickey", "Methods password")).unwrap();
+    let refused = stderr_of(site.tool("get k --via ssh://behind --wait-for-server 1h"), 3);
     assert!(refused.contains("the jump host prompts"), "{refused}");
     let log = fs::read_to_string(site.bastion.file("sshd.log")).unwrap_or_default();
     assert!(!log.contains("Failed password"), "{log}");
@@ -123,10 +109,7 @@ fn slow_log_in_does_not_count_against_the_wait_for_a_server() {
     site.members.kill(0);
     add_relay(&site, "sleep 3");
     let start = Instant::now();
-    stderr_of(
-        site.tool("get k --via ssh://relayed --wait-for-server 3s --retries 0"),
-        3,
-    );
+    stderr_of(site.tool("get k --via ssh://relayed --wait-for-server 3s --retries 0"), 3);
     assert!(start.elapsed() > Duration::from_millis(5500));
 }
 
@@ -139,8 +122,5 @@ fn recovery_looks_for_the_old_cluster_only_after_the_log_in() {
     add_relay(&site, "sleep 6");
     let line = "member recover m3 --data-dir second --yes --via ssh://relayed --command-timeout 5s";
     let refused = stderr_of(site.tool(line), 5);
-    assert!(
-        refused.contains("has a quorum") || refused.contains("is running"),
-        "{refused}"
-    );
+    assert!(refused.contains("has a quorum") || refused.contains("is running"), "{refused}");
 }

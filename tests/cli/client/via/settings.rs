@@ -41,10 +41,7 @@ fn explain(program: Program) -> String {
         let mut settings = document["settings"].as_array().unwrap().iter();
         let setting = settings.find(|setting| setting["setting"] == name);
         let value = setting.map_or(&Value::Null, |setting| &setting["value"]);
-        value
-            .as_str()
-            .filter(|text| !text.is_empty())
-            .unwrap_or("-")
+        value.as_str().filter(|text| !text.is_empty()).unwrap_or("-")
     };
     ["via", "endpoints", "user"].map(value).join(" ")
 }
@@ -53,22 +50,13 @@ fn explain(program: Program) -> String {
 fn credentials_and_tunnel_of_a_context_go_elsewhere_only_if_both_are_named() {
     for (flags, expected) in [
         ("", "ssh://bastion http://192.0.2.1:2379 root"),
-        (
-            "--via ssh://bastion",
-            "ssh://bastion http://192.0.2.1:2379 root",
-        ),
+        ("--via ssh://bastion", "ssh://bastion http://192.0.2.1:2379 root"),
         ("--via ssh://other", "ssh://other http://192.0.2.1:2379 -"),
         ("--via=", "- http://192.0.2.1:2379 -"),
-        (
-            "--via ssh://other --context prod",
-            "ssh://other http://192.0.2.1:2379 root",
-        ),
+        ("--via ssh://other --context prod", "ssh://other http://192.0.2.1:2379 root"),
         ("--via kube://a/b", "kube://a/b 127.0.0.1:2379 -"),
         ("--endpoints 192.0.2.9:1", "- 192.0.2.9:1 -"),
-        (
-            "--endpoints 192.0.2.9:1 --context prod",
-            "ssh://bastion 192.0.2.9:1 root",
-        ),
+        ("--endpoints 192.0.2.9:1 --context prod", "ssh://bastion 192.0.2.9:1 root"),
     ] {
         let explained = explain(tool(&format!("config explain -o json {flags}")));
         assert_eq!(explained, expected, "{flags}");
@@ -88,10 +76,7 @@ fn invalid_tunnel_is_refused_before_a_program_runs() {
         ("ssh://me:secret@bastion", "cannot contain a password"),
     ] {
         let error = stderr_of(tool(&format!("get k --via {via}")), 2);
-        assert!(
-            error.contains(reason) && !error.contains("secret"),
-            "{error}"
-        );
+        assert!(error.contains(reason) && !error.contains("secret"), "{error}");
     }
 }
 
@@ -99,10 +84,7 @@ fn invalid_tunnel_is_refused_before_a_program_runs() {
 fn missing_program_is_named() {
     for (context, name) in [("prod", "ssh"), ("shop", "kubectl")] {
         let error = stderr_of(tool(&format!("get k --context {context}")), 3);
-        assert!(
-            error.contains(&format!("--via needs {name} in PATH")),
-            "{error}"
-        );
+        assert!(error.contains(&format!("--via needs {name} in PATH")), "{error}");
     }
     let drop_in = tool_as("etcdctl", ["version"]).env("ETCDCTL_VIA", "invalid");
     drop_in.run().expect(0);
@@ -120,12 +102,7 @@ fn drop_in_refuses_the_flag_and_warns_of_the_variable() {
     let get = || {
         tool_as(
             "etcdctl",
-            [
-                "get",
-                "k",
-                "--endpoints=unix:///nonexistent",
-                "--command-timeout=10ms",
-            ],
+            ["get", "k", "--endpoints=unix:///nonexistent", "--command-timeout=10ms"],
         )
     };
     let flag = tool_as("etcdctl", ["get", "k", "--via=ssh://host"]).env("PATH", "/nonexistent");
@@ -144,19 +121,14 @@ fn log_in_instructions_reach_the_terminal_and_the_program_ends_with_the_command(
         printf '#!/bin/sh\ncase $1 in -G | config) exit; esac\ntrap "" HUP\nsleep 600 &\necho Enter ABCD >&2\nexec sleep 600\n' >$name
         chmod +x $name; done"#;
     let folder = tempfile::tempdir().unwrap();
-    Program::new("sh", ["-ec", SCRIPT])
-        .in_folder(folder.path())
-        .run()
-        .expect(0);
+    Program::new("sh", ["-ec", SCRIPT]).in_folder(folder.path()).run().expect(0);
     let path = format!("{}:/usr/bin:/bin", folder.path().display());
     for context in ["tunnel", "shop"] {
         let mut terminal =
             Terminal::start(tool(&format!("get k --context {context}")).env("PATH", &path));
         terminal.wait_for("Enter ABCD");
         signal(terminal.foreground().as_raw_nonzero().get(), Signal::TERM);
-        wait_for("the end of the program", || {
-            processes_with(&path).is_empty()
-        });
+        wait_for("the end of the program", || processes_with(&path).is_empty());
         terminal.end();
     }
 }

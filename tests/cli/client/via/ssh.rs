@@ -31,9 +31,7 @@ impl Site {
             command.args(["unshare", "-rn", "sh", "-ec", SCRIPT]);
             command.stdout(Stdio::piped());
         });
-        let ready = BufReader::new(network.stdout.take().unwrap())
-            .lines()
-            .next();
+        let ready = BufReader::new(network.stdout.take().unwrap()).lines().next();
         if ready.is_none() {
             skip("needs ip");
         }
@@ -45,14 +43,9 @@ impl Site {
             enter,
         };
         let hosts = Vec::from_iter((1..=size).map(|number| format!("192.0.2.{number}")));
-        site.members.client_urls = hosts
-            .iter()
-            .map(|host| format!("https://{host}:2379"))
-            .collect();
-        site.members.peer_urls = hosts
-            .iter()
-            .map(|host| format!("http://{host}:2380"))
-            .collect();
+        site.members.client_urls =
+            hosts.iter().map(|host| format!("https://{host}:2379")).collect();
+        site.members.peer_urls = hosts.iter().map(|host| format!("http://{host}:2380")).collect();
         let (authority, enter) = (authority(&site.members), Vec::from_iter(words(&site.enter)));
         for (place, host) in hosts.iter().enumerate() {
             start_member(&mut site.members, place, &authority, host, &enter, &[]);
@@ -131,25 +124,14 @@ fn member_that_advertises_loopback_is_on_the_host_only_with_its_id() {
         }
         let flags = ["--advertise-client-urls", local];
         let enter = Vec::from_iter(words(&enter));
-        start_member(
-            &mut site.members,
-            place,
-            &authority,
-            "127.0.0.1",
-            &enter,
-            &flags,
-        );
+        start_member(&mut site.members, place, &authority, "127.0.0.1", &enter, &flags);
     }
     wait_for("the new addresses", || {
         let list = site.inside("member list").run();
         list.stdout_text().matches(local).count() == 3
     });
     let status = site.tool("endpoint status --cluster -o jsonl").run();
-    assert_eq!(
-        status.stdout_text().matches("\"db_size\"").count(),
-        1,
-        "{status}"
-    );
+    assert_eq!(status.stdout_text().matches("\"db_size\"").count(), 1, "{status}");
 }
 
 #[test]
@@ -189,17 +171,13 @@ fn watch_lock_and_follower_continue_after_the_tunnel_broke() {
 
     let lowest = Cell::new(i64::MAX);
     wait_for("a renewal of the lease", || {
-        let lease = site
-            .inside(&format!("lease timetolive {key} -o json"))
-            .run();
+        let lease = site.inside(&format!("lease timetolive {key} -o json")).run();
         let ttl = lease.expect(0).json()["ttl"].as_i64().unwrap();
         lowest.replace(ttl) < ttl
     });
     // The release needs the tunnel.
     lock.signal(Signal::INT);
-    site.inside(&format!("get {key} --exit-code"))
-        .run()
-        .expect(4);
+    site.inside(&format!("get {key} --exit-code")).run().expect(4);
     assert_eq!(watch.signal(Signal::KILL).1, "");
     follower.signal(Signal::TERM);
     site.wait_for_no_leftovers();
@@ -212,10 +190,7 @@ fn prompts_reach_the_terminal_and_fail_in_a_script() {
     let known_hosts = site.bastion.file("known_hosts");
     fs::write(&known_hosts, "").unwrap();
     let refused = stderr_of(site.tool("get k"), 3);
-    assert!(
-        refused.contains("ssh: Host key verification failed"),
-        "{refused}"
-    );
+    assert!(refused.contains("ssh: Host key verification failed"), "{refused}");
     assert_eq!(fs::read_to_string(&known_hosts).unwrap(), "");
 
     let encrypt = Program::new("ssh-keygen", words("-q -p -a 1 -N phrase -f key"));
@@ -262,28 +237,16 @@ fn errors_name_the_part_that_failed() {
         stranger.starts_with("tunnel: ssh: stranger@127.0.0.1: Permission denied"),
         "{stranger}"
     );
-    site.tool("health --via ssh://stranger@bastion")
-        .run()
-        .expect(6);
+    site.tool("health --via ssh://stranger@bastion").run().expect(6);
 
     append(&site.bastion, "sshd_config", "AllowTcpForwarding no");
     let forbidden = ping("");
-    assert!(
-        forbidden.starts_with("connect: ssh: administratively prohibited"),
-        "{forbidden}"
-    );
+    assert!(forbidden.starts_with("connect: ssh: administratively prohibited"), "{forbidden}");
 
     let other_key = fs::read_to_string(site.bastion.file("key.pub")).unwrap();
-    fs::write(
-        site.bastion.file("known_hosts"),
-        format!("bastion {other_key}"),
-    )
-    .unwrap();
+    fs::write(site.bastion.file("known_hosts"), format!("bastion {other_key}")).unwrap();
     let changed = ping("");
-    assert!(
-        changed.ends_with("Host key verification failed."),
-        "{changed}"
-    );
+    assert!(changed.ends_with("Host key verification failed."), "{changed}");
     site.wait_for_no_leftovers();
 }
 
@@ -300,11 +263,7 @@ fn jump_hosts_and_shared_connections_of_the_user_apply() {
     assert_eq!(bastion.log_ins(), 2);
 
     let socket = bastion.file("master");
-    append(
-        &bastion,
-        "config",
-        &format!("ControlPath {}", socket.display()),
-    );
+    append(&bastion, "config", &format!("ControlPath {}", socket.display()));
     let master = Running::start(bastion.client(Program::new("ssh", words("-M -N bastion"))));
     wait_for("the master", || socket.exists());
     get("bastion");
@@ -317,17 +276,12 @@ fn jump_hosts_and_shared_connections_of_the_user_apply() {
     master.signal(Signal::TERM);
     wait_for("a master of the command", || {
         let all = processes_with(bastion.file("tmp"));
-        all.iter()
-            .any(|(_, line)| line.contains("ControlMaster=yes"))
+        all.iter().any(|(_, line)| line.contains("ControlMaster=yes"))
     });
     put(&cluster, "k", "v");
     assert_eq!(lines(&mut watch, 3), ["PUT", "k", "v"]);
 
-    append(
-        &bastion,
-        "config",
-        "ForkAfterAuthentication yes\nStdinNull yes",
-    );
+    append(&bastion, "config", "ForkAfterAuthentication yes\nStdinNull yes");
     get("bastion");
 }
 
@@ -338,9 +292,7 @@ fn protected_context_stays_protected() {
     let url = &site.members.client_urls[0];
     let tool = |line: &str| {
         let program = site.tool(line).env("ETCDTOOL_CONFIG", "config.toml");
-        program
-            .without_env("ETCDTOOL_VIA")
-            .without_env("ETCDTOOL_ENDPOINTS")
+        program.without_env("ETCDTOOL_VIA").without_env("ETCDTOOL_ENDPOINTS")
     };
     let set = format!("config set prod via=ssh://bastion endpoints={url} protected=true");
     tool(&set).run().expect(0);
@@ -353,9 +305,7 @@ fn protected_context_stays_protected() {
         assert!(refused.contains("prod is protected"), "{refused}");
     }
     site.inside("get k --exit-code").run().expect(4);
-    tool("put k v --context prod --confirm-context prod")
-        .run()
-        .expect(0);
+    tool("put k v --context prod --confirm-context prod").run().expect(0);
 }
 
 #[test]
@@ -363,28 +313,17 @@ fn protected_context_stays_protected() {
 fn protection_covers_the_loopback_address_and_the_aliases_of_the_host() {
     let (bastion, cluster) = (Bastion::start(&[]), Cluster::start(&newest(), 1, &[]));
     let tool = |line: &str| {
-        bastion
-            .client(offline_line(line))
-            .env("ETCDTOOL_CONFIG", bastion.file("config.toml"))
+        bastion.client(offline_line(line)).env("ETCDTOOL_CONFIG", bastion.file("config.toml"))
     };
     let local = cluster.endpoint_list();
     let public = local.replace("127.0.0.1", "192.0.2.1");
     let config = fs::read_to_string(bastion.file("config")).unwrap();
-    fs::write(
-        bastion.file("config"),
-        format!("Host far\nHostName 192.0.2.9\n{config}"),
-    )
-    .unwrap();
+    fs::write(bastion.file("config"), format!("Host far\nHostName 192.0.2.9\n{config}")).unwrap();
     let put = |flags: &str| {
-        tool(&format!(
-            "put k v --context= --via ssh://bastion --endpoints {local} {flags}"
-        ))
+        tool(&format!("put k v --context= --via ssh://bastion --endpoints {local} {flags}"))
     };
-    let set = |settings: String| {
-        tool(&format!("config set {settings} protected=true"))
-            .run()
-            .expect(0)
-    };
+    let set =
+        |settings: String| tool(&format!("config set {settings} protected=true")).run().expect(0);
     // These are on another host and another port.
     set(format!("far via=ssh://far endpoints={local}"));
     set("default via=ssh://bastion".to_owned());
@@ -414,25 +353,14 @@ fn second_clusters_and_suggestions_name_their_route() {
     put(&here, "app/k", "v");
     let mirror = format!("mirror --once --prune --prefix app/ {local} --yes");
     let refused = stderr_of(site.tool(&mirror), 5);
-    assert!(
-        refused.contains("from this machine, not through ssh://bastion"),
-        "{refused}"
-    );
-    assert!(
-        refused.contains("etcdtool --via '' --endpoints"),
-        "{refused}"
-    );
+    assert!(refused.contains("from this machine, not through ssh://bastion"), "{refused}");
+    assert!(refused.contains("etcdtool --via '' --endpoints"), "{refused}");
 
     let refused = stderr_of(site.tool(&format!("diff {url}")), 2);
     assert!(refused.contains("are the same cluster"), "{refused}");
-    site.tool(&format!("diff {url} --prefix a --new-prefix b"))
-        .run()
-        .expect(0);
+    site.tool(&format!("diff {url} --prefix a --new-prefix b")).run().expect(0);
 
-    for flag in [
-        format!("--endpoints {url}"),
-        "--via ssh://bastion".to_owned(),
-    ] {
+    for flag in [format!("--endpoints {url}"), "--via ssh://bastion".to_owned()] {
         let refused = stderr_of(site.tool(&format!("lease revoke 1234 {flag}")), 4);
         let address = format!("etcdtool --endpoints {url} --via ssh://bastion ");
         assert!(refused.contains(&address), "{refused}");

@@ -20,13 +20,8 @@ fn cluster_that_was_founded_again_is_no_better_survivor() {
         site.at(0, "put heartbeat v --wait-for-server 1m").expect(0);
     }
     site.members.stop(0);
-    let forked = site
-        .sh("etcdtool member recover survivor m1 --dry-run")
-        .expect(5);
-    assert!(
-        forked.stderr_text().contains("different histories"),
-        "{forked}"
-    );
+    let forked = site.sh("etcdtool member recover survivor m1 --dry-run").expect(5);
+    assert!(forked.stderr_text().contains("different histories"), "{forked}");
 }
 
 #[test]
@@ -42,53 +37,33 @@ fn running_member_is_found_at_its_peer_url() {
     };
     assert_ends(recover("--in-place"), 5, &["its peer port responds"]);
     (1..3).for_each(|place| signal(members.pid(place), Signal::STOP));
-    assert_ends(
-        recover("--dry-run"),
-        0,
-        &["m2 may be running", "m3 may be running"],
-    );
+    assert_ends(recover("--dry-run"), 0, &["m2 may be running", "m3 may be running"]);
 }
 
 #[test]
 fn member_with_the_alarm_corrupt_comes_last() {
     let mut site = Site::start(&newest(), 1);
     block_on(async {
-        let mut client = Client::connect(&site.members.client_urls, None)
-            .await
-            .unwrap();
+        let mut client = Client::connect(&site.members.client_urls, None).await.unwrap();
         let mut options = AlarmOptions::new();
         options.with_member(client.status().await.unwrap().header().unwrap().member_id());
-        client
-            .alarm(AlarmAction::Activate, AlarmType::Corrupt, Some(options))
-            .await
-            .unwrap();
+        client.alarm(AlarmAction::Activate, AlarmType::Corrupt, Some(options)).await.unwrap();
     });
     site.members.kill(0);
-    let mut report = site
-        .sh("etcdtool member recover m1 --dry-run -o json")
-        .expect(0)
-        .json();
+    let mut report = site.sh("etcdtool member recover m1 --dry-run -o json").expect(0).json();
     let sound = &mut report["survivors"][0];
     (sound["id"], sound["name"], sound["alarms"]) =
         ("2".into(), "m2".into(), serde_json::json!([]));
     fs::write(site.members.folder().join("m2.json"), report.to_string()).unwrap();
-    let compared = site
-        .sh("etcdtool member recover m1 m2.json --dry-run")
-        .expect(0);
+    let compared = site.sh("etcdtool member recover m1 m2.json --dry-run").expect(0);
     let texts = ["the alarm CORRUPT", "the best survivor is m2"];
-    assert!(
-        texts.iter().all(|it| compared.stdout_text().contains(it)),
-        "{compared}"
-    );
+    assert!(texts.iter().all(|it| compared.stdout_text().contains(it)), "{compared}");
 }
 
 #[test]
 fn voter_that_only_the_log_has_needs_a_recovery() {
     let mut site = Site::start(&newest(), 1);
-    site.at(
-        0,
-        &format!("member add m2 --peer-urls {} --force", free_url()),
-    );
+    site.at(0, &format!("member add m2 --peer-urls {} --force", free_url()));
     site.members.kill(0);
     site.sh("etcdtool member recover m1 --in-place").expect(0);
 }
@@ -99,11 +74,7 @@ fn process_that_has_opened_the_database_stops_the_swap() {
     site.members.kill(0);
     // Like an etcd that is stalled before it has the lock.
     let database = site.data_dir(0).join("member/snap/db");
-    let opened = fs::File::options()
-        .read(true)
-        .write(true)
-        .open(database)
-        .unwrap();
+    let opened = fs::File::options().read(true).write(true).open(database).unwrap();
     let recover = "etcdtool member recover m1 --in-place --force";
     assert_ends(site.sh(recover), 5, &["etcd is running"]);
     assert!(!site.data_dir(0).join("member.old").exists());
@@ -116,22 +87,14 @@ fn process_that_has_opened_the_database_stops_the_swap() {
 fn restores_keep_the_member_and_raise_the_real_revision() {
     for version in versions() {
         let mut site = Site::start(&version, 1);
-        for line in [
-            "put a 1",
-            "put b 1",
-            "del b",
-            "compaction 4 --physical --yes",
-        ] {
+        for line in ["put a 1", "put b 1", "del b", "compaction 4 --physical --yes"] {
             site.at(0, line).expect(0);
         }
         site.sh("etcdtool snapshot save s.db").expect(0);
         site.members.stop(0);
         let restore = "etcdtool snapshot restore s.db --data-dir m1 --in-place";
         assert_ends(site.sh(restore), 0, &["the revision is not raised"]);
-        let second = site
-            .sh(&format!("{restore} --bump-revision 1 -o json"))
-            .expect(0)
-            .json();
+        let second = site.sh(&format!("{restore} --bump-revision 1 -o json")).expect(0).json();
         assert_eq!(
             (&second["revision"], &second["members"][0]["name"]),
             (&5.into(), &"m1".into()),
@@ -139,16 +102,8 @@ fn restores_keep_the_member_and_raise_the_real_revision() {
         );
         site.members.start_one(0, &version, &FLAGS);
         site.wait_for_voter(0);
-        assert_eq!(
-            site.at(0, "get a -o json").json()["header"]["revision"],
-            5,
-            "{version}"
-        );
-        assert!(
-            site.at(0, "member list")
-                .stdout_text()
-                .contains(&site.members.peer_urls[0])
-        );
+        assert_eq!(site.at(0, "get a -o json").json()["header"]["revision"], 5, "{version}");
+        assert!(site.at(0, "member list").stdout_text().contains(&site.members.peer_urls[0]));
     }
 }
 
@@ -186,17 +141,11 @@ fn printed_commands_keep_the_owner_and_accept_a_lost_log() {
     }
     let mut site = Site::start(&newest(), 3);
     (0..3).for_each(|place| site.members.kill(place));
-    site.sh("rm -r m2/member/wal m3; cp -a m1 copy; chown -R 4242:4242 copy")
-        .expect(0);
+    site.sh("rm -r m2/member/wal m3; cp -a m1 copy; chown -R 4242:4242 copy").expect(0);
     let of_other = site.sh("etcdtool member recover copy --in-place").expect(0);
-    let starts = of_other
-        .stdout_text()
-        .lines()
-        .filter(|it| it.contains("etcd --name"));
+    let starts = of_other.stdout_text().lines().filter(|it| it.contains("etcd --name"));
     assert_eq!(
-        starts
-            .filter(|it| it.starts_with("setpriv --reuid 4242 --regid 4242 "))
-            .count(),
+        starts.filter(|it| it.starts_with("setpriv --reuid 4242 --regid 4242 ")).count(),
         3,
         "{of_other}"
     );

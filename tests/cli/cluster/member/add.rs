@@ -45,10 +45,7 @@ fn name_of_another_member_warns_and_asks() {
 #[test]
 fn peer_urls_of_other_members_are_refused() {
     let cluster = Cluster::start(&newest(), 2, &[]);
-    let line = format!(
-        "member update m2 --force --dry-run -o json --peer-urls {}",
-        free_url()
-    );
+    let line = format!("member update m2 --force --dry-run -o json --peer-urls {}", free_url());
     let plan = run(&cluster, &line).expect(0).json();
     let url = plan["peer_urls"][0].as_str().unwrap();
     for change in ["add m3 --learner", "update m1 --force"] {
@@ -61,21 +58,14 @@ fn peer_urls_of_other_members_are_refused() {
 #[test]
 fn if_absent_prints_the_same_variables_again() {
     let cluster = Cluster::start(&newest(), 1, &[]);
-    let line = format!(
-        "member add m2 --if-absent --learner --peer-urls {}",
-        free_url()
-    );
+    let line = format!("member add m2 --if-absent --learner --peer-urls {}", free_url());
     let first = run(&cluster, &line).expect(0);
     for flags in ["", "--dry-run"] {
         let again = run(&cluster, &format!("{line} {flags}")).expect(0);
         assert_eq!(again.stdout_text(), first.stdout_text());
     }
     let twin = run(&cluster, &line.replace("add m2", "add m1")).expect(0);
-    assert!(
-        twin.stderr_text()
-            .contains("another member has the name m1"),
-        "{twin}"
-    );
+    assert!(twin.stderr_text().contains("another member has the name m1"), "{twin}");
     let document = run(&cluster, &format!("{line} -o json")).json();
     crate::schema::check("member-add", &document);
     assert_eq!(document["added"], false);
@@ -83,16 +73,8 @@ fn if_absent_prints_the_same_variables_again() {
     let listed = document["members"].as_array().unwrap();
     let started = listed.iter().find(|it| it["name"] == "m1").unwrap();
     let url = started["peer_urls"][0].as_str().unwrap();
-    run(
-        &cluster,
-        &format!("member add m1 --if-absent --peer-urls {url}"),
-    )
-    .expect(0);
-    run(
-        &cluster,
-        &format!("member add m3 --if-absent --peer-urls {url}"),
-    )
-    .expect(2);
+    run(&cluster, &format!("member add m1 --if-absent --peer-urls {url}")).expect(0);
+    run(&cluster, &format!("member add m3 --if-absent --peer-urls {url}")).expect(2);
 }
 
 #[test]
@@ -110,27 +92,15 @@ fn if_absent_adds_no_second_member_of_a_name() {
 #[ignore = "slow: waits for a timeout"]
 fn if_absent_works_when_the_new_voter_has_cost_the_quorum() {
     let cluster = Cluster::start(&newest(), 1, &[USUAL_ELECTIONS]);
-    let line = format!(
-        "member add m2 --if-absent --force --peer-urls {}",
-        free_url()
-    );
-    let (first, again) = (
-        run(&cluster, &line).expect(0),
-        run(&cluster, &line).expect(0),
-    );
+    let line = format!("member add m2 --if-absent --force --peer-urls {}", free_url());
+    let (first, again) = (run(&cluster, &line).expect(0), run(&cluster, &line).expect(0));
     assert_eq!(again.stdout_text(), first.stdout_text());
 }
 
 #[test]
 fn client_url_of_another_member_warns() {
     let cluster = Cluster::start(&newest(), 1, &[]);
-    let line = format!(
-        "member add m2 --learner --dry-run --peer-urls {}",
-        cluster.endpoints[0]
-    );
+    let line = format!("member add m2 --learner --dry-run --peer-urls {}", cluster.endpoints[0]);
     let shown = run(&cluster, &line).expect(0);
-    assert!(
-        shown.stderr_text().contains("is a client URL of member m1"),
-        "{shown}"
-    );
+    assert!(shown.stderr_text().contains("is a client URL of member m1"), "{shown}");
 }

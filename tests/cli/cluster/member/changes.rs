@@ -21,10 +21,7 @@ pub(super) fn members(cluster: &Cluster) -> Vec<(String, bool)> {
 }
 
 pub(super) fn voters(names: &[&str]) -> Vec<(String, bool)> {
-    names
-        .iter()
-        .map(|name| ((*name).to_owned(), false))
-        .collect()
+    names.iter().map(|name| ((*name).to_owned(), false)).collect()
 }
 
 pub(super) fn id(cluster: &Cluster, name: &str) -> String {
@@ -38,16 +35,11 @@ pub(super) fn id(cluster: &Cluster, name: &str) -> String {
 fn add_promote_and_remove(version: &Version) {
     let cluster = Cluster::start(version, 3, &[]);
     let peer_url = free_url();
-    let added = run(
-        &cluster,
-        &format!("member add m4 --peer-urls {peer_url} --learner"),
-    );
+    let added = run(&cluster, &format!("member add m4 --peer-urls {peer_url} --learner"));
     let added = added.expect(0);
     assert!(added.stderr_text().contains(" as a learner\n"), "{added}");
     assert!(
-        added
-            .stderr_text()
-            .contains("after:  4 members, 3 voters (3 healthy), 1 more may fail"),
+        added.stderr_text().contains("after:  4 members, 3 voters (3 healthy), 1 more may fail"),
         "{added}"
     );
     assert!(members(&cluster).contains(&(String::new(), true)));
@@ -56,28 +48,14 @@ fn add_promote_and_remove(version: &Version) {
     let dry = run(&cluster, &format!("member promote {number} --dry-run")).expect(5);
     let reason = "refused without --force: it has not started yet";
     assert!(dry.stdout_text().contains(reason), "{dry}");
-    run(
-        &cluster,
-        &format!("member promote {number} --dry-run --force"),
-    )
-    .expect(5);
+    run(&cluster, &format!("member promote {number} --dry-run --force")).expect(5);
     run(&cluster, &format!("member promote {number}")).expect(5);
     let early = run(&cluster, &format!("member promote {number} --force")).expect(5);
-    assert!(
-        early.stderr_text().contains("in sync with leader"),
-        "{early}"
-    );
+    assert!(early.stderr_text().contains("in sync with leader"), "{early}");
     let late = run(&cluster, &format!("member promote {number} --wait=300ms")).expect(5);
-    assert!(
-        late.stderr_text()
-            .contains("the learner did not start in time"),
-        "{late}"
-    );
+    assert!(late.stderr_text().contains("the learner did not start in time"), "{late}");
 
-    let waiting = Running::start(tool(
-        &cluster,
-        words(&format!("member promote {number} --wait")),
-    ));
+    let waiting = Running::start(tool(&cluster, words(&format!("member promote {number} --wait"))));
     let newcomer = NewMember::start(version, added.stdout_text(), &peer_url);
     let (code, stdout, stderr) = waiting.end();
     assert_eq!(code, 0, "{stderr}");
@@ -88,17 +66,10 @@ fn add_promote_and_remove(version: &Version) {
     assert_eq!(run(&cluster, &read).expect(0).stdout_text(), "yes");
 
     let again = run(&cluster, "member promote m4").expect(0);
-    assert!(
-        again
-            .stdout_text()
-            .contains(" is a voter already in cluster "),
-        "{again}"
-    );
+    assert!(again.stdout_text().contains(" is a voter already in cluster "), "{again}");
     let removed = run(&cluster, "member remove m4").expect(0);
     assert!(
-        removed
-            .stdout_text()
-            .contains(&format!("{number:>16} removed from cluster")),
+        removed.stdout_text().contains(&format!("{number:>16} removed from cluster")),
         "{removed}"
     );
     assert_eq!(members(&cluster), voters(&["m1", "m2", "m3"]));
@@ -116,9 +87,7 @@ fn check_quorum_with_a_dead_voter(version: &Version) {
     let cluster = Cluster::start(version, 3, &["--etcd-arg=--strict-reconfig-check=false"]);
     signal(cluster.pids[2], Signal::KILL);
     wait_for("m3 to be gone", || {
-        run(&cluster, "member remove m3 --dry-run")
-            .stdout_text()
-            .contains("voter, down: ")
+        run(&cluster, "member remove m3 --dry-run").stdout_text().contains("voter, down: ")
     });
     wait_for("a leader", || run(&cluster, "get a").code == 0);
     let url = free_url();
@@ -129,13 +98,8 @@ fn check_quorum_with_a_dead_voter(version: &Version) {
         format!("member update m1 --peer-urls {url}"),
     ] {
         let refused = run(&cluster, &line).expect(5);
-        assert!(
-            refused.stderr_text().contains("would lose its quorum: "),
-            "{refused}"
-        );
-        let shown = run(&cluster, &format!("{line} --dry-run -o json"))
-            .expect(5)
-            .json();
+        assert!(refused.stderr_text().contains("would lose its quorum: "), "{refused}");
+        let shown = run(&cluster, &format!("{line} --dry-run -o json")).expect(5).json();
         assert_eq!(shown["before"]["fault_tolerance"], 0);
         assert_eq!(shown["before"]["healthy_voters"], 2);
         assert_eq!(shown["after"]["has_quorum"], false);
@@ -143,15 +107,8 @@ fn check_quorum_with_a_dead_voter(version: &Version) {
     }
     assert_eq!(members(&cluster), voters(&["m1", "m2", "m3"]));
     // With --force the server decides, and this one allows the change.
-    let forced = run(
-        &cluster,
-        &format!("member add m4 --peer-urls {url} --force"),
-    )
-    .expect(0);
-    assert!(
-        forced.stderr_text().contains("with --force, though "),
-        "{forced}"
-    );
+    let forced = run(&cluster, &format!("member add m4 --peer-urls {url} --force")).expect(0);
+    assert!(forced.stderr_text().contains("with --force, though "), "{forced}");
 }
 
 #[test]
@@ -171,10 +128,7 @@ fn member_mistakes_are_usage_errors() {
         ("member add m2 --peer-urls 10.0.0.4:2380", 2),
         ("member add m2 --peer-urls http://10.0.0.4:2380/", 2),
         ("member add m2 --peer-urls http://127.0.0.1:1 -w table", 2),
-        (
-            "member add m2 --peer-urls http://127.0.0.1:1 --dry-run -w json",
-            2,
-        ),
+        ("member add m2 --peer-urls http://127.0.0.1:1 --dry-run -w json", 2),
         ("member update m1", 2),
         ("member promote m1 --wait=x", 2),
         ("member promote m1 --wait --dry-run", 2),
@@ -191,10 +145,7 @@ fn member_mistakes_are_usage_errors() {
         });
     }
     let unknown = run(&cluster, "member remove m9").expect(4);
-    assert!(
-        unknown.stderr_text().contains("hint: the members are m1 ("),
-        "{unknown}"
-    );
+    assert!(unknown.stderr_text().contains("hint: the members are m1 ("), "{unknown}");
 }
 
 /// No snapshots: members are sorted by their IDs, which differ between runs.
@@ -202,10 +153,7 @@ fn member_mistakes_are_usage_errors() {
 #[ignore = "slow: many cases"]
 fn member_add_and_remove_in_every_format() {
     let cluster = Cluster::start(&newest(), 3, &[]);
-    for (port, format) in ["plain", "table", "json", "jsonl", "yaml"]
-        .into_iter()
-        .enumerate()
-    {
+    for (port, format) in ["plain", "table", "json", "jsonl", "yaml"].into_iter().enumerate() {
         let url = format!("http://127.0.0.1:{}", port + 1);
         let line = format!("member add new --peer-urls {url} --learner -o {format}");
         let added = run(&cluster, &line).expect(0);
@@ -247,10 +195,7 @@ fn member_dry_run_in_every_format() {
         let line = "member add m2 --peer-urls http://127.0.0.1:1 --dry-run";
         transcript.run(&cluster, &format!("{line} -o {format}"));
     }
-    transcript.run(
-        &cluster,
-        "member update m1 --peer-urls http://127.0.0.1:1 --dry-run",
-    );
+    transcript.run(&cluster, "member update m1 --peer-urls http://127.0.0.1:1 --dry-run");
     transcript.run(&cluster, "member remove m1 --dry-run");
     insta::assert_snapshot!(transcript.text(), @r#"
         $ etcdtool member add m2 --peer-urls http://127.0.0.1:1 --dry-run -o plain

@@ -62,28 +62,12 @@ fn wrong_machine_changes_nothing() {
     for (flags, code, text) in [
         ("m3 --data-dir m2", 5, "m2"),
         ("m2 --data-dir m3", 5, "belongs to m3"),
-        (
-            "m3 --data-dir m3 --settings of-m2",
-            5,
-            "the settings are for m2",
-        ),
-        (
-            "m3 --data-dir m3 --settings elsewhere",
-            2,
-            "the settings have /var/lib/other",
-        ),
-        (
-            "m3 --data-dir typo --settings yaml",
-            2,
-            "the settings have /",
-        ),
+        ("m3 --data-dir m3 --settings of-m2", 5, "the settings are for m2"),
+        ("m3 --data-dir m3 --settings elsewhere", 2, "the settings have /var/lib/other"),
+        ("m3 --data-dir typo --settings yaml", 2, "the settings have /"),
         ("m3 --data-dir .", 2, "is not an etcd data directory"),
         ("m3 --data-dir m3 --settings elsewhere", 2, "in a container"),
-        (
-            "m3 --data-dir m3 --settings missing",
-            2,
-            "leave out --settings",
-        ),
+        ("m3 --data-dir m3 --settings missing", 2, "leave out --settings"),
         ("m3 --data-dir missing/m3", 2, "check the path"),
         ("m4", 4, "member add"),
         ("m4 --peer-urls http://127.0.0.1:2", 4, "member add"),
@@ -94,27 +78,11 @@ fn wrong_machine_changes_nothing() {
             "none of the members",
         ),
         ("m3 --data-dir typo --dry-run", 0, "typo has no data"),
-        (
-            "--data-dir m3 --settings own -- true",
-            2,
-            "the member is missing",
-        ),
+        ("--data-dir m3 --settings own -- true", 2, "the member is missing"),
         ("m4 --data-dir m4", 4, "--peer-urls"),
-        (
-            "m3 --data-dir m3 -- true",
-            2,
-            "needs --data-dir and --settings",
-        ),
-        (
-            "m3 --data-dir m3 --settings own -- ./missing",
-            2,
-            "cannot run",
-        ),
-        (
-            "m3 --data-dir m3 --settings own --dry-run -- false",
-            0,
-            "member.old",
-        ),
+        ("m3 --data-dir m3 -- true", 2, "needs --data-dir and --settings"),
+        ("m3 --data-dir m3 --settings own -- ./missing", 2, "cannot run"),
+        ("m3 --data-dir m3 --settings own --dry-run -- false", 0, "member.old"),
         ("--dry-run -- m3", 0, ""),
     ] {
         let way_forward = if code == 0 { "" } else { "hint:" };
@@ -141,19 +109,12 @@ fn same_command_continues_after_a_failed_start() {
     let mut second = Running::start(site.tool(&format!("{line} -- touch started")));
     second.wait_for_stderr("but etcd is not running");
     assert!(site.has("started"));
-    site.0
-        .start_one(2, &newest(), &["--initial-cluster-state=existing"]);
+    site.0.start_one(2, &newest(), &["--initial-cluster-state=existing"]);
     assert!(second.line().contains("promoted"));
     assert!(site.has("m3/member.old") && !site.has("m3/member.old2") && !site.has("own.old2"));
-    wait_for("a healthy voter", || {
-        site.run(&format!("{line} -- false")).code == 0
-    });
+    wait_for("a healthy voter", || site.run(&format!("{line} -- false")).code == 0);
     signal(site.0.pid(2), Signal::STOP);
-    assert_ends(
-        site.run(&format!("{line} -- false")),
-        5,
-        &["etcd is running"],
-    );
+    assert_ends(site.run(&format!("{line} -- false")), 5, &["etcd is running"]);
 }
 
 #[test]
@@ -165,10 +126,7 @@ fn forgotten_wal_dir_is_named_and_the_advice_works() {
     fs::remove_dir_all(site.0.folder().join("m3")).unwrap();
     site.write("own", "ETCD_NAME=m3\n");
     let line = "member replace m3 --data-dir m3 --settings own";
-    let texts = [
-        "added learner",
-        "repeat this command with the same --wal-dir",
-    ];
+    let texts = ["added learner", "repeat this command with the same --wal-dir"];
     assert_ends(site.run(&format!("{line} -- false")), 1, &texts);
     let wal_flag = format!("--wal-dir={}", wal.display());
     let flags = ["--initial-cluster-state=existing", &wal_flag];
@@ -217,41 +175,27 @@ fn member_that_runs_apart_is_neither_down_nor_from_before_a_restore() {
     assert_is_named(&site);
     // The separate cluster could be a restored one, so a recovery is not the next step.
     let without_quorum = site.run(&diagnose).expect(6);
-    assert!(
-        without_quorum.stdout_text().contains("do not recover them"),
-        "{without_quorum}"
-    );
+    assert!(without_quorum.stdout_text().contains("do not recover them"), "{without_quorum}");
 }
 
 #[test]
 #[ignore = "slow: etcd adds a member only 5 s after a change"]
 fn flags_are_left_to_a_person() {
     let mut site = Site::start();
-    let manifest = format!(
-        "command:\n- etcd\n- --name=m3\n- --initial-cluster=m3={}\n",
-        site.0.peer_urls[2]
-    );
+    let manifest =
+        format!("command:\n- etcd\n- --name=m3\n- --initial-cluster=m3={}\n", site.0.peer_urls[2]);
     site.write("etcd.yaml", &manifest);
     let line = "member replace m3 --data-dir m3 --settings etcd.yaml";
-    let texts = [
-        "in line 4 with --initial-cluster=m",
-        "add --initial-cluster-state=existing",
-    ];
+    let texts = ["in line 4 with --initial-cluster=m", "add --initial-cluster-state=existing"];
     let refused = assert_ends(site.run(line), 5, &texts);
     assert!(!site.has("m3/member.old"));
-    let settings = refused
-        .stderr_text()
-        .split_whitespace()
-        .filter(|it| it.starts_with("--initial-"));
+    let settings =
+        refused.stderr_text().split_whitespace().filter(|it| it.starts_with("--initial-"));
     let kept = "command:\n- etcd\n- --name=m3\n".to_owned();
-    site.write(
-        "etcd.yaml",
-        &settings.fold(kept, |text, setting| format!("{text}- {setting}\n")),
-    );
+    site.write("etcd.yaml", &settings.fold(kept, |text, setting| format!("{text}- {setting}\n")));
     let mut waiting = Running::start(site.tool(line));
     waiting.wait_for_stderr("start etcd now");
-    site.0
-        .start_one(2, &newest(), &["--initial-cluster-state=existing"]);
+    site.0.start_one(2, &newest(), &["--initial-cluster-state=existing"]);
     assert_eq!(waiting.end().0, 0);
 }
 
@@ -268,15 +212,8 @@ fn start_with_other_data_is_an_error() {
     site.0.start_one(2, &newest(), &[&alone]);
     let (code, _, stderr) = waiting.end();
     assert!(code == 5 && stderr.contains("stop etcd now"), "{stderr}");
-    let local = format!(
-        "member replace m3 --data-dir m3 --endpoints {}",
-        site.0.client_urls[2]
-    );
-    wait_for("the refusal", || {
-        site.run(&local)
-            .stderr_text()
-            .contains("as the only member")
-    });
+    let local = format!("member replace m3 --data-dir m3 --endpoints {}", site.0.client_urls[2]);
+    wait_for("the refusal", || site.run(&local).stderr_text().contains("as the only member"));
 }
 
 #[test]
@@ -285,11 +222,7 @@ fn new_name_is_refused_before_any_change_while_a_dead_voter_blocks_it() {
     site.write("own", "ETCD_NAME=m4\n");
     let url = free_url();
     let line = format!("member replace m4 --data-dir m4 --settings own --peer-urls {url}");
-    assert_ends(
-        site.run(&line),
-        5,
-        &["while m3 is down", "member remove m3"],
-    );
+    assert_ends(site.run(&line), 5, &["while m3 is down", "member remove m3"]);
     site.run(&format!("{line} --dry-run")).expect(5);
     assert!(!site.has("own.old"));
     let mut waiting = Running::start(site.tool(&format!("{line} --wait")));
@@ -321,10 +254,7 @@ fn long_waits_say_what_to_do() {
 fn member_that_does_not_listen_at_its_peer_url_stays_a_learner() {
     let mut site = Site::start();
     let other = free_url();
-    site.write(
-        "own",
-        &format!("ETCD_NAME=m3\nETCD_LISTEN_PEER_URLS={other}\n"),
-    );
+    site.write("own", &format!("ETCD_NAME=m3\nETCD_LISTEN_PEER_URLS={other}\n"));
     let line = "member replace m3 --data-dir m3 --settings own";
     let mut first = Running::start(site.tool(line));
     first.wait_for_stderr("start etcd now");
@@ -339,11 +269,7 @@ fn member_that_does_not_listen_at_its_peer_url_stays_a_learner() {
     site.write("own", &format!("ETCD_NAME=m3\n{correction}\n"));
     assert_ends(site.run(line), 5, &["stays a learner", "restart etcd"]);
     assert!(site.is_learner("m3"));
-    assert_ends(
-        site.run(&format!("{line} --force")),
-        0,
-        &["does not listen"],
-    );
+    assert_ends(site.run(&format!("{line} --force")), 0, &["does not listen"]);
     wait_for("the promotion", || !site.is_learner("m3"));
 }
 
@@ -355,10 +281,7 @@ fn data_of_a_separate_cluster_is_set_aside_only_without_writes() {
         // Its member is called m1, which is the name of another member here.
         let mut separate = Members::start(&version, 1, &[]);
         let data_dir = separate.folder().join("m1");
-        let line = format!(
-            "member replace m3 --data-dir {} --dry-run",
-            data_dir.display()
-        );
+        let line = format!("member replace m3 --data-dir {} --dry-run", data_dir.display());
         assert_ends(site.run(&line), 5, &["stop that etcd"]);
         separate.stop(0);
         assert_ends(site.run(&line), 0, &["member.old"]);
@@ -367,17 +290,13 @@ fn data_of_a_separate_cluster_is_set_aside_only_without_writes() {
         with_role.tool(words("role add reader")).run().expect(0);
         with_role.kill(0);
         let other_dir = with_role.folder().join("m1");
-        let refused = site.run(&format!(
-            "member replace m3 --data-dir {} --dry-run",
-            other_dir.display()
-        ));
+        let refused =
+            site.run(&format!("member replace m3 --data-dir {} --dry-run", other_dir.display()));
         assert_ends(refused, 5, &["belongs to m1"]);
 
         // After the kill, the write is usually only in the write-ahead log.
         separate.start_one(0, &version, &["--backend-batch-interval=1h"]);
-        wait_for("a write", || {
-            separate.tool(words("put k v")).run().code == 0
-        });
+        wait_for("a write", || separate.tool(words("put k v")).run().code == 0);
         separate.kill(0);
         assert_ends(site.run(&line), 5, &["belongs to m1", "member set-aside"]);
     }
@@ -408,11 +327,7 @@ fn entrypoint_of_the_manual_joins_with_an_emptied_volume() {
             .env("ETCD_LISTEN_CLIENT_URLS", client)
     };
     let others = site.0.client_urls[..2].join(",");
-    let serves = || {
-        site.run(&format!("get k --endpoints {client}"))
-            .stdout_text()
-            == "k\nw\n"
-    };
+    let serves = || site.run(&format!("get k --endpoints {client}")).stdout_text() == "k\nw\n";
 
     // With its data, the member only starts.
     let running = Running::start(container(&others));

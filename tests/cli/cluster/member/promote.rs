@@ -32,12 +32,9 @@ fn promotion_with_a_user_succeeds_through_a_follower_of_an_old_version() {
     let add = format!("member add m4 --peer-urls {peer_url} --learner");
     let added = run(&cluster, &add).expect(0);
     let _newcomer = NewMember::start(&version, added.stdout_text(), &peer_url);
-    for line in [
-        "move-leader m2",
-        "user add root:secret",
-        "user grant-role root root",
-        "auth enable",
-    ] {
+    for line in
+        ["move-leader m2", "user add root:secret", "user grant-role root root", "auth enable"]
+    {
         run(&cluster, line).expect(0);
     }
     let endpoints = cluster.endpoint_list();

@@ -13,15 +13,10 @@ fn dead_member_can_be_removed() {
     wait_for("a leader", || run(&cluster, "get a").code == 0);
     // etcd itself refuses this change, also with --force.
     let forced = run(&cluster, "member remove m1 --force").expect(5);
-    assert!(
-        forced.stderr_text().contains("unhealthy cluster"),
-        "{forced}"
-    );
+    assert!(forced.stderr_text().contains("unhealthy cluster"), "{forced}");
     let removed = run(&cluster, &format!("member remove {third}")).expect(0);
     assert!(
-        removed
-            .stderr_text()
-            .contains("after:  2 members, 2 voters (2 healthy), 0 more may fail"),
+        removed.stderr_text().contains("after:  2 members, 2 voters (2 healthy), 0 more may fail"),
         "{removed}"
     );
     assert_eq!(members(&cluster), voters(&["m1", "m2"]));
@@ -31,25 +26,13 @@ fn dead_member_can_be_removed() {
 fn single_member_is_protected() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let last = run(&cluster, "member remove m1").expect(5);
-    assert!(
-        last.stderr_text().contains("it is the last voter"),
-        "{last}"
-    );
+    assert!(last.stderr_text().contains("it is the last voter"), "{last}");
     let url = free_url();
     let alone = run(&cluster, &format!("member add m2 --peer-urls {url}")).expect(5);
-    assert!(
-        alone.stderr_text().contains("hint: add it with --learner"),
-        "{alone}"
-    );
+    assert!(alone.stderr_text().contains("hint: add it with --learner"), "{alone}");
     let updated = run(&cluster, &format!("member update m1 --peer-urls {url}")).expect(0);
-    assert!(
-        updated.stderr_text().contains(&format!(" to {url}\n")),
-        "{updated}"
-    );
-    assert!(
-        updated.stdout_text().contains(" updated in cluster "),
-        "{updated}"
-    );
+    assert!(updated.stderr_text().contains(&format!(" to {url}\n")), "{updated}");
+    assert!(updated.stdout_text().contains(" updated in cluster "), "{updated}");
     let listed = run(&cluster, "member list").expect(0);
     assert!(listed.stdout_text().contains(&url), "{listed}");
 }

@@ -56,9 +56,8 @@ fn members(cluster: &Cluster) -> Vec<Value> {
 fn voters(cluster: &Cluster) -> Vec<String> {
     let members = members(cluster).into_iter();
     let voters = members.filter(|member| member["is_learner"] == false);
-    let mut names: Vec<_> = voters
-        .map(|member| member["name"].as_str().unwrap().to_owned())
-        .collect();
+    let mut names: Vec<_> =
+        voters.map(|member| member["name"].as_str().unwrap().to_owned()).collect();
     names.sort();
     names
 }
@@ -107,10 +106,7 @@ fn replace_dead_member(version: &Version, arguments: &[&str]) {
     let read = format!("get before --raw --endpoints {}", cluster.endpoints[2]);
     assert_eq!(run(&cluster, &read).expect(0).stdout_text(), "1");
     let again = replace(&cluster, &folder, &flags).run().expect(0);
-    assert!(
-        again.stdout_text().contains(" is a voter already in"),
-        "{again}"
-    );
+    assert!(again.stdout_text().contains(" is a voter already in"), "{again}");
 }
 
 #[test]
@@ -122,11 +118,8 @@ fn dead_member_is_replaced() {
 #[test]
 #[ignore = "slow: faults and timeouts"]
 fn dead_member_is_replaced_with_authentication() {
-    let arguments = [
-        "--auth",
-        "--etcd-arg=--snapshot-count=2",
-        "--etcd-arg=--snapshot-catchup-entries=1",
-    ];
+    let arguments =
+        ["--auth", "--etcd-arg=--snapshot-count=2", "--etcd-arg=--snapshot-catchup-entries=1"];
     replace_dead_member(&installed(&[3, 7]), &arguments);
 }
 
@@ -148,9 +141,7 @@ fn interrupted_replacement_continues() {
     interrupt("waiting for the learner to start", Signal::INT);
     interrupt("waiting for the learner to start", Signal::KILL);
     // The state right after the removal.
-    let learner = members(&cluster)
-        .into_iter()
-        .find(|it| it["is_learner"] == true);
+    let learner = members(&cluster).into_iter().find(|it| it["is_learner"] == true);
     let learner = learner.unwrap();
     assert_ne!(learner["id"], old["id"]);
     assert_eq!(learner["peer_urls"], old["peer_urls"]);
@@ -176,9 +167,7 @@ fn lost_learner_is_replaced_at_its_own_urls() {
     let add = format!("member add m3 --learner --peer-urls {url}");
     let added = run(&cluster, &add).expect(0);
     let learner = support::NewMember::start(&version, added.stdout_text(), &url);
-    wait_for("the learner", || {
-        members(&cluster).iter().any(|it| it["name"] == "m3")
-    });
+    wait_for("the learner", || members(&cluster).iter().any(|it| it["name"] == "m3"));
     // Its data is lost, too.
     drop(learner);
     wait_for("the loss of the learner", || {
@@ -212,9 +201,7 @@ fn replacement_keeps_the_client_urls_and_continues_only_in_its_cluster() {
     let first = Folder::new();
     fs::write(first.path("m3.env"), variables).unwrap();
     let learner = NewMember::start(&version, &first);
-    wait_for("the learner", || {
-        members(&cluster).iter().any(|it| it["name"] == "m3")
-    });
+    wait_for("the learner", || members(&cluster).iter().any(|it| it["name"] == "m3"));
     drop(learner);
     wait_for("the loss of the learner", || {
         let plan = run(&cluster, "member remove m3 --dry-run");
@@ -245,17 +232,11 @@ fn replacement_keeps_the_client_urls_and_continues_only_in_its_cluster() {
     for text in [&written, without_id] {
         fs::write(&path, text).unwrap();
         let refused = replace(&other, &folder, "--wait 1s").run().expect(4);
-        assert!(
-            refused.stderr_text().contains("is for another cluster"),
-            "{refused}"
-        );
+        assert!(refused.stderr_text().contains("is for another cluster"), "{refused}");
         assert_eq!(members(&other).len(), 1);
         assert_eq!(fs::read_to_string(&path).unwrap(), text);
         let continued = replace(&cluster, &folder, "--dry-run").run();
-        assert!(
-            continued.stdout_text().starts_with("promote learner"),
-            "{continued}"
-        );
+        assert!(continued.stdout_text().starts_with("promote learner"), "{continued}");
     }
 }
 
@@ -273,10 +254,7 @@ fn one_of_two_dead_members_is_replaced_at_a_time() {
     });
     let folder = Folder::new();
     let replace = |name: &str| {
-        let line = format!(
-            "member replace {name} --wait 20s --peer-urls {}",
-            free_url()
-        );
+        let line = format!("member replace {name} --wait 20s --peer-urls {}", free_url());
         tool(&cluster, words(&line)).in_folder(&folder.path(""))
     };
     let mut replacing = Running::start(replace("m5"));
@@ -285,10 +263,7 @@ fn one_of_two_dead_members_is_replaced_at_a_time() {
     // etcd would refuse a second learner after the removal of m4.
     let before = members(&cluster);
     let refused = replace("m4").run().expect(5);
-    assert!(
-        refused.stderr_text().contains("there is another learner"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("there is another learner"), "{refused}");
     assert_eq!(members(&cluster), before);
     assert_eq!(before.len(), 5);
 }

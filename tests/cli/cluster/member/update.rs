@@ -29,12 +29,7 @@ fn member_update_refuses_a_learner_that_etcd_would_list_as_a_voter() {
         run(&cluster, &format!("{update} --force")).expect(0);
         assert!(!is_learner());
         let promoted = run(&cluster, &format!("member promote {learner}")).expect(0);
-        assert!(
-            promoted
-                .stderr_text()
-                .contains("remove it and add it again"),
-            "{promoted}"
-        );
+        assert!(promoted.stderr_text().contains("remove it and add it again"), "{promoted}");
     }
 }
 
@@ -52,9 +47,7 @@ fn member_update_is_refused_while_another_member_has_wrong_peer_urls() {
     assert!(refused.stderr_text().contains(reason), "{refused}");
     let listed = run(&cluster, "member list").expect(0);
     assert!(!listed.stdout_text().contains(&url), "{listed}");
-    let forced = update("m3 --force --dry-run -o json", &url)
-        .expect(0)
-        .json();
+    let forced = update("m3 --force --dry-run -o json", &url).expect(0).json();
     let present = forced["peer_urls"][0].as_str().unwrap();
     update("m3 --dry-run", &format!("{present},{url}")).expect(0);
 
@@ -72,10 +65,7 @@ fn member_update_is_refused_while_another_member_listens_with_another_scheme() {
             let member = members.find(|it| it["name"] == name).unwrap();
             let url = member["peer_urls"][0].as_str().unwrap();
             let url = url.replace("http:", "https:");
-            run(
-                &cluster,
-                &format!("member update {name} --peer-urls {url}{flags}"),
-            )
+            run(&cluster, &format!("member update {name} --peer-urls {url}{flags}"))
         };
         to_https("m2", "").expect(0);
 

@@ -284,11 +284,7 @@ fn enabling() -> Vec<Case> {
     .into_iter()
     .map(|case| {
         // etcdctl has no `auth forget` and prints the help of `auth`.
-        if ["auth", "auth forget"].contains(&case.line) {
-            case.help()
-        } else {
-            case
-        }
+        if ["auth", "auth forget"].contains(&case.line) { case.help() } else { case }
     })
     .collect()
 }

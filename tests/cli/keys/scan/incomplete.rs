@@ -46,15 +46,9 @@ fn pages_that_end_early_are_an_error() {
         ] {
             let line = format!("{line} --endpoints {}", proxy.endpoint());
             let failed = run(server, &line).expect(1);
-            assert!(
-                failed.stderr_text().contains("but returned only 50"),
-                "{failed}"
-            );
+            assert!(failed.stderr_text().contains("but returned only 50"), "{failed}");
         }
-        let line = format!(
-            "get early/ --prefix --limit 50 --endpoints {}",
-            proxy.endpoint()
-        );
+        let line = format!("get early/ --prefix --limit 50 --endpoints {}", proxy.endpoint());
         run(server, &line).expect(0);
     });
 }
@@ -64,12 +58,9 @@ fn each_way_of_reading_is_compared_with_the_count() {
     require_etcd(&[3, 7]);
     let server = SERVERS.newest();
     write(server, "count/");
-    for (flags, breaks_off) in [
-        ("", false),
-        ("--stream", false),
-        ("--sort-by modify", false),
-        ("", true),
-    ] {
+    for (flags, breaks_off) in
+        [("", false), ("--stream", false), ("--sort-by modify", false), ("", true)]
+    {
         let proxy = counting_one_more(server, breaks_off).endpoint();
         let line = format!("get count/ --prefix {flags} --endpoints {proxy}");
         let failed = run(server, &line).expect(1);

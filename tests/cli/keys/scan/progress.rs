@@ -13,11 +13,7 @@ fn slow_search_shows_its_progress_on_a_terminal() {
     let keys = (0..120).map(|number| format!("search/{number:03}").into_bytes());
     write_keys(server, keys, b"hay");
     put(server, "search/119", "needle");
-    let proxy = SlowProxy::delaying(
-        &server.endpoints[0],
-        &["search/"],
-        Duration::from_millis(600),
-    );
+    let proxy = SlowProxy::delaying(&server.endpoints[0], &["search/"], Duration::from_millis(600));
     for (line, found) in [
         ("get search/ --prefix", "needle"),
         ("count search/ --prefix", "1"),
@@ -27,14 +23,8 @@ fn slow_search_shows_its_progress_on_a_terminal() {
         let line = format!("{line} --grep needle --endpoints {}", proxy.endpoint());
         let search = tool(server, words(&line));
         let (shown, code) = Terminal::start(search).end();
-        assert!(
-            shown.contains("searching") && shown.contains("/120"),
-            "{line}: {shown}"
-        );
-        assert!(
-            code == 0 && shown.trim_end().ends_with(found),
-            "{line}: {shown}"
-        );
+        assert!(shown.contains("searching") && shown.contains("/120"), "{line}: {shown}");
+        assert!(code == 0 && shown.trim_end().ends_with(found), "{line}: {shown}");
     }
 }
 
@@ -48,10 +38,7 @@ fn quick_work_shows_no_progress() {
         let du = tool(server, words("du quick/"));
         let (shown, code) = Terminal::start(du).end();
         let is_quick = start.elapsed() < etcdtool_client::base::BAR_DELAY;
-        assert!(
-            code == 0 && !(is_quick && shown.contains("reading")),
-            "{shown}"
-        );
+        assert!(code == 0 && !(is_quick && shown.contains("reading")), "{shown}");
         !shown.contains("reading")
     });
 }

@@ -14,12 +14,7 @@ fn confirm(screen: &mut Screen, keys: &str, question: &str, result: &str) {
 }
 
 fn undo(screen: &mut Screen, change: &str) {
-    confirm(
-        screen,
-        "u",
-        &format!("Undo {change}"),
-        &format!("undone: {change}"),
-    );
+    confirm(screen, "u", &format!("Undo {change}"), &format!("undone: {change}"));
 }
 
 /// All keys and values, separated by spaces.
@@ -38,12 +33,7 @@ fn changes_are_undone_in_reverse_order() {
         screen.wait_for("1 key with this prefix");
         confirm(&mut screen, "ab\r3\r", "Create this key?", "created");
         confirm(&mut screen, "e", "Write this value?", "edited");
-        confirm(
-            &mut screen,
-            &format!("m{LEFT}é\r"),
-            "Rename 1 key?",
-            "renamed",
-        );
+        confirm(&mut screen, &format!("m{LEFT}é\r"), "Rename 1 key?", "renamed");
         assert_eq!(all(server, "undo/"), "undo/dir/a 1 undo/dir/éb 4 undo/z 2");
         // The separator at the end of a directory is added.
         confirm(&mut screen, "gm\x15undo/new\r", "Rename 2 keys?", "renamed");
@@ -153,9 +143,8 @@ fn earlier_value_is_written_from_the_history_and_the_lease_stays() {
 #[test]
 fn large_deletion_names_the_command_that_restores_it() {
     let server = SERVERS.newest();
-    let lines: String = (0..200)
-        .map(|n| format!("{{\"key\":\"large/dir/{n}\",\"value\":\"\"}}\n"))
-        .collect();
+    let lines: String =
+        (0..200).map(|n| format!("{{\"key\":\"large/dir/{n}\",\"value\":\"\"}}\n")).collect();
     let import = tool(server, words("import - --format jsonl --yes"));
     import.stdin(&*lines).run().expect(0);
     let mut screen = Screen::with_size(browse(server, "large/"), 24, 160);
@@ -164,11 +153,7 @@ fn large_deletion_names_the_command_that_restores_it() {
     screen.wait_for("too many for one transaction");
     confirm(&mut screen, "d", "Delete 200 keys", "deleted 200 keys");
     let shown = screen.wait_for("restores them");
-    let command = shown
-        .split('`')
-        .nth(1)
-        .unwrap()
-        .trim_start_matches("etcdtool ");
+    let command = shown.split('`').nth(1).unwrap().trim_start_matches("etcdtool ");
     run(server, command).expect(0);
     assert_eq!(stdout_of(server, "count large/ --prefix"), "200\n");
     screen.press("q");

@@ -39,19 +39,12 @@ fn key_twelve_levels_deep_is_found_read_and_changed() {
 #[test]
 fn prefix_opens_its_directory_and_chains_are_one_row() {
     let server = SERVERS.newest();
-    for key in [
-        "/chain/db-old/leader",
-        "/chain/db/a/b/c/1",
-        "/chain/db/leader",
-    ] {
+    for key in ["/chain/db-old/leader", "/chain/db/a/b/c/1", "/chain/db/leader"] {
         put(server, key, "x");
     }
     let mut screen = start(server, "/chain/db --prefix");
     let shown = screen.wait_for("▸ a/b/c/");
-    assert!(
-        shown.contains("▸ db-old/") && shown.contains("▾ db/"),
-        "{shown}"
-    );
+    assert!(shown.contains("▸ db-old/") && shown.contains("▾ db/"), "{shown}");
     put(server, "/chain/db/a/b/other", "x");
     screen.wait_for_loss("▸ a/b/c/");
     screen.wait_for("▸ a/b/");
@@ -62,22 +55,16 @@ fn prefix_opens_its_directory_and_chains_are_one_row() {
 #[test]
 fn filter_shows_matching_keys_and_values() {
     SERVERS.each(|server| {
-        for (key, value) in [
-            ("a/Job", "first"),
-            ("b/c/job", "second"),
-            ("plain", "my-JOB"),
-            ("rest", "x"),
-        ] {
+        for (key, value) in
+            [("a/Job", "first"), ("b/c/job", "second"), ("plain", "my-JOB"), ("rest", "x")]
+        {
             put(server, &format!("filter/{key}"), value);
         }
         let mut screen = start(server, "filter/");
         screen.wait_for("rest");
         screen.press("/job\r");
         let shown = screen.wait_for("  b/c/job");
-        assert!(
-            shown.contains("a/Job") && !shown.contains("plain"),
-            "{shown}"
-        );
+        assert!(shown.contains("a/Job") && !shown.contains("plain"), "{shown}");
         screen.press("/Job\r");
         screen.wait_for("key has 'Job'");
         let shown = screen.wait_for("  a/Job");
@@ -92,13 +79,9 @@ fn filter_shows_matching_keys_and_values() {
         screen.wait_for_loss("rest");
         screen.press(ESC);
         screen.wait_for("▸ b/c/");
-        for (key, value) in [
-            ("n", "second"),
-            ("n", "my-JOB"),
-            ("n", "first"),
-            ("N", "my-JOB"),
-            ("N", "second"),
-        ] {
+        for (key, value) in
+            [("n", "second"), ("n", "my-JOB"), ("n", "first"), ("N", "my-JOB"), ("N", "second")]
+        {
             screen.press(key);
             screen.wait_for(value);
         }
@@ -118,9 +101,7 @@ fn filter_shows_matching_keys_and_values() {
 fn mouse_selects_and_scrolls_but_not_in_a_full_screen_value() {
     let server = SERVERS.newest();
     let lines: String = (1..=60).map(|n| format!("line {n:02}\n")).collect();
-    tool(server, ["put", "mouse/a/long", &lines])
-        .run()
-        .expect(0);
+    tool(server, ["put", "mouse/a/long", &lines]).run().expect(0);
     put(server, "mouse/b", "short");
     let mut screen = start(server, "mouse/");
     screen.wait_for("▸ a/");
@@ -257,9 +238,7 @@ fn search_finds_text_that_the_formatting_has_changed() {
 fn long_filter_finds_a_key_by_its_displayed_name_and_keeps_the_count() {
     let server = SERVERS.newest();
     let end = "x".repeat(60);
-    tool(server, ["put", &format!("escaped/\x01{end}"), "1"])
-        .run()
-        .expect(0);
+    tool(server, ["put", &format!("escaped/\x01{end}"), "1"]).run().expect(0);
     put(server, "escaped/other", "1");
     let mut screen = start(server, "escaped/");
     screen.wait_for("2 keys");

@@ -26,11 +26,7 @@ fn files_of_import_are_compared() {
     ] {
         let diff = here(&format!("diff {source} --prefix git/")).stdin(yaml);
         let shown = diff.run().expect(5);
-        assert_eq!(
-            shown.stdout_text(),
-            "- git/a\n~ git/b\n+ git/c\n",
-            "{source}"
-        );
+        assert_eq!(shown.stdout_text(), "- git/a\n~ git/b\n+ git/c\n", "{source}");
     }
     let all = here("diff keys.yaml --summary").run().expect(5);
     assert!(all.stderr_text().contains("--prefix"), "{all}");
@@ -60,16 +56,8 @@ fn wrong_prefix_and_empty_file_are_named() {
     std::fs::write(folder.path().join("empty.yaml"), "").unwrap();
     put(server, "typo-2/a", "1");
     for (line, code, message) in [
-        (
-            "keys.yaml --prefix /typo/",
-            0,
-            r#"{"warning":"neither source"#,
-        ),
-        (
-            "keys.yaml --prefix typo-2/",
-            5,
-            r#"{"warning":"the file has no"#,
-        ),
+        ("keys.yaml --prefix /typo/", 0, r#"{"warning":"neither source"#),
+        ("keys.yaml --prefix typo-2/", 5, r#"{"warning":"the file has no"#),
         ("empty.yaml", 1, "the file is empty"),
     ] {
         let shown = here(&format!("diff {line} -o json")).expect(code);
@@ -84,10 +72,7 @@ fn keys_of_a_tree_outside_of_the_prefix_are_counted() {
     std::fs::write(folder.path().join("w.yaml"), "indent:\n  a: 1\nnew: 5\n").unwrap();
     for command in ["import --dry-run", "import", "import --prune", "diff"] {
         let line = format!("{command} w.yaml --prefix indent/");
-        let done = tool(server, words(&line))
-            .in_folder(folder.path())
-            .run()
-            .expect(0);
+        let done = tool(server, words(&line)).in_folder(folder.path()).run().expect(0);
         let warnings = done.stderr_text().matches("leaves out 1 key ('new')");
         assert_eq!(warnings.count(), 1, "{done}");
     }

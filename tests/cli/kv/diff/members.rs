@@ -13,11 +13,7 @@ fn damaged_cluster(folder: &Path) -> Cluster {
     let flags = ["--data-dir", data.to_str().unwrap()];
     let cluster = Cluster::start(&newest(), 3, &flags);
     for number in 0..20 {
-        run(
-            &cluster,
-            &format!("put key/{number:02} healthy/{number:02}"),
-        )
-        .expect(0);
+        run(&cluster, &format!("put key/{number:02} healthy/{number:02}")).expect(0);
     }
     let (_, port) = cluster.endpoints[0].rsplit_once(':').unwrap();
     let port = port.to_owned();
@@ -41,14 +37,8 @@ fn damaged_member_is_found_at_a_common_revision() {
     let [first, second, third] = [0, 1, 2].map(|member| cluster.endpoints[member].as_str());
     run(&cluster, "put later x").expect(0);
     let shown = run(&cluster, &format!("diff {first} {second} --values")).expect(5);
-    assert_eq!(
-        shown.stdout_text(),
-        "~ key/07\n    -healthy/07\n    +damaged/07\n"
-    );
-    assert!(
-        shown.stderr_text().contains("members of one cluster"),
-        "{shown}"
-    );
+    assert_eq!(shown.stdout_text(), "~ key/07\n    -healthy/07\n    +damaged/07\n");
+    assert!(shown.stderr_text().contains("members of one cluster"), "{shown}");
     run(&cluster, &format!("diff {first} {third}")).expect(0);
 
     let hashes = run(&cluster, "endpoint hashkv --compare -o json").expect(6);

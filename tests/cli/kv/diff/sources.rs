@@ -20,11 +20,7 @@ fn changes_since_a_backup_or_a_revision_are_shown() {
         }
         let same = format!("diff {backup} rev={saved} --prefix since/");
         run(server, &same).expect(0);
-        run(
-            server,
-            &format!("diff {backup} --rev {saved} --prefix since/"),
-        )
-        .expect(0);
+        run(server, &format!("diff {backup} --rev {saved} --prefix since/")).expect(0);
 
         std::fs::create_dir(folder.path().join("later")).unwrap();
         let later = save(server, &folder.path().join("later"));

@@ -20,9 +20,7 @@ fn filter_keeps_the_lease_and_adds_no_line_break() {
         ("\x08\x09", r"printf '\010\n'", "\x08\n"),
         (r#"{"a":1}"#, r#"printf '{\n  "a": 2\n}\n'"#, r#"{"a":2}"#),
     ] {
-        tool(server, ["put", "filter/a", before, "--lease", "f117"])
-            .run()
-            .expect(0);
+        tool(server, ["put", "filter/a", before, "--lease", "f117"]).run().expect(0);
         let done = filter("edit filter/a -o json", script).expect(0).json();
         crate::schema::check("edit", &done);
         assert_eq!(value("filter/a"), after);
@@ -35,13 +33,8 @@ fn filter_keeps_the_lease_and_adds_no_line_break() {
 #[test]
 fn failed_or_silent_filter_and_dry_run_write_nothing() {
     let written = put(SERVERS.newest(), "filter/b", "1");
-    for (script, code) in [
-        ("echo 2; exit 3", 1),
-        ("true", 1),
-        ("echo", 1),
-        ("yes", 1),
-        ("cat", 0),
-    ] {
+    for (script, code) in [("echo 2; exit 3", 1), ("true", 1), ("echo", 1), ("yes", 1), ("cat", 0)]
+    {
         filter("edit filter/b", script).expect(code);
     }
     let shown = filter("edit filter/b --dry-run -o json", "echo 2").expect(0);
@@ -115,11 +108,7 @@ fn key_can_follow_the_separator() {
 fn concurrent_filters_lose_no_increment() {
     let server = SERVERS.newest();
     put(server, "filter/counter", "0");
-    let add = || {
-        tool(server, words("edit filter/counter --").chain(ADD_ONE))
-            .run()
-            .expect(0)
-    };
+    let add = || tool(server, words("edit filter/counter --").chain(ADD_ONE)).run().expect(0);
     std::thread::scope(|scope| {
         for _ in 0..8 {
             scope.spawn(|| (0..10).for_each(|_| drop(add())));

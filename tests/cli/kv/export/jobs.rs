@@ -16,10 +16,7 @@ use crate::support::{
 fn put_all(server: &Cluster, pairs: impl Iterator<Item = (String, String)>) {
     let line = |(key, value)| serde_json::json!({"key": key, "value": value}).to_string() + "\n";
     let import = tool(server, ["import", "-"]);
-    import
-        .stdin(pairs.map(line).collect::<String>())
-        .run()
-        .expect(0);
+    import.stdin(pairs.map(line).collect::<String>()).run().expect(0);
 }
 
 /// Checks the headers of the files; returns all lines of keys, and their number in each file.
@@ -58,10 +55,7 @@ fn export_jobs_write_all_keys_in_order() {
         let folder = tempfile::tempdir_in(scratch()).unwrap();
         let at = |name: &str| folder.path().join(name);
         let revision = &whole["revision"];
-        for (name, jobs, end) in [
-            ("a.b.jsonl.zst", 4, ".jsonl.zst"),
-            ("a.b.jsonl", 3, ".jsonl"),
-        ] {
+        for (name, jobs, end) in [("a.b.jsonl.zst", 4, ".jsonl.zst"), ("a.b.jsonl", 3, ".jsonl")] {
             let file = at(name);
             let line = format!(
                 "export --prefix parts/ --rev {revision} --jobs {jobs} {} -o json",
@@ -84,19 +78,13 @@ fn export_jobs_write_all_keys_in_order() {
             let (all, sizes) = join(&parts, &whole);
             assert_eq!(all, keys);
             let share = 305 / jobs;
-            assert!(
-                sizes.iter().all(|size| size.abs_diff(share) <= share / 4),
-                "{sizes:?}"
-            );
+            assert!(sizes.iter().all(|size| size.abs_diff(share) <= share / 4), "{sizes:?}");
             assert!(!file.exists());
         }
         // There are no empty files.
         for (prefix, files) in [("parts/a", 1), ("parts/none", 1), ("parts/n/0000", 8)] {
             let few = at("few");
-            let line = format!(
-                "export --prefix {prefix} --jobs 8 {} -o jsonl",
-                few.display()
-            );
+            let line = format!("export --prefix {prefix} --jobs 8 {} -o jsonl", few.display());
             let written = run(server, &line).expect(0);
             assert_eq!(written.stdout_text().lines().count(), files, "{written}");
             assert!(at(&format!("few.1-of-{files}")).exists(), "{written}");
@@ -127,9 +115,7 @@ fn interrupted_export_jobs_leave_no_files() {
         let line = format!("export --prefix held/ --jobs 2 {}", file.display());
         let export = offline(words(&line)).env("ETCDTOOL_ENDPOINTS", proxy.endpoint());
         let running = Running::start(export);
-        wait_for("the first bytes", || {
-            passed.load(Ordering::SeqCst) > 3_000_000
-        });
+        wait_for("the first bytes", || passed.load(Ordering::SeqCst) > 3_000_000);
         running
     };
     let (code, stdout, stderr) = export().signal(Signal::INT);
@@ -146,20 +132,13 @@ fn interrupted_export_jobs_leave_no_files() {
     );
     let full = Program::new("sh", ["-c", &line]).at(server).run().expect(1);
     let error = full.stderr_text();
-    assert!(
-        error.contains("-of-2 failed; the incomplete file was removed"),
-        "{error}"
-    );
+    assert!(error.contains("-of-2 failed; the incomplete file was removed"), "{error}");
     assert!(!error.contains("os error"), "{error}");
     assert_eq!(files().count(), 0);
     // A killed process cannot remove its files, but they have temporary names.
     export().signal(Signal::KILL);
     let names = folder.path().read_dir().unwrap();
-    let names: Vec<_> = names
-        .map(|file| file.unwrap().file_name().into_string().unwrap())
-        .collect();
-    assert!(
-        names.iter().all(|name| name.ends_with(".part")),
-        "{names:?}"
-    );
+    let names: Vec<_> =
+        names.map(|file| file.unwrap().file_name().into_string().unwrap()).collect();
+    assert!(names.iter().all(|name| name.ends_with(".part")), "{names:?}");
 }

@@ -39,11 +39,7 @@ fn text_that_other_programs_would_rewrite_has_quotes() {
     let texts = |list: &'static str, is_quoted| list.split('|').map(move |it| (it, is_quoted));
     let all: Vec<_> = texts(rewritten, true).chain(texts(kept, false)).collect();
     for text in all.iter().map(|(text, _)| *text).chain(["true"]) {
-        write_keys(
-            server,
-            [format!("quoted/{text}").into_bytes()].into_iter(),
-            text.as_bytes(),
-        );
+        write_keys(server, [format!("quoted/{text}").into_bytes()].into_iter(), text.as_bytes());
     }
     let tree = stdout_of(server, "export --prefix quoted/ -o yaml");
     assert!(tree.contains("  \"true\": true\n"), "{tree}");
@@ -84,26 +80,16 @@ fn tree_is_imported_as_the_same_keys_and_values() {
         here(&format!("diff {file} --prefix same/")).expect(0);
     };
     round_trip("same.json", "--format json");
-    write_keys(
-        server,
-        [b"same/\xff/\xfe".to_vec()].into_iter(),
-        b"\x00\xff",
-    );
+    write_keys(server, [b"same/\xff/\xfe".to_vec()].into_iter(), b"\x00\xff");
     round_trip("same.yaml", "");
     round_trip("same.yml.zst", "");
 
     let refused = here("export --prefix same/ binary.json --format json").expect(1);
-    assert!(
-        refused.stderr_text().contains(r"'same/\xff/\xfe'"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains(r"'same/\xff/\xfe'"), "{refused}");
     // YAML limits the length of names.
     put(server, &deep, "deep");
     let refused = here("export --prefix same/ deep.yaml").expect(1);
-    assert!(
-        refused.stderr_text().contains("cannot hold 'same/d/d/"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("cannot hold 'same/d/d/"), "{refused}");
     assert_eq!(folder.path().read_dir().unwrap().count(), 3);
 }
 

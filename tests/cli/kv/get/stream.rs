@@ -109,10 +109,7 @@ fn streamed_empty_range_is_empty() {
     SERVERS.each(|server| {
         assert_eq!(run(server, "get gone/ --prefix").expect(0).stdout, b"");
         let found = run(server, "get gone/ --prefix -o json").expect(0).json();
-        assert_eq!(
-            (&found["count"], &found["more"]),
-            (&0.into(), &false.into())
-        );
+        assert_eq!((&found["count"], &found["more"]), (&0.into(), &false.into()));
         run(server, "get gone/ --prefix --exit-code").expect(4);
         run(server, "get gone/ --prefix --rev 999999").expect(1);
     });
@@ -157,11 +154,7 @@ fn silence_in_the_middle_of_a_range_causes_a_timeout() {
         if so_far > 5_000 {
             silent.store(true, Ordering::SeqCst);
         }
-        if silent.load(Ordering::SeqCst) {
-            Action::Hold
-        } else {
-            Action::Forward
-        }
+        if silent.load(Ordering::SeqCst) { Action::Hold } else { Action::Forward }
     });
     let begin = Instant::now();
     let endpoint = proxy.endpoint();
@@ -230,15 +223,9 @@ fn refused_stream_is_read_in_pages() {
     let add = format!("member add learner --learner --peer-urls {peer_url}");
     let added = run(&server, &add).expect(0);
     let learner = NewMember::start(&version, added.stdout_text(), &peer_url);
-    let at_it = format!(
-        "--prefix --consistency s --endpoints {}",
-        learner.client_url
-    );
+    let at_it = format!("--prefix --consistency s --endpoints {}", learner.client_url);
     wait_for("the learner to have the keys", || {
-        let counted = run(
-            &server,
-            &format!("get learner/ --count-only -o json {at_it}"),
-        );
+        let counted = run(&server, &format!("get learner/ --count-only -o json {at_it}"));
         counted.code == 0 && counted.json()["count"] == KEYS
     });
     for flags in ["", "-o json", "--limit 1050", "--limit 1050 -o json"] {
@@ -251,9 +238,6 @@ fn refused_stream_is_read_in_pages() {
             assert_eq!(paged.stdout_text(), whole.stdout_text());
         }
     }
-    let export = run(
-        &server,
-        &format!("export {at_it}").replace("--prefix", "--prefix learner/"),
-    );
+    let export = run(&server, &format!("export {at_it}").replace("--prefix", "--prefix learner/"));
     assert_eq!(export.expect(0).stdout_text().lines().count(), KEYS + 2);
 }

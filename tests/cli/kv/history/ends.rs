@@ -123,10 +123,7 @@ fn history_needs_only_the_permission_for_its_keys() {
     let calls = || successful_calls(&server, "Status");
     let before = calls();
     let as_user = |line: &str| stdout_of(&server, &format!("{line} --user app:secret"));
-    assert_eq!(
-        as_user("history app/a"),
-        "2 put app/a\n    1\n3 delete app/a\n"
-    );
+    assert_eq!(as_user("history app/a"), "2 put app/a\n    1\n3 delete app/a\n");
     assert_eq!(as_user("history app/none"), "");
     assert!(as_user("undelete app/a").starts_with("written 1"));
     assert_eq!(calls(), before);
@@ -141,10 +138,7 @@ fn several_clients_of_a_proxy_get_the_whole_history() {
     compact(&server, put(&server, "other", "2"));
     put(&server, "merged/a", "1");
     run(&server, "del merged/a").expect(0);
-    let lines = [
-        "history merged/ --prefix",
-        "undelete merged/ --prefix --dry-run",
-    ];
+    let lines = ["history merged/ --prefix", "undelete merged/ --prefix --dry-run"];
     for line in lines.repeat(3) {
         put(&server, "other", "3");
         let shown = in_parallel(&[(); 3], |()| stdout_of(&server, line));

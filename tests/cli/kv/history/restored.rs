@@ -42,12 +42,7 @@ fn revision_of_a_piped_backup_is_not_read_in_another_history() {
     let mut member = Member::start(&newest(), &[]);
     let [piped, saved] = [(); 2].map(|()| tempfile::tempdir().unwrap());
     let (piped, saved) = (piped.path(), saved.path());
-    back_up(
-        &member,
-        piped,
-        &["1", "then"],
-        &["--pipe", "cat >/dev/null"],
-    );
+    back_up(&member, piped, &["1", "then"], &["--pipe", "cat >/dev/null"]);
     back_up(&member, saved, &[], &[]);
     let line = "get config --print-value-only --at 2999-01-01T12:00:00+01:00 --backups .";
     assert_eq!(run(&member, piped, line).expect(0).stdout_text(), "then\n");

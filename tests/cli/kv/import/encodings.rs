@@ -17,41 +17,18 @@ fn import_reads_every_encoding_and_line_end() {
     for (name, content, flags) in [
         ("crlf", crlf.into(), "--format lines"),
         ("mark", marked.clone().into(), "--format lines"),
-        (
-            "little",
-            utf_16(&marked, u16::to_le_bytes),
-            "--format lines",
-        ),
+        ("little", utf_16(&marked, u16::to_le_bytes), "--format lines"),
         ("big", utf_16(&marked, u16::to_be_bytes), "--format lines"),
         ("latin1", latin_1, "--format lines --encoding latin1"),
-        (
-            "a.csv",
-            "\u{feff}Key;Value\r\nsaved/a;Z\u{fc}rich\r\n".into(),
-            "",
-        ),
-        (
-            "b.csv",
-            utf_16(
-                "\u{feff}key\tvalue\r\nsaved/a\tZ\u{fc}rich\r\n",
-                u16::to_le_bytes,
-            ),
-            "",
-        ),
+        ("a.csv", "\u{feff}Key;Value\r\nsaved/a;Z\u{fc}rich\r\n".into(), ""),
+        ("b.csv", utf_16("\u{feff}key\tvalue\r\nsaved/a\tZ\u{fc}rich\r\n", u16::to_le_bytes), ""),
         (
             "c.csv",
             "Name,Setting,Note\nsaved/a,Z\u{fc}rich,x\n".into(),
             "--columns key=Name,value=Setting",
         ),
-        (
-            "a.json",
-            "\u{feff}{\"saved\": {\"a\": \"Z\u{fc}rich\"}}\r\n".into(),
-            "",
-        ),
-        (
-            "a.jsonl",
-            "\u{feff}{\"key\":\"saved/a\",\"value\":\"Z\u{fc}rich\"}\r\n".into(),
-            "",
-        ),
+        ("a.json", "\u{feff}{\"saved\": {\"a\": \"Z\u{fc}rich\"}}\r\n".into(), ""),
+        ("a.jsonl", "\u{feff}{\"key\":\"saved/a\",\"value\":\"Z\u{fc}rich\"}\r\n".into(), ""),
     ] {
         let file = folder.path().join(name);
         std::fs::write(&file, &content).unwrap();
@@ -97,16 +74,8 @@ fn refused_file_has_a_hint_with_the_missing_flag() {
             "--format lines",
             "line 2: its value is not UTF-8 text: name its encoding, for example --encoding windows-1252",
         ),
-        (
-            b"key,value\nrefused/a,Z\xfcrich\n",
-            "--format csv",
-            "--encoding windows-1252",
-        ),
-        (
-            b"key,value,comment\nrefused/a,1,x\n",
-            "--format csv",
-            "--columns key=key,value=value",
-        ),
+        (b"key,value\nrefused/a,Z\xfcrich\n", "--format csv", "--encoding windows-1252"),
+        (b"key,value,comment\nrefused/a,1,x\n", "--format csv", "--columns key=key,value=value"),
         (
             b"key,value\nrefused/a,\"hello\nb,\"x\"\n",
             "--format csv",
@@ -115,10 +84,7 @@ fn refused_file_has_a_hint_with_the_missing_flag() {
         (b"BZh91AY&SY", "", "bzip2 -dc | etcdtool import -"),
     ] {
         let line = format!("import - {flags}");
-        let refused = tool(server, line.split_whitespace())
-            .stdin(content)
-            .run()
-            .expect(1);
+        let refused = tool(server, line.split_whitespace()).stdin(content).run().expect(1);
         assert!(refused.stderr_text().contains(hint), "{refused}");
         assert!(state(server, "refused/").is_empty());
     }

@@ -10,8 +10,7 @@ use crate::support::{Cluster, etcdctl, file, measure_memory, run, stdout_of, too
 /// The keys below `from`, with `to` as their prefix.
 fn moved(server: &Cluster, from: &str, to: &str) -> Vec<(String, serde_json::Value)> {
     let keys = state(server, from).into_iter();
-    keys.map(|(key, value)| (key.replacen(from, to, 1), value))
-        .collect()
+    keys.map(|(key, value)| (key.replacen(from, to, 1), value)).collect()
 }
 
 #[test]
@@ -19,43 +18,21 @@ fn import_reads_output_of_etcdctl_and_etcdtool() {
     SERVERS.each(|server| {
         for (key, value) in [("a", "1"), ("b/c", "x y"), ("d", "http://e/?f=g")] {
             run(server, &format!("del written/{key}")).expect(0);
-            tool(server, ["put", &format!("written/{key}"), value])
-                .run()
-                .expect(0);
+            tool(server, ["put", &format!("written/{key}"), value]).run().expect(0);
         }
         let outputs = [
             (
                 "etcdctl-json",
-                etcdctl(
-                    &server.version,
-                    server,
-                    words("get written/ --prefix -w json"),
-                ),
+                etcdctl(&server.version, server, words("get written/ --prefix -w json")),
             ),
             (
                 "etcdctl-fields",
-                etcdctl(
-                    &server.version,
-                    server,
-                    words("get written/ --prefix -w fields"),
-                ),
+                etcdctl(&server.version, server, words("get written/ --prefix -w fields")),
             ),
-            (
-                "etcdctl-get",
-                etcdctl(&server.version, server, words("get written/ --prefix")),
-            ),
-            (
-                "records",
-                tool(server, words("get written/ --prefix -o json")),
-            ),
-            (
-                "records",
-                tool(server, words("get written/ --prefix -o yaml")),
-            ),
-            (
-                "jsonl",
-                tool(server, words("get written/ --prefix -o jsonl")),
-            ),
+            ("etcdctl-get", etcdctl(&server.version, server, words("get written/ --prefix"))),
+            ("records", tool(server, words("get written/ --prefix -o json"))),
+            ("records", tool(server, words("get written/ --prefix -o yaml"))),
+            ("jsonl", tool(server, words("get written/ --prefix -o jsonl"))),
             ("jsonl", tool(server, words("export --prefix written/"))),
         ];
         for (format, output) in outputs {
@@ -89,9 +66,7 @@ fn import_dry_run_shows_the_format_and_the_first_keys() {
     let shown = import(server, &file, "--dry-run --add-prefix dry/").expect(0);
     let expected = "new 2, changed 0, equal 0\nformat: tree\nfirst keys:\n  dry/users/0/name\n  dry/users/1/name\n";
     assert_eq!(shown.stdout_text(), expected);
-    let shown = import(server, &file, "--dry-run --lists json -o json")
-        .expect(0)
-        .json();
+    let shown = import(server, &file, "--dry-run --lists json -o json").expect(0).json();
     assert_eq!(shown["formats"], json!(["tree"]));
     assert_eq!(shown["first_keys"], json!([{"key": "users"}]));
     run(server, "put dry/users/0/name other").expect(0);
@@ -110,13 +85,8 @@ fn import_dry_run_shows_the_format_and_the_first_keys() {
 #[test]
 fn import_checks_a_whole_document_before_it_writes() {
     let server = SERVERS.newest();
-    let many: String = (0..5_000)
-        .map(|number| format!("  k{number}: x\n"))
-        .collect();
-    let json = format!(
-        "{{\"late\": {{{}\"k1\": 1, \"k1\": 2}}}}",
-        "\"a\": {},".repeat(9)
-    );
+    let many: String = (0..5_000).map(|number| format!("  k{number}: x\n")).collect();
+    let json = format!("{{\"late\": {{{}\"k1\": 1, \"k1\": 2}}}}", "\"a\": {},".repeat(9));
     for text in [
         &format!("late:\n{many}  k7: twice\n"),
         &format!("late:\n{many}  k: [\n"),
@@ -154,21 +124,14 @@ fn imported_document_takes_less_than_three_times_its_size_in_memory() {
     }
     let large = format!("large: {}\n", "v".repeat(64 << 20));
     let refused = import_text(server, &large, "").expect(1);
-    assert!(
-        refused.stderr_text().contains("limited to 64 MiB"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("limited to 64 MiB"), "{refused}");
 }
 
 #[test]
 fn format_flag_wins_over_the_recognized_format() {
     let server = SERVERS.newest();
     let folder = tempfile::tempdir().unwrap();
-    let file = write(
-        folder.path(),
-        "one.json",
-        "{\"key\":\"wins\",\"value\":\"b\"}\n",
-    );
+    let file = write(folder.path(), "one.json", "{\"key\":\"wins\",\"value\":\"b\"}\n");
     let refused = import(server, &file, "").expect(1);
     for format in ["--format records", "--format tree"] {
         assert!(refused.stderr_text().contains(format), "{refused}");
@@ -214,17 +177,11 @@ fn import_reads_keys_of_etcds_v2_api() {
     let flat = r#"{"action":"get","node":{"dir":true,"nodes":[{"key":"/v2","dir":true,"modifiedIndex":4},{"key":"/a","value":"1"}]}}"#;
     let file = write(folder.path(), "flat.json", flat);
     let refused = import(server, &file, "").expect(1);
-    assert!(
-        refused.stderr_text().contains("?recursive=true"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("?recursive=true"), "{refused}");
     import(server, &file, "--format etcd-v2").expect(0);
     let error = r#"{"errorCode":100,"message":"Key not found","cause":"/x","index":6}"#;
     let refused = import_text(server, error, "").expect(1);
-    assert!(
-        refused.stderr_text().contains("an error message of etcd"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("an error message of etcd"), "{refused}");
 }
 
 #[test]

@@ -27,12 +27,7 @@ fn killed_import_can_be_repeated() {
     let before = state(&server, "");
     assert_eq!(before.len(), 3_000);
     std::fs::write(&file, lines("new")).unwrap();
-    let words = [
-        "import",
-        file.to_str().unwrap(),
-        "--undo",
-        undo.to_str().unwrap(),
-    ];
+    let words = ["import", file.to_str().unwrap(), "--undo", undo.to_str().unwrap()];
     let mut killed = 0;
     for round in 1..6 {
         let mut child = tool(&server, words).command().spawn().unwrap();
@@ -72,10 +67,7 @@ fn interrupted_prune_prints_its_undo() {
     run(server, "put halted/stale 1").expect(0);
     let before = state(server, "halted/");
     let file = crate::support::file("halted.jsonl", &lines("halted/", 0..5_000));
-    let line = format!(
-        "import {} --prefix halted/ --prune --max-rate 200",
-        file.display()
-    );
+    let line = format!("import {} --prefix halted/ --prune --max-rate 200", file.display());
     let running = Running::start(tool(server, words(&line)));
     wait_for("the first keys", || state(server, "halted/") != before);
     let (code, _, stderr) = running.signal(Signal::INT);
@@ -124,10 +116,7 @@ fn import_reports_a_file_that_changes_while_it_is_read() {
     std::fs::write(&file, lines("changing/", 0..300)).unwrap();
     let (code, stdout, stderr) = running.end();
     assert_eq!(code, 1, "{stderr}");
-    assert!(
-        stderr.contains("changed while it was being imported"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("changed while it was being imported"), "{stderr}");
     let answer: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!(answer["complete"], false);
 }
@@ -153,11 +142,7 @@ fn import_reports_keys_that_it_may_have_written() {
             .expect(0)
     };
     let finished = import("doubt/plain/", "plain");
-    assert_eq!(
-        finished.stdout_text(),
-        "written 0, unchanged 49, skipped 1\n",
-        "{finished}"
-    );
+    assert_eq!(finished.stdout_text(), "written 0, unchanged 49, skipped 1\n", "{finished}");
     let warning = "49 unchanged keys may have been written by this command: a response was lost";
     assert!(finished.stderr_text().contains(warning), "{finished}");
     let finished = import("doubt/json/", "json");
@@ -173,26 +158,14 @@ fn import_survives_the_death_of_the_leader() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("keys.jsonl");
     std::fs::write(&file, lines("death/", 0..2_000)).unwrap();
-    let line = [
-        "import",
-        file.to_str().unwrap(),
-        "--max-rate",
-        "1000",
-        "-o",
-        "json",
-    ];
+    let line = ["import", file.to_str().unwrap(), "--max-rate", "1000", "-o", "json"];
     let running = Running::start(tool(&server, line));
     let members = status["endpoints"].as_array().unwrap();
     let leads = |member: &Value| member["status"]["is_leader"] == true;
-    let leader = members
-        .iter()
-        .position(leads)
-        .unwrap_or_else(|| panic!("{status}"));
+    let leader = members.iter().position(leads).unwrap_or_else(|| panic!("{status}"));
     let other = (leader + 1) % 3;
-    let here = format!(
-        "get death/ --prefix --count-only -o json --endpoints {}",
-        server.endpoints[other]
-    );
+    let here =
+        format!("get death/ --prefix --count-only -o json --endpoints {}", server.endpoints[other]);
     wait_for("the first keys", || {
         let counted = tool(&server, words(&here)).run();
         counted.json()["count"].as_u64().unwrap() > 100
@@ -201,11 +174,7 @@ fn import_survives_the_death_of_the_leader() {
     let (code, stdout, stderr) = running.end();
     assert_eq!(code, 0, "{stderr}");
     let answer: Value = serde_json::from_str(&stdout).unwrap();
-    assert_eq!(
-        (&answer["written"], &answer["failed"]),
-        (&2_000.into(), &0.into()),
-        "{answer}"
-    );
+    assert_eq!((&answer["written"], &answer["failed"]), (&2_000.into(), &0.into()), "{answer}");
     let counted = tool(&server, words(&here)).run().expect(0);
     assert_eq!(counted.json()["count"], 2_000);
 }
@@ -222,9 +191,7 @@ fn import_with_undo_continues_after_a_restart() {
     let words = words.into_iter().chain(["--undo", undo.to_str().unwrap()]);
     let running = Running::start(member.tool(words));
     for _ in 0..2 {
-        wait_for("more keys", || {
-            undo.metadata().is_ok_and(|it| it.len() > 100_000)
-        });
+        wait_for("more keys", || undo.metadata().is_ok_and(|it| it.len() > 100_000));
         member.end(Signal::KILL);
         member.restart();
         member.wait_until_ready();

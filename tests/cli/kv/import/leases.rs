@@ -11,12 +11,8 @@ fn leases_new_grants_one_lease_per_lease_in_the_file() {
     let line = |key: &str, lease: &str| {
         format!("{{\"key\":\"leased/{key}\",\"value\":\"x\",\"lease\":{lease}}}\n")
     };
-    let text = [
-        line("a", "\"77aa\""),
-        line("b", "\"77bb\""),
-        line("c", "\"77aa\""),
-        line("d", "null"),
-    ];
+    let text =
+        [line("a", "\"77aa\""), line("b", "\"77bb\""), line("c", "\"77aa\""), line("d", "null")];
     let text = text.concat();
     import_text(server, &text, "--leases new").expect(2);
     import_text(server, &text, "--leases new --lease-ttl 600").expect(0);
@@ -27,10 +23,7 @@ fn leases_new_grants_one_lease_per_lease_in_the_file() {
     assert_eq!(leases[3], Value::Null);
     for lease in &leases[..2] {
         let lease = lease.as_str().unwrap();
-        assert!(
-            !lease.contains("77aa") && !lease.contains("77bb"),
-            "{lease}"
-        );
+        assert!(!lease.contains("77aa") && !lease.contains("77bb"), "{lease}");
         let left = run(server, &format!("lease timetolive {lease} -o json")).expect(0);
         assert_eq!(left.json()["granted_ttl"], 600, "{left}");
     }
@@ -38,10 +31,7 @@ fn leases_new_grants_one_lease_per_lease_in_the_file() {
     // New leases differ on each import, so leased keys are never equal. The dry run counts like the import.
     let flags = "--leases new --lease-ttl 600 --skip-equal -o json";
     let dry_run = import_text(server, &text, &format!("{flags} --dry-run")).expect(0);
-    assert_eq!(
-        ["new", "changed", "equal"].map(|name| count(&dry_run, name)),
-        [0, 3, 1]
-    );
+    assert_eq!(["new", "changed", "equal"].map(|name| count(&dry_run, name)), [0, 3, 1]);
     let done = import_text(server, &text, flags).expect(0);
     assert_eq!((count(&done, "written"), count(&done, "unchanged")), (3, 1));
 }
@@ -52,10 +42,7 @@ fn dry_run_shows_only_the_lease_of_an_equal_value() {
     run(server, "put only-lease 1 --ttl 600").expect(0);
     let shown = import_text(server, r#"{"key":"only-lease","value":"1"}"#, "--dry-run").expect(0);
     let shown = shown.stdout_text();
-    assert!(
-        shown.contains("lease: ") && !shown.contains("revision:"),
-        "{shown}"
-    );
+    assert!(shown.contains("lease: ") && !shown.contains("revision:"), "{shown}");
 }
 
 #[test]

@@ -18,26 +18,14 @@ fn prune_deletes_other_keys_below_the_prefix_and_is_undone() {
 
         let preview = import(server, &keys, "--prefix pruned/ --prune --dry-run").expect(0);
         let shown = preview.stdout_text();
-        assert!(
-            shown.starts_with("new 1, changed 1, equal 0, deleted 301\n"),
-            "{preview}"
-        );
-        assert!(
-            shown.contains("first deleted keys:\n  pruned/old/0\n"),
-            "{preview}"
-        );
+        assert!(shown.starts_with("new 1, changed 1, equal 0, deleted 301\n"), "{preview}");
+        assert!(shown.contains("first deleted keys:\n  pruned/old/0\n"), "{preview}");
         assert_eq!(state(server, "pruned"), before);
 
         let flags = format!("--prefix pruned/ --prune --undo {}", undo.display());
         let done = import(server, &keys, &flags).expect(0);
-        assert!(
-            done.stdout_text().ends_with(", 301 of them deleted\n"),
-            "{done}"
-        );
-        assert!(
-            done.stderr_text().contains("keeps 1 key with a lease"),
-            "{done}"
-        );
+        assert!(done.stdout_text().ends_with(", 301 of them deleted\n"), "{done}");
+        assert!(done.stderr_text().contains("keeps 1 key with a lease"), "{done}");
         let left = "pruned/a\npruned/b\npruned/lock\npruned0\n";
         assert_eq!(stdout_of(server, "get pruned --prefix --keys-only"), left);
         import(server, &undo, "").expect(0);
@@ -79,20 +67,10 @@ fn prune_deletes_nothing_after_doubtful_input() {
     piped.stdin(good).run().expect(2);
     // The server refuses a value of this size.
     let large = good.replace('1', &"x".repeat(3 << 20));
-    let failed = import(
-        server,
-        &file("doubt.jsonl", &large),
-        "--prune --prefix suspect/",
-    )
-    .expect(1);
-    assert!(
-        failed.stderr_text().contains("nothing was deleted"),
-        "{failed}"
-    );
-    assert_eq!(
-        stdout_of(server, "get suspect/ --prefix"),
-        "suspect/stale\n1\n"
-    );
+    let failed =
+        import(server, &file("doubt.jsonl", &large), "--prune --prefix suspect/").expect(1);
+    assert!(failed.stderr_text().contains("nothing was deleted"), "{failed}");
+    assert_eq!(stdout_of(server, "get suspect/ --prefix"), "suspect/stale\n1\n");
 }
 
 #[test]
@@ -138,10 +116,7 @@ fn printed_undo_leaves_locks_and_later_writes() {
 fn prefix_that_selects_no_key_is_reported() {
     let keys = file("slip", "slip:\n  db/a: 1\n  web/a: 1\n");
     let nothing = import(SERVERS.newest(), &keys, "--prefix /slip/").expect(0);
-    assert!(
-        nothing.stderr_text().contains("leaves out 2 keys"),
-        "{nothing}"
-    );
+    assert!(nothing.stderr_text().contains("leaves out 2 keys"), "{nothing}");
 }
 
 /// `undelete` takes another order for the mark of `del` with a filter.

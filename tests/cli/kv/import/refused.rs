@@ -21,10 +21,7 @@ fn import_names_the_line_that_cannot_be_written() {
     // The cluster refuses a key whose lease doesn't exist.
     let text = "{\"key\":\"bad/4\",\"value\":\"x\",\"lease\":\"abc123\"}\n{\"key\":\"bad/5\",\"value\":\"x\"}\n";
     let leased = import_text(server, text, "--leases keep").expect(1);
-    assert!(
-        leased.stderr_text().contains("line 1 (bad/4): "),
-        "{leased}"
-    );
+    assert!(leased.stderr_text().contains("line 1 (bad/4): "), "{leased}");
     assert_eq!(state(server, "bad/").len(), 3);
     let granted = import_text(server, text, "--leases keep --lease-ttl 600").expect(0);
     assert_eq!(granted.stderr_text(), "format: jsonl\n");
@@ -97,11 +94,7 @@ fn import_as(server: &Cluster, user: &str, text: &str, flags: &str) -> Program {
 
 #[test]
 fn import_reports_denied_keys_and_writes_the_others() {
-    let text = [
-        lines("may/", 0..150),
-        lines("no/", 0..2),
-        lines("may/", 150..300),
-    ];
+    let text = [lines("may/", 0..150), lines("no/", 0..2), lines("may/", 150..300)];
     let text = text.concat();
     for version in versions() {
         let server = Cluster::start(&version, 1, &[]);
@@ -154,10 +147,7 @@ fn check_if_unchanged(server: &Cluster, text: &str) {
 fn import_reports_too_large_values_and_writes_the_others() {
     let arguments = ["--etcd-arg=--max-request-bytes=16384"];
     let server = Cluster::start(&newest(), 1, &arguments);
-    let large = format!(
-        "{{\"key\":\"large\",\"value\":\"{}\"}}\n",
-        "x".repeat(40_000)
-    );
+    let large = format!("{{\"key\":\"large\",\"value\":\"{}\"}}\n", "x".repeat(40_000));
     let text = [lines("k/", 0..1_000), large, lines("k/", 1_000..2_000)].concat();
     let imported = import_text(&server, &text, "-o json").expect(1);
     assert_eq!(count(&imported, "written"), 2_000);
@@ -189,21 +179,10 @@ fn lease_warnings_name_refused_reads_and_omit_refused_writes() {
     add_user_half(&server);
     let text = lines("no/", 0..1) + &lines("may/", 0..1);
     let done = import_as(&server, "half", &text, "").run().expect(1);
-    assert!(
-        done.stderr_text().contains("lease of 1 key ('may/00000')"),
-        "{done}"
-    );
-    let done = import_as(&server, "half", &text, "--skip-equal")
-        .run()
-        .expect(7);
+    assert!(done.stderr_text().contains("lease of 1 key ('may/00000')"), "{done}");
+    let done = import_as(&server, "half", &text, "--skip-equal").run().expect(7);
     assert!(!done.stderr_text().contains("lease"), "{done}");
     let text = lines("unreadable/", 0..2) + &text;
     let done = import_as(&server, "half", &text, "").run().expect(1);
-    assert_eq!(
-        done.stderr_text()
-            .matches("leases could not be checked")
-            .count(),
-        1,
-        "{done}"
-    );
+    assert_eq!(done.stderr_text().matches("leases could not be checked").count(), 1, "{done}");
 }

@@ -21,14 +21,7 @@ fn several_files_are_imported_together() {
         let whole = run(server, "export --prefix several/").expect(0).stdout;
         let export = |name: &str| {
             let path = at(name);
-            let words = [
-                "export",
-                "--prefix",
-                "several/",
-                "--jobs",
-                "3",
-                path.to_str().unwrap(),
-            ];
+            let words = ["export", "--prefix", "several/", "--jobs", "3", path.to_str().unwrap()];
             tool(server, words).run().expect(0);
         };
         export("keys.jsonl.zst");
@@ -53,10 +46,7 @@ fn several_files_are_imported_together() {
         assert_eq!(some.json()["complete"], false, "{some}");
         let some = import_all(server, &[second], "--quiet").expect(0);
         let stderr = some.stderr_text();
-        assert!(
-            stderr.contains("missing parts of the export: 1, 3 of 3"),
-            "{some}"
-        );
+        assert!(stderr.contains("missing parts of the export: 1, 3 of 3"), "{some}");
         let some = state(server, "several/").len();
         assert!((80..=120).contains(&some), "{some}");
 
@@ -71,20 +61,11 @@ fn several_files_are_imported_together() {
         export("later.jsonl.zst");
         let later = at("later.1-of-3.jsonl.zst");
         for (files, message) in [
-            (
-                [first, second, second],
-                "part 2 of the export is given twice",
-            ),
+            ([first, second, second], "part 2 of the export is given twice"),
             ([&later, second, third], "parts of different exports"),
-            (
-                [first, &at("undo"), third],
-                "undoes an import: import it separately",
-            ),
+            ([first, &at("undo"), third], "undoes an import: import it separately"),
             ([first, Path::new("-"), third], "can be read only once"),
-            (
-                [first, Path::new("/dev/null"), third],
-                "can be read only once",
-            ),
+            ([first, Path::new("/dev/null"), third], "can be read only once"),
             ([first, &at("none"), third], "cannot read"),
         ] {
             let refused = import_all(server, &files, "").expect(2);
@@ -109,10 +90,7 @@ fn import_names_the_file_of_each_problem() {
     let others = import_all(server, &files, "--keep-going").expect(1);
     assert!(others.stderr_text().contains(place), "{others}");
     let others = import_all(server, &files, "--keep-going -o json").expect(1);
-    assert_eq!(
-        others.json()["problems"][0]["file"],
-        other.to_str().unwrap()
-    );
+    assert_eq!(others.json()["problems"][0]["file"], other.to_str().unwrap());
     assert_eq!(count(&others, "written"), 5, "{others}");
 }
 
@@ -124,24 +102,15 @@ fn overridden_values_are_never_written_with_skip_equal_or_prune() {
     for flags in ["--skip-equal", "--prefix layers/ --prune"] {
         run(server, "del layers/ --prefix").expect(0);
         let imported = import_all(server, &[&base, &prod], &format!("{flags} -o json")).expect(0);
-        assert_eq!(
-            [count(&imported, "written"), count(&imported, "skipped")],
-            [2, 1]
-        );
+        assert_eq!([count(&imported, "written"), count(&imported, "skipped")], [2, 1]);
         let stored = run(server, "get layers/db -o json").expect(0).json();
         assert_eq!(stored["kvs"][0]["value"], "prod");
         assert_eq!(stored["kvs"][0]["version"], 1);
         let dry_run = format!("{flags} --dry-run -o json");
         let dry_run = import_all(server, &[&base, &prod], &dry_run).expect(0);
-        assert_eq!(
-            [count(&dry_run, "changed"), count(&dry_run, "equal")],
-            [0, 2]
-        );
+        assert_eq!([count(&dry_run, "changed"), count(&dry_run, "equal")], [0, 2]);
     }
-    let leased = file(
-        "layers-leased.jsonl",
-        r#"{"key":"layers/db","value":"x","lease":"12"}"#,
-    );
+    let leased = file("layers-leased.jsonl", r#"{"key":"layers/db","value":"x","lease":"12"}"#);
     import_all(server, &[&base, &leased], "--skip-equal --skip-leased").expect(0);
     assert_eq!(run(server, "get layers/db --raw").stdout_text(), "dev");
 }

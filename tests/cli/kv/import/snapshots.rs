@@ -29,26 +29,15 @@ fn import_brings_keys_back_from_a_snapshot() {
             put(server, "snap/a/1", "new");
             let preview = import(server, file, "--prefix snap/a/ --dry-run -o json");
             let preview = preview.run().expect(0).json();
-            assert_eq!(
-                (&preview["new"], &preview["changed"]),
-                (&2.into(), &1.into())
-            );
-            let imported = import(server, file, "--prefix snap/a/ --if-absent")
-                .run()
-                .expect(0);
-            assert!(
-                imported.stdout_text().starts_with("written 2"),
-                "{imported}"
-            );
+            assert_eq!((&preview["new"], &preview["changed"]), (&2.into(), &1.into()));
+            let imported = import(server, file, "--prefix snap/a/ --if-absent").run().expect(0);
+            assert!(imported.stdout_text().starts_with("written 2"), "{imported}");
             assert_eq!(
                 stdout_of(server, "get snap/ --prefix --keys-only"),
                 "snap/a/1\nsnap/a/2\nsnap/a/3\n"
             );
             assert_eq!(stdout_of(server, "get snap/a/1 --raw"), "new");
-            assert_eq!(
-                run(server, "get snap/a/3 --raw").expect(0).stdout,
-                b"\0\xFF\n"
-            );
+            assert_eq!(run(server, "get snap/a/3 --raw").expect(0).stdout, b"\0\xFF\n");
         }
         // A damaged one is refused before anything is written.
         let mut damaged = bytes;
@@ -65,11 +54,7 @@ fn import_brings_keys_back_from_a_snapshot() {
 fn prefix_selects_keys_of_every_format() {
     let server = SERVERS.newest();
     let text = "{\"key\":\"chosen/a\",\"value\":\"1\"}\n{\"key\":\"left/a\",\"value\":\"1\"}\n";
-    let program = import(
-        server,
-        "-",
-        "--prefix chosen/ --strip-prefix chosen/ --add-prefix now/",
-    );
+    let program = import(server, "-", "--prefix chosen/ --strip-prefix chosen/ --add-prefix now/");
     program.stdin(text).run().expect(0);
     assert_eq!(stdout_of(server, "get now/ --prefix"), "now/a\n1\n");
     assert_eq!(stdout_of(server, "count left/ --prefix"), "0\n");

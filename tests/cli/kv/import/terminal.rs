@@ -40,10 +40,7 @@ fn import_asks_before_it_overwrites_keys() {
     asking.type_line("y");
     asking.wait_for("(asked/00001): it was changed at revision");
     assert_eq!(asking.end().1, 5);
-    assert_eq!(
-        run(server, "get asked/00001 --raw").expect(0).stdout,
-        b"later"
-    );
+    assert_eq!(run(server, "get asked/00001 --raw").expect(0).stdout, b"later");
     run(server, "put asked/00000 other").expect(0);
     assert_eq!(start(&["--yes"]).end().1, 0);
     assert_ne!(state(server, "asked/"), before);
@@ -61,18 +58,12 @@ fn interrupted_import_shows_its_progress() {
     terminal.wait_for("importing");
     let later = terminal.wait_for("/5,000 ");
     let keys = later.rsplit(' ').next().unwrap();
-    assert!(
-        keys.replace(',', "").parse::<u32>().unwrap() < 5_000,
-        "{later}"
-    );
+    assert!(keys.replace(',', "").parse::<u32>().unwrap() < 5_000, "{later}");
     let rate = terminal.wait_for("/s ");
     assert!(!rate.contains('.'), "{rate}");
     terminal.press_control('c');
     terminal.wait_for("interrupted: ");
     let (rest, code) = terminal.end();
-    assert!(
-        rest.contains(" of 5,000 keys written; run the same command again"),
-        "{rest}"
-    );
+    assert!(rest.contains(" of 5,000 keys written; run the same command again"), "{rest}");
     assert_eq!(code, 130);
 }

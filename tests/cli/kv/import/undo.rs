@@ -26,10 +26,7 @@ fn undo_keeps_keys_that_changed_after_the_import() {
         let undone = import(server, &undo, "").expect(5);
         assert!(undone.stderr_text().contains("undo/other"), "{undone}");
         let mut expected = before;
-        expected.insert(
-            "\"undo/other\"null".to_owned(),
-            serde_json::json!(["later", null, null]),
-        );
+        expected.insert("\"undo/other\"null".to_owned(), serde_json::json!(["later", null, null]));
         assert_eq!(state(server, "undo/"), expected);
     });
 }
@@ -42,10 +39,7 @@ fn undo_file_of_another_cluster_is_refused() {
     let header = "{\"format\":\"etcdtool-undo\",\"format_version\":1,\"cluster_id\":\"1234\"}\n";
     std::fs::write(&undo, header).unwrap();
     let refused = import(server, &undo, "").expect(2);
-    assert!(
-        refused.stderr_text().contains("belongs to cluster 1234"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("belongs to cluster 1234"), "{refused}");
     let flag = format!("--undo {}", undo.display());
     import_text(server, &lines("foreign/", 0..1), &flag).expect(2);
     assert!(state(server, "foreign/").is_empty());
@@ -60,10 +54,7 @@ fn undo_file_of_another_cluster_is_refused() {
         let refused = import(server, &undo, flags).expect(2);
         let (flag, _) = flags.split_once(' ').unwrap_or((flags, ""));
         let stderr = refused.stderr_text();
-        assert!(
-            stderr.contains(&format!("{flag} has no effect")),
-            "{refused}"
-        );
+        assert!(stderr.contains(&format!("{flag} has no effect")), "{refused}");
     }
 }
 
@@ -76,11 +67,7 @@ fn undo_names_keys_that_were_deleted_or_expired() {
     run(server, "lease grant 600 --id 77cc02").expect(0);
     let lines = ["gone/expired", "gone/removed"].map(|key| {
         run(server, &format!("put {key} before")).expect(0);
-        let lease = if key == "gone/expired" {
-            "77cc01"
-        } else {
-            "77cc02"
-        };
+        let lease = if key == "gone/expired" { "77cc01" } else { "77cc02" };
         format!("{{\"key\":\"{key}\",\"value\":\"after\",\"lease\":\"{lease}\"}}\n")
     });
     let flags = format!("--leases keep --undo {}", undo.display());
@@ -131,10 +118,7 @@ fn undo_deletes_a_key_whose_lease_has_expired() {
     run(server, "lease revoke 77cc03").expect(0);
     for flags in ["--dry-run -o json", "-o json"] {
         let undone = import(server, &undo, flags).expect(0);
-        assert_eq!(
-            (count(&undone, "written"), count(&undone, "deleted")),
-            (1, 1)
-        );
+        assert_eq!((count(&undone, "written"), count(&undone, "deleted")), (1, 1));
     }
     assert!(state(server, "over/").is_empty());
 }

@@ -24,9 +24,7 @@ fn mirror_once_makes_both_equal() {
         let finished = once(&source, &destination, "--prefix k/").expect(0);
         assert_eq!(finished.stdout_text(), "2\n");
         assert!(
-            finished
-                .stderr_text()
-                .contains("1 key exists only at the destination"),
+            finished.stderr_text().contains("1 key exists only at the destination"),
             "{finished}"
         );
         once(&source, &destination, "--prefix k/ --prune").expect(0);
@@ -56,12 +54,7 @@ fn mirror_deletes_only_keys_that_it_has_written() {
     run(&source, "put k/new 1").expect(0);
     run(&source, "compact --latest").expect(0);
     let finished = once(&source, &destination, "--prefix k/").expect(0);
-    assert!(
-        finished
-            .stderr_text()
-            .contains("2 keys exist only at the destination"),
-        "{finished}"
-    );
+    assert!(finished.stderr_text().contains("2 keys exist only at the destination"), "{finished}");
 }
 
 /// The checkpoint can be in the middle of a revision; the keys that were written count as the mirror's own.
@@ -91,15 +84,10 @@ fn mirror_deletes_keys_of_a_revision_that_was_copied_in_part() {
 fn mirror_prune_refuses_an_empty_source() {
     let (source, destination) = (cluster(), cluster());
     run(&destination, "put k/kept 1").expect(0);
-    let line = format!(
-        "mirror --once --yes --prune --prefix k/ {}",
-        destination.endpoints[0]
-    );
+    let line = format!("mirror --once --yes --prune --prefix k/ {}", destination.endpoints[0]);
     let refused = run(&source, &line).expect(5);
     assert!(
-        refused
-            .stderr_text()
-            .contains("check that the source is the right cluster"),
+        refused.stderr_text().contains("check that the source is the right cluster"),
         "{refused}"
     );
     run(&source, &format!("{line} --dry-run")).expect(5);
@@ -114,10 +102,7 @@ fn mirror_prune_reports_deletions_and_warns_of_a_missing_slash() {
     run(&source, "put app/a 1").expect(0);
     run(&destination, "put app/extra 1").expect(0);
     let planned = once(&source, &destination, "--prefix app --prune --dry-run").expect(0);
-    assert!(
-        planned.stderr_text().contains("outside of 'app/'"),
-        "{planned}"
-    );
+    assert!(planned.stderr_text().contains("outside of 'app/'"), "{planned}");
     let flags = "--prefix app --dest-prefix copy/ --prune --dry-run";
     let planned = once(&source, &destination, flags).expect(0);
     assert!(planned.stderr_text().contains("'copy//a'"), "{planned}");
@@ -154,10 +139,7 @@ fn mirror_prune_refuses_keys_of_another_source() {
     let elsewhere = "--prefix k/ --dest-prefix l/ --prune --yes";
     once(&other, &destination, elsewhere).expect(0);
     let key = key_to_delete(refused.stderr_text());
-    assert_eq!(
-        run(&destination, &format!("del {key}")).stdout_text(),
-        "1\n"
-    );
+    assert_eq!(run(&destination, &format!("del {key}")).stdout_text(), "1\n");
     once(&other, &destination, flags).expect(0);
     assert_eq!(keys(&other, "k/"), keys(&destination, "k/"));
     once(&source, &destination, "--prefix k/").expect(0);
@@ -169,12 +151,7 @@ fn mirror_prune_refuses_keys_of_another_source() {
 fn mirror_prune_keeps_other_checkpoints() {
     let (source, destination) = (cluster(), cluster());
     run(&source, "put a/x 1").expect(0);
-    once(
-        &source,
-        &destination,
-        "--prefix a/ --checkpoint-key marks/a",
-    )
-    .expect(0);
+    once(&source, &destination, "--prefix a/ --checkpoint-key marks/a").expect(0);
     run(&destination, "put marks/extra 1").expect(0);
     run(&source, "put marks/b 1").expect(0);
     let finished = once(&source, &destination, "--prefix marks/ --prune --yes").expect(0);
@@ -216,24 +193,14 @@ fn mirror_copies_no_reserved_keys() {
     let (source, destination) = (cluster(), cluster());
     run(&source, "put copy/__etcdtool/mirror/x 1").expect(0);
     run(&source, "put copy/a 1").expect(0);
-    let words = [
-        "mirror",
-        "--prefix=copy/",
-        "--dest-prefix=",
-        destination.endpoints[0].as_str(),
-    ];
+    let words = ["mirror", "--prefix=copy/", "--dest-prefix=", destination.endpoints[0].as_str()];
     let mut mirror = Running::start(tool(&source, words));
     mirror.wait_for_stderr("are copied");
     run(&source, "put copy/__etcdtool/mirror/y 1").expect(0);
     run(&source, "put copy/b 1").expect(0);
     wait_for("the last key", || keys(&destination, "b").contains_key("b"));
     let reserved = keys(&destination, "__etcdtool/mirror/");
-    assert!(
-        !reserved
-            .keys()
-            .any(|key| key.ends_with("/x") || key.ends_with("/y")),
-        "{reserved:?}"
-    );
+    assert!(!reserved.keys().any(|key| key.ends_with("/x") || key.ends_with("/y")), "{reserved:?}");
 }
 
 #[test]
@@ -252,41 +219,24 @@ fn mirror_refuses_contradictory_arguments() {
     }
     run(&destination, "put mark mine").expect(0);
     let refused = once(&source, &destination, "--prefix k/ --checkpoint-key mark").expect(5);
-    assert!(
-        refused.stderr_text().contains("'mark' is not a checkpoint"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("'mark' is not a checkpoint"), "{refused}");
     assert_eq!(run(&destination, "get mark").stdout_text(), "mark\nmine\n");
     once(&source, &destination, "--prefix k/ --checkpoint-key other").expect(0);
     let refused = once(&source, &destination, "--prefix l/ --checkpoint-key other").expect(5);
-    assert!(
-        refused
-            .stderr_text()
-            .contains("the checkpoint of another mirror"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("the checkpoint of another mirror"), "{refused}");
 }
 
 #[test]
 fn mirror_prune_counts_the_deletions_of_repeated_comparisons() {
     let (source, destination) = (cluster(), cluster());
     run(&source, "put app/a 1").expect(0);
-    write_keys(
-        &destination,
-        (0..300).map(|it| format!("app/e{it}").into()),
-        b"1",
-    );
+    write_keys(&destination, (0..300).map(|it| format!("app/e{it}").into()), b"1");
     let folder = tempfile::tempdir().unwrap();
-    let flags = format!(
-        "--prefix app/ --prune --checkpoint-file {}/file",
-        folder.path().display()
-    );
+    let flags = format!("--prefix app/ --prune --checkpoint-file {}/file", folder.path().display());
     let pruned = std::thread::scope(|scope| {
         // A key that changes before its deletion causes another comparison.
         let mirror = scope.spawn(|| {
-            wait_for("the writer", || {
-                run(&destination, "get app/z").stdout_text().contains('z')
-            });
+            wait_for("the writer", || run(&destination, "get app/z").stdout_text().contains('z'));
             once(&source, &destination, &flags).expect(0)
         });
         // The first batch of deletions shows that a comparison has read the key.

@@ -51,10 +51,7 @@ fn mirror_with_a_checkpoint_file_loses_nothing() {
     wait_for("equal keys on both sides", || is_same(&destination));
     let all = ["count", "", "--prefix"];
     let count = destination.tool(all).run().expect(0);
-    assert_eq!(
-        count.stdout_text().trim(),
-        versions_of_keys(&source).len().to_string()
-    );
+    assert_eq!(count.stdout_text().trim(), versions_of_keys(&source).len().to_string());
 
     let words = ["mirror", "--prefix=k/", "--once", &flag, &destination.url];
     let busy = source.tool(words).run().expect(5);
@@ -90,22 +87,13 @@ fn checkpoint_file_of_another_mirror_is_refused() {
     };
     refused(once(&source, "l/", url), "it belongs to \"k/\" of cluster");
     refused(once(&source, "l/", url), ", mirrored to \"k/\"");
-    refused(
-        once(&destination, "k/", &source.endpoints[0]),
-        "it belongs to \"k/\" of cluster",
-    );
+    refused(once(&destination, "k/", &source.endpoints[0]), "it belongs to \"k/\" of cluster");
     let third = cluster();
-    refused(
-        once(&source, "k/", &third.endpoints[0]),
-        "another destination",
-    );
+    refused(once(&source, "k/", &third.endpoints[0]), "another destination");
     assert_eq!(run(&third, "count k/ --prefix").stdout_text(), "0\n");
 
     let whole = std::fs::read_to_string(&file).unwrap();
-    let line = whole
-        .lines()
-        .position(|line| line.contains("\"revision\""))
-        .unwrap();
+    let line = whole.lines().position(|line| line.contains("\"revision\"")).unwrap();
     let damaged = whole.replacen("\"revision\": ", "\"revision\": x", 1);
     std::fs::write(&file, damaged).unwrap();
     refused(once(&source, "k/", url), &format!("line {}", line + 1));
@@ -146,10 +134,8 @@ fn mirror_with_a_checkpoint_file_needs_permission_only_for_the_copies() {
         }
         let mirror = |to: &str| {
             let file = folder.path().join(to.trim_end_matches('/'));
-            let flags = [
-                format!("--checkpoint-file={}", file.display()),
-                format!("--dest-prefix={to}"),
-            ];
+            let flags =
+                [format!("--checkpoint-file={}", file.display()), format!("--dest-prefix={to}")];
             let words = ["mirror", "--once", "--prefix=k/", "--dest-user=copier"];
             let flags = flags.iter().map(String::as_str);
             let words = words.into_iter().chain(flags).chain([&*destination.url]);

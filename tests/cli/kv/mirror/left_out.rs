@@ -11,22 +11,11 @@ fn dry_run_counts_the_keys_that_a_run_deletes() {
     once(&source, &destination, "--prefix k/").expect(0);
     run(&source, "del k/mirrored").expect(0);
     let dry_run = once(&source, &destination, "--prefix k/ --dry-run").expect(0);
-    assert_eq!(
-        dry_run.stdout_text(),
-        "0 new, 0 changed, 0 equal, 2 at the destination only\n"
-    );
-    assert!(
-        dry_run
-            .stderr_text()
-            .contains("would delete 1 key; 2 keys exist"),
-        "{dry_run}"
-    );
+    assert_eq!(dry_run.stdout_text(), "0 new, 0 changed, 0 equal, 2 at the destination only\n");
+    assert!(dry_run.stderr_text().contains("would delete 1 key; 2 keys exist"), "{dry_run}");
     for (flag, deletes) in [("", 1), ("--prune", 2)] {
         let flags = format!("--prefix k/ --dry-run -o json {flag}");
-        assert_eq!(
-            once(&source, &destination, &flags).expect(0).json()["deletes"],
-            deletes
-        );
+        assert_eq!(once(&source, &destination, &flags).expect(0).json()["deletes"], deletes);
     }
     let mirrored = once(&source, &destination, "--prefix k/").expect(0);
     assert!(!mirrored.stderr_text().contains("warning"), "{mirrored}");
@@ -44,15 +33,9 @@ fn deletion_that_a_compaction_hides_is_reported() {
     let dry_run = once(&source, &destination, "--prefix k/ --dry-run -o json").expect(0);
     assert_eq!(dry_run.json()["deletes"], 0);
     let mirrored = once(&source, &destination, "--prefix k/ -o json").expect(0);
-    assert_eq!(
-        mirrored.json().as_array().unwrap().last().unwrap()["extra"],
-        1
-    );
+    assert_eq!(mirrored.json().as_array().unwrap().last().unwrap()["extra"], 1);
     for ran in [dry_run, mirrored] {
-        assert!(
-            ran.stderr_text().contains("deletions may have been missed"),
-            "{ran}"
-        );
+        assert!(ran.stderr_text().contains("deletions may have been missed"), "{ran}");
     }
 }
 
@@ -62,29 +45,14 @@ fn hint_for_the_second_cluster_does_not_name_the_settings_of_the_first() {
     let dead = free_url();
     let locked = Cluster::start(&newest(), 1, &["--auth"]);
     for (line, expected) in [
-        (
-            format!("mirror {dead} --once --give-up-after 1s"),
-            "check the destination's endpoints",
-        ),
-        (
-            format!("copy a/ b/ --to {dead}"),
-            "check the destination's endpoints",
-        ),
-        (
-            format!("diff {} {dead}", source.endpoints[0]),
-            "check that cluster's endpoints",
-        ),
-        (
-            format!("copy a/ b/ --to {}", locked.endpoints[0]),
-            "give --dest-user",
-        ),
+        (format!("mirror {dead} --once --give-up-after 1s"), "check the destination's endpoints"),
+        (format!("copy a/ b/ --to {dead}"), "check the destination's endpoints"),
+        (format!("diff {} {dead}", source.endpoints[0]), "check that cluster's endpoints"),
+        (format!("copy a/ b/ --to {}", locked.endpoints[0]), "give --dest-user"),
     ] {
         let failed = run(&source, &line);
         assert!(failed.stderr_text().contains(expected), "{failed}");
-        assert!(
-            !failed.stderr_text().contains("ETCDTOOL_ENDPOINTS"),
-            "{failed}"
-        );
+        assert!(!failed.stderr_text().contains("ETCDTOOL_ENDPOINTS"), "{failed}");
     }
 }
 
@@ -93,10 +61,5 @@ fn copy_warns_of_destination_flags_without_a_destination() {
     let source = cluster();
     put(&source, "a/1", "1");
     let copied = run(&source, "copy a/ b/ --dest-user reader").expect(0);
-    assert!(
-        copied
-            .stderr_text()
-            .contains("--dest-user has no effect without --to"),
-        "{copied}"
-    );
+    assert!(copied.stderr_text().contains("--dest-user has no effect without --to"), "{copied}");
 }

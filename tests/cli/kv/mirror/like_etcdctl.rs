@@ -99,9 +99,7 @@ fn make_mirror_copies_the_same_keys_as_etcdctl() {
         write_last(&source, &key);
         for destination in &destinations {
             wait_for(&format!("{key} with {flags}"), || {
-                keys(destination, "")
-                    .keys()
-                    .any(|held| held.ends_with(&format!("last{number}")))
+                keys(destination, "").keys().any(|held| held.ends_with(&format!("last{number}")))
             });
         }
         // Existing keys may be copied after the last one.
@@ -124,17 +122,10 @@ fn make_mirror_prints_its_count_every_30_seconds() {
     let source = Cluster::start(&version, 1, &[]);
     let destination = Cluster::start(&version, 1, &[]);
     puts(&source, "", 0..7, "v");
-    let line = [
-        "make-mirror",
-        destination.endpoints[0].as_str(),
-        "--dest-prefix",
-    ];
+    let line = ["make-mirror", destination.endpoints[0].as_str(), "--dest-prefix"];
     let mut expected = Running::start(etcdctl(&version, &source, line.into_iter().chain(["a/"])));
     let mut actual = Running::start(drop_in(&source, line.into_iter().chain(["b/"])));
     let mut native = Running::start(tool(&source, line.into_iter().chain(["c/"])));
-    assert_eq!(
-        [expected.line(), actual.line(), native.line()],
-        ["7", "7", "7"]
-    );
+    assert_eq!([expected.line(), actual.line(), native.line()], ["7", "7", "7"]);
     assert_eq!(native.signal(Signal::TERM).1, "7\n");
 }

@@ -23,9 +23,7 @@ pub(super) fn wait_for_key(destination: &Cluster, key: &str) {
 
 /// Puts these keys in one transaction.
 pub(super) fn puts(source: &Cluster, prefix: &str, numbers: std::ops::Range<usize>, value: &str) {
-    let puts: String = numbers
-        .map(|number| format!("put {prefix}{number:05} {value}\n"))
-        .collect();
+    let puts: String = numbers.map(|number| format!("put {prefix}{number:05} {value}\n")).collect();
     let txn = format!("\n{puts}\n\n");
     tool(source, ["txn"]).stdin(txn).run().expect(0);
 }
@@ -46,14 +44,8 @@ fn make_mirror_copies_from_the_oldest_to_the_newest_etcd() {
     }
     run(&source, "put other/a unseen").expect(0);
     run(&destination, "put copy/own stays").expect(0);
-    let running = mirror(
-        &source,
-        &destination,
-        "--prefix app/ --dest-prefix copy/ -o jsonl",
-    );
-    wait_for("the first copy", || {
-        keys(&destination, "copy/").len() == 2001
-    });
+    let running = mirror(&source, &destination, "--prefix app/ --dest-prefix copy/ -o jsonl");
+    wait_for("the first copy", || keys(&destination, "copy/").len() == 2001);
 
     // Changes after the first copy: a transaction with puts and a delete, and a deleted range.
     let txn = "\nput app/00000 second\nput app/new \"\\x00\\xff\"\ndel app/00001\n\n\n";
@@ -84,10 +76,7 @@ fn make_mirror_copies_from_the_oldest_to_the_newest_etcd() {
     let (code, stdout, stderr) = running.signal(Signal::TERM);
     assert_eq!(code, 143, "{stderr}");
     let counts: serde_json::Value = serde_json::from_str(stdout.trim()).unwrap();
-    assert_eq!(
-        (&counts["puts"], &counts["deletes"]),
-        (&2004.into(), &101.into())
-    );
+    assert_eq!((&counts["puts"], &counts["deletes"]), (&2004.into(), &101.into()));
     // With JSON output, stderr has only errors.
     assert_eq!(stderr, "");
 }
@@ -110,10 +99,7 @@ fn make_mirror_works_on_every_version() {
 fn make_mirror_splits_transactions_for_the_destinations_limits() {
     let version = newest();
     let source = Cluster::start(&version, 1, &[]);
-    let arguments = [
-        "--etcd-arg=--max-txn-ops=10",
-        "--etcd-arg=--max-request-bytes=200000",
-    ];
+    let arguments = ["--etcd-arg=--max-txn-ops=10", "--etcd-arg=--max-request-bytes=200000"];
     let destination = Cluster::start(&version, 1, &arguments);
     puts(&source, "a/", 0..60, "v");
     puts(&source, "b/", 0..10, &"x".repeat(100_000));
@@ -133,10 +119,7 @@ fn secured(destination: &Cluster) -> Vec<String> {
         format!("--dest-{name}={value}")
     });
     let endpoint = destination.endpoints[0].clone();
-    ["make-mirror".to_owned(), endpoint]
-        .into_iter()
-        .chain(flags)
-        .collect()
+    ["make-mirror".to_owned(), endpoint].into_iter().chain(flags).collect()
 }
 
 #[test]
@@ -168,37 +151,17 @@ fn make_mirror_uses_tls_and_a_user_at_the_destination() {
     terminal.press_control('c');
     assert_eq!(terminal.end().1, 130);
 
-    let wrong = tool(&source, &line)
-        .env("ETCDTOOL_DEST_PASSWORD", "wrong")
-        .run()
-        .expect(7);
-    assert!(
-        wrong.stderr_text().contains("authentication failed"),
-        "{wrong}"
-    );
+    let wrong = tool(&source, &line).env("ETCDTOOL_DEST_PASSWORD", "wrong").run().expect(7);
+    assert!(wrong.stderr_text().contains("authentication failed"), "{wrong}");
     assert!(!wrong.stderr_text().contains("wrong\""), "{wrong}");
-    let without_user: Vec<_> = line
-        .iter()
-        .filter(|word| !word.starts_with("--dest-user"))
-        .collect();
+    let without_user: Vec<_> =
+        line.iter().filter(|word| !word.starts_with("--dest-user")).collect();
     tool(&source, without_user).run().expect(7);
     let untrusted = line.iter().filter(|word| !word.starts_with("--dest-ca"));
-    let untrusted = tool(&source, untrusted)
-        .env("ETCDTOOL_DEST_PASSWORD", password)
-        .run();
-    assert!(
-        untrusted
-            .expect(3)
-            .stderr_text()
-            .contains("TLS at https://")
-    );
+    let untrusted = tool(&source, untrusted).env("ETCDTOOL_DEST_PASSWORD", password).run();
+    assert!(untrusted.expect(3).stderr_text().contains("TLS at https://"));
     let missing = tool(&source, ["make-mirror", "x:1", "--dest-cacert", "/nowhere"]).run();
-    assert!(
-        missing
-            .expect(2)
-            .stderr_text()
-            .contains("cannot read /nowhere")
-    );
+    assert!(missing.expect(2).stderr_text().contains("cannot read /nowhere"));
 }
 
 #[test]
@@ -213,10 +176,7 @@ fn make_mirror_reports_a_compacted_revision() {
         let line = format!("make-mirror --rev 2 {}", destination.endpoints[0]);
         let ended = run(&source, &line).expect(1);
         let stderr = ended.stderr_text();
-        assert!(
-            stderr.contains("revision 2 of the source is gone, the oldest is 4"),
-            "{ended}"
-        );
+        assert!(stderr.contains("revision 2 of the source is gone, the oldest is 4"), "{ended}");
         let ended = run(&source, &format!("{line} -o json")).expect(1);
         assert_eq!(ended.json(), serde_json::json!([]));
     }
@@ -226,17 +186,11 @@ fn make_mirror_reports_a_compacted_revision() {
 fn make_mirror_refuses_a_copy_into_its_own_source() {
     let server = SOURCES.newest();
     let url = &server.endpoints[0];
-    for flags in [
-        "",
-        "--prefix a/",
-        "--prefix a/ --dest-prefix a/b/",
-        "--prefix a/ --no-dest-prefix",
-    ] {
+    for flags in
+        ["", "--prefix a/", "--prefix a/ --dest-prefix a/b/", "--prefix a/ --no-dest-prefix"]
+    {
         let refused = run(server, &format!("make-mirror {flags} {url}")).expect(2);
-        assert!(
-            refused.stderr_text().contains("the source cluster"),
-            "{refused}"
-        );
+        assert!(refused.stderr_text().contains("the source cluster"), "{refused}");
     }
     write_last(server, "within/a");
     let running = mirror(server, server, "--prefix within/ --dest-prefix beside/");
@@ -260,15 +214,8 @@ fn make_mirror_reports_mistakes_and_unreachable_clusters() {
         run(server, &line).expect(2);
     }
     write_last(server, "dead/a");
-    let dead = run(
-        server,
-        "make-mirror 127.0.0.1:1 --prefix dead/ --dest-prefix b/",
-    )
-    .expect(3);
-    assert!(
-        dead.stderr_text().contains("writing to the destination"),
-        "{dead}"
-    );
+    let dead = run(server, "make-mirror 127.0.0.1:1 --prefix dead/ --dest-prefix b/").expect(3);
+    assert!(dead.stderr_text().contains("writing to the destination"), "{dead}");
     let dead = run(
         server,
         &format!("make-mirror {url} --endpoints 127.0.0.1:1 --prefix a/ --dest-prefix b/"),

@@ -13,14 +13,7 @@ use crate::support::{Cluster, Member, Running, newest, offline, run, tool, versi
 fn metrics_show_counts_lag_and_reconnects() {
     let mut source = Member::start(&newest(), &[]);
     let destination = cluster();
-    let words = [
-        "mirror",
-        "--prefix",
-        "k/",
-        "--metrics-addr",
-        ":0",
-        &destination.endpoints[0],
-    ];
+    let words = ["mirror", "--prefix", "k/", "--metrics-addr", ":0", &destination.endpoints[0]];
     source.tool(["put", "k/first", "12345"]).run().expect(0);
     let mut mirror = Running::start(source.tool(words));
     mirror.wait_for_stderr("metrics are at http://");
@@ -45,9 +38,7 @@ fn metrics_show_counts_lag_and_reconnects() {
 
     source.tool(["put", "k/a", "1"]).run().expect(0);
     source.tool(["del", "k/first"]).run().expect(0);
-    wait_for("both changes", || {
-        metrics()("keys_total{change=\"delete\"}") == 1.0
-    });
+    wait_for("both changes", || metrics()("keys_total{change=\"delete\"}") == 1.0);
     let value = metrics();
     assert_eq!(value("keys_total{change=\"put\"}"), 2.0);
     assert_eq!(value("source_revision"), 4.0);
@@ -70,9 +61,7 @@ fn metrics_show_counts_lag_and_reconnects() {
     wait_for("the source to be there again", again);
 
     // Silent connections don't block others; other paths and methods don't exist.
-    let silent: Vec<_> = (0..20)
-        .map(|_| TcpStream::connect(address).unwrap())
-        .collect();
+    let silent: Vec<_> = (0..20).map(|_| TcpStream::connect(address).unwrap()).collect();
     for other in ["GET /", "POST /metrics", "GET /metrics/more"] {
         let (head, _) = http_request(address, other);
         assert!(head.starts_with("HTTP/1.1 404 "), "{head}");
@@ -85,10 +74,7 @@ fn metrics_show_counts_lag_and_reconnects() {
     let taken = taken.expect(2);
     let stderr = taken.stderr_text();
     assert!(!stderr.contains("os error"), "{stderr}");
-    assert!(
-        stderr.contains("cannot serve metrics at 127.0.0.1:"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("cannot serve metrics at 127.0.0.1:"), "{stderr}");
     for wrong in ["nowhere", "::1:9100", "a:b"] {
         let words = ["mirror", "--metrics-addr", wrong, "127.0.0.1:1"];
         offline(words).run().expect(2);
@@ -108,13 +94,7 @@ fn checkpoint_moves_on_while_no_mirrored_key_changes() {
         let start = || {
             let to = format!("--dest-prefix={version}/");
             let mark = format!("--checkpoint-key={key}");
-            let words = [
-                "mirror",
-                "--prefix=k/",
-                &to,
-                &mark,
-                &destination.endpoints[0],
-            ];
+            let words = ["mirror", "--prefix=k/", &to, &mark, &destination.endpoints[0]];
             Running::start(tool(&source, words))
         };
         let revision = || {
@@ -138,14 +118,9 @@ fn checkpoint_moves_on_while_no_mirrored_key_changes() {
         let mut mirror = start();
         run(&source, "put k/a 1").expect(0);
         mirror.wait_for_stderr("mirroring to");
-        wait_for("the change", || {
-            !keys(&destination, &format!("{version}/")).is_empty()
-        });
+        wait_for("the change", || !keys(&destination, &format!("{version}/")).is_empty());
         let (_, _, stderr) = mirror.signal(Signal::INT);
-        assert!(
-            !stderr.contains("compacted before they were mirrored"),
-            "{stderr}"
-        );
+        assert!(!stderr.contains("compacted before they were mirrored"), "{stderr}");
     }
 }
 
@@ -159,18 +134,13 @@ fn key_equal_to_the_prefix_is_left_out() {
     let to = [destination.endpoints[0].as_str()];
     let once = words.into_iter().chain(["--once"]).chain(to);
     let finished = tool(&source, once).run().expect(0);
-    assert!(
-        finished.stderr_text().contains("'a/' is not mirrored"),
-        "{finished}"
-    );
+    assert!(finished.stderr_text().contains("'a/' is not mirrored"), "{finished}");
     assert_eq!(finished.stdout_text(), "1\n");
     let mut mirror = Running::start(tool(&source, words.into_iter().chain(to)));
     mirror.wait_for_stderr("'a/' is not mirrored");
     run(&source, "put a/ 2").expect(0);
     run(&source, "put a/y 1").expect(0);
-    wait_for("the change", || {
-        run(&destination, "get y --exit-code").code == 0
-    });
+    wait_for("the change", || run(&destination, "get y --exit-code").code == 0);
     run(&destination, "get x --exit-code").expect(0);
     mirror.signal(Signal::INT);
 }

@@ -18,9 +18,7 @@ fn mirror_warns_of_leases() {
     mirror.wait_for_stderr("are copied");
     run(&source, "put leader a --ttl 10m").expect(0);
     mirror.wait_for_stderr("without their lease");
-    wait_for("the key", || {
-        run(&destination, "get leader --exit-code").code == 0
-    });
+    wait_for("the key", || run(&destination, "get leader --exit-code").code == 0);
     mirror.signal(Signal::INT);
     run(&source, "put other a --ttl 10m").expect(0);
     for flags in ["--dry-run", "-o json"] {
@@ -37,10 +35,7 @@ fn diff_ignores_checkpoints_unless_their_prefix_is_named() {
     run(&source, "put k/a 1").expect(0);
     let terminal = Terminal::start(tool(&source, ["mirror", "--once", url]));
     let (shown, _) = terminal.end();
-    assert!(
-        shown.contains("mirrored: 1 written, 0 deleted, up to revision 2"),
-        "{shown}"
-    );
+    assert!(shown.contains("mirrored: 1 written, 0 deleted, up to revision 2"), "{shown}");
     once(&source, &destination, "--prefix k/ --checkpoint-key own").expect(0);
     run(&source, &format!("diff {url}")).expect(0);
     run(&source, &format!("diff {url} --prefix __etcdtool/")).expect(5);
@@ -56,15 +51,8 @@ fn mirror_once_ends_at_a_certificate_that_is_refused_later() {
         [&trusted, &other].map(|it| it.sign("server", &certificate(NAMES, "server")));
     let cert = format!("--cert-file={}", shown.cert.display());
     let key = format!("--key-file={}", shown.key.display());
-    let (source, mut destination) = (
-        cluster(),
-        Member::start(&newest(), &[AUTO_TLS, &cert, &key]),
-    );
-    write_keys(
-        &source,
-        (0..2_000).map(|key| format!("k/{key}").into_bytes()),
-        b"v",
-    );
+    let (source, mut destination) = (cluster(), Member::start(&newest(), &[AUTO_TLS, &cert, &key]));
+    write_keys(&source, (0..2_000).map(|key| format!("k/{key}").into_bytes()), b"v");
     let (sender, held) = channel();
     let address = destination.url.trim_start_matches("https://");
     let proxy = Proxy::filtering(address, move |_, before| {

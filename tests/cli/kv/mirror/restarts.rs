@@ -27,12 +27,7 @@ fn mirror_loses_and_repeats_nothing_after_crashes() {
     // The mirror starts before the first write, so that it follows every change and the keys' versions are equal.
     let mut mirror = start(&source, &destination);
     wait_for("the checkpoint", || {
-        let words = [
-            "get",
-            "__etcdtool/mirror/",
-            "--prefix",
-            "--print-value-only",
-        ];
+        let words = ["get", "__etcdtool/mirror/", "--prefix", "--print-value-only"];
         let mark = destination.tool(words).run().expect(0);
         mark.stdout_text().contains("\"number\":2")
     });
@@ -92,18 +87,10 @@ fn mirror_compares_all_keys_after_a_compaction() {
         there.remove("k/gone").is_some() && there == keys(&source, "k/")
     });
     run(&source, "put k/c 1").expect(0);
-    wait_for("the change", || {
-        keys(&destination, "k/").contains_key("k/c")
-    });
+    wait_for("the change", || keys(&destination, "k/").contains_key("k/c"));
     let (_, _, stderr) = mirror.signal(Signal::INT);
-    assert!(
-        stderr.contains("compacted before they were mirrored"),
-        "{stderr}"
-    );
-    assert!(
-        stderr.contains("1 key exists only at the destination"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("compacted before they were mirrored"), "{stderr}");
+    assert!(stderr.contains("1 key exists only at the destination"), "{stderr}");
     let _mirror = start(&source, &destination, "--prefix k/ --prune");
     wait_until_equal(&source, &destination);
 }
@@ -154,13 +141,7 @@ fn mirror_prune_compares_all_keys_at_each_start() {
 #[test]
 fn mirror_compares_all_keys_after_a_restore_of_the_source() {
     let (mut source, destination) = (Member::start(&newest(), &[]), cluster());
-    let words = [
-        "mirror",
-        "--prefix",
-        "k/",
-        "--once",
-        &destination.endpoints[0],
-    ];
+    let words = ["mirror", "--prefix", "k/", "--once", &destination.endpoints[0]];
     let mirror = |source: &Member, names: &[&str]| {
         for key in names {
             source.tool(["put", key, "1"]).run().expect(0);
@@ -173,23 +154,14 @@ fn mirror_compares_all_keys_after_a_restore_of_the_source() {
     let prune = words.into_iter().chain(["--prune", "--yes"]);
     for _ in 0..2 {
         let finished = source.tool(prune.clone()).run().expect(5);
-        assert!(
-            finished.stderr_text().contains("--prune would delete"),
-            "{finished}"
-        );
+        assert!(finished.stderr_text().contains("--prune would delete"), "{finished}");
         // Before a second run, the revision is higher than that of the checkpoint.
         for key in 0..8 {
-            source
-                .tool(["put", "other", &key.to_string()])
-                .run()
-                .expect(0);
+            source.tool(["put", "other", &key.to_string()]).run().expect(0);
         }
     }
     let finished = mirror(&source, &["k/e"]);
-    assert!(
-        finished.stderr_text().contains("the source lacks changes"),
-        "{finished}"
-    );
+    assert!(finished.stderr_text().contains("the source lacks changes"), "{finished}");
     let names = run(&destination, "get k/ --prefix --count-only").expect(0);
     assert_eq!(names.stdout_text(), "5\n");
 }
@@ -237,10 +209,7 @@ fn mirror_notices_a_restored_source_with_a_higher_revision() {
         put(&source, key);
     }
     let finished = once(&source);
-    assert!(
-        finished.stderr_text().contains("the source lacks changes"),
-        "{finished}"
-    );
+    assert!(finished.stderr_text().contains("the source lacks changes"), "{finished}");
     let finished = once(&source);
     assert!(!finished.stderr_text().contains("older"), "{finished}");
 }
@@ -304,10 +273,7 @@ fn mirror_count_is_a_minimum_after_a_lost_response() {
         let line = ["mirror", "--once", "--prefix=k/", flag, &at];
         let mirror = tool(&source, line).run().expect(0);
         let stderr = mirror.stderr_text();
-        assert!(
-            stderr.contains("\nat least 0 keys: more may have been written"),
-            "{mirror}"
-        );
+        assert!(stderr.contains("\nat least 0 keys: more may have been written"), "{mirror}");
         assert_eq!(keys(&source, "k/"), keys(&destination, "k/"));
     }
 }

@@ -29,9 +29,7 @@ fn has(cluster: &Cluster, key: &str) -> bool {
 
 /// Writes this number of keys in one revision.
 fn write(source: &Cluster, prefix: &str, keys: usize) {
-    let puts: String = (0..keys)
-        .map(|number| format!("put {prefix}{number:04} v\n"))
-        .collect();
+    let puts: String = (0..keys).map(|number| format!("put {prefix}{number:04} v\n")).collect();
     let txn = format!("\n{puts}\n\n");
     tool(source, ["txn"]).stdin(txn).run().expect(0);
 }
@@ -42,9 +40,7 @@ fn transaction_sizes(destination: &Cluster, prefix: &str) -> Vec<usize> {
     let mut transactions = BTreeMap::new();
     for line in got.stdout_text().lines() {
         let kv: Value = serde_json::from_str(line).unwrap();
-        *transactions
-            .entry(kv["mod_revision"].as_i64().unwrap())
-            .or_insert(0) += 1;
+        *transactions.entry(kv["mod_revision"].as_i64().unwrap()).or_insert(0) += 1;
     }
     transactions.into_values().collect()
 }
@@ -80,10 +76,8 @@ fn large_revision_is_copied_in_one_transaction() {
 #[test]
 #[ignore = "slow: size"]
 fn too_large_revision_is_split() {
-    let (source, destination) = (
-        source(),
-        Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=10"]),
-    );
+    let (source, destination) =
+        (source(), Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=10"]));
     let _mirror = mirror(&source, &destination, "cut/", "");
     write(&source, "cut/", 1_500);
     wait_for("the keys", || count(&destination, "cut/") == 1_500);
@@ -105,10 +99,8 @@ fn max_changes_limits_the_size_of_transactions() {
 #[test]
 #[ignore = "slow: size"]
 fn max_changes_allows_larger_transactions() {
-    let (source, destination) = (
-        source(),
-        Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=400"]),
-    );
+    let (source, destination) =
+        (source(), Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=400"]));
     let keys = KEYS + 100;
     let _mirror = mirror(&source, &destination, "more/", "--max-changes 5000");
     write(&source, "more/", keys);

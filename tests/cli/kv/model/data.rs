@@ -15,17 +15,7 @@ pub(super) type State = BTreeMap<Vec<u8>, Entry>;
 
 /// Some are prefixes of others.
 const PREFIXES: &[&[u8]] = &[b"a", b"a/", b"a/b/", "ü/".as_bytes(), b"\xff/"];
-const NAMES: &[&str] = &[
-    "",
-    "a",
-    "ab",
-    "ü",
-    "анна",
-    "борис",
-    "олег",
-    "x/b.json",
-    "a b",
-];
+const NAMES: &[&str] = &["", "a", "ab", "ü", "анна", "борис", "олег", "x/b.json", "a b"];
 const VALUES: &[&[u8]] = &[
     b"",
     b"done",
@@ -40,21 +30,13 @@ const VALUES: &[&[u8]] = &[
 pub(super) type Filter = (&'static str, &'static str, fn(&[u8], &[u8]) -> bool);
 
 pub(super) const FILTERS: &[Filter] = &[
-    ("--match", "**/[аб]*", |key, _| {
-        last_level(key).starts_with(['а', 'б'])
-    }),
-    ("--match", "**/?", |key, _| {
-        last_level(key).chars().count() == 1
-    }),
+    ("--match", "**/[аб]*", |key, _| last_level(key).starts_with(['а', 'б'])),
+    ("--match", "**/?", |key, _| last_level(key).chars().count() == 1),
     ("--match", "**.json", |key, _| key.ends_with(b".json")),
     ("--match", "!**a", |key, _| !key.ends_with(b"a")),
     ("--grep", "^M.ller", |_, value| value == "Müller".as_bytes()),
-    ("--grep", r"(?i)\bm[üu]ller\b", |_, value| {
-        value.starts_with(b"M")
-    }),
-    ("--grep", "foo.*bar|^$", |_, value| {
-        value.starts_with(b"foo") || value.is_empty()
-    }),
+    ("--grep", r"(?i)\bm[üu]ller\b", |_, value| value.starts_with(b"M")),
+    ("--grep", "foo.*bar|^$", |_, value| value.starts_with(b"foo") || value.is_empty()),
 ];
 
 fn last_level(key: &[u8]) -> String {
@@ -125,8 +107,7 @@ pub(super) fn entry(object: &Value) -> Entry {
 pub(super) fn printed_state(finished: &Finished) -> State {
     let lines = json_lines(finished);
     let keys = lines.iter();
-    keys.filter_map(|it| Some((bytes(it, "key")?, entry(it))))
-        .collect()
+    keys.filter_map(|it| Some((bytes(it, "key")?, entry(it)))).collect()
 }
 
 /// The keys that differ.
@@ -146,10 +127,7 @@ pub(super) fn describe(expected: &State, found: &State) -> String {
     let keys = differing(expected, found);
     let lines = keys.iter().take(5).map(|key| {
         let (expected, found) = (show(expected.get(*key)), show(found.get(*key)));
-        format!(
-            "{}: expected {expected:?}, found {found:?}\n",
-            key.escape_ascii()
-        )
+        format!("{}: expected {expected:?}, found {found:?}\n", key.escape_ascii())
     });
     format!("{} keys differ\n{}", keys.len(), lines.collect::<String>())
 }

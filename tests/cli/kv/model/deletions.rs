@@ -43,10 +43,7 @@ fn delete(model: &mut Model, prefix: &[u8], (flag, pattern, accepts): Filter) ->
     selected.retain(|key, (value, _)| accepts(key, value));
     let line = format!("del @ --prefix {flag} {pattern}");
     let planned = model.read(&format!("{line} --dry-run -o jsonl"), &[prefix]);
-    assert!(
-        printed_state(&planned).keys().eq(selected.keys()),
-        "{planned}"
-    );
+    assert!(printed_state(&planned).keys().eq(selected.keys()), "{planned}");
     let finished = model.run(&line, &[prefix], b"").expect(0);
     assert_eq!(finished.stdout_text(), format!("{}\n", selected.len()));
     model.now.retain(|key, _| !selected.contains_key(key));
@@ -65,10 +62,7 @@ fn undelete(model: &mut Model, prefix: &[u8], deleted: &State) -> bool {
     let finished = model.run("undelete @ --prefix", &[prefix], b"");
     assert_eq!(planned.code, finished.code, "{planned}{finished}");
     if finished.code != 5 {
-        assert!(
-            printed_state(&planned).keys().eq(expected.keys()),
-            "{planned}"
-        );
+        assert!(printed_state(&planned).keys().eq(expected.keys()), "{planned}");
         model.now.extend(expected);
         model.check(&finished.expect(0));
         return true;

@@ -65,10 +65,6 @@ pub(super) fn change(model: &mut Model, prefix: &[u8], mut keys: Vec<Vec<u8>>) {
     keys.push([prefix, unique.as_bytes()].concat());
     for key in keys {
         let lease = model.choose(&[None, Some(0), Some(lease)]);
-        set(
-            model,
-            key,
-            lease.map(|lease| (unique.clone().into(), lease)),
-        );
+        set(model, key, lease.map(|lease| (unique.clone().into(), lease)));
     }
 }

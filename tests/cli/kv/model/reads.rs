@@ -8,11 +8,7 @@ fn assert_prints(finished: &Finished, expected: &State) {
     let found = printed_state(finished);
     let command = finished.to_string();
     let command = command.lines().next().unwrap();
-    assert!(
-        found == *expected,
-        "{command}: {}",
-        describe(expected, &found)
-    );
+    assert!(found == *expected, "{command}: {}", describe(expected, &found));
 }
 
 pub(super) fn filters(model: &mut Model) {
@@ -81,11 +77,7 @@ pub(super) fn history(model: &mut Model) {
             }
         }
         let expected = below(expected, prefix);
-        assert!(
-            state == expected,
-            "{revision}: {}",
-            describe(&expected, &state)
-        );
+        assert!(state == expected, "{revision}: {}", describe(&expected, &state));
     }
     assert_eq!(changes.next(), None);
 }

@@ -39,14 +39,9 @@ pub(super) fn of_prune(model: &mut Model) {
         |key: &Vec<u8>| !key.starts_with(prefix) || tree.contains_key(key) || is_leased(key);
     let deleted = before.keys().filter(|key| !is_kept(key)).count();
     let line = format!("import tree.yaml --prefix @ --prune {flags} --max-deletes");
-    model
-        .read(&format!("{line} {}", deleted - 1), &[prefix])
-        .expect(5);
+    model.read(&format!("{line} {}", deleted - 1), &[prefix]).expect(5);
 
-    let file = model
-        .folder
-        .path()
-        .join(format!("undo-{}", model.revision()));
+    let file = model.folder.path().join(format!("undo-{}", model.revision()));
     let file = model.random.bool().then(|| file.display().to_string());
     let saves = file.iter().map(|file| format!("--undo {file}"));
     let line = format!("{line} {deleted} {}", saves.collect::<String>());
@@ -59,9 +54,7 @@ pub(super) fn of_prune(model: &mut Model) {
     assert_eq!(has_warned, tree.keys().any(is_leased), "{done}");
     model.now.extend(tree);
     model.check(&done);
-    model
-        .read("diff tree.yaml --prefix @ --skip-leased", &[prefix])
-        .expect(0);
+    model.read("diff tree.yaml --prefix @ --skip-leased", &[prefix]).expect(0);
     let command = file.map_or_else(|| printed_undo(&done), |file| format!("import {file}"));
     undo(model, prefix, &before, &command);
 }

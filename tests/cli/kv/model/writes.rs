@@ -43,12 +43,7 @@ pub(super) fn write(model: &mut Model, key: Vec<u8>, value: Vec<u8>, lease: i64)
 
 /// Revokes a lease, or lets one expire.
 pub(super) fn end_lease(model: &mut Model) {
-    let ended = match model
-        .leases
-        .first()
-        .copied()
-        .filter(|_| model.random.u8(..4) > 0)
-    {
+    let ended = match model.leases.first().copied().filter(|_| model.random.u8(..4) > 0) {
         Some(lease) => revoke(model, lease),
         None => {
             let key = model.key();

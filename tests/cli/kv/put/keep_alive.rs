@@ -27,10 +27,7 @@ fn register(server: &Cluster, key: &str) -> Running {
 fn key_exists_while_the_command_runs() {
     SERVERS.each(|server| {
         let line = "put alive/a --ttl 10m --keep-alive -- sh -c";
-        let script = [
-            "\"$0\" get alive/a --raw; exit 42",
-            env!("CARGO_BIN_EXE_etcdtool"),
-        ];
+        let script = ["\"$0\" get alive/a --raw; exit 42", env!("CARGO_BIN_EXE_etcdtool")];
         let ended = tool(server, words(line).chain(script)).stdin("piped").run();
         assert_eq!(ended.expect(42).stdout_text(), "piped");
         run(server, "get alive/a --exit-code").expect(4);
@@ -108,11 +105,7 @@ fn service_that_outlasts_sighup_ends_with_its_script() {
 fn key_comes_back_after_its_lease_was_revoked() {
     SERVERS.each(|server| {
         let mut running = register(server, "alive/c");
-        run(
-            server,
-            &format!("lease revoke {}", lease(server, "alive/c")),
-        )
-        .expect(0);
+        run(server, &format!("lease revoke {}", lease(server, "alive/c"))).expect(0);
         running.wait_for_stderr("was missing; recreated it");
         assert_eq!(value(server, "alive/c"), "mine");
         assert_eq!(running.signal(Signal::INT).0, 130);
@@ -128,9 +121,7 @@ fn key_of_another_client_is_neither_overwritten_nor_deleted() {
     run(server, "put alive/d theirs").expect(0);
     running.wait_for_stderr("another client has written");
     run(server, &format!("lease revoke {ours}")).expect(0);
-    wait_for("the new lease", || {
-        run(server, &format!("lease timetolive {ours}")).code == 0
-    });
+    wait_for("the new lease", || run(server, &format!("lease timetolive {ours}")).code == 0);
     assert_eq!(value(server, "alive/d"), "theirs");
     run(server, "del alive/d").expect(0);
     running.wait_for_stderr("was missing; recreated it");
@@ -138,12 +129,7 @@ fn key_of_another_client_is_neither_overwritten_nor_deleted() {
     assert_eq!(running.signal(Signal::TERM).0, 143);
     assert_eq!(value(server, "alive/d"), "theirs");
     let line = "put alive/d mine --ttl 9 --keep-alive --if-absent -- echo started";
-    assert!(
-        !run(server, line)
-            .expect(5)
-            .stdout_text()
-            .contains("started")
-    );
+    assert!(!run(server, line).expect(5).stdout_text().contains("started"));
     assert_eq!(value(server, "alive/d"), "theirs");
 }
 
@@ -156,9 +142,7 @@ fn key_outlives_an_outage() {
     members.kill(0);
     running.wait_for_stderr("was lost");
     members.start_one(0, &newest(), &[]);
-    wait_for("the deletion", || {
-        members.tool(words("del k")).run().code == 0
-    });
+    wait_for("the deletion", || members.tool(words("del k")).run().code == 0);
     running.wait_for_stderr("was missing; recreated it");
     assert_eq!(running.signal(Signal::TERM).0, 143);
     members.tool(words("get k --exit-code")).run().expect(4);
@@ -185,8 +169,6 @@ fn separator_starts_a_command_only_with_keep_alive() {
         run(server, line).expect(2);
     }
     run(server, "get alive/f --exit-code").expect(4);
-    drop_in(server, words("put alive/f -- v ignored"))
-        .run()
-        .expect(0);
+    drop_in(server, words("put alive/f -- v ignored")).run().expect(0);
     assert_eq!(value(server, "alive/f"), "v");
 }

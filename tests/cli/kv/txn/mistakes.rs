@@ -153,14 +153,9 @@ fn txn_mistakes_have_line_and_column() {
         error: line 1, column 225: missing field `target`
           cause: in the file [tmp]/wrong.json
         "#);
-    let structured = tool(server, words("txn -o json"))
-        .stdin("val(\"a\" = \"x\"\n")
-        .run()
-        .expect(2);
-    assert!(
-        structured.stderr_text().contains("line 1, column 9"),
-        "{structured}"
-    );
+    let structured =
+        tool(server, words("txn -o json")).stdin("val(\"a\" = \"x\"\n").run().expect(2);
+    assert!(structured.stderr_text().contains("line 1, column 9"), "{structured}");
 }
 
 /// A blank line too much moves requests to the next part.
@@ -168,10 +163,7 @@ fn txn_mistakes_have_line_and_column() {
 fn requests_that_can_never_run_are_refused() {
     let server = SERVERS.newest();
     for (text, reason) in [
-        (
-            "\nput never/a 1\n\nput never/b 2\n\n",
-            "there is no condition",
-        ),
+        ("\nput never/a 1\n\nput never/b 2\n\n", "there is no condition"),
         ("\n\nput never/a 1\n\n", "there is no condition"),
     ] {
         let refused = tool(server, ["txn"]).stdin(text).run().expect(2);
@@ -195,8 +187,5 @@ fn txn_refused_by_the_server_has_a_hint() {
     txn_from_stdin(server, "\nput twice x\nput twice y\n\n\n").expect(1);
     let many: String = (0..200).map(|n| format!("put many/{n} x\n")).collect();
     let refused = txn_from_stdin(server, &format!("\n{many}\n\n")).expect(1);
-    assert!(
-        refused.stderr_text().contains("--max-txn-ops is the limit"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("--max-txn-ops is the limit"), "{refused}");
 }

@@ -70,15 +70,9 @@ fn a_lock_has_one_holder_at_a_time() {
     assert_eq!(counted.stdout_text(), rounds.to_string());
     // Other stores can use the growing revisions as fencing tokens.
     let revisions = read(&place, "revisions");
-    let revisions: Vec<i64> = revisions
-        .lines()
-        .map(|line| line.parse().unwrap())
-        .collect();
+    let revisions: Vec<i64> = revisions.lines().map(|line| line.parse().unwrap()).collect();
     assert_eq!(revisions.len(), rounds);
-    assert!(
-        revisions.windows(2).all(|pair| pair[0] < pair[1]),
-        "{revisions:?}"
-    );
+    assert!(revisions.windows(2).all(|pair| pair[0] < pair[1]), "{revisions:?}");
     std::fs::remove_dir_all(&place).unwrap();
 }
 
@@ -100,11 +94,7 @@ fn an_election_has_one_leader_at_a_time() {
                     assert_eq!(leader.line(), proposal);
                     let shown = tool(server, ["elect", "contended/election", "--leader"]);
                     assert!(
-                        shown
-                            .run()
-                            .expect(0)
-                            .stdout_text()
-                            .ends_with(&format!("\n{proposal}\n"))
+                        shown.run().expect(0).stdout_text().ends_with(&format!("\n{proposal}\n"))
                     );
                     terms.fetch_add(1, Ordering::SeqCst);
                     assert!(led.swap(false, Ordering::SeqCst));

@@ -100,10 +100,8 @@ fn fence_gives_no_permissions() {
 #[test]
 fn fence_fits_the_key_of_a_running_lock() {
     let server = SERVERS.newest();
-    let script = format!(
-        "{} put inner/fenced 1 --fence \"$ETCD_LOCK_KEY\"",
-        env!("CARGO_BIN_EXE_etcdtool")
-    );
+    let script =
+        format!("{} put inner/fenced 1 --fence \"$ETCD_LOCK_KEY\"", env!("CARGO_BIN_EXE_etcdtool"));
     locked(server, "lock inside", &script).run().expect(0);
     assert_eq!(stdout_of(server, "get inner/fenced"), "inner/fenced\n1\n");
 }
@@ -122,11 +120,7 @@ fn mistakes_with_tokens_are_refused() {
         ("lock --renew name", 2, "is not a lock token"),
         ("lock --release other/5eed1", 4, "is no longer held"),
         ("lock --release data/of/5eed1", 4, "is no longer held"),
-        (
-            "put a 1 --fence ''",
-            2,
-            "--fence is empty: it needs a lock key",
-        ),
+        ("put a 1 --fence ''", 2, "--fence is empty: it needs a lock key"),
         ("del a --prefix --match * --fence a/1", 2, "--fence"),
     ] {
         let error = stderr_of(tool(server, words(line)), code);

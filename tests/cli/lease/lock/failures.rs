@@ -12,17 +12,8 @@ use crate::support::{
 
 #[test]
 fn lock_and_elect_exit_with_3_if_endpoints_refuse() {
-    for line in [
-        "lock a true",
-        "lock a",
-        "elect a b",
-        "elect a --leader",
-        "elect a -l",
-    ] {
-        offline_line(line)
-            .env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1")
-            .run()
-            .expect(3);
+    for line in ["lock a true", "lock a", "elect a b", "elect a --leader", "elect a -l"] {
+        offline_line(line).env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1").run().expect(3);
     }
 }
 
@@ -50,9 +41,7 @@ fn lost_response_to_the_lock_key_revokes_the_lease() {
         let stderr = stderr_of(locked(server, &line, "echo never"), 3);
         assert!(stderr.contains("its lease was revoked"), "{stderr}");
         assert_eq!(queue_length(server, "ghost/place"), 0);
-        locked(server, "lock ghost/place --wait 0", "true")
-            .run()
-            .expect(0);
+        locked(server, "lock ghost/place --wait 0", "true").run().expect(0);
     });
 }
 
@@ -73,10 +62,7 @@ fn lost_response_to_the_grant_revokes_the_lease() {
         for lease in leases["leases"].as_array().into_iter().flatten() {
             let id = format!("{:x}", lease["id"].as_i64().unwrap());
             let asked = etcdctl(&server.version, server, ["lease", "timetolive", &id]).run();
-            assert!(
-                !asked.stdout_text().contains("granted with TTL(65s)"),
-                "{asked}"
-            );
+            assert!(!asked.stdout_text().contains("granted with TTL(65s)"), "{asked}");
         }
     });
 }
@@ -91,14 +77,8 @@ fn lock_exits_with_8_if_its_lease_may_remain() {
             signal(pid, kind);
         }
     };
-    let first = format!(
-        "--command-timeout 1500ms --endpoints {}",
-        cluster.endpoints[0]
-    );
-    for line in [
-        format!("lock ghost/quorum {first}"),
-        format!("elect ghost/quorum me {first}"),
-    ] {
+    let first = format!("--command-timeout 1500ms --endpoints {}", cluster.endpoints[0]);
+    for line in [format!("lock ghost/quorum {first}"), format!("elect ghost/quorum me {first}")] {
         // A member that has noticed the loss of its leader would refuse the grant.
         run(&cluster, "put ghost/leader yes --command-timeout 20s").expect(0);
         signal_others(Signal::STOP);
@@ -121,10 +101,7 @@ fn lock_exits_with_8_if_it_cannot_be_released() {
         let ran = locked(&server, "lock ghost/kept --command-timeout 1s", &script).run();
         signal(pid, Signal::CONT);
         let ran = ran.expect(code);
-        assert!(
-            ran.stderr_text().contains("may stay held for 10 s"),
-            "{ran}"
-        );
+        assert!(ran.stderr_text().contains("may stay held for 10 s"), "{ran}");
         run(&server, "del ghost/kept --prefix").expect(0);
     }
 }
@@ -146,11 +123,8 @@ fn lock_is_released_once_there_is_a_quorum_again() {
             "kill -STOP {pid}; until grep -q '^State:.T' /proc/{pid}/status; do sleep 0.01; done"
         )
     });
-    let mut holder = Running::start(locked(
-        &cluster,
-        &line,
-        &format!("{}; echo stopped", stop.join("; ")),
-    ));
+    let mut holder =
+        Running::start(locked(&cluster, &line, &format!("{}; echo stopped", stop.join("; "))));
     assert_eq!(holder.line(), "stopped");
     let stopped = Instant::now();
     std::thread::spawn(move || {
@@ -171,42 +145,23 @@ fn permission_denied_exits_with_7() {
     for arguments in [
         vec!["user", "add", "guest:guest"],
         vec!["role", "add", "guests"],
-        vec![
-            "role",
-            "grant-permission",
-            "guests",
-            "readwrite",
-            "open/",
-            "open0",
-        ],
+        vec!["role", "grant-permission", "guests", "readwrite", "open/", "open0"],
         vec!["user", "grant-role", "guest", "guests"],
     ] {
         etcdctl(&server.version, &server, arguments).run().expect(0);
     }
     let guest = |program: Program| {
         let program = program.env("ETCDTOOL_USER", "guest:guest");
-        program
-            .without_env("ETCDTOOL_PASSWORD")
-            .without_env("ETCDCTL_PASSWORD")
+        program.without_env("ETCDTOOL_PASSWORD").without_env("ETCDCTL_PASSWORD")
     };
-    for line in [
-        "lock closed true",
-        "elect closed me",
-        "elect closed --leader",
-    ] {
+    for line in ["lock closed true", "elect closed me", "elect closed --leader"] {
         guest(tool(&server, words(line))).run().expect(7);
     }
     assert_eq!(queue_length(&server, "closed"), 0);
-    guest(tool(&server, words("lock open true")))
-        .run()
-        .expect(0);
-    guest(tool(&server, words("elect open --leader")))
-        .run()
-        .expect(4);
+    guest(tool(&server, words("lock open true"))).run().expect(0);
+    guest(tool(&server, words("elect open --leader"))).run().expect(4);
     let leader = "elect open me --exec";
     let ask = [env!("CARGO_BIN_EXE_etcdtool"), "elect", "open", "--leader"];
-    let finished = guest(tool(&server, words(leader).chain(ask)))
-        .run()
-        .expect(0);
+    let finished = guest(tool(&server, words(leader).chain(ask))).run().expect(0);
     assert!(finished.stdout_text().ends_with("\nme\n"), "{finished}");
 }

@@ -30,9 +30,7 @@ fn interrupted_waiter_leaves_no_key() {
         let key = holder.line();
         for (signal, code) in SIGNALS {
             let waiter = Running::start(locked(server, "lock ends/waiter", "echo never"));
-            wait_for("a place in the queue", || {
-                queue_length(server, "ends/waiter") == 2
-            });
+            wait_for("a place in the queue", || queue_length(server, "ends/waiter") == 2);
             let (ended, stdout, _) = waiter.signal(signal);
             assert_eq!((ended, stdout.as_str()), (code, ""));
             assert_eq!(queue_length(server, "ends/waiter"), 1);
@@ -68,11 +66,7 @@ fn signals_are_passed_to_the_command() {
 /// Starts a waiter that prints a line when it gets the lock.
 fn waiter(server: &Cluster, name: &str, is_etcdtool: bool) -> Running {
     let line = ["lock", name, "echo", "mine"];
-    Running::start(if is_etcdtool {
-        tool(server, line)
-    } else {
-        etcdctl(&newest(), server, line)
-    })
+    Running::start(if is_etcdtool { tool(server, line) } else { etcdctl(&newest(), server, line) })
 }
 
 /// Ends the holder with the signal; returns the time until the waiter has the lock.
@@ -136,15 +130,11 @@ fn interrupted_drop_in_lock_ends_like_etcdctl() {
             holder.line();
             for program in [etcdctl(&newest(), server, lock), drop_in(server, lock)] {
                 let waiter = Running::start(program);
-                wait_for("a place in the queue", || {
-                    queue_length(server, "ends/drop-in") == 2
-                });
+                wait_for("a place in the queue", || queue_length(server, "ends/drop-in") == 2);
                 let (code, stdout, stderr) = waiter.signal(signal);
                 assert_eq!((code, stdout.as_str()), (1, ""));
                 // etcdctl's client logs calls that the signal interrupts.
-                let errors = stderr
-                    .lines()
-                    .filter(|line| !line.starts_with("{\"level\":"));
+                let errors = stderr.lines().filter(|line| !line.starts_with("{\"level\":"));
                 assert_eq!(errors.collect::<Vec<_>>(), ["Error: context canceled"]);
                 assert_eq!(queue_length(server, "ends/drop-in"), 1);
             }

@@ -24,10 +24,7 @@ fn revoked_lease_ends_the_command() {
             stderr.contains("error: the lock lost/revoked was lost, and sh was terminated"),
             "{stderr}"
         );
-        assert!(
-            stderr.contains("hint: another client may hold it by now"),
-            "{stderr}"
-        );
+        assert!(stderr.contains("hint: another client may hold it by now"), "{stderr}");
     });
 }
 
@@ -97,10 +94,7 @@ fn cluster_without_answers_for_the_ttl_ends_the_command() {
     let (code, _, stderr) = running.end();
     signal(server.pids[0], Signal::CONT);
     assert_eq!(code, 8);
-    assert!(
-        stderr.contains("could not be renewed within its 4 seconds"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("could not be renewed within its 4 seconds"), "{stderr}");
 }
 
 #[test]
@@ -133,10 +127,7 @@ fn success_after_the_loss_of_the_lock_exits_with_8() {
         server.version.program("etcdctl").display()
     );
     let ran = locked(server, "lock lost/late", &script).run().expect(8);
-    assert!(
-        ran.stderr_text().contains("the lock lost/late was lost"),
-        "{ran}"
-    );
+    assert!(ran.stderr_text().contains("the lock lost/late was lost"), "{ran}");
 }
 
 /// etcdctl watches the lease only without a command, and then exits with 1.

@@ -17,11 +17,7 @@ fn name_like_a_subcommand_asks_on_a_terminal() {
         terminal.type_line(answer);
         assert_eq!(terminal.end().1, code, "{line}");
     }
-    for line in [
-        "lock release /usr/bin/env",
-        "lock release echo 1",
-        "lock --yes release true",
-    ] {
+    for line in ["lock release /usr/bin/env", "lock release echo 1", "lock --yes release true"] {
         assert_eq!(Terminal::start(tool(server, words(line))).end().1, 0);
     }
 }
@@ -42,10 +38,7 @@ fn flag_after_the_command_is_reported_before_the_command_runs() {
     for program in [tool(server, line), drop_in(server, line)] {
         let done = program.started_by(&with_job).run().expect(0);
         let stderr = done.stderr_text();
-        assert!(
-            stderr.starts_with("warning: lock takes '-q' for itself"),
-            "{done}"
-        );
+        assert!(stderr.starts_with("warning: lock takes '-q' for itself"), "{done}");
         assert!(stderr.contains(" lock flags -- bash <…>`"), "{done}");
         assert!(stderr.ends_with("\ngot apply\n"), "{done}");
     }
@@ -58,10 +51,7 @@ fn help_instead_of_the_command_is_reported() {
     for program in [tool(server, line), drop_in(server, line)] {
         let done = program.run().expect(0);
         let stderr = done.stderr_text();
-        assert!(
-            stderr.starts_with("warning: './dump' was not run"),
-            "{done}"
-        );
+        assert!(stderr.starts_with("warning: './dump' was not run"), "{done}");
         assert!(stderr.contains(" lock backup -- ./dump <…>`"), "{done}");
     }
     assert_eq!(run(server, "lock backup -h").expect(0).stderr_text(), "");

@@ -38,10 +38,7 @@ fn locks_and_elections_refuse_endpoints_of_two_clusters() {
             .env("ETCD_LOCK_KEY", "two/e/5c4e")
             .env("ETCD_LOCK_REV", "1");
         let refused = program.run().expect(2);
-        assert!(
-            refused.stderr_text().contains(DIFFERENT),
-            "{line}: {refused}"
-        );
+        assert!(refused.stderr_text().contains(DIFFERENT), "{line}: {refused}");
     }
     assert_eq!(clusters.map(|it| count_keys(it, "two/")), [0, 0]);
     let as_etcdctl = drop_in(clusters[0], words("lock etcdctl true"));
@@ -54,11 +51,7 @@ fn locks_and_elections_refuse_endpoints_of_two_clusters() {
 fn two_clusters_with_authentication_are_refused() {
     for version in versions() {
         let clusters = [(); 2].map(|()| Cluster::start(&version, 1, &[]));
-        for line in [
-            "user add root:secret",
-            "user grant-role root root",
-            "auth enable",
-        ] {
+        for line in ["user add root:secret", "user grant-role root root", "auth enable"] {
             for cluster in &clusters {
                 drop_in(cluster, words(line)).run().expect(0);
             }
@@ -85,16 +78,8 @@ fn dead_endpoints_do_not_hold_up_a_lock() {
 fn commands_for_each_endpoint_warn_of_two_clusters() {
     let (one, other) = (ONE.newest(), OTHER.newest());
     let endpoints = [one.endpoint_list(), other.endpoint_list()].join(",");
-    for line in [
-        "endpoint status",
-        "endpoint health",
-        "endpoint hashkv -o json",
-    ] {
+    for line in ["endpoint status", "endpoint health", "endpoint hashkv -o json"] {
         let warned = run(one, &format!("{line} --endpoints {endpoints}")).expect(0);
-        assert_eq!(
-            warned.stderr_text().matches(DIFFERENT).count(),
-            1,
-            "{warned}"
-        );
+        assert_eq!(warned.stderr_text().matches(DIFFERENT).count(), 1, "{warned}");
     }
 }

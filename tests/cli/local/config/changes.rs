@@ -23,15 +23,9 @@ fn context_is_created_used_changed_and_deleted() {
         done("config set prod endpoints=https://a:1,b:2 protected=true"),
         "the context prod is created\n"
     );
-    assert_eq!(
-        done("config set dev endpoints=c:3 user=me"),
-        "the context dev is created\n"
-    );
+    assert_eq!(done("config set dev endpoints=c:3 user=me"), "the context dev is created\n");
     assert_eq!(done("config use dev"), "the current context is dev\n");
-    assert_eq!(
-        done("config set dev user= dial-timeout=3s"),
-        "the context dev is changed\n"
-    );
+    assert_eq!(done("config set dev user= dial-timeout=3s"), "the context dev is changed\n");
     assert_eq!(done("config get-contexts"), "prod\ndev\n");
     assert_eq!(
         done("config view --context dev"),
@@ -70,14 +64,8 @@ fn config_set_refuses_invalid_values() {
         ("config set a", "required"),
         ("config set a b", "expected KEY=VALUE"),
         ("config set a endpoint=x:1", "did you mean endpoints?"),
-        (
-            "config set a password=s3cr3t",
-            "password-file or password-command",
-        ),
-        (
-            "config set a user=root:s3cr3t",
-            "passwords cannot be stored",
-        ),
+        ("config set a password=s3cr3t", "password-file or password-command"),
+        ("config set a user=root:s3cr3t", "passwords cannot be stored"),
         ("config set a dial-timeout=5", "expected a unit"),
         ("config set '' user=a", "a context needs a name"),
         ("config set a password-file=x", "no effect without user"),
@@ -116,22 +104,14 @@ fn config_import_env_stores_no_secrets() {
         .env("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "true")
         .env("ETCDCTL_DIAL_TIMEOUT", "3s");
     let finished = full.run().expect(0);
-    assert!(
-        finished.stderr_text().contains("is not stored"),
-        "{finished}"
-    );
+    assert!(finished.stderr_text().contains("is not stored"), "{finished}");
     assert_eq!(
         home.text(),
         "[contexts.staging]\nendpoints = [\"https://c:1\"]\ncacert = \"/etc/hosts\"\ninsecure-skip-tls-verify = true\nuser = \"root\"\ndial-timeout = \"3s\"\n"
     );
     let again = stderr_of(import("staging").env("ETCDCTL_ENDPOINTS", "a:1"), 2);
-    assert!(
-        again.contains("the context staging already exists"),
-        "{again}"
-    );
-    let token = import("t")
-        .env("ETCDCTL_AUTH_JWT_TOKEN", "s3cr3t")
-        .env("ETCDCTL_ENDPOINTS", "a:1");
+    assert!(again.contains("the context staging already exists"), "{again}");
+    let token = import("t").env("ETCDCTL_AUTH_JWT_TOKEN", "s3cr3t").env("ETCDCTL_ENDPOINTS", "a:1");
     assert!(stderr_of(token, 0).contains("the token is not stored"));
     assert!(!home.text().contains("s3cr3t"));
     // The current context has no effect here, even if its files are missing.
@@ -141,15 +121,10 @@ fn config_import_env_stores_no_secrets() {
     let unread = stderr_of(import("t3").env("ETCDCTL_CACERT", "/gone"), 2);
     assert!(unread.contains("cannot read /gone"), "{unread}");
     let nothing = stderr_of(import("none"), 2);
-    assert!(
-        nothing.contains("no environment variable to import"),
-        "{nothing}"
-    );
+    assert!(nothing.contains("no environment variable to import"), "{nothing}");
     // The variables that the playground prints are enough.
     let server = super::SERVERS.newest();
     let play = crate::support::tool(server, ["config", "import-env", "play"]);
     home.configure(play).run().expect(0);
-    home.configure(offline(["get", "k", "--context", "play"]))
-        .run()
-        .expect(0);
+    home.configure(offline(["get", "k", "--context", "play"])).run().expect(0);
 }

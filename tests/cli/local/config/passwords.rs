@@ -22,50 +22,28 @@ fn context_password_comes_from_a_file_or_a_command() {
     for version in versions() {
         let (cluster, password) = secured(&version);
         let endpoints = cluster.endpoint_list();
-        let by_file = home(
-            &format!("file-{version}"),
-            &endpoints,
-            "password-file = 'secret'",
-        );
-        std::fs::write(
-            by_file.file().with_file_name("secret"),
-            format!("{password}\nmore\n"),
-        )
-        .unwrap();
+        let by_file = home(&format!("file-{version}"), &endpoints, "password-file = 'secret'");
+        std::fs::write(by_file.file().with_file_name("secret"), format!("{password}\nmore\n"))
+            .unwrap();
         by_file.run("get k").run().expect(0);
         let runs = by_file.0.join("runs");
-        let script = format!(
-            "echo ran >> {}; echo to stderr >&2; echo '{password}'",
-            runs.display()
-        );
+        let script =
+            format!("echo ran >> {}; echo to stderr >&2; echo '{password}'", runs.display());
         let lines = format!("password-command = ['sh', '-c', \"\"\"{script}\"\"\"]");
         let by_program = home(&format!("command-{version}"), &endpoints, &lines);
-        let got = by_program
-            .run("endpoint status --cluster -v")
-            .run()
-            .expect(0);
+        let got = by_program.run("endpoint status --cluster -v").run().expect(0);
         assert!(got.stderr_text().contains("to stderr"), "{got}");
         assert!(!got.stderr_text().contains(&password), "{got}");
         let count = || std::fs::read_to_string(&runs).unwrap().lines().count();
         assert_eq!(count(), 1);
         // The command runs only if its password is needed.
-        by_program
-            .run("get k")
-            .env("ETCDTOOL_PASSWORD", &password)
-            .run()
-            .expect(0);
-        by_program
-            .run(&format!("get k --user root:{password}"))
-            .run()
-            .expect(0);
+        by_program.run("get k").env("ETCDTOOL_PASSWORD", &password).run().expect(0);
+        by_program.run(&format!("get k --user root:{password}")).run().expect(0);
         by_program.run("config explain").run().expect(0);
         by_program.run("version").run().expect(0);
         assert_eq!(count(), 1);
         // The password is only for the context's user.
-        by_program
-            .run("get k --user other --password x")
-            .run()
-            .expect(7);
+        by_program.run("get k --user other --password x").run().expect(7);
         let prompted = stderr_of(by_program.run("get k --user other"), 2);
         assert!(prompted.contains("no terminal"), "{prompted}");
         assert_eq!(count(), 1);
@@ -75,17 +53,9 @@ fn context_password_comes_from_a_file_or_a_command() {
 #[test]
 fn failed_password_command_is_reported_with_its_line() {
     for (name, command, message) in [
-        (
-            "missing",
-            "['/nonexistent/program']",
-            "there is no such program",
-        ),
+        ("missing", "['/nonexistent/program']", "there is no such program"),
         ("unsplit", "['pass show x']", "no shell splits them"),
-        (
-            "fails",
-            "['sh', '-c', 'echo s3cr3t; exit 3']",
-            "it failed: exit status: 3",
-        ),
+        ("fails", "['sh', '-c', 'echo s3cr3t; exit 3']", "it failed: exit status: 3"),
         ("silent", "['true']", "it printed no password"),
         ("empty", "['echo']", "it printed no password"),
         (
@@ -99,33 +69,20 @@ fn failed_password_command_is_reported_with_its_line() {
             "no password within 200ms",
         ),
     ] {
-        let home = home(
-            name,
-            "127.0.0.1:1",
-            &format!("password-command = {command}"),
-        );
+        let home = home(name, "127.0.0.1:1", &format!("password-command = {command}"));
         let error = stderr_of(home.run("get k"), 2);
-        assert!(
-            error.contains(message) && error.contains("config.toml:5"),
-            "{error}"
-        );
+        assert!(error.contains(message) && error.contains("config.toml:5"), "{error}");
         assert!(!error.contains("s3cr3t"), "{error}");
     }
     let home = home("no-file", "127.0.0.1:1", "password-file = 'none'");
     let error = stderr_of(home.run("get k"), 2);
-    assert!(
-        error.contains("config.toml:5") && error.contains("cannot read"),
-        "{error}"
-    );
+    assert!(error.contains("config.toml:5") && error.contains("cannot read"), "{error}");
 }
 
 #[test]
 fn context_password_is_only_for_the_endpoints_of_the_context() {
-    let home = home(
-        "own",
-        "127.0.0.1:1",
-        "password-command = ['sh', '-c', 'echo ran >&2; echo secret']",
-    );
+    let home =
+        home("own", "127.0.0.1:1", "password-command = ['sh', '-c', 'echo ran >&2; echo secret']");
     let ran = |program: Program| stderr_of(program, 3).contains("ran");
     let left_out = |program: Program| {
         let error = stderr_of(program, 3);
@@ -138,24 +95,14 @@ fn context_password_is_only_for_the_endpoints_of_the_context() {
     assert!(left_out(get("").env("ETCDCTL_ENDPOINTS", "127.0.0.1:2")));
     assert!(left_out(get("--endpoints 127.0.0.1:1,127.0.0.1:2")));
     assert!(left_out(get("--endpoints https://127.0.0.1:1")));
-    assert!(left_out(
-        get("--endpoints 127.0.0.1:2").env("ETCDTOOL_CONTEXT", "a")
-    ));
+    assert!(left_out(get("--endpoints 127.0.0.1:2").env("ETCDTOOL_CONTEXT", "a")));
     // The endpoint is in the context, or the context is selected explicitly.
     assert!(ran(get("--endpoints 127.0.0.1:1")));
     assert!(ran(get("--endpoints 127.0.0.1:2 --context a")));
-    assert!(ran(get("")
-        .env("ETCDTOOL_ENDPOINTS", "127.0.0.1:2")
-        .env("ETCDTOOL_CONTEXT", "a")));
+    assert!(ran(get("").env("ETCDTOOL_ENDPOINTS", "127.0.0.1:2").env("ETCDTOOL_CONTEXT", "a")));
     // --context replaces the endpoints of the variable.
-    let named = stderr_of(
-        get("--context a -v").env("ETCDCTL_ENDPOINTS", "127.0.0.1:2"),
-        3,
-    );
-    assert!(
-        named.contains("ran") && !named.contains("127.0.0.1:2"),
-        "{named}"
-    );
+    let named = stderr_of(get("--context a -v").env("ETCDCTL_ENDPOINTS", "127.0.0.1:2"), 3);
+    assert!(named.contains("ran") && !named.contains("127.0.0.1:2"), "{named}");
 }
 
 /// `config explain` needs no password.
@@ -172,8 +119,5 @@ fn config_explain_reports_a_missing_password_file() {
     let plain = home.run("config explain -o plain").run().expect(0);
     assert!(plain.stdout_text().contains("/gone: "), "{plain}");
     let error = stderr_of(home.run("get k"), 2);
-    assert!(
-        error.contains("config.toml:5") && error.contains("/gone"),
-        "{error}"
-    );
+    assert!(error.contains("config.toml:5") && error.contains("/gone"), "{error}");
 }

@@ -39,23 +39,15 @@ fn protected_context_refuses_writes_without_a_terminal() {
     SERVERS.each(|server| {
         let home = home("refused", server);
         for line in WRITES {
-            for program in [
-                home.run(line),
-                home.run(line).env("ETCDTOOL_CONFIRM_CONTEXT", "prod"),
-            ] {
+            for program in [home.run(line), home.run(line).env("ETCDTOOL_CONFIRM_CONTEXT", "prod")]
+            {
                 let refused = stderr_of(program, 2);
-                assert!(
-                    refused.contains("the context prod is protected"),
-                    "{line}: {refused}"
-                );
+                assert!(refused.contains("the context prod is protected"), "{line}: {refused}");
                 assert!(refused.contains("--confirm-context"), "{line}: {refused}");
             }
         }
         let refused = stderr_of(home.run("del --yes protected/ --prefix"), 2);
-        assert!(
-            refused.contains("the context prod is protected"),
-            "{refused}"
-        );
+        assert!(refused.contains("the context prod is protected"), "{refused}");
         let txn = home.run("txn").stdin("\nput protected/t 1\n\n\n");
         assert!(stderr_of(txn, 2).contains("the context prod is protected"));
         // The endpoints of the context are protected, too.
@@ -69,13 +61,7 @@ fn protected_context_refuses_writes_without_a_terminal() {
             let refused = stderr_of(home.run(&line), 2);
             assert!(refused.contains(&belongs), "{refused}");
         }
-        for keys in [
-            "protected/a",
-            "protected/t",
-            "protected/l/",
-            "protected/e/",
-            "copy/",
-        ] {
+        for keys in ["protected/a", "protected/t", "protected/l/", "protected/e/", "copy/"] {
             let got = run(server, &format!("get {keys} --prefix --count-only")).expect(0);
             assert_eq!(got.stdout_text().trim(), "0", "{keys}");
         }
@@ -96,22 +82,13 @@ fn protected_context_refuses_writes_without_a_terminal() {
 fn confirm_context_flag_allows_writes() {
     SERVERS.each(|server| {
         let home = home("confirmed", server);
-        home.run("put protected/c 1 --confirm-context prod")
-            .run()
-            .expect(0);
-        home.run("del protected/c --confirm-context prod")
-            .run()
-            .expect(0);
-        home.run("lock protected/cl true --confirm-context prod")
-            .run()
-            .expect(0);
+        home.run("put protected/c 1 --confirm-context prod").run().expect(0);
+        home.run("del protected/c --confirm-context prod").run().expect(0);
+        home.run("lock protected/cl true --confirm-context prod").run().expect(0);
         let other = stderr_of(home.run("put protected/c 1 --confirm-context prd"), 2);
         assert!(other.contains("the context in use is prod"), "{other}");
         let none = stderr_of(offline_line("put a b --confirm-context prod"), 2);
-        assert!(
-            none.contains("--confirm-context prod does not match a context in use"),
-            "{none}"
-        );
+        assert!(none.contains("--confirm-context prod does not match a context in use"), "{none}");
     });
 }
 
@@ -120,11 +97,7 @@ fn typed_context_name_allows_writes() {
     SERVERS.each(|server| {
         let home = home("typed", server);
         // One prompt for all writes of a command; --yes does not answer it.
-        for line in [
-            "put protected/y 1",
-            "lock protected/yl true",
-            "del protected/y --yes",
-        ] {
+        for line in ["put protected/y 1", "lock protected/yl true", "del protected/y --yes"] {
             let mut terminal = Terminal::start(home.run(line));
             terminal.wait_for("The context 'prod' is protected: ");
             terminal.wait_for("Type the name of the context to continue: ");
@@ -194,9 +167,7 @@ fn server_is_protected_by_any_name() {
         let refused = stderr_of(home.run(&put), 2);
         let belongs = format!("the context prod is protected, and {given}:{port} belongs to it");
         assert!(refused.contains(&belongs), "{own}: {refused}");
-        home.run(&format!("{put} --confirm-context prod"))
-            .run()
-            .expect(0);
+        home.run(&format!("{put} --confirm-context prod")).run().expect(0);
     }
 }
 

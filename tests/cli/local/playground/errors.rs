@@ -15,10 +15,7 @@ fn playground_reports_a_port_in_use() {
     let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
     let address = taken.local_addr().unwrap();
     let base = address.port().to_string();
-    let done = folder
-        .playground(&newest(), &["--base-port", &base])
-        .run()
-        .expect(1);
+    let done = folder.playground(&newest(), &["--base-port", &base]).run().expect(1);
     assert_eq!(
         done.stderr_text(),
         format!(
@@ -32,17 +29,12 @@ fn playground_reports_a_port_in_use() {
 #[test]
 fn playground_reports_a_missing_etcd() {
     let hint = "  hint: install etcd (https://etcd.io/docs/latest/install/), or specify the binary with --etcd PATH\n";
-    let missing = offline(["playground", "--etcd", "/nowhere/etcd"])
-        .run()
-        .expect(1);
+    let missing = offline(["playground", "--etcd", "/nowhere/etcd"]).run().expect(1);
     assert_eq!(
         missing.stderr_text(),
         format!("error: cannot run /nowhere/etcd: there is no such file\n{hint}")
     );
-    let missing = offline(["playground"])
-        .env("PATH", "/nowhere")
-        .run()
-        .expect(1);
+    let missing = offline(["playground"]).env("PATH", "/nowhere").run().expect(1);
     assert_eq!(
         missing.stderr_text(),
         format!("error: cannot run etcd: no such program in PATH\n{hint}")
@@ -69,17 +61,11 @@ fn playground_refuses_other_data_directories() {
     std::fs::remove_file(folder.join("thesis.txt")).unwrap();
 
     // A failed first start leaves the folder empty.
-    refused(
-        &["--etcd-arg=--nonsense"],
-        1,
-        "flag provided but not defined",
-    );
+    refused(&["--etcd-arg=--nonsense"], 1, "flag provided but not defined");
     assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0);
 
     let mut running = Running::start(playground(&["--size=3"]));
-    BufReader::new(running.stdout())
-        .read_line(&mut String::new())
-        .unwrap();
+    BufReader::new(running.stdout()).read_line(&mut String::new()).unwrap();
     refused(&["--size=3"], 1, "another playground is using");
     running.send(Signal::INT);
     assert_eq!(running.code(), 130);
@@ -90,19 +76,14 @@ fn playground_refuses_other_data_directories() {
 fn playground_reports_a_member_that_fails_to_start() {
     for version in versions() {
         let folder = TempFolder::new();
-        let done = folder
-            .playground(&version, &["--size=3", "--etcd-arg=--nonsense"])
-            .run()
-            .expect(1);
+        let done =
+            folder.playground(&version, &["--size=3", "--etcd-arg=--nonsense"]).run().expect(1);
         let stderr = done.stderr_text();
         assert!(
             stderr.starts_with("error: m1 ended while it was starting: exit status: "),
             "{done}"
         );
-        assert!(
-            stderr.contains("flag provided but not defined: -nonsense"),
-            "{done}"
-        );
+        assert!(stderr.contains("flag provided but not defined: -nonsense"), "{done}");
         folder.expect_nothing_left("a member that died");
     }
 }
@@ -121,12 +102,7 @@ fn playground_checks_its_command_before_it_starts() {
         ("/etc/passwd", "it is not executable"),
         ("/", "it is not a file"),
     ] {
-        let done = offline(["playground", "--etcd", etcd, "--", command])
-            .run()
-            .expect(2);
-        assert_eq!(
-            done.stderr_text(),
-            format!("error: cannot run {command}: {reason}\n")
-        );
+        let done = offline(["playground", "--etcd", etcd, "--", command]).run().expect(2);
+        assert_eq!(done.stderr_text(), format!("error: cannot run {command}: {reason}\n"));
     }
 }

@@ -15,9 +15,7 @@ fn playground_exits_with_the_code_of_its_command() {
     for version in versions() {
         for (script, code) in [("exit 0", 0), ("exit 7", 7), ("kill -9 $$", 137)] {
             let folder = TempFolder::new();
-            let done = folder
-                .playground(&version, &["--", "sh", "-c", script])
-                .run();
+            let done = folder.playground(&version, &["--", "sh", "-c", script]).run();
             assert_eq!((done.code, done.stderr_text()), (code, ""), "{done}");
             folder.expect_nothing_left(script);
         }
@@ -47,9 +45,7 @@ fn interrupted(folder: &TempFolder, signal: Signal, script: &str) -> i32 {
     let words = ["--", "sh", "-c", &script];
     let mut running = Running::start(folder.playground(&newest(), &words));
     let mut line = String::new();
-    BufReader::new(running.stdout())
-        .read_line(&mut line)
-        .unwrap();
+    BufReader::new(running.stdout()).read_line(&mut line).unwrap();
     assert_eq!(line, "ready\n");
     running.send(signal);
     running.code()
@@ -71,9 +67,7 @@ fn killed_playground_leaves_no_member() {
     let folder = TempFolder::new();
     let mut running = Running::start(folder.playground(&newest(), &["--size=3"]));
     let mut line = String::new();
-    BufReader::new(running.stdout())
-        .read_line(&mut line)
-        .unwrap();
+    BufReader::new(running.stdout()).read_line(&mut line).unwrap();
     assert_eq!(folder.processes().len(), 3);
     running.send(Signal::KILL);
     assert_eq!(running.code(), 137);

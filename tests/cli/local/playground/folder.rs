@@ -99,9 +99,7 @@ impl Running {
             status.is_some()
         });
         let status = status.unwrap();
-        status
-            .code()
-            .unwrap_or_else(|| 128 + status.signal().unwrap())
+        status.code().unwrap_or_else(|| 128 + status.signal().unwrap())
     }
 }
 

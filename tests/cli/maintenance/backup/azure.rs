@@ -61,10 +61,7 @@ fn application_logs_in_with_a_federated_token_or_a_secret() {
 #[test]
 fn quotes_around_a_signature_are_not_sent() {
     let mock = cloud();
-    stderr_of(
-        list(&mock).env("AZURE_STORAGE_SAS_TOKEN", "\"sv=1&sig=a\""),
-        0,
-    );
+    stderr_of(list(&mock).env("AZURE_STORAGE_SAS_TOKEN", "\"sv=1&sig=a\""), 0);
     assert!(mock.has_seen(&["&sv=1&sig=a "]));
 }
 
@@ -72,11 +69,7 @@ fn quotes_around_a_signature_are_not_sent() {
 fn connection_string_keeps_the_variables_that_it_has_no_field_for() {
     let mock = cloud();
     // If the endpoint were lost, the request would end at this proxy.
-    let list = || {
-        list(&mock)
-            .env("HTTPS_PROXY", &mock.url)
-            .env("AZURE_STORAGE_KEY", "AAAA")
-    };
+    let list = || list(&mock).env("HTTPS_PROXY", &mock.url).env("AZURE_STORAGE_KEY", "AAAA");
     let variable = "AZURE_STORAGE_CONNECTION_STRING";
     stderr_of(list().env(variable, "SharedAccessSignature=sig=a"), 0);
     assert!(mock.has_seen(&["&sig=a "]) && !mock.has_seen(&["SharedKey"]));
@@ -96,10 +89,7 @@ fn no_message_has_a_key_or_a_signature() {
         ("AZURE_STORAGE_KEY", "secret!"),
         ("AZURE_STORAGE_SAS_TOKEN", "secret"),
         ("AZURE_STORAGE_SAS_TOKEN", "http://host/?sv=1&sig=secret"),
-        (
-            "AZURE_STORAGE_SAS_TOKEN",
-            "SharedAccessSignature=sv=1&sig=secret",
-        ),
+        ("AZURE_STORAGE_SAS_TOKEN", "SharedAccessSignature=sv=1&sig=secret"),
         ("AZURE_STORAGE_CONNECTION_STRING", "secret"),
         ("AZURE_STORAGE_ENDPOINT", "http://127.0.0.1:1/?sig=secret"),
         ("AZURE_STORAGE_CONNECTION_STRING", "AccountName=secret!"),
@@ -156,10 +146,7 @@ fn azurite_accepts_a_signature_and_a_connection_string() {
 
 #[test]
 fn invalid_token_is_an_error() {
-    for (valid, invalid) in [
-        ("from-mock", "a\\nb"),
-        ("4000000000", "18000000000000000000"),
-    ] {
+    for (valid, invalid) in [("from-mock", "a\\nb"), ("4000000000", "18000000000000000000")] {
         let mock = HttpMock::start(move |_| Reply::With(200, TOKEN.replace(valid, invalid)));
         let message = stderr_of(list(&mock).env("AZURE_USE_MANAGED_IDENTITY", "true"), 1);
         assert!(message.contains("invalid credentials"), "{message}");

@@ -15,10 +15,7 @@ pub(super) fn program(store: &Store, server: &Cluster, line: &str) -> Program {
 
 pub(super) fn listed(store: &Store, prefix: &str) -> Vec<Value> {
     let line = format!("backup list STORE/{prefix} -o json");
-    let list = program(store, SERVERS.newest(), &line)
-        .run()
-        .expect(0)
-        .json();
+    let list = program(store, SERVERS.newest(), &line).run().expect(0).json();
     check("backup-list", &list);
     list["backups"].as_array().unwrap().clone()
 }
@@ -63,10 +60,7 @@ fn create_list_check_and_prune(store: &Store, server: &Cluster) {
         copy(store, &created, other, 3);
     }
     let backups = listed(store, &prefix);
-    assert!(
-        backups.len() == 3 && backups.iter().all(|it| it["problem"].is_null()),
-        "{backups:?}"
-    );
+    assert!(backups.len() == 3 && backups.iter().all(|it| it["problem"].is_null()), "{backups:?}");
     run("status", "").expect(0);
     run("check", "--all").expect(0);
     let line = format!("backup check {oldest} -o jsonl");
@@ -99,41 +93,25 @@ fn take_objects(store: &Store) {
     run("snapshot save STORE/single/").expect(2);
     run(&format!("snapshot save {url}")).expect(2);
     run(&format!("get object/key --from {url}")).expect(2);
-    let save = format!(
-        "snapshot save {url} {} --no-overwrite -o json",
-        key.encrypt()
-    );
+    let save = format!("snapshot save {url} {} --no-overwrite -o json", key.encrypt());
     check("snapshot-save", &run(&save).expect(0).json());
     run(&save).expect(5);
-    assert!(
-        store
-            .read("single/etcd.db.age")
-            .starts_with(b"age-encryption.org/")
-    );
+    assert!(store.read("single/etcd.db.age").starts_with(b"age-encryption.org/"));
     run(&format!("backup create STORE/times {}", key.encrypt())).expect(0);
     run("del object/key").expect(0);
     for (line, expected) in [
         ("snapshot status URL", "correct"),
         ("snapshot restore URL --data-dir data", "restored"),
-        (
-            "snapshot restore URL --members a=http://a:1,b=http://b:1",
-            "db.age --identity /",
-        ),
+        ("snapshot restore URL --members a=http://a:1,b=http://b:1", "db.age --identity /"),
         ("get object/key --from URL", "confidential"),
-        (
-            "get object/key --backups STORE/times --at now",
-            "confidential",
-        ),
+        ("get object/key --backups STORE/times --at now", "confidential"),
         ("history object/key --backups STORE/times", "confidential"),
     ] {
         let finished = run(&line.replace("URL", url)).expect(0);
         assert!(finished.stdout_text().contains(expected), "{finished}");
     }
     let health = run("health --backups STORE/times -o json");
-    assert!(
-        health.stdout_text().contains("less than 26 hours old"),
-        "{health}"
-    );
+    assert!(health.stdout_text().contains("less than 26 hours old"), "{health}");
     run(&format!("import {url} --prefix object/")).expect(0);
     run(&format!("diff {url} --prefix object/")).expect(0);
 }
@@ -149,10 +127,7 @@ fn concurrent_uploads_do_not_replace_each_other() {
         program(minio, SERVERS.newest(), &line).run().expect(0);
     });
     let backups = listed(minio, "concurrent");
-    assert!(
-        backups.len() == 3 && backups.iter().all(|it| it["problem"].is_null()),
-        "{backups:?}"
-    );
+    assert!(backups.len() == 3 && backups.iter().all(|it| it["problem"].is_null()), "{backups:?}");
 }
 
 #[test]
@@ -167,15 +142,9 @@ fn store_is_verified_with_the_own_authority() {
         refused.contains("AWS_SECRET_ACCESS_KEY") && !refused.contains("mistyped"),
         "{refused}"
     );
-    let missing = stderr_of(
-        program(&minio, SERVERS.newest(), "backup list s3://missing"),
-        2,
-    );
+    let missing = stderr_of(program(&minio, SERVERS.newest(), "backup list s3://missing"), 2);
     assert!(missing.contains("NoSuchBucket"), "{missing}");
-    create()
-        .env("AWS_CHECKSUM_ALGORITHM", "sha256")
-        .run()
-        .expect(0);
+    create().env("AWS_CHECKSUM_ALGORITHM", "sha256").run().expect(0);
     assert!(listed(&minio, "")[0]["problem"].is_null());
 }
 

@@ -9,11 +9,8 @@ const ASSUMED: &str = "<AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIden
     <AccessKeyId>FROM-MOCK</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>session</SessionToken>\
     <Expiration>2099-01-01T00:00:00Z</Expiration>\
     </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>";
-const SIGNED: [&str; 3] = [
-    "GET /backups",
-    "Credential=FROM-MOCK/",
-    "x-amz-security-token: session",
-];
+const SIGNED: [&str; 3] =
+    ["GET /backups", "Credential=FROM-MOCK/", "x-amz-security-token: session"];
 
 pub(super) fn cloud() -> HttpMock {
     HttpMock::start(|head| {
@@ -73,16 +70,10 @@ fn keys_come_from_variables_a_web_identity_or_a_container() {
     let mock = cloud();
     let program = || {
         list(&mock)
-            .env(
-                "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-                format!("{}/container", mock.url),
-            )
+            .env("AWS_CONTAINER_CREDENTIALS_FULL_URI", format!("{}/container", mock.url))
             .env("AWS_CONTAINER_AUTHORIZATION_TOKEN", "in-a-variable")
     };
-    stderr_of(
-        program().env("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE", &token),
-        0,
-    );
+    stderr_of(program().env("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE", &token), 0);
     assert!(mock.has_seen(&SIGNED) && mock.has_seen(&["authorization: of-the-pod"]));
     stderr_of(program(), 0);
     assert!(mock.has_seen(&["authorization: in-a-variable"]));
@@ -106,10 +97,7 @@ fn invalid_settings_are_refused_before_anything_is_sent() {
         ("AWS_SSE_BUCKET_KEY_ENABLED", "perhaps"),
     ] {
         let refused = stderr_of(with_keys(list(&mock)).env(name, value), 2);
-        assert!(
-            refused.contains(name) && !refused.contains("secret"),
-            "{refused}"
-        );
+        assert!(refused.contains(name) && !refused.contains("secret"), "{refused}");
     }
     for location in [
         "s3://",
@@ -122,10 +110,7 @@ fn invalid_settings_are_refused_before_anything_is_sent() {
     ] {
         let program = with_keys(offline_line(&format!("backup list {location}")));
         let refused = stderr_of(program.env("AWS_ENDPOINT_URL", &mock.url), 2);
-        assert!(
-            refused.contains("s3://BUCKET/PATH") && !refused.contains("secret"),
-            "{refused}"
-        );
+        assert!(refused.contains("s3://BUCKET/PATH") && !refused.contains("secret"), "{refused}");
     }
     assert!(!mock.has_seen(&[]));
 }
@@ -138,17 +123,11 @@ fn unusable_token_file_is_named_only_by_its_variable() {
     std::fs::write(&large, "secret".repeat(20_000)).unwrap();
     for (variable, companion) in [
         ("AWS_WEB_IDENTITY_TOKEN_FILE", "AWS_ROLE_ARN"),
-        (
-            "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
-            "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-        ),
+        ("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE", "AWS_CONTAINER_CREDENTIALS_FULL_URI"),
     ] {
         for file in [&folder.path("secret"), &lines, &large] {
             let refused = stderr_of(list(&mock).env(variable, file).env(companion, &mock.url), 2);
-            assert!(
-                refused.contains(variable) && !refused.contains("secret"),
-                "{refused}"
-            );
+            assert!(refused.contains(variable) && !refused.contains("secret"), "{refused}");
         }
     }
     assert!(!mock.has_seen(&[]));
@@ -158,10 +137,8 @@ fn unusable_token_file_is_named_only_by_its_variable() {
 fn conflicts_that_concern_uploads_do_not_prevent_reading() {
     let mock = cloud();
     let key = "A".repeat(43) + "=";
-    let customer_key = [
-        ("AWS_CHECKSUM_ALGORITHM", "sha256"),
-        ("AWS_SSE_CUSTOMER_KEY_BASE64", &key),
-    ];
+    let customer_key =
+        [("AWS_CHECKSUM_ALGORITHM", "sha256"), ("AWS_SSE_CUSTOMER_KEY_BASE64", &key)];
     for variables in [&customer_key[..], &[("AWS_SSE_BUCKET_KEY_ENABLED", "true")]] {
         let with_variables = |program: Program| {
             let program = with_keys(program).env("AWS_ENDPOINT_URL", &mock.url);
@@ -216,10 +193,7 @@ fn bucket_that_demands_encryption_gets_the_headers_or_a_hint() {
     let with_key = || save().env("AWS_SSE_KMS_KEY_ID", "ours");
     stderr_of(with_key(), 7);
     assert!(mock.has_seen(&["encryption: aws:kms\r", "kms-key-id: ours"]));
-    stderr_of(
-        with_key().env("AWS_SERVER_SIDE_ENCRYPTION", "aws:kms:dsse"),
-        7,
-    );
+    stderr_of(with_key().env("AWS_SERVER_SIDE_ENCRYPTION", "aws:kms:dsse"), 7);
     assert!(mock.has_seen(&["encryption: aws:kms:dsse", "kms-key-id: ours"]));
     stderr_of(with_key().env("AWS_SERVER_SIDE_ENCRYPTION", "AES256"), 2);
 }

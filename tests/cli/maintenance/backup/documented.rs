@@ -32,11 +32,7 @@ fn shell(script: &str, folder: &Folder) -> Finished {
     let path = format!("{}:{}:{path}", programs.display(), ours.display());
     let server = SERVERS.newest();
     let program = Program::new("sh", ["-euc", script]).at(server);
-    program
-        .in_folder(&folder.path(""))
-        .env("PATH", path)
-        .env("STORED", folder.path("stored"))
-        .run()
+    program.in_folder(&folder.path("")).env("PATH", path).env("STORED", folder.path("stored")).run()
 }
 
 #[test]
@@ -55,9 +51,7 @@ fn documented_unit_creates_a_backup() {
     let folder = Folder::new();
     std::fs::create_dir(folder.path("backups")).unwrap();
     let units = moved(&file("examples/etcd-backup.service"), &folder);
-    let command = units
-        .lines()
-        .find_map(|line| line.strip_prefix("ExecStart=/usr/bin/"));
+    let command = units.lines().find_map(|line| line.strip_prefix("ExecStart=/usr/bin/"));
     shell(command.unwrap(), &folder).expect(0);
     let backups = std::fs::read_dir(folder.path("backups")).unwrap();
     assert_eq!(backups.count(), 2);
@@ -95,24 +89,15 @@ fn documented_cron_job_uploads_an_encrypted_backup() {
         "the folder also has the key of the authority"
     );
     let (_, arguments) = manifests.split_once("args:\n").unwrap();
-    let arguments = arguments
-        .lines()
-        .map_while(|line| line.trim().strip_prefix("- "));
-    let arguments = arguments.map(|it| {
-        it.replace("PUBLIC_KEY", &key.public)
-            .replace("/etcd", "/job")
-    });
+    let arguments = arguments.lines().map_while(|line| line.trim().strip_prefix("- "));
+    let arguments =
+        arguments.map(|it| it.replace("PUBLIC_KEY", &key.public).replace("/etcd", "/job"));
     // The image has no programs, and its directory for temporary files can be read-only.
     let job = minio.serve(tool(SERVERS.newest(), arguments));
-    let job = job
-        .env("PATH", "/nonexistent")
-        .env("TMPDIR", "/nonexistent");
+    let job = job.env("PATH", "/nonexistent").env("TMPDIR", "/nonexistent");
     job.run().expect(0);
     let backup = &listed(minio, "job")[0];
-    assert!(
-        backup["encrypted"] == true && backup["problem"].is_null(),
-        "{backup}"
-    );
+    assert!(backup["encrypted"] == true && backup["problem"].is_null(), "{backup}");
 }
 
 #[test]
@@ -132,14 +117,9 @@ fn lost_machines_are_restored_with_one_command_and_one_key_file() {
     let save = [encrypt.lines().next(), upload.lines().last()].map(Option::unwrap);
     let mut steps = [save.join("\n"), restore].into_iter().map(|script| {
         let script = script.replace("s3://backups/etcd", "s3://backups/story");
-        let program = Program::new(
-            "sh",
-            ["-euc", &script.replace("/var/lib/etcd/default", "data")],
-        );
-        minio
-            .serve(program)
-            .env("PATH", &path)
-            .in_folder(&folder.path(""))
+        let program =
+            Program::new("sh", ["-euc", &script.replace("/var/lib/etcd/default", "data")]);
+        minio.serve(program).env("PATH", &path).in_folder(&folder.path(""))
     });
     let lost = Cluster::start(&newest(), 1, &[]);
     put(&lost, "story", "survives");
@@ -152,7 +132,5 @@ fn lost_machines_are_restored_with_one_command_and_one_key_file() {
     let url = free_url();
     let _etcd = Running::start(EtcdLine::new(&newest(), &folder.path("data"), &url).program());
     let get = || offline_line(&format!("get story --endpoints {url}")).run();
-    wait_for("the restored key", || {
-        get().stdout_text().contains("survives")
-    });
+    wait_for("the restored key", || get().stdout_text().contains("survives"));
 }

@@ -23,11 +23,7 @@ impl Key {
         let (key, folder) = (age::x25519::Identity::generate(), Folder::new());
         let file = folder.path("key.txt");
         std::fs::write(&file, key.to_string().expose_secret()).unwrap();
-        Self {
-            public: key.to_public().to_string(),
-            file,
-            _folder: folder,
-        }
+        Self { public: key.to_public().to_string(), file, _folder: folder }
     }
 
     pub(super) fn encrypt(&self) -> String {
@@ -50,44 +46,23 @@ fn encrypted_backup_is_listed_checked_read_and_pruned() {
     let file = created["file"].as_str().unwrap();
     assert!(file.ends_with(".db.zst.age") && folder.names().len() == 2);
     let backup = &listed(&folder)[0];
-    assert!(
-        backup["encrypted"] == true && backup["problem"].is_null(),
-        "{backup}"
-    );
+    assert!(backup["encrypted"] == true && backup["problem"].is_null(), "{backup}");
     let list = run("list", &folder, "").expect(0);
-    assert!(
-        list.stdout_text().contains("compressed, encrypted"),
-        "{list}"
-    );
+    assert!(list.stdout_text().contains("compressed, encrypted"), "{list}");
 
     // Without the key, the backup is neither good nor damaged.
-    assert!(
-        run("check", &folder, "")
-            .expect(1)
-            .stderr_text()
-            .contains("--identity")
-    );
-    assert!(
-        run("check", &folder, &other.identity())
-            .expect(2)
-            .stderr_text()
-            .contains("no key in")
-    );
+    assert!(run("check", &folder, "").expect(1).stderr_text().contains("--identity"));
+    assert!(run("check", &folder, &other.identity()).expect(2).stderr_text().contains("no key in"));
     run("status", &folder, "").expect(0);
     run("verify", &folder, &key.identity()).expect(0);
     let temporary = Folder::new();
     let get = offline_line(&format!("get encrypted --from {file}"));
-    let get = get
-        .env("ETCDTOOL_IDENTITY", &second.file)
-        .env("TMPDIR", temporary.path(""));
+    let get = get.env("ETCDTOOL_IDENTITY", &second.file).env("TMPDIR", temporary.path(""));
     assert!(get.run().expect(0).stdout_text().contains("confidential"));
     assert!(temporary.names().is_empty());
 
     let plain = create(server, &folder, "--keep-last 1").run().expect(0);
-    assert!(
-        plain.stderr_text().contains("this backup is not encrypted"),
-        "{plain}"
-    );
+    assert!(plain.stderr_text().contains("this backup is not encrypted"), "{plain}");
     assert_eq!(folder.names().len(), 2);
     assert_eq!(listed(&folder)[0]["encrypted"], false);
 }
@@ -108,10 +83,7 @@ fn prune_keeps_the_last_intact_backup_if_a_newer_one_has_decayed() {
         std::fs::write(&files[2], bytes).unwrap();
 
         let pruned = run("prune", &folder, "--keep-last 1").expect(0);
-        assert!(
-            pruned.stderr_text().contains("checksum is wrong"),
-            "{pruned}"
-        );
+        assert!(pruned.stderr_text().contains("checksum is wrong"), "{pruned}");
         assert_eq!(files.each_ref().map(|it| it.exists()), [false, true, true]);
         assert_eq!(listed(&folder)[1]["problem"], "the checksum is wrong");
     }
@@ -206,18 +178,12 @@ fn changed_or_incomplete_encrypted_file_is_damaged() {
     for length in [30, 150, bytes.len() - 1] {
         let check = offline_line(&format!("snapshot check - {}", key.identity()));
         let damaged = stderr_of(check.stdin(&bytes[..length]), 6);
-        assert!(
-            damaged.contains("the encrypted file is incomplete"),
-            "{damaged}"
-        );
+        assert!(damaged.contains("the encrypted file is incomplete"), "{damaged}");
     }
     bytes[1000] ^= 1;
     std::fs::write(file, bytes).unwrap();
     run("status", &folder, "").expect(0);
-    stderr_of(
-        offline_line(&format!("backup check {file} {}", key.identity())),
-        6,
-    );
+    stderr_of(offline_line(&format!("backup check {file} {}", key.identity())), 6);
     run("status", &folder, "").expect(6);
 }
 
@@ -226,34 +192,13 @@ fn mistakes_in_the_settings_write_no_plain_text() {
     let (server, folder, key) = (SERVERS.newest(), Folder::new(), Key::new());
     let private = std::fs::read_to_string(&key.file).unwrap();
     let zeros = bech32::encode::<bech32::Bech32>(bech32::Hrp::parse("age").unwrap(), &[0; 32]);
-    for recipient in [
-        "''",
-        &key.public[..40],
-        &private,
-        "key.txt",
-        &zeros.unwrap(),
-    ] {
-        let refused = stderr_of(
-            create(server, &folder, &format!("--encrypt-to {recipient}")),
-            2,
-        );
-        assert!(
-            refused.contains("needs a public key") && !refused.contains(&private),
-            "{refused}"
-        );
+    for recipient in ["''", &key.public[..40], &private, "key.txt", &zeros.unwrap()] {
+        let refused = stderr_of(create(server, &folder, &format!("--encrypt-to {recipient}")), 2);
+        assert!(refused.contains("needs a public key") && !refused.contains(&private), "{refused}");
     }
-    create(server, &folder, &format!("--encrypt {}", key.public))
-        .run()
-        .expect_unknown(2);
-    stderr_of(
-        create(server, &folder, &format!("--pipe cat {}", key.encrypt())),
-        2,
-    );
-    for name in [
-        "ETCDTOOL_ENCRYPT_TO",
-        "ETCDTOOL_ENCYRPT_TO",
-        "ETCDCTL_RECIPIENT",
-    ] {
+    create(server, &folder, &format!("--encrypt {}", key.public)).run().expect_unknown(2);
+    stderr_of(create(server, &folder, &format!("--pipe cat {}", key.encrypt())), 2);
+    for name in ["ETCDTOOL_ENCRYPT_TO", "ETCDTOOL_ENCYRPT_TO", "ETCDCTL_RECIPIENT"] {
         let refused = stderr_of(create(server, &folder, "").env(name, &key.public), 2);
         assert!(refused.contains("would not be encrypted"), "{refused}");
     }
@@ -293,10 +238,7 @@ fn files_of_earlier_releases_and_other_programs_are_treated_as_before() {
     run("prune", &folder, "--keep-last 1").expect(0);
     assert_eq!(folder.names().len(), 3);
     let backups = listed(&folder);
-    assert!(
-        backups.len() == 1 && backups[0]["problem"].is_null(),
-        "{backups:?}"
-    );
+    assert!(backups.len() == 1 && backups[0]["problem"].is_null(), "{backups:?}");
     // Earlier releases still read the JSON file of a plain backup.
     let created = create(server, &folder, "-o json").run().expect(0).json();
     assert_eq!(created["backup"]["format_version"], 1);
@@ -310,12 +252,7 @@ fn secret_instead_of_the_name_of_its_file_is_not_repeated() {
     let private = std::fs::read_to_string(&key.file).unwrap();
     let pem = "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2Vw\n-----END PRIVATE KEY-----";
     for (variable, value, secret, line) in [
-        (
-            "IDENTITY",
-            &*private,
-            &*private,
-            "snapshot status saved.db.age",
-        ),
+        ("IDENTITY", &*private, &*private, "snapshot status saved.db.age"),
         ("KEY", pem, "MC4CAQ", "get k"),
         ("PASSWORD_FILE", "hunter2", "hunter2", "get k --user root"),
         ("AUTH_JWT_TOKEN_FILE", "eyJh.eyJz.c2ln", "c2ln", "get k"),
@@ -329,10 +266,7 @@ fn secret_instead_of_the_name_of_its_file_is_not_repeated() {
             };
             let finished = program.env(&format!("ETCDTOOL_{variable}"), value).run();
             let output = [finished.stdout_text(), finished.stderr_text()].concat();
-            assert!(
-                output.contains("(hidden") && !output.contains(secret),
-                "{finished}"
-            );
+            assert!(output.contains("(hidden") && !output.contains(secret), "{finished}");
         }
     }
 }

@@ -38,8 +38,7 @@ fn failed_uploads_leave_the_good_backup() {
         } else if is_second_part(head) && is_first_part.swap(false, Ordering::SeqCst) {
             Some(Reply::Disconnect)
         } else {
-            head.contains("if-none-match")
-                .then(|| Reply::error(501, "NotImplemented"))
+            head.contains("if-none-match").then(|| Reply::error(501, "NotImplemented"))
         }
     });
     stderr_of(at(&flaky, create), 0);
@@ -75,11 +74,7 @@ fn failed_uploads_leave_the_good_backup() {
     // A failed download is no damage.
     let cutting = minio.relay(|head| {
         let is_resumed = head.contains("range: bytes=99");
-        Some(if is_resumed {
-            Reply::Disconnect
-        } else {
-            Reply::Cut(100_000)
-        })
+        Some(if is_resumed { Reply::Disconnect } else { Reply::Cut(100_000) })
     });
     stderr_of(at(&cutting, "backup check s3://backups/faults"), 3);
     assert_eq!(listed(minio, "faults"), backups);
@@ -93,30 +88,19 @@ fn failures_after_the_upload_are_reported() {
     let first = program(minio, server, "backup create s3://backups/original -o json");
     copy(minio, &first.run().expect(0).json(), "late", 1);
     let at = |store: &HttpMock, command: &str| {
-        let program = program(
-            minio,
-            server,
-            &format!("backup {command} s3://backups/late"),
-        );
+        let program = program(minio, server, &format!("backup {command} s3://backups/late"));
         minio.serve_through(store, program)
     };
     let problems = || {
         Vec::from_iter(
-            listed(minio, "late")
-                .iter()
-                .map(|it| it["problem"].as_str().map(str::to_owned)),
+            listed(minio, "late").iter().map(|it| it["problem"].as_str().map(str::to_owned)),
         )
     };
 
-    let undeletable = minio.relay(|head| {
-        head.starts_with("DELETE")
-            .then(|| Reply::error(403, "AccessDenied"))
-    });
+    let undeletable =
+        minio.relay(|head| head.starts_with("DELETE").then(|| Reply::error(403, "AccessDenied")));
     let refused = stderr_of(at(&undeletable, "create --keep-last 1"), 7);
-    assert!(
-        refused.contains("the backup is complete: cannot remove"),
-        "{refused}"
-    );
+    assert!(refused.contains("the backup is complete: cannot remove"), "{refused}");
     stderr_of(at(&undeletable, "prune --keep-last 1"), 7);
     assert_eq!(problems(), [None, None]);
 
@@ -127,8 +111,5 @@ fn failures_after_the_upload_are_reported() {
     let is_record = |head: &str| head.starts_with("PUT") && head.contains(".json ");
     let without_record = minio.relay(move |head| is_record(head).then_some(Reply::Disconnect));
     stderr_of(at(&without_record, "create --keep-last 1"), 3);
-    assert_eq!(
-        problems(),
-        [None, None, Some("the JSON file is missing".to_owned())]
-    );
+    assert_eq!(problems(), [None, None, Some("the JSON file is missing".to_owned())]);
 }

@@ -38,19 +38,15 @@ struct Followed {
 
 impl Followed {
     fn start() -> Self {
-        let member = Member::start(
-            &newest(),
-            &["--heartbeat-interval=20", "--election-timeout=200"],
-        );
+        let member =
+            Member::start(&newest(), &["--heartbeat-interval=20", "--election-timeout=200"]);
         let folder = Folder::new();
         std::fs::create_dir(folder.path("b")).unwrap();
         Self { member, folder }
     }
 
     fn tool(&self, line: &str) -> Program {
-        self.member
-            .tool(words(line))
-            .in_folder(&self.folder.path(""))
+        self.member.tool(words(line)).in_folder(&self.folder.path(""))
     }
 
     fn run(&self, line: &str) -> Finished {
@@ -74,9 +70,7 @@ impl Followed {
 
     /// Returns the name of the backup.
     fn back_up(&self, flags: &str) -> String {
-        let created = self
-            .run(&format!("backup create b -o json {flags}"))
-            .expect(0);
+        let created = self.run(&format!("backup create b -o json {flags}")).expect(0);
         created.json()["name"].as_str().unwrap().to_owned()
     }
 
@@ -111,41 +105,30 @@ impl Followed {
 
     /// Waits until the follower has saved all writes up to this Unix millisecond.
     fn wait_until_confirmed(&self, time: i64) {
-        wait_for("a file up to that time", || {
-            self.files().iter().any(|it| it.until >= time)
-        });
+        wait_for("a file up to that time", || self.files().iter().any(|it| it.until >= time));
     }
 
     fn wait_until_saved(&self, revision: i64) {
-        wait_for("the revision", || {
-            self.files().iter().any(|it| it.last >= revision)
-        });
+        wait_for("the revision", || self.files().iter().any(|it| it.last >= revision));
     }
 
     fn periods(&self) -> Vec<Value> {
         let status = self.run("backup status b -o json").expect(0).json();
         check("backup-status", &status);
-        status["clusters"][0]["changes"]["periods"]
-            .as_array()
-            .unwrap()
-            .clone()
+        status["clusters"][0]["changes"]["periods"].as_array().unwrap().clone()
     }
 
     /// The value of a key after a restore.
     fn restored(&self, key: &str, flags: &str) -> String {
         let _ = std::fs::remove_dir_all(self.folder.path("r"));
-        self.run(&format!("backup restore b --data-dir r {flags}"))
-            .expect(0);
+        self.run(&format!("backup restore b --data-dir r {flags}")).expect(0);
         let value = self.run(&format!("get {key} --from r --print-value-only"));
         value.stdout_text().trim().to_owned()
     }
 }
 
 fn files_in(location: &Path) -> Vec<ChangeFile> {
-    let entries = std::fs::read_dir(location.join("changes"))
-        .into_iter()
-        .flatten()
-        .flatten();
+    let entries = std::fs::read_dir(location.join("changes")).into_iter().flatten().flatten();
     let files = entries.filter_map(|it| ChangeFile::parse(it.file_name().to_str()?));
     let mut files = Vec::from_iter(files);
     files.sort_by_key(|it| it.until);
@@ -156,13 +139,9 @@ fn files_in(location: &Path) -> Vec<ChangeFile> {
 pub(crate) fn while_followed(server: &Cluster, location: &Path, work: impl FnOnce() -> i64) {
     let line = words("backup follow --interval 100ms").chain(location.to_str());
     let follower = Running::start(crate::support::tool(server, line));
-    wait_for("a snapshot", || {
-        files_in(location).iter().any(|it| it.snapshot.is_some())
-    });
+    wait_for("a snapshot", || files_in(location).iter().any(|it| it.snapshot.is_some()));
     let revision = work();
-    wait_for("the revision", || {
-        files_in(location).iter().any(|it| it.last >= revision)
-    });
+    wait_for("the revision", || files_in(location).iter().any(|it| it.last >= revision));
     follower.signal(Signal::TERM);
 }
 
@@ -183,25 +162,17 @@ fn any_second_is_read_and_restored_from_encrypted_changes() {
         assert!(bytes.starts_with(b"age-encryption.org/"));
     }
 
-    let history = it
-        .run(&format!("history shop/ --prefix {backups} -o json"))
-        .expect(0)
-        .json();
+    let history = it.run(&format!("history shop/ --prefix {backups} -o json")).expect(0).json();
     check("history", &history);
     let changes = history["changes"].as_array().unwrap();
     let kinds = Vec::from_iter(changes.iter().map(|it| it["type"].as_str().unwrap()));
     assert_eq!(kinds, ["put", "delete", "put"]);
     assert!(changes[0]["time"].as_str().unwrap() < changes[1]["time"].as_str().unwrap());
-    let since = it
-        .run(&format!("history shop/ --prefix {backups} {at} -o jsonl"))
-        .expect(0);
+    let since = it.run(&format!("history shop/ --prefix {backups} {at} -o jsonl")).expect(0);
     assert_eq!(since.stdout_text().lines().count(), 2, "{since}");
 
     assert_eq!(it.restored("shop/b", &key.identity()), "later");
-    assert_eq!(
-        it.restored("shop/a", &format!("{at} {}", key.identity())),
-        "confidential"
-    );
+    assert_eq!(it.restored("shop/a", &format!("{at} {}", key.identity())), "confidential");
     let full = time::date_and_time(at["--at @".len()..].parse().unwrap());
     let undelete = format!("undelete shop/ --prefix --at {} {backups}", &full[11..19]);
     assert_ends(it.run(&undelete), 0, &[&format!("state of {full}")]);
@@ -226,20 +197,11 @@ fn change_of_users_leads_to_a_snapshot() {
 #[test]
 fn first_format_is_restored() {
     let folder = Folder::new();
-    let location = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/cli/maintenance/backup/follow/format-1"
-    );
-    let run = |line: &str| {
-        offline_line(line)
-            .in_folder(&folder.path(""))
-            .run()
-            .expect(0)
-    };
-    let plan = run(&format!(
-        "backup restore {location} --members m=http://localhost:2380 -o json"
-    ))
-    .json();
+    let location =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/maintenance/backup/follow/format-1");
+    let run = |line: &str| offline_line(line).in_folder(&folder.path("")).run().expect(0);
+    let plan =
+        run(&format!("backup restore {location} --members m=http://localhost:2380 -o json")).json();
     let command = plan["members"][0]["restore_command"].as_array().unwrap();
     let command = Vec::from_iter(command[1..].iter().map(|it| it.as_str().unwrap())).join(" ");
     assert_eq!(run(&command).stderr_text().matches("warning").count(), 0);
@@ -247,18 +209,12 @@ fn first_format_is_restored() {
     let backend = Backend::parse(&file).unwrap();
     // The hash of the original cluster.
     assert_eq!(backend.hash_kv(6).unwrap(), 2_141_043_369);
-    assert_eq!(
-        Vec::from_iter(backend.leases().map(|it| it.unwrap().ttl)),
-        [600]
-    );
+    assert_eq!(Vec::from_iter(backend.leases().map(|it| it.unwrap().ttl)), [600]);
     let at = format!("backup restore {location} --at 2026-12-26T20:28:48Z -o json");
     assert_eq!(run(&at).json()["revision"], json!(4));
 
     let compacted = backend.compacted().unwrap();
     let compacted = Backend::parse(&compacted).unwrap();
     let keys = Vec::from_iter(compacted.records().map(|it| it.unwrap().key));
-    assert_eq!(
-        (keys, compacted.compact_revision().unwrap()),
-        (vec![&b"l"[..], b"e"], 6)
-    );
+    assert_eq!((keys, compacted.compact_revision().unwrap()), (vec![&b"l"[..], b"e"], 6));
 }

@@ -29,24 +29,11 @@ struct Scene {
 impl Scene {
     fn new(store: &'static Store) -> Self {
         let (member, key) = (Logged::start(&newest()), Key::new());
-        write_keys(
-            &member.server,
-            (0..40).map(|it| vec![b'k', it]),
-            &[b'x'; 400],
-        );
+        write_keys(&member.server, (0..40).map(|it| vec![b'k', it]), &[b'x'; 400]);
         put(&member.server, "lost", "on-the-lost-page");
-        let mut scene = Self {
-            store,
-            member,
-            key,
-            original: Value::Null,
-            places: Cell::new(0),
-        };
+        let mut scene = Self { store, member, key, original: Value::Null, places: Cell::new(0) };
         store.write("laws/original/notes.txt", "not a backup");
-        scene.original = scene
-            .run("create", "laws/original", "-o json")
-            .expect(0)
-            .json();
+        scene.original = scene.run("create", "laws/original", "-o json").expect(0).json();
         scene
     }
 
@@ -67,8 +54,7 @@ impl Scene {
             _ => self.key.identity(),
         };
         let url = self.store.url(place);
-        self.member
-            .tool(&format!("backup {command} {url} {key} {flags}"))
+        self.member.tool(&format!("backup {command} {url} {key} {flags}"))
     }
 
     fn run(&self, command: &str, place: &str, flags: &str) -> Finished {
@@ -90,11 +76,7 @@ impl Scene {
         assert_eq!(self.good("check", place, "--all"), good, "{finished}");
         let output = [finished.stdout_text(), finished.stderr_text()].concat();
         let private = std::fs::read_to_string(&self.key.file).unwrap();
-        for secret in self
-            .store
-            .secrets()
-            .chain([private.as_str(), "on-the-lost-page"])
-        {
+        for secret in self.store.secrets().chain([private.as_str(), "on-the-lost-page"]) {
             assert!(!output.contains(secret), "{finished}");
         }
         good
@@ -139,10 +121,7 @@ fn trouble_with_old_files_is_reported_and_prevents_nothing(scene: &Scene) {
     scene.store.write(&format!("{place}/empty"), "");
     scene.assert_restores(scene.store.serve(scene.restore(&place)), &newest);
     let created = scene.run("create", &place, "--keep-last 1").expect(0);
-    assert!(
-        created.stderr_text().contains("2 backups have a problem"),
-        "{created}"
-    );
+    assert!(created.stderr_text().contains("2 backups have a problem"), "{created}");
     assert_eq!(scene.assert_laws(&place, &created).len(), 1);
     // Retention keeps the files of damaged backups, and removes a JSON file without a snapshot.
     assert_eq!(scene.store.names(&place).len(), 7);
@@ -151,15 +130,11 @@ fn trouble_with_old_files_is_reported_and_prevents_nothing(scene: &Scene) {
 fn changed_header_is_damage_with_and_without_a_key(scene: &Scene) {
     for command in ["check", "restore", "check without a key"] {
         let (place, [older, newest]) = scene.place();
-        scene.change(&newest, |bytes| {
-            bytes[40] = if bytes[40] == b'A' { b'B' } else { b'A' }
-        });
+        scene.change(&newest, |bytes| bytes[40] = if bytes[40] == b'A' { b'B' } else { b'A' });
         let program = match command {
             "check" => scene.program("check", &place, ""),
             "restore" => scene.restore(&place),
-            _ => scene
-                .member
-                .tool(&format!("backup check {}", scene.store.url(&place))),
+            _ => scene.member.tool(&format!("backup check {}", scene.store.url(&place))),
         };
         let finished = scene.store.serve(program).run().expect(6);
         assert_eq!(scene.assert_laws(&place, &finished).len(), 1);
@@ -171,27 +146,12 @@ fn backup_for_another_key_does_not_end_the_check(scene: &Scene) {
     let (place, [damaged]) = scene.place();
     let (other, url) = (Key::new(), scene.store.url(&place));
     let create = format!("backup create {url} {}", other.encrypt());
-    scene
-        .store
-        .serve(scene.member.tool(&create))
-        .run()
-        .expect(0);
-    let check = || {
-        scene
-            .member
-            .tool(&format!("backup check {url} --all {}", other.identity()))
-    };
+    scene.store.serve(scene.member.tool(&create)).run().expect(0);
+    let check = || scene.member.tool(&format!("backup check {url} --all {}", other.identity()));
     let checked = scene.store.serve(check()).run().expect(2);
-    assert!(
-        checked.stderr_text().contains(&scene.key.public),
-        "{checked}"
-    );
+    assert!(checked.stderr_text().contains(&scene.key.public), "{checked}");
     // One line is about each backup.
-    assert_eq!(
-        checked.stderr_text().matches("etcd-20").count(),
-        2,
-        "{checked}"
-    );
+    assert_eq!(checked.stderr_text().matches("etcd-20").count(), 2, "{checked}");
     scene.change(&damaged, |bytes| bytes[5000] ^= 1);
     scene.store.serve(check()).run().expect(6);
 }
@@ -207,15 +167,9 @@ fn snapshots_of_other_programs_are_named_and_checked(scene: &Scene) {
     let list = scene.run("list", &place, "").expect(0);
     let note = "1 snapshot without a JSON file: etcd-snapshot-node1-1766700000;";
     assert!(list.stderr_text().contains(note), "{list}");
-    let wrong = format!(
-        "snapshot restore {} --data-dir data",
-        scene.store.url(&place)
-    );
+    let wrong = format!("snapshot restore {} --data-dir data", scene.store.url(&place));
     let refused = scene.store.serve(scene.member.tool(&wrong)).run().expect(2);
-    assert!(
-        refused.stderr_text().contains("`etcdtool backup restore "),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("`etcdtool backup restore "), "{refused}");
 }
 
 /// Earlier releases verified only the checksum of such backups, and recorded no check.
@@ -228,10 +182,7 @@ fn unchecked_backup_displaces_none(scene: &Scene) {
     });
     let prune = format!("backup prune {} --keep-last 1", scene.store.url(&place));
     let pruned = scene.store.serve(scene.member.tool(&prune)).run().expect(0);
-    assert!(
-        pruned.stderr_text().contains("keeping 1 backup"),
-        "{pruned}"
-    );
+    assert!(pruned.stderr_text().contains("keeping 1 backup"), "{pruned}");
     assert_eq!(scene.good("list", &place, "").len(), 2);
     let pruned = scene.run("prune", &place, "--keep-last 1").expect(0);
     assert_eq!(scene.assert_laws(&place, &pruned).len(), 1);
@@ -244,18 +195,13 @@ fn damaged_member_displaces_nothing(scene: &Scene) {
     let path = scene.member.path("m1/member/snap/db");
     let database = File::options().write(true).open(&path).unwrap();
     for found in memchr::memmem::find_iter(&std::fs::read(&path).unwrap(), &[b'x'; 400]) {
-        database
-            .write_all_at(&[0; 4096], found as u64 / 4096 * 4096)
-            .unwrap();
+        database.write_all_at(&[0; 4096], found as u64 / 4096 * 4096).unwrap();
     }
     let (url, before) = (scene.store.url(&place), scene.store.names(&place));
     for flags in ["--keep-last 1", "--keep-last 1 --compress", "--pipe wc"] {
         let create = scene.member.tool(&format!("backup create {url} {flags}"));
         let refused = scene.store.serve(create).run().expect(6);
-        assert!(
-            refused.stderr_text().contains("the database of "),
-            "{refused}"
-        );
+        assert!(refused.stderr_text().contains("the database of "), "{refused}");
         assert_eq!(scene.store.names(&place), before);
     }
 }
@@ -272,9 +218,7 @@ fn each_request_can_fail(scene: &Scene) {
     for call in [List, Head, Get, Put, Remove, Start, Part, Complete] {
         for reply in REPLIES {
             let (place, [_]) = scene.place();
-            let relay = scene
-                .store
-                .relay(move |head| (StoreCall::of(head) == call).then(reply));
+            let relay = scene.store.relay(move |head| (StoreCall::of(head) == call).then(reply));
             let create = scene.program("create", &place, "--keep-last 1 -o json");
             let created = scene.store.serve_through(&relay, create).run();
             let good = scene.assert_laws(&place, &created);
@@ -289,23 +233,16 @@ fn unreadable_backup_is_skipped_only_if_it_is_older(scene: &Scene) {
     let (place, [older, newest]) = scene.place();
     let through = |broken: &str, program| {
         let name = broken.rsplit('/').next().unwrap().to_owned();
-        let relay = scene
-            .store
-            .relay(move |head| head.contains(&name).then(REPLIES[0]));
+        let relay = scene.store.relay(move |head| head.contains(&name).then(REPLIES[0]));
         scene.store.serve_through(&relay, program)
     };
     scene.assert_restores(through(&older, scene.restore(&place)), &newest);
     let refused = Scene::restored(through(&newest, scene.restore(&place))).unwrap_err();
-    assert!(
-        refused.stderr_text().contains("--at 2020-01-01T"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("--at 2020-01-01T"), "{refused}");
     let create = scene.program("create", &place, "--keep-last 1");
     let created = through(&newest, create).run().expect(0);
     assert!(
-        created
-            .stderr_text()
-            .contains("has a problem: the store does not return it"),
+        created.stderr_text().contains("has a problem: the store does not return it"),
         "{created}"
     );
     assert_eq!(scene.assert_laws(&place, &created).len(), 2);
@@ -317,15 +254,11 @@ fn wrong_response_is_no_damage_and_no_reason_to_go_back(scene: &Scene) {
     let page = scene
         .store
         .relay(|head| (head.contains(".age") && !head.contains("range:")).then(REPLIES[3]));
-    let refusal = scene.store.relay(move |head| {
-        head.contains(&name)
-            .then(|| Reply::error(403, "AccessDenied"))
-    });
+    let refusal = scene
+        .store
+        .relay(move |head| head.contains(&name).then(|| Reply::error(403, "AccessDenied")));
     for relay in [page, refusal] {
-        let failed = scene
-            .store
-            .serve_through(&relay, scene.restore(&place))
-            .run();
+        let failed = scene.store.serve_through(&relay, scene.restore(&place)).run();
         assert!(![0, 6].contains(&failed.code), "{failed}");
         assert_eq!(scene.assert_laws(&place, &failed).len(), 2);
     }
@@ -359,9 +292,7 @@ fn halves_of_replaced_backups_do_not_fail_a_check(scene: &Scene) {
     scene.store.remove(&lost);
     scene.run("check", &place, "--all").expect(6);
     // Nothing proves that a job has uploaded this snapshot, so it stays.
-    let created = scene
-        .run("create", &place, "--keep-last 1 --quiet")
-        .expect(0);
+    let created = scene.run("create", &place, "--keep-last 1 --quiet").expect(0);
     let has_warning = created.stderr_text().contains("the JSON file is missing");
     assert_eq!(has_warning, is_bucket, "{created}");
     assert_eq!(scene.store.names(&place).len(), 3);
@@ -371,19 +302,11 @@ fn halves_of_replaced_backups_do_not_fail_a_check(scene: &Scene) {
 fn listed_name_selects_its_backup(scene: &Scene) {
     let (place, [older, _]) = scene.place();
     let name = older.strip_suffix(".db.age").unwrap();
-    assert_eq!(
-        scene.good("check", name, ""),
-        scene.good("list", &place, "")[..1]
-    );
+    assert_eq!(scene.good("check", name, ""), scene.good("list", &place, "")[..1]);
     let restored = Scene::restored(scene.store.serve(scene.restore(name)));
     assert!(restored.is_ok_and(|file| file.contains(name)));
     let (url, key) = (scene.store.url(name), scene.key.identity());
-    for command in [
-        "get lost --from",
-        "snapshot status",
-        "diff",
-        "import --dry-run",
-    ] {
+    for command in ["get lost --from", "snapshot status", "diff", "import --dry-run"] {
         let program = scene.member.tool(&format!("{command} {url} {key}"));
         scene.store.serve(program).run().expect(0);
     }
@@ -405,38 +328,22 @@ fn archived_backup_is_removed_and_a_refused_one_is_reported(scene: &Scene) {
     assert!(created.stderr_text().contains("AccessDenied"), "{created}");
     assert_eq!(scene.store.names(&place).len(), 4);
     let is_azure = scene.store.url("").starts_with("az:");
-    through(
-        if is_azure {
-            "BlobArchived"
-        } else {
-            "InvalidObjectState"
-        },
-        prune(),
-    )
-    .expect(0);
+    through(if is_azure { "BlobArchived" } else { "InvalidObjectState" }, prune()).expect(0);
     assert_eq!(scene.store.names(&place).len(), 2);
 }
 
 fn upload_of_an_interrupted_job_is_removed_after_a_day(scene: &Scene) {
     let (place, []) = scene.place();
     let is_record = |head: &str| StoreCall::of(head) == StoreCall::Put;
-    let relay = scene
-        .store
-        .relay(move |head| is_record(head).then_some(Reply::Disconnect));
-    scene
-        .store
-        .serve_through(&relay, scene.program("create", &place, ""))
-        .run()
-        .expect(3);
+    let relay = scene.store.relay(move |head| is_record(head).then_some(Reply::Disconnect));
+    scene.store.serve_through(&relay, scene.program("create", &place, "")).run().expect(3);
     scene.run("create", &place, "--keep-last 1").expect(0);
     let names = scene.store.names(&place);
     assert_eq!(names.len(), 3);
     // The same upload, years earlier.
     let label = scene.store.object(&format!("{place}/{}", names[0])).label();
     let (label, name) = (label.unwrap().unwrap(), names[0].split_once('Z').unwrap().1);
-    let old = scene
-        .store
-        .object(&format!("{place}/etcd-20200101T000000Z{name}"));
+    let old = scene.store.object(&format!("{place}/etcd-20200101T000000Z{name}"));
     block_on(async {
         let mut upload = Upload::start_with_label(&old, false, &label).await.unwrap();
         upload.write(b"snapshot").await.unwrap();

@@ -56,10 +56,7 @@ fn failing_command_is_an_error() {
         ("cat > /dev/null; exit 7", "exit code 7"),
         ("echo disk full >&2; exit 7", "disk full"),
         ("(cat > /dev/null; exit 7) | cat", "exit code 7"),
-        (
-            "head -c 1000 > /dev/null",
-            "did not read the whole snapshot",
-        ),
+        ("head -c 1000 > /dev/null", "did not read the whole snapshot"),
         ("no-such-command", "exit code 127"),
     ] {
         let directory = folder.path("");
@@ -101,12 +98,7 @@ fn command_that_leaves_a_small_snapshot_unread_is_an_error() {
     let server = Cluster::start(&newest(), 1, &[]);
     for command in ["sleep 1", "head -c 100 >/dev/null; sleep 1"] {
         let failed = pipe(&server, command, "").run().expect(1);
-        assert!(
-            failed
-                .stderr_text()
-                .contains("did not read the whole snapshot"),
-            "{failed}"
-        );
+        assert!(failed.stderr_text().contains("did not read the whole snapshot"), "{failed}");
     }
 }
 
@@ -141,10 +133,7 @@ fn no_process_of_the_command_sees_the_end_of_a_broken_snapshot() {
                 saving.signal(signal);
                 wait_for_upload(&folder);
             }
-            assert!(
-                !folder.path("whole").exists(),
-                "{signal:?}, terminal: {has_terminal}"
-            );
+            assert!(!folder.path("whole").exists(), "{signal:?}, terminal: {has_terminal}");
         }
     }
 }
@@ -192,11 +181,7 @@ fn outer_lock_does_not_end_the_input_of_a_later_program() {
 }
 
 fn number_in(folder: &Folder, name: &str) -> i32 {
-    std::fs::read_to_string(folder.path(name))
-        .unwrap()
-        .trim()
-        .parse()
-        .unwrap()
+    std::fs::read_to_string(folder.path(name)).unwrap().trim().parse().unwrap()
 }
 
 fn wait_for_upload(folder: &Folder) {

@@ -67,29 +67,18 @@ fn profile_is_chosen_as_by_the_aws_cli() {
         keys("OF-c"),
         keys("OTHER"),
     ));
-    for (profile, key) in [
-        ("", "=OF-DEFAULT/"),
-        ("a", "=OF-a/"),
-        ("b", "=OF-b/"),
-        ("c", "=OF-c/"),
-    ] {
+    for (profile, key) in [("", "=OF-DEFAULT/"), ("a", "=OF-a/"), ("b", "=OF-b/"), ("c", "=OF-c/")]
+    {
         let mock = cloud();
         stderr_of(list_at(&home, &mock).env("AWS_DEFAULT_PROFILE", profile), 0);
-        assert!(
-            mock.has_seen(&[key, "/eu-9/s3/"]) && !mock.has_seen(&["stale"]),
-            "{profile}"
-        );
+        assert!(mock.has_seen(&[key, "/eu-9/s3/"]) && !mock.has_seen(&["stale"]), "{profile}");
     }
 }
 
 #[test]
 fn missing_file_and_conflicting_profiles_are_refused() {
     let (mock, home) = (cloud(), home(""));
-    for variable in [
-        "AWS_CONFIG_FILE",
-        "AWS_SHARED_CREDENTIALS_FILE",
-        "AWS_DEFAULT_PROFILE",
-    ] {
+    for variable in ["AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE", "AWS_DEFAULT_PROFILE"] {
         let list = list_at(&home, &mock).env("AWS_PROFILE", "work");
         let refused = stderr_of(list.env(variable, home.path("missing")), 2);
         assert!(refused.contains(variable), "{refused}");

@@ -7,19 +7,13 @@ use crate::maintenance::snapshot::Folder;
 use crate::schema::check;
 use crate::support::{Finished, offline_line};
 
-const NAMES: [&str; 3] = [
-    "etcd-20200101T000000Z-a",
-    "etcd-20200102T000000Z-a",
-    "etcd-20200103T000000Z-a",
-];
+const NAMES: [&str; 3] =
+    ["etcd-20200101T000000Z-a", "etcd-20200102T000000Z-a", "etcd-20200103T000000Z-a"];
 
 /// A folder with a backup for each of the names.
 fn backups() -> Folder {
     let folder = Folder::new();
-    let created = create(SERVERS.newest(), &folder, "-o json")
-        .run()
-        .expect(0)
-        .json();
+    let created = create(SERVERS.newest(), &folder, "-o json").run().expect(0).json();
     let made = created["name"].as_str().unwrap();
     NAMES.iter().for_each(|name| copy(&folder, made, name));
     for extension in ["db", "json"] {
@@ -31,11 +25,8 @@ fn backups() -> Folder {
 fn restore(folder: &Folder, flags: &str) -> Finished {
     let target = Folder::new();
     let data = target.path("data");
-    let restored = run(
-        "restore",
-        folder,
-        &format!("--data-dir {} -o json {flags}", data.display()),
-    );
+    let restored =
+        run("restore", folder, &format!("--data-dir {} -o json {flags}", data.display()));
     assert_eq!(data.exists(), restored.code == 0, "{restored}");
     restored
 }
@@ -43,10 +34,7 @@ fn restore(folder: &Folder, flags: &str) -> Finished {
 fn assert_restores(folder: &Folder, flags: &str, name: &str) -> String {
     let restored = restore(folder, flags).expect(0);
     check("snapshot-restore", &restored.json());
-    assert!(
-        restored.json()["file"].as_str().unwrap().contains(name),
-        "{restored}"
-    );
+    assert!(restored.json()["file"].as_str().unwrap().contains(name), "{restored}");
     restored.stderr_text().to_owned()
 }
 
@@ -62,18 +50,10 @@ fn newest_good_backup_before_the_time_is_restored() {
     bytes[100] ^= 1;
     std::fs::write(&newest, bytes).unwrap();
     let damaged = restore(&folder, "").expect(6);
-    assert!(
-        damaged.stderr_text().contains("--at 2020-01-02T00:00:00Z"),
-        "{damaged}"
-    );
-    offline_line(&format!("backup check {}", newest.display()))
-        .run()
-        .expect(6);
+    assert!(damaged.stderr_text().contains("--at 2020-01-02T00:00:00Z"), "{damaged}");
+    offline_line(&format!("backup check {}", newest.display())).run().expect(6);
     let warning = assert_restores(&folder, "", NAMES[1]);
-    assert!(
-        warning.contains(&format!("skipping the newer {}", NAMES[2])),
-        "{warning}"
-    );
+    assert!(warning.contains(&format!("skipping the newer {}", NAMES[2])), "{warning}");
 }
 
 #[test]
@@ -101,10 +81,7 @@ fn check_takes_one_snapshot() {
     };
     let file = format!("{}.db", NAMES[0]);
     let checked = &check(&file)["backups"];
-    assert!(
-        checked[0]["name"] == NAMES[0] && checked[1].is_null(),
-        "{checked}"
-    );
+    assert!(checked[0]["name"] == NAMES[0] && checked[1].is_null(), "{checked}");
     std::fs::rename(folder.path(&file), folder.path("backup.db")).unwrap();
     crate::schema::check("snapshot-check", &check("backup.db"));
 }

@@ -12,11 +12,7 @@ const RECEIVER: &str = "dd bs=1 count=1 status=none >taken.db; touch begun; unti
 #[ignore = "slow: a snapshot that is larger than the buffers"]
 fn snapshot_waits_in_an_encrypted_file_or_else_in_the_member() {
     let member = Logged::start(&newest());
-    write_keys(
-        &member.server,
-        (1..40).map(|it| vec![it]),
-        &[b'x'; 1_000_000],
-    );
+    write_keys(&member.server, (1..40).map(|it| vec![it]), &[b'x'; 1_000_000]);
     let start = |temporary: &str| {
         let _ = fs::remove_file(member.path("go"));
         let create = tool(&member.server, ["backup", "create", "--pipe", RECEIVER]);
@@ -35,9 +31,7 @@ fn snapshot_waits_in_an_encrypted_file_or_else_in_the_member() {
     wait_for("the receiver", || member.path("begun").exists());
     // It waits for the end of the snapshot.
     member.run("defrag --command-timeout 60s");
-    let open = fs::read_dir(format!("/proc/{}/fd", running.pid()))
-        .unwrap()
-        .flatten();
+    let open = fs::read_dir(format!("/proc/{}/fd", running.pid())).unwrap().flatten();
     let is_spool = |it: &fs::DirEntry| {
         fs::read_link(it.path()).is_ok_and(|it| it.starts_with(member.path("spool")))
     };

@@ -39,11 +39,7 @@ fn incomplete_listing_is_an_error() {
         ("s3", s3("</ListBucketResult>"), "no token"),
         ("s3", s3(token), "repeated"),
         ("s3", prefixed.to_owned(), "no token"),
-        (
-            "s3",
-            "<ListBucketResult><Name>b</Name>".into(),
-            "cannot list",
-        ),
+        ("s3", "<ListBucketResult><Name>b</Name>".into(), "cannot list"),
         ("s3", "<ListAllMyBucketsResult/>".into(), "not a listing"),
         ("s3", web_page.clone(), "not a listing"),
         ("s3", String::new(), "not a listing"),
@@ -79,14 +75,9 @@ fn listing_is_read_to_its_last_page() {
 #[test]
 fn foreign_keys_do_not_fail_a_listing() {
     let backup = "etcd-20240101T000000Z-cdf818194e3a8c32.db";
-    let names = [
-        "Icon\r", "a&#13;", "a&#x1;b", "a\u{7f}", backup, ".", "..", "&#46;", "/",
-    ];
-    let entries = |entry: &str| {
-        names
-            .map(|it| entry.replace("KEY", &format!("etcd/{it}")))
-            .concat()
-    };
+    let names = ["Icon\r", "a&#13;", "a&#x1;b", "a\u{7f}", backup, ".", "..", "&#46;", "/"];
+    let entries =
+        |entry: &str| names.map(|it| entry.replace("KEY", &format!("etcd/{it}"))).concat();
     let objects = entries(
         "<Contents><Key>KEY</Key><Size>1</Size><LastModified>2024-01-01T00:00:00Z</LastModified></Contents>",
     );
@@ -105,12 +96,10 @@ fn foreign_keys_do_not_fail_a_listing() {
             StoreCall::List => Reply::With(200, page.clone()),
             _ => Reply::With(404, String::new()),
         });
-        let program = with_keys(offline_line(&format!(
-            "backup list {scheme}://backups/etcd"
-        )))
-        .env("AWS_ENDPOINT_URL", &mock.url)
-        .env("AZURE_STORAGE_ENDPOINT", &mock.url)
-        .env("AZURE_STORAGE_SAS_TOKEN", "sig=a");
+        let program = with_keys(offline_line(&format!("backup list {scheme}://backups/etcd")))
+            .env("AWS_ENDPOINT_URL", &mock.url)
+            .env("AZURE_STORAGE_ENDPOINT", &mock.url)
+            .env("AZURE_STORAGE_SAS_TOKEN", "sig=a");
         let listed = program.run().to_string();
         assert!(listed.contains(backup.trim_end_matches(".db")), "{listed}");
     }
@@ -126,11 +115,7 @@ fn lasting_conflict_at_the_completion_starts_a_new_upload() {
             1 => Some(Reply::error(status, code)),
             _ => None,
         });
-        let create = through(
-            store,
-            &relay,
-            &format!("backup create STORE/conflict-{status}"),
-        );
+        let create = through(store, &relay, &format!("backup create STORE/conflict-{status}"));
         stderr_of(create.env("AWS_MAX_ATTEMPTS", "2"), 0);
         assert_eq!(relay.count(&["POST ", "?uploads"]), 2);
     }
@@ -226,11 +211,9 @@ fn upload_is_completed_without_a_refused_condition() {
 #[ignore = "slow: MinIO, rclone and Azurite"]
 fn upload_recognizes_its_object_after_a_lost_response() {
     for store in Store::SERVERS.map(|it| it()) {
-        for (name, flag, lost) in [
-            ("a", "--yes", 1),
-            ("b", "--no-overwrite", 1),
-            ("c", "--no-overwrite", usize::MAX),
-        ] {
+        for (name, flag, lost) in
+            [("a", "--yes", 1), ("b", "--no-overwrite", 1), ("c", "--no-overwrite", usize::MAX)]
+        {
             let lose = move |number| (number < lost).then_some(Reply::Cut(0));
             let relay = counting(store, StoreCall::Complete, lose);
             let save = format!("snapshot save STORE/lost/{name}.db {flag}");

@@ -31,12 +31,7 @@ fn interrupted_bench_removes_its_keys() {
 #[test]
 fn interrupted_bench_revokes_its_leases() {
     let server = Cluster::start(&newest(), 1, &[]);
-    let leases = || {
-        run(&server, "lease list")
-            .expect(0)
-            .stdout_text()
-            .to_owned()
-    };
+    let leases = || run(&server, "lease list").expect(0).stdout_text().to_owned();
     for work in ["lease --ttl 600", "lock --locks 2 --ttl 600", "watch"] {
         let line = format!("bench {work} --duration 10m");
         let running = Running::start(tool(&server, words(&line)));
@@ -46,11 +41,7 @@ fn interrupted_bench_revokes_its_leases() {
         });
         let (ended, stdout, stderr) = running.signal(Signal::INT);
         assert_eq!((ended, stdout.as_str()), (130, ""), "{stderr}");
-        assert_eq!(
-            (leases().as_str(), count_keys(&server, "/")),
-            ("", 0),
-            "{work}"
-        );
+        assert_eq!((leases().as_str(), count_keys(&server, "/")), ("", 0), "{work}");
     }
     // A dead cluster does not delay the end.
     let running = Running::start(tool(&server, words("bench put --duration 10m")));
@@ -73,9 +64,7 @@ fn clean_up_at_a_frozen_member_times_out() {
     };
     let (benching, checking) = (start("bench lease"), start("check perf --prefix cut/"));
     let leases = || run(&server, "lease list").expect(0).stdout_text().len();
-    wait_for("a lease and a key", || {
-        leases() > 0 && count_keys(&server, "cut/") > 0
-    });
+    wait_for("a lease and a key", || leases() > 0 && count_keys(&server, "cut/") > 0);
     crate::support::signal(server.pids[0], Signal::STOP);
     checking.send(Signal::TERM);
     let (ended, _, stderr) = benching.signal(Signal::TERM);
@@ -103,10 +92,7 @@ fn load_without_a_reachable_member_exits_with_3() {
         });
         let running: Vec<_> = running.collect();
         wait_for("the first keys", || {
-            prefixes
-                .map(|prefix| count_keys(&server, prefix))
-                .iter()
-                .all(|keys| *keys > 20)
+            prefixes.map(|prefix| count_keys(&server, prefix)).iter().all(|keys| *keys > 20)
         });
         crate::support::signal(server.pids[0], signal);
         for running in running {
@@ -114,10 +100,7 @@ fn load_without_a_reachable_member_exits_with_3() {
             assert_eq!((ended, stdout.as_str()), (3, ""), "{stderr}");
             assert!(stderr.contains("error: the load was stopped: "), "{stderr}");
             let endpoint = server.endpoints[0].trim_start_matches("http://");
-            assert!(
-                stderr.contains(stage) && stderr.contains(endpoint),
-                "{stderr}"
-            );
+            assert!(stderr.contains(stage) && stderr.contains(endpoint), "{stderr}");
         }
         if signal == Signal::STOP {
             // A stopped process cannot handle SIGTERM.
@@ -135,11 +118,7 @@ fn silent_member_is_reported_once() {
     let is_holding = Arc::clone(&is_silent);
     // A new connection receives only the first bytes.
     let proxy = Proxy::filtering(&server.endpoints[0], move |_, before| {
-        if is_holding.load(Ordering::SeqCst) && before > 0 {
-            Action::Hold
-        } else {
-            Action::Forward
-        }
+        if is_holding.load(Ordering::SeqCst) && before > 0 { Action::Hold } else { Action::Forward }
     });
     let line = "bench lock --clients 20 --duration 10m --command-timeout 2s";
     let load = offline(words(line)).env("ETCDTOOL_ENDPOINTS", proxy.endpoint());
@@ -148,9 +127,7 @@ fn silent_member_is_reported_once() {
     is_silent.store(true, Ordering::SeqCst);
     let (ended, _, stderr) = running.signal(Signal::INT);
     assert_eq!(ended, 130, "{stderr}");
-    let count = stderr
-        .matches("does not respond to a status request")
-        .count();
+    let count = stderr.matches("does not respond to a status request").count();
     assert!((1..=5).contains(&count), "{count}: {stderr}");
 }
 

@@ -7,11 +7,7 @@ use rustix::process::Signal;
 use crate::support::{Program, Running, offline, scratch, skip, tool_as, wait_for, words};
 
 fn check(directory: &Path, flags: &str) -> Program {
-    offline(
-        ["check", "disk", directory.to_str().unwrap()]
-            .into_iter()
-            .chain(words(flags)),
-    )
+    offline(["check", "disk", directory.to_str().unwrap()].into_iter().chain(words(flags)))
 }
 
 fn is_empty(directory: &Path) -> bool {
@@ -39,14 +35,8 @@ fn directory_in_memory_does_not_pass() {
         skip("needs the permission to write to /dev/shm");
     };
     let finished = check(folder.path(), "--duration 1ms").run().expect(6);
-    assert!(
-        finished.stderr_text().contains("is in memory"),
-        "{finished}"
-    );
-    assert!(
-        finished.stdout_text().ends_with("FAIL: in memory\n"),
-        "{finished}"
-    );
+    assert!(finished.stderr_text().contains("is in memory"), "{finished}");
+    assert!(finished.stdout_text().ends_with("FAIL: in memory\n"), "{finished}");
 }
 
 #[test]

@@ -16,24 +16,13 @@ fn dead_member_and_lost_quorum_are_causes() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let diagnose = |incident| diagnose(incident, "--sample 0", |line| run(&cluster, line));
     let wait_for_reads = |succeed: bool| {
-        let read = |url| {
-            run(
-                &cluster,
-                &format!("get k --command-timeout 1s --endpoints {url}"),
-            )
-        };
+        let read = |url| run(&cluster, &format!("get k --command-timeout 1s --endpoints {url}"));
         let others = cluster.endpoints[..2].iter();
-        wait_for("the reads", || {
-            others.clone().all(|url| (read(url).code == 0) == succeed)
-        });
+        wait_for("the reads", || others.clone().all(|url| (read(url).code == 0) == succeed));
     };
     signal(cluster.pids[2], Signal::KILL);
     wait_for_reads(true);
-    expect_first(
-        &diagnose("member-down"),
-        "member-down m3",
-        "connection refused",
-    );
+    expect_first(&diagnose("member-down"), "member-down m3", "connection refused");
     let text = run(&cluster, "diagnose --sample 0").expect(6);
     for line in [
         "cause: m3 is down\n  ",
@@ -51,9 +40,7 @@ fn dead_member_and_lost_quorum_are_causes() {
 
 #[test]
 fn failed_connection_is_the_cause() {
-    let failed = offline_line("diagnose --endpoints 127.0.0.1:1 -o json")
-        .run()
-        .expect(6);
+    let failed = offline_line("diagnose --endpoints 127.0.0.1:1 -o json").run().expect(6);
     expect_first(&failed, "connection-failed ", "connection refused");
     assert!(failed.stdout_text().contains("--data-dir"), "{failed}");
 }
@@ -65,17 +52,12 @@ fn report_of_health_has_all_that_a_diagnosis_needs() {
     let path = folder("diagnose-report").join("report.json");
     run(&cluster, &format!("health --save {}", path.display()));
     drop(cluster);
-    offline_line(&format!("diagnose --from {}", path.display()))
-        .run()
-        .expect(0);
+    offline_line(&format!("diagnose --from {}", path.display())).run().expect(0);
 }
 
 #[test]
 fn saved_report_is_diagnosed_without_the_cluster() {
-    let path = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/incidents/healthy-idle.json"
-    );
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/incidents/healthy-idle.json");
     let from = |path: &str| offline(["diagnose", "-o", "json", "--from", path]).run();
     let text = offline(["diagnose", "--from", path]).run().expect(0);
     assert_eq!(text.stdout_text(), "nothing found\n");
@@ -84,11 +66,7 @@ fn saved_report_is_diagnosed_without_the_cluster() {
         let mut report = saved.clone();
         let members = report.pointer_mut("/observation/members/value").unwrap();
         members.as_array_mut().unwrap().iter_mut().for_each(change);
-        from(
-            file("diagnose-changed.json", &report.to_string())
-                .to_str()
-                .unwrap(),
-        )
+        from(file("diagnose-changed.json", &report.to_string()).to_str().unwrap())
     };
 
     let as_before = |member: &mut Value| {
@@ -115,10 +93,7 @@ fn saved_report_is_diagnosed_without_the_cluster() {
         }
     });
     assert_eq!(causes(&full), ["alarm m1"], "{full}");
-    assert_eq!(
-        full.json()["causes"][0]["remedy"]["now"][0]["text"],
-        "etcdtool space reclaim"
-    );
+    assert_eq!(full.json()["causes"][0]["remedy"]["now"][0]["text"], "etcdtool space reclaim");
 
     let unexplained = changed(&|member| member["latency"]["write"] = json!(0.4)).expect(6);
     assert_eq!(unexplained.json()["result"], "unknown", "{unexplained}");
@@ -129,10 +104,5 @@ fn saved_report_is_diagnosed_without_the_cluster() {
         metrics["started"] = json!(metrics["started"].as_f64().unwrap() - 3e7);
         metrics["work"]["stalled_syncs"] = json!(1);
     });
-    assert!(
-        old_stall
-            .expect(0)
-            .stdout_text()
-            .contains("took more than a second")
-    );
+    assert!(old_stall.expect(0).stdout_text().contains("took more than a second"));
 }

@@ -73,12 +73,7 @@ fn hashkv_covers_keys_up_to_a_revision() {
 fn hashkv_failures_have_a_row_and_an_exit_code() {
     let server = Cluster::start(&newest(), 1, &[]);
     let future = run(&server, "endpoint hashkv --rev 1000").expect(1);
-    assert!(
-        future
-            .stdout_text()
-            .contains("required revision is a future revision"),
-        "{future}"
-    );
+    assert!(future.stdout_text().contains("required revision is a future revision"), "{future}");
     let both = format!("{},127.0.0.1:1", server.endpoint_list());
     let some = run(&server, &format!("endpoint hashkv --endpoints {both}")).expect(6);
     assert_eq!(some.stdout_text().lines().count(), 2, "{some}");
@@ -104,15 +99,9 @@ fn hashkv_compare_names_members_that_differ() {
         transcript.record(&format!("endpoint hashkv --compare -o {format}"), &differ);
     }
     // The names are those of the cluster that answered first, so they differ between runs.
-    let names = transcript
-        .text()
-        .replace("http://127.0.0.1:[port]: hash", "[name]: hash");
-    let names = names
-        .replace("m1: hash", "[name]: hash")
-        .replace("┆ m1   ┆", "┆      ┆");
-    let names = names
-        .replace("\"m1\"", "null")
-        .replace("name: m1", "name: null");
+    let names = transcript.text().replace("http://127.0.0.1:[port]: hash", "[name]: hash");
+    let names = names.replace("m1: hash", "[name]: hash").replace("┆ m1   ┆", "┆      ┆");
+    let names = names.replace("\"m1\"", "null").replace("name: m1", "name: null");
     insta::assert_snapshot!(names, @r#"
         $ etcdtool endpoint hashkv --compare -o plain
         code: 6
@@ -246,11 +235,7 @@ fn endpoints_of_different_clusters_are_refused() {
     run(&clusters[1], "put a d").expect(0);
     let [one, two] = &clusters;
     let endpoints = format!("{},{}", one.endpoints[0], two.endpoints[0]);
-    for line in [
-        "endpoint hashkv --compare",
-        "snapshot save -",
-        "bench put --total 1",
-    ] {
+    for line in ["endpoint hashkv --compare", "snapshot save -", "bench put --total 1"] {
         let refused = run(one, &format!("{line} --endpoints {endpoints}")).expect(2);
         assert_eq!(refused.stdout_text(), "");
         for cluster in &clusters {
@@ -268,15 +253,10 @@ fn hashkv_compare_needs_a_common_revision() {
     let line = compare(&clusters, "");
     let diverged_servers = run(&clusters[0], &line).expect(6);
     assert!(
-        diverged_servers
-            .stdout_text()
-            .starts_with("the members cannot be compared: "),
+        diverged_servers.stdout_text().starts_with("the members cannot be compared: "),
         "{diverged_servers}"
     );
-    assert!(
-        diverged_servers.stdout_text().contains("compacted at 3"),
-        "{diverged_servers}"
-    );
+    assert!(diverged_servers.stdout_text().contains("compacted at 3"), "{diverged_servers}");
     let gone = run(&clusters[0], &compare(&clusters, "--rev 2")).expect(6);
     assert!(gone.stdout_text().contains("has been compacted"), "{gone}");
 }
@@ -307,24 +287,11 @@ fn hashkv_compare_is_inconclusive_with_a_dead_member() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let dead = &cluster.endpoints[1];
     signal(cluster.pids[1], Signal::KILL);
-    wait_for("a leader without it", || {
-        run(&cluster, "put a b --command-timeout 1s").code == 0
-    });
+    wait_for("a leader without it", || run(&cluster, "put a b --command-timeout 1s").code == 0);
     let open = tool(&cluster, words("endpoint hashkv --compare --cluster")).run();
     let open = open.expect(6);
-    assert!(
-        open.stdout_text()
-            .starts_with("not all members returned a hash: "),
-        "{open}"
-    );
-    assert!(
-        open.stdout_text()
-            .contains(&format!("none from {dead}: connect: ")),
-        "{open}"
-    );
-    assert_eq!(
-        normalize(open.stderr_text()),
-        "error: not all members returned a hash\n"
-    );
+    assert!(open.stdout_text().starts_with("not all members returned a hash: "), "{open}");
+    assert!(open.stdout_text().contains(&format!("none from {dead}: connect: ")), "{open}");
+    assert_eq!(normalize(open.stderr_text()), "error: not all members returned a hash\n");
     run(&cluster, "endpoint hashkv --cluster").expect(6);
 }

@@ -15,9 +15,7 @@ fn raise(cluster: &Cluster, alarm: AlarmType) {
     let mut options = AlarmOptions::new();
     options.with_member(GONE);
     block_on(async {
-        let mut client = Client::connect([&cluster.endpoints[0]], None)
-            .await
-            .unwrap();
+        let mut client = Client::connect([&cluster.endpoints[0]], None).await.unwrap();
         let raised = client.alarm(AlarmAction::Activate, alarm, Some(options));
         raised.await.unwrap();
     });
@@ -58,10 +56,7 @@ fn alarm_of_a_member_that_is_gone_counts() {
 
         raise(&cluster, AlarmType::Corrupt);
         let not_ready = run("health --ready").expect(6);
-        assert_eq!(
-            not_ready.stdout_text(),
-            "not ready: the alarm CORRUPT is raised\n"
-        );
+        assert_eq!(not_ready.stdout_text(), "not ready: the alarm CORRUPT is raised\n");
         run("health --sample 0").expect(6);
     });
 }
@@ -80,9 +75,7 @@ fn alarm_is_only_disarmed_once_the_quota_was_raised() {
     for quota in ["100000000", "-1"] {
         members.stop(0);
         members.start_one(0, &newest(), &[&format!("--quota-backend-bytes={quota}")]);
-        wait_for("the member", || {
-            members.tool(words("get k")).run().code == 0
-        });
+        wait_for("the member", || members.tool(words("get k")).run().code == 0);
         let put = members.tool(words("put k v")).run().expect(1);
         assert!(put.stderr_text().contains("alarm disarm"), "{put}");
         for line in ["health --sample 0", "diagnose"] {

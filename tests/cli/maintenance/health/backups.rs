@@ -14,31 +14,13 @@ fn missing_and_old_backups_are_a_warning() {
     std::fs::create_dir(&backups).unwrap();
     let (backups, saved) = (backups.to_str().unwrap(), folder.join("bundle.json"));
     let saved = saved.to_str().unwrap();
-    let words = [
-        "health",
-        "--sample",
-        "0",
-        "-o",
-        "json",
-        "--backups",
-        backups,
-    ];
+    let words = ["health", "--sample", "0", "-o", "json", "--backups", backups];
     let health = || tool(&cluster, words.iter().chain(&["--save", saved])).run();
     let missing = health().expect(6);
-    expect(
-        &missing,
-        "backups",
-        "warn",
-        "there is no good backup of this cluster",
-    );
+    expect(&missing, "backups", "warn", "there is no good backup of this cluster");
     run(&cluster, &format!("upgrade check --backups {backups}")).expect(5);
     run(&cluster, &format!("backup create {backups}")).expect(0);
-    expect(
-        &health().expect(0),
-        "backups",
-        "ok",
-        "the newest backup is less than 26 hours old",
-    );
+    expect(&health().expect(0), "backups", "ok", "the newest backup is less than 26 hours old");
     run(&cluster, &format!("upgrade check --backups {backups}")).expect(0);
 
     let bundle = std::fs::read(saved).unwrap();
@@ -46,9 +28,7 @@ fn missing_and_old_backups_are_a_warning() {
     let newest = &mut bundle["observation"]["backups"]["newest"];
     *newest = json!(newest.as_i64().unwrap() - 27 * 3600);
     std::fs::write(saved, bundle.to_string()).unwrap();
-    let old = offline(["health", "-o", "json", "--from", saved])
-        .run()
-        .expect(6);
+    let old = offline(["health", "-o", "json", "--from", saved]).run().expect(6);
     expect(&old, "backups", "warn", "there is no new backup");
     run(&cluster, "health --backups /no/such/folder").expect(2);
 }

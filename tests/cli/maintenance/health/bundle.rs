@@ -10,10 +10,7 @@ fn saved(name: &str, flags: &[&str]) -> Value {
     let cluster = Cluster::start(&newest(), 3, flags);
     run(&cluster, "put the-key the-value").expect(0);
     let path = folder(name).join("bundle.json");
-    let words = format!(
-        "health --sample 100ms --exclude versions --save {}",
-        path.display()
-    );
+    let words = format!("health --sample 100ms --exclude versions --save {}", path.display());
     wait_for("a healthy cluster", || run(&cluster, &words).code == 0);
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
@@ -30,14 +27,7 @@ fn judge(document: &Value, changes: &[(&str, Value)]) -> Finished {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("judged.json");
     std::fs::write(&path, document.to_string()).unwrap();
-    offline([
-        "health",
-        "--exclude=versions",
-        "-ojson",
-        "--from",
-        path.to_str().unwrap(),
-    ])
-    .run()
+    offline(["health", "--exclude=versions", "-ojson", "--from", path.to_str().unwrap()]).run()
 }
 
 #[test]
@@ -54,34 +44,10 @@ fn saved_measurements_are_judged_without_the_cluster() {
     let activity = |name: &str| format!("/metrics/value/activity/{name}");
     let status = |name: &str| format!("/status/value/{name}");
     for (place, value, check, level, text) in [
-        (
-            activity("wal_fsync_p99"),
-            json!(0.6),
-            "disk",
-            "warn",
-            "600ms to sync its log",
-        ),
-        (
-            activity("wal_fsync_p99"),
-            json!(1.5),
-            "disk",
-            "critical",
-            "1.5s to sync its log",
-        ),
-        (
-            activity("backend_commit_p99"),
-            json!(0.3),
-            "disk",
-            "warn",
-            "300ms to commit",
-        ),
-        (
-            activity("peer_round_trip_p99"),
-            json!(0.2),
-            "network",
-            "warn",
-            "200ms for a round trip",
-        ),
+        (activity("wal_fsync_p99"), json!(0.6), "disk", "warn", "600ms to sync its log"),
+        (activity("wal_fsync_p99"), json!(1.5), "disk", "critical", "1.5s to sync its log"),
+        (activity("backend_commit_p99"), json!(0.3), "disk", "warn", "300ms to commit"),
+        (activity("peer_round_trip_p99"), json!(0.2), "network", "warn", "200ms for a round trip"),
         (
             activity("failed_proposals_per_second"),
             json!(9),
@@ -103,13 +69,7 @@ fn saved_measurements_are_judged_without_the_cluster() {
             "warn",
             "has used 79% of its quota: 1.7 GB of 2.1 GB",
         ),
-        (
-            status("raft_applied_index"),
-            json!(0),
-            "raft_lag",
-            "ok",
-            " log entries",
-        ),
+        (status("raft_applied_index"), json!(0), "raft_lag", "ok", " log entries"),
     ] {
         let judged = judge(&document, &[(&place, value)]);
         let found = findings(&judged, check);
@@ -139,26 +99,14 @@ fn health_is_unknown_if_no_member_returns_its_status() {
 fn other_files_are_refused() {
     for (content, reason) in [
         ("", "is damaged, or was not written by 'health --save'"),
-        (
-            "{\"format\": \"etcdtool-health\", \"format_version\": 1}",
-            "is damaged",
-        ),
-        (
-            "{\"format\": \"etcdtool-health\", \"format_version\": 9}",
-            "a later version",
-        ),
-        (
-            "{\"format\": \"other\", \"format_version\": 1}",
-            "was not written by 'health --save'",
-        ),
+        ("{\"format\": \"etcdtool-health\", \"format_version\": 1}", "is damaged"),
+        ("{\"format\": \"etcdtool-health\", \"format_version\": 9}", "a later version"),
+        ("{\"format\": \"other\", \"format_version\": 1}", "was not written by 'health --save'"),
     ] {
         let path = file("no-bundle.json", content);
         let words = ["health", "--from", path.to_str().unwrap()];
         let refused = offline(words).run().expect(2);
-        assert!(
-            refused.stderr_text().contains(reason),
-            "{content}: {refused}"
-        );
+        assert!(refused.stderr_text().contains(reason), "{content}: {refused}");
     }
     for line in [
         "--from /no/such/file",

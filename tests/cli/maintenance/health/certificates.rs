@@ -11,9 +11,7 @@ use crate::support::{
 fn member(mut members: Members, version: &Version, flags: &str, trust: &str) -> Members {
     members.start_one(0, version, &words(flags).collect::<Vec<_>>());
     let ready = format!("get k {trust}");
-    wait_for("the member", || {
-        members.tool(words(ready.trim())).run().code == 0
-    });
+    wait_for("the member", || members.tool(words(ready.trim())).run().code == 0);
     members
 }
 
@@ -29,11 +27,7 @@ fn expired_authority_is_critical() {
     let pair = authority.sign("server", &certificate(NAMES, "server"));
     let chain = std::fs::read_to_string(&pair.cert).unwrap() + &authority.pem();
     std::fs::write(&pair.cert, chain).unwrap();
-    let flags = format!(
-        "--cert-file {} --key-file {}",
-        pair.cert.display(),
-        pair.key.display()
-    );
+    let flags = format!("--cert-file {} --key-file {}", pair.cert.display(), pair.key.display());
     let unchecked = "--insecure-skip-tls-verify";
     let members = member(members, &newest(), &flags, unchecked);
     let line = format!("health --sample 0 -o json {}", authority.flag());
@@ -42,12 +36,7 @@ fn expired_authority_is_critical() {
     assert!(refused.stdout_text().contains(cause), "{refused}");
     let line = format!("health --sample 0 -o json {unchecked}");
     let health = members.tool(words(&line)).run().expect(6);
-    expect(
-        &health,
-        "certificates",
-        "critical",
-        "the authority CN=old has expired",
-    );
+    expect(&health, "certificates", "critical", "the authority CN=old has expired");
 }
 
 #[test]
@@ -69,22 +58,12 @@ fn peer_certificate_is_checked_or_named_as_unchecked() {
         wait_for("the peer port", || {
             let health = members.tool(words("health --sample 0 -o json")).run();
             findings(&health, "certificates")
-                == [(
-                    "critical".to_owned(),
-                    "the peer certificate of m1 has expired".to_owned(),
-                )]
+                == [("critical".to_owned(), "the peer certificate of m1 has expired".to_owned())]
         });
         let closed = free_url().replace("http://", "");
-        let line = format!(
-            "health --sample 0 -o json --endpoint-map {}={closed}",
-            members.peer_urls[0]
-        );
+        let line =
+            format!("health --sample 0 -o json --endpoint-map {}={closed}", members.peer_urls[0]);
         let health = members.tool(words(&line)).run();
-        expect(
-            &health,
-            "certificates",
-            "unknown",
-            "the peer certificate of m1 was not checked",
-        );
+        expect(&health, "certificates", "unknown", "the peer certificate of m1 was not checked");
     }
 }

@@ -6,9 +6,8 @@ use crate::support::{Members, newest, wait_for};
 /// Replaces a text in a file by another one of the same length. The pages of the database have no checksums.
 fn replace(file: &std::path::Path, old: &[u8], new: &[u8]) {
     let mut bytes = std::fs::read(file).unwrap();
-    let places: Vec<_> = (0..bytes.len() - old.len())
-        .filter(|&place| bytes[place..].starts_with(old))
-        .collect();
+    let places: Vec<_> =
+        (0..bytes.len() - old.len()).filter(|&place| bytes[place..].starts_with(old)).collect();
     assert!(!places.is_empty());
     for place in places {
         bytes[place..place + new.len()].copy_from_slice(new);
@@ -30,14 +29,7 @@ fn members_with_different_data_are_critical() {
     members.stop(2);
     replace(&members.database(2), b"value-of-all", b"value-of-one");
     members.start_one(2, &version, &[]);
-    wait_for("the member", || {
-        members.tool(["endpoint", "health"]).run().code == 0
-    });
+    wait_for("the member", || members.tool(["endpoint", "health"]).run().code == 0);
     let different = deep(&members).expect(6);
-    expect(
-        &different,
-        "data",
-        "critical",
-        "the members have different data",
-    );
+    expect(&different, "data", "critical", "the members have different data");
 }

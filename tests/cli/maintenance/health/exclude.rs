@@ -16,10 +16,7 @@ const ADVICE: &str = "add --exclude versions";
 /// Saves the measurements of one member, as if it ran etcd 3.4 and needed this time for a sync.
 fn old_cluster(folder: &Path, sync_seconds: &[f64]) -> Vec<PathBuf> {
     let (cluster, path) = (Cluster::start(&newest(), 1, &[]), folder.join("saved.json"));
-    run(
-        &cluster,
-        &format!("health --sample 0 --save {}", path.display()),
-    );
+    run(&cluster, &format!("health --sample 0 --save {}", path.display()));
     let mut saved: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
     let save = |seconds: &f64| {
         let member = &mut saved["observation"]["members"]["value"][0];
@@ -49,10 +46,7 @@ fn excluded_finding_is_marked_in_every_format_and_does_not_count() {
     assert!(counted.stderr_text().contains(ADVICE), "{counted}");
     // Excluding the version would not help here.
     assert_eq!(health(slow, "").expect(6).stderr_text(), "");
-    assert_eq!(
-        health(old, "--fail-on critical").expect(0).stderr_text(),
-        ""
-    );
+    assert_eq!(health(old, "--fail-on critical").expect(0).stderr_text(), "");
 
     let excluded = |flags: &str| health(old, &format!("--exclude versions {flags}")).expect(0);
     let plain = format!("healthy\nwarn (excluded): {OLD}\n");
@@ -63,19 +57,10 @@ fn excluded_finding_is_marked_in_every_format_and_does_not_count() {
         ("table", &["warn (excluded) ┆ versions"][..]),
         ("yaml", &["verdict: healthy", "excluded: true"]),
         ("jsonl", &[r#""ok":true"#, r#""excluded":true"#]),
-        (
-            "metrics",
-            &[
-                r#"{verdict="healthy"} 1"#,
-                r#"level="warn",excluded="true"} 1"#,
-            ],
-        ),
+        ("metrics", &[r#"{verdict="healthy"} 1"#, r#"level="warn",excluded="true"} 1"#]),
     ] {
         let shown = excluded(&format!("-o {format}"));
-        assert!(
-            marks.iter().all(|it| shown.stdout_text().contains(it)),
-            "{shown}"
-        );
+        assert!(marks.iter().all(|it| shown.stdout_text().contains(it)), "{shown}");
     }
     let document = excluded("-o json").json();
     check("health", &document);
@@ -84,12 +69,7 @@ fn excluded_finding_is_marked_in_every_format_and_does_not_count() {
     assert_eq!(Vec::from_iter(marked.map(|it| &it["check"])), ["versions"]);
 
     let other = health(slow, "--exclude disk --exit-codes nagios").expect(1);
-    assert!(
-        other
-            .stdout_text()
-            .starts_with(&format!("degraded: {OLD}\n")),
-        "{other}"
-    );
+    assert!(other.stdout_text().starts_with(&format!("degraded: {OLD}\n")), "{other}");
     health(slow, "--exclude versions").expect(6);
     health(slow, "--exclude versions,disk").expect(0);
     health(slow, "--exclude versions --exclude disk").expect(0);
@@ -99,21 +79,15 @@ fn excluded_finding_is_marked_in_every_format_and_does_not_count() {
 fn wrong_checks_are_refused_and_right_ones_are_completed() {
     for (flags, reason) in [
         ("--exclude versions,quorum", "the quorum cannot be excluded"),
-        (
-            "--exclude nothing",
-            "expected members, status, leader, alarms",
-        ),
+        ("--exclude nothing", "expected members, status, leader, alarms"),
         ("--exclude version", "did you mean versions?"),
         ("--exclude versions --live", "cannot be used with"),
     ] {
         let refused = offline_line(&format!("health {flags}")).run().expect(2);
         assert!(refused.stderr_text().contains(reason), "{refused}");
     }
-    let complete = |word| {
-        candidates(offline(request(&format!(
-            "etcdtool health --exclude {word}"
-        ))))
-    };
+    let complete =
+        |word| candidates(offline(request(&format!("etcdtool health --exclude {word}"))));
     assert_eq!(complete("ver"), ["versions"]);
     assert_eq!(complete("disk,ver"), ["disk,versions"]);
     assert_eq!(complete("quo"), [""; 0]);
@@ -148,33 +122,19 @@ fn endpoints_of_two_clusters_cannot_be_excluded() {
     let endpoints = [one.endpoint_list(), other.endpoint_list()].join(",");
     let line = format!("health --sample 0 --exclude members,versions --endpoints {endpoints}");
     let failed = run(&one, &line).expect(6);
-    assert!(
-        failed
-            .stdout_text()
-            .contains("critical: the endpoints belong"),
-        "{failed}"
-    );
+    assert!(failed.stdout_text().contains("critical: the endpoints belong"), "{failed}");
 }
 
 #[test]
 fn different_versions_get_no_advice_to_exclude_them() {
     let folder = tempfile::tempdir().unwrap();
-    let (cluster, path) = (
-        Cluster::start(&newest(), 3, &[]),
-        folder.path().join("saved.json"),
-    );
-    run(
-        &cluster,
-        &format!("health --sample 0 --save {}", path.display()),
-    );
+    let (cluster, path) = (Cluster::start(&newest(), 3, &[]), folder.path().join("saved.json"));
+    run(&cluster, &format!("health --sample 0 --save {}", path.display()));
     let mut saved: Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
     saved["observation"]["members"]["value"][0]["status"]["value"]["version"] = json!("3.9.0");
     std::fs::write(&path, saved.to_string()).unwrap();
     let failed = health(&path, "--exclude reads,disk,cpu,network,clock").expect(6);
-    assert!(
-        failed.stdout_text().contains("different versions"),
-        "{failed}"
-    );
+    assert!(failed.stdout_text().contains("different versions"), "{failed}");
     assert_eq!(failed.stderr_text(), "");
     health(&path, "--exclude reads,disk,cpu,network,clock,versions").expect(0);
 }
@@ -189,8 +149,5 @@ fn failed_read_of_kine_cannot_be_excluded() {
         json!({"problem": {"kind": "failed", "reason": "database is locked"}});
     std::fs::write(path, saved.to_string()).unwrap();
     let failed = health(path, "--exclude reads").expect(6);
-    assert!(
-        failed.stdout_text().starts_with("unhealthy\ncritical: "),
-        "{failed}"
-    );
+    assert!(failed.stdout_text().starts_with("unhealthy\ncritical: "), "{failed}");
 }

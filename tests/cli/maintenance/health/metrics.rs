@@ -17,12 +17,7 @@ fn busy(cluster: &Cluster, flags: &str) -> Running {
     let line = format!("bench put --duration 1m {flags}");
     let writer = Running::start(tool(cluster, words(&line)));
     wait_for("the first write", || {
-        run(
-            cluster,
-            "get /etcdtool-bench/ --prefix --limit 1 --exit-code",
-        )
-        .code
-            == 0
+        run(cluster, "get /etcdtool-bench/ --prefix --limit 1 --exit-code").code == 0
     });
     writer
 }
@@ -38,24 +33,10 @@ fn rates_and_percentiles_are_those_during_the_sample() {
         let health = run(&cluster, "health --sample 1s -o json");
         let disk = findings(&health, "disk");
         let is_shown = |text: &str| disk.iter().any(|(_, message)| message.contains(text));
-        assert!(
-            is_shown(" to commit to its database (99th percentile)"),
-            "{health}"
-        );
-        assert!(
-            is_shown(" to sync its log to the disk (99th percentile)"),
-            "{health}"
-        );
-        assert!(
-            findings(&health, "requests")[1].1.contains(" requests"),
-            "{health}"
-        );
-        assert!(
-            findings(&health, "clock")[0]
-                .1
-                .contains(" differ by less than "),
-            "{health}"
-        );
+        assert!(is_shown(" to commit to its database (99th percentile)"), "{health}");
+        assert!(is_shown(" to sync its log to the disk (99th percentile)"), "{health}");
+        assert!(findings(&health, "requests")[1].1.contains(" requests"), "{health}");
+        assert!(findings(&health, "clock")[0].1.contains(" differ by less than "), "{health}");
     });
 }
 
@@ -76,9 +57,7 @@ fn fast_growth_and_failed_requests_are_found() {
     // Then the quota is used up, and every write fails.
     wait_for("failed requests", || {
         let found = findings(&health(), "requests");
-        found
-            .iter()
-            .any(|(level, message)| level == "critical" && message.contains("failed"))
+        found.iter().any(|(level, message)| level == "critical" && message.contains("failed"))
     });
 }
 
@@ -111,10 +90,8 @@ fn repeated_leader_changes_are_a_warning() {
 fn closed_metrics_are_unknown_and_can_be_named() {
     require_etcd(&[3, 6]);
     let [http, metrics] = [free_url(), free_url()];
-    let flags = [
-        format!("--listen-client-http-urls={http}"),
-        format!("--listen-metrics-urls={metrics}"),
-    ];
+    let flags =
+        [format!("--listen-client-http-urls={http}"), format!("--listen-metrics-urls={metrics}")];
     let member = Members::start(&newest(), 1, &[&flags[0], &flags[1]]);
     let line = "health --sample 100ms -o json";
     let closed = member.tool(words(line)).run().expect(0);

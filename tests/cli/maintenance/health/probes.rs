@@ -9,9 +9,7 @@ use crate::support::{
 /// A probe of one member, without a user.
 fn probe(cluster: &Cluster, member: usize, flag: &str) -> Program {
     let endpoint = &cluster.endpoints[member];
-    offline_line(&format!(
-        "health {flag} --endpoints {endpoint} --command-timeout 1s"
-    ))
+    offline_line(&format!("health {flag} --endpoints {endpoint} --command-timeout 1s"))
 }
 
 #[test]
@@ -27,14 +25,9 @@ fn live_member_is_ready_only_with_a_quorum() {
         for &pid in &cluster.pids[1..] {
             signal(pid, Signal::KILL);
         }
-        wait_for("the quorum to be lost", || {
-            probe(&cluster, 0, "--ready").run().code == 6
-        });
+        wait_for("the quorum to be lost", || probe(&cluster, 0, "--ready").run().code == 6);
         let not_ready = probe(&cluster, 0, "--ready").run().expect(6);
-        assert!(
-            not_ready.stdout_text().starts_with("not ready: "),
-            "{not_ready}"
-        );
+        assert!(not_ready.stdout_text().starts_with("not ready: "), "{not_ready}");
         assert_eq!(not_ready.stdout_text().lines().count(), 1, "{not_ready}");
         probe(&cluster, 0, "--live").run().expect(0);
         signal(cluster.pids[0], Signal::STOP);
@@ -54,10 +47,7 @@ fn member_that_waits_for_a_majority_after_its_start_is_live() {
         let live = format!("health --live --peer-url {peer_url}");
         wait_for("the peer port", || run(&live).code == 0);
         let status = run("endpoint status --dial-timeout 300ms").expect(3);
-        assert!(
-            status.stderr_text().contains("until a majority"),
-            "{status}"
-        );
+        assert!(status.stderr_text().contains("until a majority"), "{status}");
         signal(members.pid(0), Signal::STOP);
         run(&live).expect(6);
     });

@@ -44,10 +44,7 @@ fn slow_network_is_a_warning() {
     });
     is_slow.store(true, Ordering::SeqCst);
     let health = members.tool(words("health --sample 3s -o json")).run();
-    assert!(
-        has(&health, "network", "warn", "m1 needs about "),
-        "{health}"
-    );
+    assert!(has(&health, "network", "warn", "m1 needs about "), "{health}");
 }
 
 #[test]
@@ -64,9 +61,7 @@ fn member_without_a_leader_does_not_count_the_requests_of_the_check() {
     is_cut.store(true, Ordering::SeqCst);
     wait_for("a member without a leader", || {
         let health = members.tool(words("health -o json")).run();
-        let is_cut = findings(&health, "members")
-            .iter()
-            .any(|it| it.1.ends_with("has no leader"));
+        let is_cut = findings(&health, "members").iter().any(|it| it.1.ends_with("has no leader"));
         assert!(!has(&health, "requests", "critical", ""), "{health}");
         is_cut
     });
@@ -76,9 +71,7 @@ fn member_without_a_leader_does_not_count_the_requests_of_the_check() {
 /// Three members that sync their disks, as etcd 3.4 always does. m1 leads.
 fn syncing() -> Members {
     let members = Members::start(&installed(&[3, 4]), 3, &[]);
-    wait_for("the leader", || {
-        members.tool(words("move-leader m1")).run().code == 0
-    });
+    wait_for("the leader", || members.tool(words("move-leader m1")).run().code == 0);
     members
 }
 
@@ -89,14 +82,8 @@ fn slow_disk_of_the_leader_is_a_warning() {
     let _disk = SlowDisk::of(members.pid(0), "80ms");
     let writes = || (0..24).for_each(|_| drop(members.tool(["put", "k", "v"]).run()));
     let (health, ()) = both(|| members.tool(words("health -o json")).run(), writes);
-    assert!(
-        !has(&health, "network", "warn", "m1 needs about "),
-        "{health}"
-    );
-    assert!(
-        has(&health, "disk", "warn", "m1 leads, but needs "),
-        "{health}"
-    );
+    assert!(!has(&health, "network", "warn", "m1 needs about "), "{health}");
+    assert!(has(&health, "disk", "warn", "m1 leads, but needs "), "{health}");
 }
 
 #[test]
@@ -105,11 +92,7 @@ fn commands_end_if_the_disk_of_a_follower_hangs() {
     let members = syncing();
     let _disk = SlowDisk::of(members.pid(2), "600s");
     let at = |place: usize, line: &str| {
-        offline_line(&format!(
-            "{line} --endpoints {}",
-            members.client_urls[place]
-        ))
-        .run()
+        offline_line(&format!("{line} --endpoints {}", members.client_urls[place])).run()
     };
     wait_for("the disk to hang", || {
         at(0, "put k v").expect(0);

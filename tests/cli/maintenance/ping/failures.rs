@@ -34,22 +34,14 @@ fn each_kind_of_dead_endpoint_fails_at_its_own_step() {
     // The frozen member may have been the leader.
     let (alive, other) = (endpoints[0], cluster.endpoints[2].as_str());
     wait_for("a leader", || {
-        offline_line(&format!("get k --endpoints {alive},{other}"))
-            .run()
-            .code
-            == 0
+        offline_line(&format!("get k --endpoints {alive},{other}")).run().code == 0
     });
-    let line = format!(
-        "ping -o json --dial-timeout 1s --endpoints {}",
-        endpoints.join(",")
-    );
+    let line = format!("ping -o json --dial-timeout 1s --endpoints {}", endpoints.join(","));
     let (answer, _) = run_within(Duration::from_secs(1) + SLACK, offline_line(&line));
     let answer = answer.expect(6).json();
     let results: Vec<_> = answer["endpoints"].as_array().unwrap().iter().collect();
-    let names: Vec<_> = results
-        .iter()
-        .map(|results| results["endpoint"].as_str().unwrap())
-        .collect();
+    let names: Vec<_> =
+        results.iter().map(|results| results["endpoint"].as_str().unwrap()).collect();
     assert_eq!(names, endpoints);
     let failures: Vec<_> = results.iter().map(|results| failure(results)).collect();
     let steps: Vec<_> = failures.iter().map(|(step, _)| *step).collect();
@@ -58,9 +50,7 @@ fn each_kind_of_dead_endpoint_fails_at_its_own_step() {
         assert!(late.1.contains("no response within 1s"), "{late:?}");
     }
     // Other commands report the same error.
-    let get = offline_line(&format!("get k -o json --endpoints {refused}"))
-        .run()
-        .expect(3);
+    let get = offline_line(&format!("get k -o json --endpoints {refused}")).run().expect(3);
     let error: Value = serde_json::from_str(get.stderr_text()).unwrap();
     let reported = &step(results[2], "connect")["error"];
     assert_eq!(reported["hint"], error["hint"]);
@@ -90,10 +80,7 @@ fn only_the_linearizable_read_fails_without_a_quorum() {
         assert_eq!(failure(endpoint).0, "linearizable_read", "{endpoint}");
         let error = &step(endpoint, "linearizable_read")["error"];
         assert_eq!(error["stage"], "quorum");
-        assert!(
-            error["message"].as_str().unwrap().contains("no leader"),
-            "{error}"
-        );
+        assert!(error["message"].as_str().unwrap().contains("no leader"), "{error}");
         assert_ne!(error["hint"], Value::Null);
         assert_eq!(endpoint["member"]["leader"], Value::Null);
 
@@ -130,10 +117,7 @@ fn learner_fails_at_the_linearizable_read() {
         let newcomer = NewMember::start(&version, added.stdout_text(), &url);
         let learner = newcomer.client_url.as_str();
         wait_for("the learner to answer", || {
-            offline_line(&format!("endpoint status --endpoints {learner}"))
-                .run()
-                .code
-                == 0
+            offline_line(&format!("endpoint status --endpoints {learner}")).run().code == 0
         });
         let answer = ping(&[learner], "", 6);
         let endpoint = &answer["endpoints"][0];
@@ -160,11 +144,7 @@ fn authentication_is_a_step_of_its_own() {
         let line = "ping -o json";
         let well = tool(&cluster, words(line)).run().expect(0).json();
         let well = &well["endpoints"][0];
-        assert_eq!(
-            step(well, "authentication")["detail"],
-            "root is logged in",
-            "{root}"
-        );
+        assert_eq!(step(well, "authentication")["detail"], "root is logged in", "{root}");
 
         let endpoint = cluster.endpoints[0].as_str();
         let anonymous = ping(&[endpoint], "", 7);
@@ -174,9 +154,7 @@ fn authentication_is_a_step_of_its_own() {
         assert!(hint.as_str().unwrap().contains("--user"), "{anonymous}");
         assert_eq!(step(anonymous, "linearizable_read")["result"], "skipped");
 
-        let wrong = as_user(&cluster, "root:not-the-password", line)
-            .run()
-            .expect(7);
+        let wrong = as_user(&cluster, "root:not-the-password", line).run().expect(7);
         assert!(!wrong.snapshot().contains("not-the-password"), "{wrong}");
         let wrong = wrong.json();
         assert_eq!(failure(&wrong["endpoints"][0]).0, "authentication");
@@ -189,28 +167,19 @@ fn authentication_is_a_step_of_its_own() {
         let refusing = Refusing::new();
         ping(&[endpoint, &refusing.url()], "", 6);
 
-        tool(
-            &cluster,
-            words("user add guest --no-password=false --new-user-password pw"),
-        )
-        .run()
-        .expect(0);
+        tool(&cluster, words("user add guest --no-password=false --new-user-password pw"))
+            .run()
+            .expect(0);
         let guest = as_user(&cluster, "guest:pw", line).run().expect(0).json();
         let read = step(&guest["endpoints"][0], "linearizable_read").clone();
-        assert!(
-            read["detail"].as_str().unwrap().contains("may not read"),
-            "{read}"
-        );
+        assert!(read["detail"].as_str().unwrap().contains("may not read"), "{read}");
     }
 }
 
 #[test]
 fn user_is_ignored_while_authentication_is_off() {
     SERVERS.each(|server| {
-        let answer = as_user(server, "anybody:pw", "ping -o json")
-            .run()
-            .expect(0)
-            .json();
+        let answer = as_user(server, "anybody:pw", "ping -o json").run().expect(0).json();
         let step = step(&answer["endpoints"][0], "authentication").clone();
         assert_eq!(step["detail"], "authentication is off in this cluster");
     });

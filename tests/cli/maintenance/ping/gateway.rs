@@ -39,10 +39,7 @@ fn with_certificates(version: &Version, server: &CertificateParams) -> (Members,
         let pair = authority.sign(&format!("client{name}"), &certificate(&["client"], name));
         format!("{} {}", authority.flag(), pair.flags())
     });
-    let get = format!(
-        "get k --endpoints {} {}",
-        members.client_urls[0], clients[0]
-    );
+    let get = format!("get k --endpoints {} {}", members.client_urls[0], clients[0]);
     wait_for("the member", || offline_line(&get).run().code == 0);
     (members, clients)
 }
@@ -61,10 +58,7 @@ fn working_gateway_is_the_last_step() {
 fn gateway_that_is_off_is_named() {
     let cluster = Cluster::start(&newest(), 1, &["--etcd-arg=--enable-grpc-gateway=false"]);
     let refusal = refusal(&cluster.endpoints[0], "", 6);
-    assert_has(
-        &refusal,
-        &["the gateway is off", "enable-grpc-gateway: true"],
-    );
+    assert_has(&refusal, &["the gateway is off", "enable-grpc-gateway: true"]);
 }
 
 /// https://github.com/patroni/patroni/issues/1939
@@ -81,18 +75,11 @@ fn config_file_turns_the_gateway_off() {
     );
     let restart = |members: &mut Members, text: &str| {
         std::fs::write(&file, text).unwrap();
-        members.start_one(
-            0,
-            &installed(&[3, 4]),
-            &["--config-file", file.to_str().unwrap()],
-        );
+        members.start_one(0, &installed(&[3, 4]), &["--config-file", file.to_str().unwrap()]);
         wait_for("the member", || members.tool(["get", "k"]).run().code == 0);
     };
     restart(&mut members, &config);
-    assert_has(
-        &refusal(&url, "", 6),
-        &["404 page not found", "enable-grpc-gateway: true"],
-    );
+    assert_has(&refusal(&url, "", 6), &["404 page not found", "enable-grpc-gateway: true"]);
     members.kill(0);
     restart(&mut members, &(config + "enable-grpc-gateway: true\n"));
     ping(&[&url], "--gateway", 0);
@@ -105,15 +92,10 @@ fn certificate_with_a_common_name_is_named() {
         let (members, [named, unnamed]) =
             with_certificates(&version, &certificate(NAMES, "server"));
         let url = members.client_urls[0].as_str();
-        for line in [
-            "user add root:pw",
-            "role add root",
-            "user grant-role root root",
-            "auth enable",
-        ] {
-            offline_line(&format!("{line} --endpoints {url} {named}"))
-                .run()
-                .expect(0);
+        for line in
+            ["user add root:pw", "role add root", "user grant-role root root", "auth enable"]
+        {
+            offline_line(&format!("{line} --endpoints {url} {named}")).run().expect(0);
         }
         for user in ["", "--user root:pw"] {
             let refusal = refusal(url, &format!("{named} {user}"), 6);
@@ -131,10 +113,7 @@ fn server_certificate_that_is_not_for_clients_is_named() {
         server.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
         let (members, [client, _]) = with_certificates(&version, &server);
         let refusal = refusal(&members.client_urls[0], &client, 6);
-        assert_has(
-            &refusal,
-            &["cannot connect to its own member", "clientAuth"],
-        );
+        assert_has(&refusal, &["cannot connect to its own member", "clientAuth"]);
     }
 }
 
@@ -157,18 +136,10 @@ fn user_without_access_to_the_key_passes() {
 fn gateway_on_a_port_of_its_own_is_tested() {
     require_etcd_flag("--listen-client-http-urls");
     let http = free_url();
-    let member = Members::start(
-        &newest(),
-        1,
-        &[&format!("--listen-client-http-urls={http}")],
-    );
+    let member = Members::start(&newest(), 1, &[&format!("--listen-client-http-urls={http}")]);
     let line = format!("ping --gateway -o json --endpoints {http}");
     let pinged = member.tool(words(&line)).run().json();
     let last = pinged["endpoints"][0]["steps"].as_array().unwrap().last();
     let gateway = last.unwrap();
-    assert_eq!(
-        [&gateway["step"], &gateway["result"]],
-        ["gateway", "ok"],
-        "{pinged}"
-    );
+    assert_eq!([&gateway["step"], &gateway["result"]], ["gateway", "ok"], "{pinged}");
 }

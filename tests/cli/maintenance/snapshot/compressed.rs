@@ -13,17 +13,9 @@ fn read(line: &str, content: &[u8], flags: &str, is_piped: bool) -> Finished {
     let folder = Folder::new();
     let path = folder.path("backup");
     std::fs::write(&path, content).unwrap();
-    let path = if is_piped {
-        "-"
-    } else {
-        path.to_str().unwrap()
-    };
+    let path = if is_piped { "-" } else { path.to_str().unwrap() };
     let program = offline(words(line).chain([path]).chain(words(flags)));
-    if is_piped {
-        program.stdin(content.to_vec()).run()
-    } else {
-        program.run()
-    }
+    if is_piped { program.stdin(content.to_vec()).run() } else { program.run() }
 }
 
 #[test]
@@ -34,18 +26,13 @@ fn compressed_backups_are_read_directly() {
     // Incompressible data, of which a decompressor returns the first part.
     let mut random = vec![0; 300_000];
     fastrand::Rng::with_seed(1).fill(&mut random);
-    tool(server, ["put", "random"])
-        .stdin(random)
-        .run()
-        .expect(0);
+    tool(server, ["put", "random"]).stdin(random).run().expect(0);
     let folder = Folder::new();
     let file = folder.path("backup.db");
     save(server, &file, "").run().expect(0);
     let content = std::fs::read(&file).unwrap();
     let status = |content: &[u8], is_piped| {
-        let mut status = read("snapshot status", content, "-o json", is_piped)
-            .expect(0)
-            .json();
+        let mut status = read("snapshot status", content, "-o json", is_piped).expect(0).json();
         status["file"] = Value::Null;
         status
     };
@@ -69,12 +56,7 @@ fn compressed_backups_are_read_directly() {
         assert!(damaged.stderr_text().contains("salvage"), "{damaged}");
         let keys = folder.path(&format!("{kind}.jsonl"));
         let salvaged = read("snapshot salvage", part, keys.to_str().unwrap(), true);
-        assert!(
-            salvaged
-                .stderr_text()
-                .contains("reading the part before that"),
-            "{salvaged}"
-        );
+        assert!(salvaged.stderr_text().contains("reading the part before that"), "{salvaged}");
     }
 }
 
@@ -84,17 +66,9 @@ fn other_files_are_named_with_the_next_command() {
     for (content, expected) in [
         (&b""[..], "it is empty"),
         (answer, "AccessDenied: Request has expired"),
-        (
-            b"not a backup\n",
-            "it is text that begins with not a backup",
-        ),
+        (b"not a backup\n", "it is text that begins with not a backup"),
     ] {
-        for line in [
-            "snapshot status",
-            "snapshot check",
-            "snapshot restore",
-            "count --from",
-        ] {
+        for line in ["snapshot status", "snapshot check", "snapshot restore", "count --from"] {
             let refused = read(line, content, "", false).expect(6);
             assert!(refused.stderr_text().contains(expected), "{refused}");
             assert!(!refused.stderr_text().contains("salvage"), "{refused}");
@@ -122,10 +96,7 @@ fn intact_archives_are_read() {
     let mut archives = Vec::new();
     for style in [ZipStyle::Streamed, ZipStyle::Streamed64, ZipStyle::Stored64] {
         archives.push(zipped(style, &[snapshot, state]));
-        archives.push(zipped(
-            style,
-            &[("backup/", b""), state, snapshot, attributes],
-        ));
+        archives.push(zipped(style, &[("backup/", b""), state, snapshot, attributes]));
     }
     let mut long = zstd::Encoder::new(Vec::new(), 1).unwrap();
     long.window_log(28).unwrap();
@@ -151,26 +122,14 @@ fn unsupported_archives_are_not_called_damaged() {
         archive
     };
     for (content, code, expected) in [
-        (
-            zipped(ZipStyle::Streamed, &[("a", &backup), ("b", &backup)]),
-            1,
-            "several files",
-        ),
+        (zipped(ZipStyle::Streamed, &[("a", &backup), ("b", &backup)]), 1, "several files"),
         (changed(6, 1), 1, "encrypted"),
         (changed(8, 12), 1, "unusual format"),
         (b"BZh91AY&SY".to_vec(), 1, "bzip2 -dc"),
         // A frame of zstd that needs a dictionary.
-        (
-            b"\x28\xb5\x2f\xfd\x21\x07\x01\x09\0\0a".to_vec(),
-            1,
-            "unsupported format",
-        ),
+        (b"\x28\xb5\x2f\xfd\x21\x07\x01\x09\0\0a".to_vec(), 1, "unsupported format"),
         (changed(5000, 0xAB), 6, "the archive is damaged"),
-        (
-            zipped(ZipStyle::Streamed, &[("a", b"{}")]),
-            6,
-            "without a snapshot",
-        ),
+        (zipped(ZipStyle::Streamed, &[("a", b"{}")]), 6, "without a snapshot"),
     ] {
         let refused = read("snapshot check", &content, "", false).expect(code);
         assert!(refused.stderr_text().contains(expected), "{refused}");
@@ -181,12 +140,7 @@ fn unsupported_archives_are_not_called_damaged() {
 fn snapshot_that_ends_within_its_checksum_is_damaged() {
     let backup = backup();
     for missing in [1, 10, 31] {
-        let cut = read(
-            "snapshot check",
-            &backup[..backup.len() - missing],
-            "",
-            false,
-        );
+        let cut = read("snapshot check", &backup[..backup.len() - missing], "", false);
         assert!(cut.expect(6).stdout_text().contains("within its checksum"));
     }
 }
@@ -195,10 +149,7 @@ fn snapshot_that_ends_within_its_checksum_is_damaged() {
 fn new_volume_counts_as_empty() {
     let (backup, folder) = (backup(), Folder::new());
     let members = "--members a=http://127.0.0.1:1,b=http://127.0.0.1:2 --into";
-    for (name, flags, written) in [
-        ("one", "--data-dir", "member"),
-        ("all", members, "b/member"),
-    ] {
+    for (name, flags, written) in [("one", "--data-dir", "member"), ("all", members, "b/member")] {
         let volume = folder.path(name);
         std::fs::create_dir_all(volume.join("lost+found")).unwrap();
         let flags = format!("{flags} {}", volume.display());
@@ -227,10 +178,7 @@ fn pipe_is_read_only_once() {
             let program = offline_line(&line.replace("FILE", file)).at(SERVERS.newest());
             let program = program.in_folder(&folder.path(""));
             let finished = program.stdin(backup.clone()).run();
-            assert!(
-                !finished.stderr_text().contains("it is empty"),
-                "{finished}"
-            );
+            assert!(!finished.stderr_text().contains("it is empty"), "{finished}");
             (finished.code, finished.stderr_text().contains("--prefix"))
         };
         assert_eq!(run("-"), run("backup.db"), "{line}");

@@ -24,11 +24,7 @@ fn status(file: &Path) -> Value {
 
 /// The status that the tool of that version of etcd shows.
 fn expected(version: &Version, file: &Path) -> Value {
-    let name = if version.at_least(&[3, 5]) {
-        "etcdutl"
-    } else {
-        "etcdctl"
-    };
+    let name = if version.at_least(&[3, 5]) { "etcdutl" } else { "etcdctl" };
     let line = ["snapshot", "status", file.to_str().unwrap(), "-w", "json"];
     let program = Program::new(version.program(name), line).env("ETCDCTL_API", "3");
     program.run().expect(0).json()
@@ -59,11 +55,7 @@ fn status_is_that_of_etcds_own_tool() {
         save(server, &file, "").run().expect(0);
         run(server, "user delete status").expect(0);
         let (ours, theirs) = (status(&file), expected(&server.version, &file));
-        for (field, name) in [
-            ("hash", "hash"),
-            ("revision", "revision"),
-            ("size", "totalSize"),
-        ] {
+        for (field, name) in [("hash", "hash"), ("revision", "revision"), ("size", "totalSize")] {
             assert_eq!(ours[field], theirs[name], "{field}: {ours} {theirs}");
         }
         if server.version.at_least(&[3, 6]) {
@@ -127,10 +119,7 @@ fn a_running_members_database_can_be_read() {
         assert_eq!(exported, saved + 1);
     }
     wait_for("the last value in the file", || {
-        offline_line(&format!("get status/live --raw --from {path}"))
-            .run()
-            .stdout
-            == b"19"
+        offline_line(&format!("get status/live --raw --from {path}")).run().stdout == b"19"
     });
 }
 
@@ -149,10 +138,7 @@ fn damage_is_found_and_named() {
     };
     assert_eq!(result(0)["checksum"], "correct");
     let plain = read("check", &file, "").run().expect(0);
-    assert_eq!(
-        plain.stdout_text(),
-        format!("{}: no damage\n", file.display())
-    );
+    assert_eq!(plain.stdout_text(), format!("{}: no damage\n", file.display()));
 
     // A value.
     let mut damaged = sound.clone();
@@ -160,25 +146,14 @@ fn damage_is_found_and_named() {
     damaged[place] = b'I';
     std::fs::write(&file, &damaged).unwrap();
     let checked = result(6);
-    assert_eq!(
-        (&checked["checksum"], &checked["damage"]),
-        (&json!("wrong"), &Value::Null)
-    );
+    assert_eq!((&checked["checksum"], &checked["damage"]), (&json!("wrong"), &Value::Null));
     read("status", &file, "").run().expect(6);
 
     std::fs::write(&file, &sound[..sound.len() / 2]).unwrap();
     let checked = result(6);
-    assert_eq!(
-        checked["damage"]["message"],
-        "the end of the file is missing"
-    );
+    assert_eq!(checked["damage"]["message"], "the end of the file is missing");
     let status = read("status", &file, "").run().expect(6);
-    assert!(
-        status
-            .stderr_text()
-            .contains("the end of the file is missing"),
-        "{status}"
-    );
+    assert!(status.stderr_text().contains("the end of the file is missing"), "{status}");
 
     let absent = read("check", &folder.path("absent"), "").run().expect(2);
     assert!(absent.stderr_text().contains("no such file"), "{absent}");

@@ -28,11 +28,7 @@ struct Scene {
 
 impl Scene {
     fn new(version: &Version) -> Self {
-        Self {
-            version: version.clone(),
-            folder: Folder::new(),
-            url: free_url(),
-        }
+        Self { version: version.clone(), folder: Folder::new(), url: free_url() }
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -162,10 +158,7 @@ fn each_command_reports_each_kind_of_damage() {
             ("crashed", "lacks 2 entries of the log"),
             ("crashed/member", "lacks 2 entries of the log"),
             ("member.old", "lacks 2 entries of the log"),
-            (
-                "before.db",
-                "54 foreign bytes before the snapshot ('Defaulted",
-            ),
+            ("before.db", "54 foreign bytes before the snapshot ('Defaulted"),
             ("after.db", "21 foreign bytes after the snapshot ('pod"),
             ("both.db.gz", "), and 21 foreign bytes after"),
         ] {
@@ -184,10 +177,7 @@ fn each_command_reports_each_kind_of_damage() {
                 continue;
             }
             let failed = run(file).expect(6);
-            assert!(
-                failed.to_string().to_lowercase().contains(reason),
-                "{failed}"
-            );
+            assert!(failed.to_string().to_lowercase().contains(reason), "{failed}");
         }
     }
     scene.run("get app/a --from value.db").expect(0);
@@ -331,15 +321,9 @@ fn only_member_with_an_old_database_is_recovered_with_all_keys() {
     scene.copy("early.db", "data/member/snap/db");
     let diagnosis = offline_line("diagnose --data-dir data").in_folder(&scene.path(""));
     let diagnosis = diagnosis.env("ETCDTOOL_ENDPOINTS", &scene.url).run();
-    let (advice, _) = diagnosis
-        .stdout_text()
-        .split_once("restores a backup")
-        .unwrap();
+    let (advice, _) = diagnosis.stdout_text().split_once("restores a backup").unwrap();
     assert!(advice.contains("member recover /"), "{diagnosis}");
-    assert_reports(
-        &scene.run_with_etcd(recover).expect(0),
-        "the database is older",
-    );
+    assert_reports(&scene.run_with_etcd(recover).expect(0), "the database is older");
     let _etcd = scene.start("");
     assert_eq!(scene.run("count").expect(0).stdout_text().trim(), "13");
 }

@@ -23,11 +23,7 @@ struct Data {
 
 impl Data {
     fn new(version: &Version) -> Self {
-        Self {
-            version: version.clone(),
-            folder: Folder::new(),
-            url: free_url(),
-        }
+        Self { version: version.clone(), folder: Folder::new(), url: free_url() }
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -136,9 +132,7 @@ fn healthy_directories_pass() {
         data.assert_sound();
 
         // With the whole log, etcd needs no `.snap` file.
-        data.files("snap")
-            .iter()
-            .for_each(|it| fs::remove_file(it).unwrap());
+        data.files("snap").iter().for_each(|it| fs::remove_file(it).unwrap());
         data.assert_sound();
 
         let (ours, theirs) = (Data::new(&version), Data::new(&version));
@@ -179,10 +173,7 @@ fn log_and_database_are_compared() {
         assert_eq!(salvaged.json()["lost_changes"], Value::Null);
         let restored = behind.snapshot("restore", "--skip-hash-check -q").expect(0);
         for finished in [salvaged, restored] {
-            assert!(
-                finished.stderr_text().contains("lacks 5 entries"),
-                "{finished}"
-            );
+            assert!(finished.stderr_text().contains("lacks 5 entries"), "{finished}");
         }
         let etcd = behind.start();
         behind.tool("get k7 --raw").run().expect(0);
@@ -214,17 +205,11 @@ fn log_and_database_are_compared() {
 
         fs::rename(data.path("member/wal"), data.folder.path("log")).unwrap();
         let unknown = data.snapshot("check", "").expect(1);
-        assert!(
-            unknown.stdout_text().contains("unknown: there is no log"),
-            "{unknown}"
-        );
+        assert!(unknown.stdout_text().contains("unknown: there is no log"), "{unknown}");
         assert!(unknown.stderr_text().contains("--wal-dir"), "{unknown}");
         data.snapshot("check", "--wal-dir log").expect(0);
         let restored = data.snapshot("restore", "--skip-hash-check").expect(0);
-        assert!(
-            restored.stderr_text().contains("can be missing"),
-            "{restored}"
-        );
+        assert!(restored.stderr_text().contains("can be missing"), "{restored}");
     }
 }
 
@@ -247,9 +232,7 @@ fn missing_files_are_found() {
         let first = first.unwrap();
         // Only the checksum, the IDs and the first snapshot are left.
         let start = fs::read(&cut.files("wal")[0]).unwrap();
-        let end = (0..3).fold(0, |end, _| {
-            end + 8 + usize::from(start[end]).next_multiple_of(8)
-        });
+        let end = (0..3).fold(0, |end, _| end + 8 + usize::from(start[end]).next_multiple_of(8));
         first.set_len(end as u64).unwrap();
         cut.assert_damaged("records of the log are missing");
         drop(cut);
@@ -284,8 +267,5 @@ fn salvage_without_the_latest_page_has_an_unknown_loss() {
     }
     fs::write(path, content).unwrap();
     let salvaged = data.snapshot("salvage", "keys.jsonl").expect(0);
-    assert!(
-        salvaged.stdout_text().contains("an unknown number"),
-        "{salvaged}"
-    );
+    assert!(salvaged.stdout_text().contains("an unknown number"), "{salvaged}");
 }

@@ -20,29 +20,13 @@ impl Stopped {
         let mut members = Members::planned(1);
         let wal_dir = format!("--wal-dir={}/log", members.folder().display());
         let flags = Vec::from_iter(has_wal_dir.then_some(wal_dir));
-        members.start_one(
-            0,
-            version,
-            &Vec::from_iter(flags.iter().map(String::as_str)),
-        );
-        for line in [
-            "put k saved --wait-for-server 1m",
-            "snapshot save backup.db",
-            "put k later",
-        ] {
-            members
-                .tool(words(line))
-                .in_folder(members.folder())
-                .run()
-                .expect(0);
+        members.start_one(0, version, &Vec::from_iter(flags.iter().map(String::as_str)));
+        for line in ["put k saved --wait-for-server 1m", "snapshot save backup.db", "put k later"] {
+            members.tool(words(line)).in_folder(members.folder()).run().expect(0);
         }
         members.stop(0);
         let version = version.clone();
-        Self {
-            members,
-            version,
-            flags,
-        }
+        Self { members, version, flags }
     }
 
     fn sh(&self, script: &str) -> Finished {
@@ -84,22 +68,13 @@ fn member_keeps_its_name_and_owner_and_can_go_back() {
     let member = &restored.json()["members"][0];
     assert_eq!(member["name"], "m1");
     assert_eq!(member["peer_urls"][0], stopped.members.peer_urls[0]);
-    let foreign = format!(
-        "find m1/member ! -user {} -o ! -group {}; ls -A m1",
-        owner.uid(),
-        owner.gid()
-    );
-    assert_eq!(
-        stopped.sh(&foreign).expect(0).stdout_text(),
-        "member\nmember.old\n"
-    );
+    let foreign =
+        format!("find m1/member ! -user {} -o ! -group {}; ls -A m1", owner.uid(), owner.gid());
+    assert_eq!(stopped.sh(&foreign).expect(0).stdout_text(), "member\nmember.old\n");
     assert_eq!(stopped.value(), "saved");
     let undo = undo_command(&restored);
     let while_locked = format!("exec 9<m1/member/snap/db; flock 9; {undo}");
-    assert_eq!(
-        stopped.sh(&while_locked).expect(1).stdout_text(),
-        "stop etcd first\n"
-    );
+    assert_eq!(stopped.sh(&while_locked).expect(1).stdout_text(), "stop etcd first\n");
     stopped.sh(&undo).expect(0);
     assert_ne!(stopped.sh(&undo).code, 0);
     assert_eq!(stopped.value(), "later");
@@ -108,19 +83,13 @@ fn member_keeps_its_name_and_owner_and_can_go_back() {
 #[test]
 fn wrong_directories_and_backups_change_nothing() {
     let mut stopped = Stopped::new(&newest(), true);
-    stopped
-        .sh("head -c 8192 backup.db > cut.db; mkdir other; touch other/file")
-        .expect(0);
+    stopped.sh("head -c 8192 backup.db > cut.db; mkdir other; touch other/file").expect(0);
     let list = "find m1 log other -type d -o -printf '%p %s\\n' | sort";
     let before = stopped.sh(list).expect(0);
     let restore = |flags: &str| format!("etcdtool snapshot restore --in-place {flags}");
     for (flags, code, text) in [
         ("backup.db --data-dir m1", 2, "if etcd runs with --wal-dir"),
-        (
-            "backup.db --data-dir m1 --wal-dir typo",
-            2,
-            "typo does not exist",
-        ),
+        ("backup.db --data-dir m1 --wal-dir typo", 2, "typo does not exist"),
         ("backup.db --data-dir .", 2, "/m1: specify the directory"),
         ("backup.db --data-dir other", 2, "no data of etcd"),
         ("backup.db --data-dir m1/member", 2, "/m1, the directory"),
@@ -131,18 +100,11 @@ fn wrong_directories_and_backups_change_nothing() {
         assert_eq!(stopped.sh(list).stdout_text(), before.stdout_text());
     }
     stopped.start();
-    stopped
-        .members
-        .tool(words("get k --wait-for-server 1m"))
-        .run()
-        .expect(0);
+    stopped.members.tool(words("get k --wait-for-server 1m")).run().expect(0);
     for data_dir in ["m1", "typo"] {
         let flags = format!("backup.db --data-dir {data_dir} --wal-dir log");
         let refused = stopped.sh(&restore(&flags)).expect(5);
-        assert!(
-            refused.stderr_text().contains("etcd is running"),
-            "{refused}"
-        );
+        assert!(refused.stderr_text().contains("etcd is running"), "{refused}");
     }
 }
 
@@ -151,11 +113,7 @@ fn one_of_several_members_is_not_restored_alone_or_twice() {
     let mut members = Members::start(&newest(), 2, &[]);
     let folder = members.folder().to_owned();
     let run = |line: &str| offline(words(line)).in_folder(&folder).run();
-    run(&format!(
-        "snapshot save backup.db --endpoints {}",
-        members.client_urls[0]
-    ))
-    .expect(0);
+    run(&format!("snapshot save backup.db --endpoints {}", members.client_urls[0])).expect(0);
     (0..2).for_each(|place| members.stop(place));
     let restore = "snapshot restore backup.db --in-place --data-dir";
     let list = format!("m1={},m2={}", members.peer_urls[0], members.peer_urls[1]);
@@ -169,24 +127,13 @@ fn one_of_several_members_is_not_restored_alone_or_twice() {
     let elsewhere = run(&format!(
         "snapshot restore backup.db --in-place --data-dir m1 --name m2 --initial-cluster {list}"
     ));
-    assert!(
-        elsewhere
-            .expect(5)
-            .stderr_text()
-            .contains("has the member m1, not m2")
-    );
+    assert!(elsewhere.expect(5).stderr_text().contains("has the member m1, not m2"));
     for (name, is_repeated) in [("m1", false), ("m1", true), ("m2", false)] {
         let restored = restore(name).expect(0);
-        assert_eq!(
-            restored.stdout_text().contains("an earlier restore"),
-            is_repeated
-        );
+        assert_eq!(restored.stdout_text().contains("an earlier restore"), is_repeated);
     }
     (0..2).for_each(|place| members.start_one(place, &newest(), &[]));
-    members
-        .tool(words("put k v --wait-for-server 1m"))
-        .run()
-        .expect(0);
+    members.tool(words("put k v --wait-for-server 1m")).run().expect(0);
     members.stop(0);
     let twice = restore("m1").expect(5);
     assert!(twice.stderr_text().contains("has already run"), "{twice}");
@@ -208,14 +155,9 @@ fn data_and_log_can_be_mount_points() {
         let line = line.replace('\'', r"'\''");
         format!("unshare --mount sh -euc 'mount --bind m1 m1; mount --bind log log; {line}'")
     };
-    let restored = stopped
-        .sh(&mounted(&format!("{RESTORE} --wal-dir log -o json")))
-        .expect(0);
+    let restored = stopped.sh(&mounted(&format!("{RESTORE} --wal-dir log -o json"))).expect(0);
     let directories = &restored.json()["members"][0]["old_data"]["directories"];
-    assert!(
-        directories[1].as_str().unwrap().ends_with("/log/wal.old"),
-        "{restored}"
-    );
+    assert!(directories[1].as_str().unwrap().ends_with("/log/wal.old"), "{restored}");
     assert_eq!(stopped.value(), "saved");
     stopped.sh(&mounted(&undo_command(&restored))).expect(0);
     assert_eq!(stopped.value(), "later");
@@ -229,13 +171,8 @@ fn etcd_refuses_to_start_after_a_kill_until_the_command_is_repeated() {
         if stopped.sh("strace -o /dev/null true").code != 0 {
             skip("needs strace");
         }
-        stopped
-            .sh("mkdir original; cp -a --sparse=always m1 log original")
-            .expect(0);
-        let blocker = stopped
-            .members
-            .folder()
-            .join("log/ffffffffffffffff-ffffffffffffffff.wal");
+        stopped.sh("mkdir original; cp -a --sparse=always m1 log original").expect(0);
+        let blocker = stopped.members.folder().join("log/ffffffffffffffff-ffffffffffffffff.wal");
         let (restore, mut refusals) = (format!("{RESTORE} --wal-dir log -o json"), 0);
         for rename in 1.. {
             stopped.sh("rm -r m1 log; cp -a original/* .").expect(0);

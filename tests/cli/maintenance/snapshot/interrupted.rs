@@ -31,9 +31,7 @@ fn failed_snapshot_keeps_the_existing_file() {
         assert_eq!(std::fs::read(&file).unwrap(), b"old", "{what}");
         assert_eq!(folder.names(), ["backup.db"], "{what}");
     };
-    save(&server, &file, "--endpoints 127.0.0.1:1")
-        .run()
-        .expect(3);
+    save(&server, &file, "--endpoints 127.0.0.1:1").run().expect(3);
     assert_kept("unreachable endpoint");
     let cut = Proxy::filtering(&server.endpoints[0], |_, so_far| match so_far {
         0..HELD_AFTER => Action::Forward,
@@ -41,10 +39,7 @@ fn failed_snapshot_keeps_the_existing_file() {
     });
     let flags = format!("--endpoints {}", cut.endpoint());
     let lost = save(&server, &file, &flags).run().expect(3);
-    assert!(
-        lost.stderr_text().contains("taking the snapshot failed"),
-        "{lost}"
-    );
+    assert!(lost.stderr_text().contains("taking the snapshot failed"), "{lost}");
     assert_kept("connection lost");
     // A limit for the file size has the same effect as a full disk.
     let line = format!(
@@ -52,15 +47,8 @@ fn failed_snapshot_keeps_the_existing_file() {
         env!("CARGO_BIN_EXE_etcdtool"),
         file.display()
     );
-    let full = Program::new("sh", ["-c", &line])
-        .at(&server)
-        .run()
-        .expect(1);
-    assert!(
-        full.stderr_text()
-            .contains("the incomplete file was removed"),
-        "{full}"
-    );
+    let full = Program::new("sh", ["-c", &line]).at(&server).run().expect(1);
+    assert!(full.stderr_text().contains("the incomplete file was removed"), "{full}");
     assert_kept("no room");
     save(&server, &file, "").run().expect(0);
     assert!(file.metadata().unwrap().len() > LARGE as u64);
@@ -126,10 +114,7 @@ fn interrupted_snapshot_leaves_no_file() {
     let (code, _, stderr) = timed.end();
     assert_eq!(code, 3, "{stderr}");
     let expected = ["timeout at 127.0.0.1:", ": not done within 2s"];
-    assert!(
-        expected.iter().all(|expected| stderr.contains(expected)),
-        "{stderr}"
-    );
+    assert!(expected.iter().all(|expected| stderr.contains(expected)), "{stderr}");
     assert!(folder.names().is_empty());
     let dying = start_and_stall(&server, &folder.path("backup.db"), "");
     signal(server.pids[0], Signal::KILL);
@@ -163,10 +148,7 @@ fn damaged_snapshot_is_detected() {
     let server = large();
     let folder = Folder::new();
     let refused = save_damaged(&server, &folder.path("backup.db"));
-    assert!(
-        refused.stderr_text().contains("the snapshot is damaged"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("the snapshot is damaged"), "{refused}");
     assert_eq!(refused.stdout_text(), "");
     assert!(folder.names().is_empty());
     let streamed = save_damaged(&server, Path::new("-"));

@@ -22,12 +22,7 @@ fn replaced_files_are_named() {
     write("snapshot save", &backup, "").run().expect(0);
     let salvage = format!("snapshot salvage {}", backup.display());
     for (line, file, replaced, content) in [
-        (
-            "snapshot save",
-            &backup,
-            &backup,
-            "snapshot of m1 at revision ",
-        ),
+        ("snapshot save", &backup, &backup, "snapshot of m1 at revision "),
         ("export", &keys, &keys, "export of cluster "),
         ("export --jobs 2", &parts, &first_part, "export of cluster "),
         (&salvage, &keys, &keys, "export at revision "),
@@ -42,10 +37,7 @@ fn replaced_files_are_named() {
         let written = write(line, file, "").run();
         let before = std::fs::read(replaced).unwrap_or_else(|error| panic!("{error}: {written}"));
         let kept = write(line, file, "--no-overwrite").run().expect(5);
-        assert!(
-            kept.stderr_text().contains("exists, and was not replaced"),
-            "{kept}"
-        );
+        assert!(kept.stderr_text().contains("exists, and was not replaced"), "{kept}");
         let mut terminal = Terminal::start(write(line, file, ""));
         let question = terminal.wait_for("? [y/N] ");
         assert!(question.contains(content), "{question}");
@@ -55,10 +47,7 @@ fn replaced_files_are_named() {
         let shown = write(line, file, "").run();
         let expected = format!("replacing {}: ", replaced.display());
         let stderr = shown.stderr_text();
-        assert!(
-            stderr.contains(&expected) && stderr.contains(content),
-            "{shown}"
-        );
+        assert!(stderr.contains(&expected) && stderr.contains(content), "{shown}");
         let mut terminal = Terminal::start(write(line, file, "--yes"));
         terminal.wait_for("replacing ");
         assert_ne!(terminal.end().1, 5);

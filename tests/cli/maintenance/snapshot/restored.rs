@@ -93,9 +93,7 @@ fn works_after_a_restore(version: &Version) {
 
     let etcd = version.program("etcd");
     let line = ["snapshot", "check", file.to_str().unwrap(), "-o", "json"];
-    let line = line
-        .into_iter()
-        .chain(["--boot", "--etcd", etcd.to_str().unwrap()]);
+    let line = line.into_iter().chain(["--boot", "--etcd", etcd.to_str().unwrap()]);
     let checked = offline(line).run().expect(0).json();
     check("snapshot-check", &checked);
     assert_eq!(checked["boot"]["keys"], 2);
@@ -129,9 +127,7 @@ fn works_after_a_restore(version: &Version) {
     let restored = restore(&file, &flags).run().expect(0).json();
     check("snapshot-restore", &restored);
     let members = restored["members"].as_array().unwrap().iter();
-    let mut members: Vec<_> = members
-        .map(|member| Member::start(version, member))
-        .collect();
+    let mut members: Vec<_> = members.map(|member| Member::start(version, member)).collect();
     let endpoints = members.iter().map(|member| member.url.clone());
     let endpoints = endpoints.collect::<Vec<_>>().join(",");
     let new = |line: &str| at(&endpoints, line);
@@ -202,10 +198,7 @@ fn plan_has_a_command_that_restores_each_member() {
     assert_eq!(folder.names(), ["backup.db"]);
     let command = plan["members"][1]["restore_command"].as_array().unwrap();
     let command = command.iter().skip(1).map(|word| word.as_str().unwrap());
-    let restored = offline(command.chain(["-o", "json"]))
-        .run()
-        .expect(0)
-        .json();
+    let restored = offline(command.chain(["-o", "json"])).run().expect(0).json();
     assert_eq!(restored["cluster_id"], plan["cluster_id"]);
     assert_eq!(restored["members"][0]["id"], plan["members"][1]["id"]);
     assert_eq!(restored["revision"], plan["revision"]);
@@ -216,18 +209,12 @@ fn plan_has_a_command_that_restores_each_member() {
     let alone = format!("{alone} --data-dir {}", folder.path("alone").display());
     let alone = restore(&file, &alone).run().expect(0);
     let text = alone.stdout_text();
-    assert!(
-        text.contains("the revision is raised by 1000000000 "),
-        "{alone}"
-    );
+    assert!(text.contains("the revision is raised by 1000000000 "), "{alone}");
     let note = "if this cluster has been restored before, use --bump-revision 2";
     assert!(text.contains(note), "{alone}");
     let plain = restore(&file, "--members a=http://127.0.0.1:1 --bump-revision 0");
     let plain = plain.run().expect(0);
-    assert!(
-        !plain.stdout_text().contains("the revision is raised"),
-        "{plain}"
-    );
+    assert!(!plain.stdout_text().contains("the revision is raised"), "{plain}");
     // The output is a shell script.
     let script = plain.stdout_text().replace("\netcd", "\n: etcd");
     Program::new("sh", ["-ec", &script]).run().expect(0);
@@ -252,23 +239,14 @@ fn mistakes_are_refused_and_leave_nothing() {
         assert_eq!(folder.names(), ["backup.db"], "{flags}");
     };
     for (flags, message) in [
-        (
-            "--initial-cluster m1=http://a:1",
-            "does not contain --name 'default'",
-        ),
+        ("--initial-cluster m1=http://a:1", "does not contain --name 'default'"),
         ("--initial-cluster default=a:1", "--initial-cluster: "),
-        (
-            "--initial-cluster a=http://a:1,default=http://a:1",
-            "listed twice",
-        ),
+        ("--initial-cluster a=http://a:1,default=http://a:1", "listed twice"),
         (
             "--initial-cluster default=http://a:1 --initial-advertise-peer-urls http://b:1",
             "differs",
         ),
-        (
-            "--bump-revision 9223372036854775807",
-            "--bump-revision is too high",
-        ),
+        ("--bump-revision 9223372036854775807", "--bump-revision is too high"),
         ("--mark-compacted", "--bump-revision"),
         ("--name=", "--name is empty"),
     ] {
@@ -304,17 +282,11 @@ fn mistakes_are_refused_and_leave_nothing() {
     edit.write(&writer).unwrap();
     let accept = format!("{into} --skip-hash-check");
     let restored = restore(&file, &accept).run().expect(0);
-    assert!(
-        restored.stdout_text().contains("has an alarm"),
-        "{restored}"
-    );
+    assert!(restored.stdout_text().contains("has an alarm"), "{restored}");
     let database = data.join("member/snap/db");
     let lock = std::fs::File::open(&database).unwrap();
     lock.lock().unwrap();
-    let other = format!(
-        "--skip-hash-check --data-dir {}",
-        folder.path("other").display()
-    );
+    let other = format!("--skip-hash-check --data-dir {}", folder.path("other").display());
     refused(&data, &other, 1, "etcd is running on");
     let line = ["snapshot", "check", "--boot", data.to_str().unwrap()];
     let etcd = newest().program("etcd");
@@ -332,10 +304,8 @@ fn interrupted_restore_leaves_nothing() {
     let large = std::fs::File::options().write(true).open(&file).unwrap();
     large.set_len(20 << 30).unwrap();
     // Without a bump, a note would depend on whether another test has stored a Kubernetes object.
-    let flags = format!(
-        "--skip-hash-check --bump-revision 1 --data-dir {}",
-        folder.path("data").display()
-    );
+    let flags =
+        format!("--skip-hash-check --bump-revision 1 --data-dir {}", folder.path("data").display());
     let restoring = Running::start(restore(&file, &flags));
     wait_for("the copy", || folder.names().len() == 2);
     let (code, stdout, stderr) = restoring.signal(Signal::TERM);
@@ -372,35 +342,18 @@ fn check_names_an_etcd_that_fails() {
     }
     save(SERVERS.newest(), &file, "").run().expect(0);
     let check = |etcd: &Path| {
-        let line = [
-            "snapshot",
-            "check",
-            file.to_str().unwrap(),
-            "--boot",
-            "--etcd",
-        ];
+        let line = ["snapshot", "check", file.to_str().unwrap(), "--boot", "--etcd"];
         let line = line.into_iter().chain([etcd.to_str().unwrap()]);
         offline(line).env("TMPDIR", folder.path("")).run()
     };
     let other = check(Path::new("/bin/false")).expect(2);
-    assert!(
-        other.stderr_text().contains("/bin/false is not etcd"),
-        "{other}"
-    );
+    assert!(other.stderr_text().contains("/bin/false is not etcd"), "{other}");
     let etcd = folder.path("etcd");
     let unusable = (6, "etcd can't use a copy of");
-    let old = if has_version {
-        (2, "the snapshot is from etcd")
-    } else {
-        unusable
-    };
+    let old = if has_version { (2, "the snapshot is from etcd") } else { unusable };
     for (version, (code, message)) in [("3.0.0", old), ("3.99.0", unusable)] {
         let words = folder.path("words");
-        fake_etcd(
-            &etcd,
-            version,
-            &format!("echo $* > {}; exit 1", words.display()),
-        );
+        fake_etcd(&etcd, version, &format!("echo $* > {}; exit 1", words.display()));
         let failed = check(&etcd).expect(code);
         assert!(failed.stderr_text().contains(message), "{failed}");
         // Other users of the machine must not read the backup.
@@ -515,9 +468,7 @@ fn members_on_each_machine_makes_one_cluster_or_warns_first() {
         let first = plan(flags);
         assert_eq!(first.stderr_text(), "");
         let second = etcdtool_client::base::time::now();
-        wait_for("another second", || {
-            etcdtool_client::base::time::now() > second
-        });
+        wait_for("another second", || etcdtool_client::base::time::now() > second);
         assert_eq!(first.json(), plan(flags).json());
     };
     save(&cluster, &file, "").run().expect(0);
@@ -548,10 +499,7 @@ fn older_backup_after_a_newer_one_has_a_higher_revision() {
     save(&cluster, &old, "").run().expect(0);
     let revision = |file: &Path, name: &str| {
         let data_dir = folder.path(name);
-        let flags = format!(
-            "--data-dir {} --skip-hash-check -o json",
-            data_dir.display()
-        );
+        let flags = format!("--data-dir {} --skip-hash-check -o json", data_dir.display());
         let restored = restore(file, &flags).run().expect(0).json();
         restored["revision"].as_i64().unwrap()
     };

@@ -20,9 +20,7 @@ fn work_on(line: &str, path: &Path, flags: &str) -> Finished {
 /// Starts etcd on a data directory; returns the URL for clients.
 fn start(version: &Version, data: &Path) -> (Running, String) {
     let url = free_url();
-    let etcd = EtcdLine::new(version, data, &url)
-        .program()
-        .env("ETCD_VERIFY", "all");
+    let etcd = EtcdLine::new(version, data, &url).program().env("ETCD_VERIFY", "all");
     (Running::start(etcd), url)
 }
 
@@ -82,9 +80,7 @@ fn defragmented_member_starts_with_all_data() {
         let before = status();
         let leftover = data.join("member/snap/db.tmp.123");
         std::fs::write(&leftover, "of a killed process").unwrap();
-        let done = work_on("defrag --data-dir", &data, "-o json")
-            .expect(0)
-            .json();
+        let done = work_on("defrag --data-dir", &data, "-o json").expect(0).json();
         assert!(!leftover.exists());
         check("defrag-data-dir", &done);
         let after = status();
@@ -98,16 +94,10 @@ fn defragmented_member_starts_with_all_data() {
 
         let (_etcd, url) = start(&server.version, &data);
         let get = format!("get defragmented/last --raw --endpoints {url}");
-        wait_for("the defragmented member", || {
-            run(server, &get).stdout == b"kept"
-        });
+        wait_for("the defragmented member", || run(server, &get).stdout == b"kept");
         let refused = work_on("defrag --data-dir", &data, "").expect(1);
         assert!(refused.stderr_text().contains("is in use"), "{refused}");
-        run(
-            server,
-            &format!("put defragmented/last x --endpoints {url}"),
-        )
-        .expect(0);
+        run(server, &format!("put defragmented/last x --endpoints {url}")).expect(0);
     });
 }
 
@@ -152,10 +142,7 @@ fn migrated(folder: &Folder) -> PathBuf {
         work_on("migrate --data-dir", &data, &flags)
     };
     let refused = migrate("3.6").expect(1);
-    assert!(
-        refused.stderr_text().contains("downgrade enable 3.6"),
-        "{refused}"
-    );
+    assert!(refused.stderr_text().contains("downgrade enable 3.6"), "{refused}");
     set_cluster_version(&data, "3.6.0");
     for target in ["3", "3.x", "3.6.0", "3.4", "3.8", "4.0"] {
         migrate(target).expect(2);
@@ -172,9 +159,7 @@ fn migrated(folder: &Folder) -> PathBuf {
     std::fs::rename(&moved, &log).unwrap();
     check("migrate", &migrated);
     assert_eq!(migrated["version_before"], "3.7");
-    let status = work_on("snapshot status", &data, "-o json")
-        .expect(0)
-        .json();
+    let status = work_on("snapshot status", &data, "-o json").expect(0).json();
     assert_eq!(status["storage_version"], "3.6.0");
     assert_eq!(migrate("3.6").expect(0).json()["version_before"], "3.6");
     data
@@ -202,18 +187,12 @@ fn damaged_or_missing_database_is_not_defragmented() {
     let folder = Folder::new();
     let data = folder.path("data");
     let missing = work_on("defrag --data-dir", &data, "").expect(2);
-    assert!(
-        missing.stderr_text().contains("does not exist"),
-        "{missing}"
-    );
+    assert!(missing.stderr_text().contains("does not exist"), "{missing}");
     let database = data.join("member/snap/db");
     std::fs::create_dir_all(database.parent().unwrap()).unwrap();
     std::fs::write(&database, [7; 100_000]).unwrap();
     let damaged = work_on("defrag --data-dir", &data, "").expect(6);
-    assert!(
-        damaged.stderr_text().contains("it was not changed"),
-        "{damaged}"
-    );
+    assert!(damaged.stderr_text().contains("it was not changed"), "{damaged}");
     assert_eq!(std::fs::read(&database).unwrap(), [7; 100_000]);
     let names = database.parent().unwrap().read_dir().unwrap();
     assert_eq!(names.count(), 1);

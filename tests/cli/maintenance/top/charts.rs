@@ -30,10 +30,7 @@ fn charts_fill_the_screen_and_show_writes() {
         for heading in ["WRITES/S 0–", "READ 0–", "FSYNC 0–", "DB 0–", "─ now"] {
             screen.wait_for(heading);
         }
-        let writer = start(
-            server,
-            "bench put --clients 2 --duration 60s --prefix top/chart/",
-        );
+        let writer = start(server, "bench put --clients 2 --duration 60s --prefix top/chart/");
         screen.wait_until("a high bar and a number of writes", |shown| {
             let lines = charts(shown);
             let current = lines.get(1).and_then(|it| it.split_whitespace().nth(1));

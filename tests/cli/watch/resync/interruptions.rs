@@ -23,9 +23,8 @@ fn resync_reports_a_gap_after_a_restart_with_compaction() {
         };
         done("put s/gone 1");
         done("put s/kept 1");
-        let watch = member.tool([
-            "watch", "s/", "--prefix", "--resync", "--rev", "2", "-o", "jsonl",
-        ]);
+        let watch =
+            member.tool(["watch", "s/", "--prefix", "--resync", "--rev", "2", "-o", "jsonl"]);
         let mut running = Running::start(watch);
         assert_eq!(event(&mut running), json!(["put", "s/gone", "1", false]));
         assert_eq!(event(&mut running), json!(["put", "s/kept", "1", false]));
@@ -110,9 +109,8 @@ fn list_restarts_after_a_compaction() {
         }
         assert_eq!(gaps, [second]);
         // The last event of each key has its state.
-        let mut expected: BTreeMap<_, _> = LARGE
-            .map(|number| (format!("s/{number}"), LARGE_SIZE))
-            .collect();
+        let mut expected: BTreeMap<_, _> =
+            LARGE.map(|number| (format!("s/{number}"), LARGE_SIZE)).collect();
         expected.insert("s/10".to_owned(), "later".len());
         expected.insert("s/11".to_owned(), 0);
         expected.insert("s/gone".to_owned(), 0);
@@ -156,11 +154,7 @@ fn resync_lists_a_restored_cluster() {
             "compact_revision": 0, "deletes_known": true,
         })
     );
-    for (kind, key, value) in [
-        ("put", "s/a", "1"),
-        ("put", "s/b", "1"),
-        ("delete", "s/lost", ""),
-    ] {
+    for (kind, key, value) in [("put", "s/a", "1"), ("put", "s/b", "1"), ("delete", "s/lost", "")] {
         assert_eq!(event(&mut running), json!([kind, key, value, true]));
     }
     put(&server, "s/c");

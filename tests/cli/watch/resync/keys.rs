@@ -13,9 +13,7 @@ use crate::support::{
 /// The arguments of a watch with `--resync`.
 fn resync_watch<'a>(prefix: &'a str, cursor: &'a Path) -> [&'a str; 8] {
     let [cursor, jsonl] = [cursor.to_str().unwrap(), "jsonl"];
-    [
-        "watch", prefix, "--prefix", "--resync", "-o", jsonl, "--cursor", cursor,
-    ]
+    ["watch", prefix, "--prefix", "--resync", "-o", jsonl, "--cursor", cursor]
 }
 
 #[test]
@@ -47,9 +45,7 @@ fn damaged_keys_file_is_rebuilt_from_history() {
     let stopped = Stopped::after(&server, &["s/a", "s/b"]);
     std::fs::write(stopped.keys(), "damaged").unwrap();
     let running = stopped.watch(&server, "");
-    wait_for("the keys", || {
-        std::fs::read(stopped.keys()).unwrap() != b"damaged"
-    });
+    wait_for("the keys", || std::fs::read(stopped.keys()).unwrap() != b"damaged");
     assert_eq!(running.signal(Signal::TERM).0, 143);
     del(&server, "s/a");
     put(&server, "x", "1");
@@ -165,9 +161,7 @@ fn write(server: &Cluster, numbers: std::ops::Range<usize>, value: &str) {
         for start in numbers.clone().step_by(100) {
             let puts = (start..numbers.end.min(start + 100))
                 .map(|number| TxnOp::put(key(number), value, None));
-            kv.txn(Txn::new().and_then(puts.collect::<Vec<_>>()))
-                .await
-                .unwrap();
+            kv.txn(Txn::new().and_then(puts.collect::<Vec<_>>())).await.unwrap();
         }
     });
 }

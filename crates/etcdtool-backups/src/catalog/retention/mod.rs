@@ -90,21 +90,16 @@ impl RetentionPolicy {
         };
         let rivals = backups
             .filter(|it| it.problem.is_none() || it.remnant.is_some_and(|other| other <= kind));
-        let mut trial = Vec::from_iter(rivals.map(|backup| Kept {
-            backup: backup.clone(),
-            reasons: Vec::new(),
-        }));
+        let mut trial = Vec::from_iter(
+            rivals.map(|backup| Kept { backup: backup.clone(), reasons: Vec::new() }),
+        );
         let mut rivals = Vec::from_iter(&mut trial);
         self.explain(&mut rivals);
         keep_highest_revision(&mut rivals);
         trial.retain(|it| it.reasons.is_empty() && it.backup.remnant == Some(kind));
         let unwanted = BTreeSet::from_iter(trial.iter().map(|it| it.backup.name));
         // Wait before removing a snapshot without a JSON file, because its job may be about to write that file.
-        let wait = if kind == Remnant::Snapshot {
-            ABANDONED
-        } else {
-            Duration::ZERO
-        };
+        let wait = if kind == Remnant::Snapshot { ABANDONED } else { Duration::ZERO };
         for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
             let age = Duration::try_from(successor.duration_since(backup.name.time));
             if unwanted.contains(&backup.name) && age.is_ok_and(|age| age > wait) {

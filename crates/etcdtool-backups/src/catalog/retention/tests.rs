@@ -17,15 +17,12 @@ fn kept(policy: &RetentionPolicy, mut backups: Vec<Backup>) -> Vec<(String, Stri
     number_histories(&mut backups);
     let kept = policy.apply(backups).into_iter().rev();
     let kept = kept.filter(|it| !it.reasons.is_empty());
-    kept.map(|it| (it.backup.name.timestamp(), it.reasons.join(", ")))
-        .collect()
+    kept.map(|it| (it.backup.name.timestamp(), it.reasons.join(", "))).collect()
 }
 
 fn owned(expected: &[(&str, &str)]) -> Vec<(String, String)> {
     let expected = expected.iter();
-    expected
-        .map(|(time, reasons)| (format!("{time}:00Z"), (*reasons).to_owned()))
-        .collect()
+    expected.map(|(time, reasons)| (format!("{time}:00Z"), (*reasons).to_owned())).collect()
 }
 
 #[test]
@@ -39,30 +36,14 @@ fn newest_backup_of_each_period_is_kept() {
         "20260102T0100",
         "20260102T0200",
     ];
-    let backups = || {
-        times
-            .iter()
-            .map(|time| backup(time, "a"))
-            .collect::<Vec<_>>()
-    };
-    let policy = RetentionPolicy {
-        last: 1,
-        hourly: 3,
-        daily: 2,
-        ..RetentionPolicy::default()
-    };
+    let backups = || times.iter().map(|time| backup(time, "a")).collect::<Vec<_>>();
+    let policy = RetentionPolicy { last: 1, hourly: 3, daily: 2, ..RetentionPolicy::default() };
     assert_eq!(
         kept(&policy, backups()),
         owned(&[
-            (
-                "2026-01-02T02:00",
-                "last, hourly 2026-01-02 02:00, daily 2026-01-02"
-            ),
+            ("2026-01-02T02:00", "last, hourly 2026-01-02 02:00, daily 2026-01-02"),
             ("2026-01-02T01:00", "hourly 2026-01-02 01:00"),
-            (
-                "2026-01-01T02:00",
-                "hourly 2026-01-01 02:00, daily 2026-01-01"
-            ),
+            ("2026-01-01T02:00", "hourly 2026-01-01 02:00, daily 2026-01-01"),
         ])
     );
     let policy = RetentionPolicy {
@@ -76,10 +57,7 @@ fn newest_backup_of_each_period_is_kept() {
     assert_eq!(
         kept(&policy, backups()),
         owned(&[
-            (
-                "2026-01-02T02:00",
-                "weekly 2026-W01, monthly 2026-01, yearly 2026, within 1h0m0s"
-            ),
+            ("2026-01-02T02:00", "weekly 2026-W01, monthly 2026-01, yearly 2026, within 1h0m0s"),
             ("2026-01-02T01:00", "within 1h0m0s"),
             ("2025-12-31T01:00", "yearly 2025"),
             ("2025-12-28T01:00", "weekly 2025-W52"),
@@ -91,16 +69,10 @@ fn newest_backup_of_each_period_is_kept() {
 fn oldest_backup_is_kept_until_all_periods_are_filled() {
     let backups = ["20260101T0100", "20260101T0200", "20260101T0300"];
     let backups = backups.map(|time| backup(time, "a")).to_vec();
-    let policy = RetentionPolicy {
-        daily: 7,
-        ..RetentionPolicy::default()
-    };
+    let policy = RetentionPolicy { daily: 7, ..RetentionPolicy::default() };
     assert_eq!(
         kept(&policy, backups),
-        owned(&[
-            ("2026-01-01T03:00", "daily 2026-01-01"),
-            ("2026-01-01T01:00", "oldest daily"),
-        ])
+        owned(&[("2026-01-01T03:00", "daily 2026-01-01"), ("2026-01-01T01:00", "oldest daily"),])
     );
 }
 
@@ -115,10 +87,7 @@ fn clusters_and_piped_backups_are_separate_and_problems_do_not_count() {
     ];
     backups[3].is_piped = true;
     backups[4].problem = Some("damaged".to_owned());
-    let policy = RetentionPolicy {
-        last: 1,
-        ..RetentionPolicy::default()
-    };
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
     assert_eq!(
         kept(&policy, backups),
         owned(&[
@@ -133,15 +102,10 @@ fn clusters_and_piped_backups_are_separate_and_problems_do_not_count() {
 
 #[test]
 fn unchecked_backups_displace_none() {
-    let policy = RetentionPolicy {
-        last: 1,
-        ..RetentionPolicy::default()
-    };
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
     let checks = [Some(0), Some(0), None, None].into_iter().enumerate();
-    let backups = checks.map(|(hour, checked)| Backup {
-        checked,
-        ..backup(&format!("20260101T0{hour}00"), "a")
-    });
+    let backups = checks
+        .map(|(hour, checked)| Backup { checked, ..backup(&format!("20260101T0{hour}00"), "a") });
     let expected = [
         ("2026-01-01T03:00", "last"),
         ("2026-01-01T02:00", UNCHECKED),
@@ -152,30 +116,18 @@ fn unchecked_backups_displace_none() {
 
 #[test]
 fn checked_backup_is_not_displaced_by_an_unchecked_one_of_its_day() {
-    let policy = RetentionPolicy {
-        daily: 2,
-        ..RetentionPolicy::default()
-    };
-    let backups = [
-        ("01T0900", Some(0)),
-        ("01T1000", Some(0)),
-        ("01T1100", None),
-        ("02T1000", Some(0)),
-    ];
-    let backups = backups.map(|(time, checked)| Backup {
-        checked,
-        ..backup(&format!("202601{time}"), "a")
-    });
+    let policy = RetentionPolicy { daily: 2, ..RetentionPolicy::default() };
+    let backups =
+        [("01T0900", Some(0)), ("01T1000", Some(0)), ("01T1100", None), ("02T1000", Some(0))];
+    let backups =
+        backups.map(|(time, checked)| Backup { checked, ..backup(&format!("202601{time}"), "a") });
     let kept = kept(&policy, backups.into());
     assert_eq!(kept[2..], owned(&[("2026-01-01T10:00", UNCHECKED)]));
 }
 
 #[test]
 fn jobs_that_ran_together_are_no_restore() {
-    let policy = RetentionPolicy {
-        last: 1,
-        ..RetentionPolicy::default()
-    };
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
     let backups = |is_compared| {
         [("0100", 8), ("0101", 7), ("0200", 9)].map(|(time, revision)| Backup {
             revision: Some(revision),
@@ -183,24 +135,15 @@ fn jobs_that_ran_together_are_no_restore() {
             ..backup(&format!("20260101T{time}"), "a")
         })
     };
-    assert_eq!(
-        kept(&policy, backups(true).into()),
-        owned(&[("2026-01-01T02:00", "last")])
-    );
-    let both = [
-        ("2026-01-01T01:01", "last"),
-        ("2026-01-01T01:00", "highest revision"),
-    ];
+    assert_eq!(kept(&policy, backups(true).into()), owned(&[("2026-01-01T02:00", "last")]));
+    let both = [("2026-01-01T01:01", "last"), ("2026-01-01T01:00", "highest revision")];
     assert_eq!(kept(&policy, backups(true)[..2].into()), owned(&both));
     assert_eq!(kept(&policy, backups(false).into()).len(), 2);
 }
 
 #[test]
 fn backup_with_a_problem_does_not_hide_a_restore() {
-    let policy = RetentionPolicy {
-        last: 1,
-        ..RetentionPolicy::default()
-    };
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
     let damaged = Backup {
         recorded_history: 1,
         problem: Some("damaged".to_owned()),
@@ -213,11 +156,7 @@ fn backup_with_a_problem_does_not_hide_a_restore() {
         ..damaged.clone()
     };
     for middle in [damaged, unread] {
-        let backups = vec![
-            backup("20260101T0100", "a"),
-            middle,
-            backup("20260101T0300", "a"),
-        ];
+        let backups = vec![backup("20260101T0100", "a"), middle, backup("20260101T0300", "a")];
         assert_eq!(kept(&policy, backups).len(), 3);
     }
 }
@@ -229,24 +168,18 @@ fn backups_before_a_lower_revision_are_not_replaced() {
         revision: Some(*revision),
         ..backup(&format!("20260101T0{hour}00"), "a")
     });
-    let policy = RetentionPolicy {
-        last: 1,
-        ..RetentionPolicy::default()
-    };
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
     assert_eq!(
         kept(&policy, backups.collect()),
         owned(&[("2026-01-01T05:00", "last"), ("2026-01-01T02:00", "last")])
     );
     // The backup with the lower revision may have been removed.
     let numbered = [(7, 0), (8, 0), (9, 1)];
-    let backups = numbered
-        .iter()
-        .enumerate()
-        .map(|(hour, (revision, history))| Backup {
-            revision: Some(*revision),
-            recorded_history: *history,
-            ..backup(&format!("20260101T0{hour}00"), "a")
-        });
+    let backups = numbered.iter().enumerate().map(|(hour, (revision, history))| Backup {
+        revision: Some(*revision),
+        recorded_history: *history,
+        ..backup(&format!("20260101T0{hour}00"), "a")
+    });
     assert_eq!(
         kept(&policy, backups.collect()),
         owned(&[("2026-01-01T02:00", "last"), ("2026-01-01T01:00", "last")])
@@ -255,10 +188,7 @@ fn backups_before_a_lower_revision_are_not_replaced() {
 
 #[test]
 fn remnant_is_kept_for_its_period_and_displaces_no_better_backup() {
-    let policy = RetentionPolicy {
-        daily: 3,
-        ..RetentionPolicy::default()
-    };
+    let policy = RetentionPolicy { daily: 3, ..RetentionPolicy::default() };
     let backups = [
         ("01T0100", Some(Remnant::Archived)),
         ("02T0100", Some(Remnant::Archived)),

@@ -210,13 +210,9 @@ impl FollowState {
                     snapshot: self.snapshots.complete(),
                 });
                 let interval = self.options.snapshot_interval;
-                let period = self
-                    .snapshots
-                    .request_if_due(auth_marker, now.uptime, interval);
+                let period = self.snapshots.request_if_due(auth_marker, now.uptime, interval);
                 (self.actions).extend(period.map(|period| Action::SaveSnapshot { period }));
-                let period = self
-                    .snapshots
-                    .check_if_due(now.uptime, self.options.check_interval);
+                let period = self.snapshots.check_if_due(now.uptime, self.options.check_interval);
                 let check = period.zip(self.tip);
                 (self.actions)
                     .extend(check.map(|(period, file)| Action::CheckChain { period, file }));
@@ -303,10 +299,7 @@ impl FollowState {
         }
         self.next.until = highest;
         self.seal()?;
-        self.write(ChangeFile {
-            until: now.time,
-            ..self.next
-        })?;
+        self.write(ChangeFile { until: now.time, ..self.next })?;
         (self.time, self.was_set_back, self.awaited) = (now.time, true, None);
         self.timing = Timing::default();
         // Request a new snapshot, because this is a gap for earlier releases and for readers that ignore the first file as dated
@@ -327,9 +320,7 @@ impl FollowState {
                 let message = format!("the member has sent revision {number} after {last}");
                 return Err(Error::failed(message));
             }
-            let awaited = self
-                .awaited
-                .filter(|awaited| number <= awaited.asked.position.revision);
+            let awaited = self.awaited.filter(|awaited| number <= awaited.asked.position.revision);
             let time = awaited.map_or(now.time, |awaited| awaited.answered);
             self.time = self.time.max(time);
             let since = self.timing.made_since(number, now).max(self.next.until);
@@ -375,10 +366,7 @@ impl FollowState {
     ) -> Result<()> {
         (self.awaited, self.was_set_back) = (None, false);
         self.next.until = self.next.until.max(*time);
-        self.next.surplus = self
-            .next
-            .surplus
-            .max(position.min_surplus.unwrap_or(i64::MIN));
+        self.next.surplus = self.next.surplus.max(position.min_surplus.unwrap_or(i64::MIN));
         self.next.auth_marker = self.snapshots.auth_marker();
         if let Some(saved) = snapshot
             && let Some(auth_marker) = self.snapshots.accept(&saved, position)
@@ -445,11 +433,7 @@ fn successor(file: &ChangeFile) -> ChangeFile {
         after: file.last,
         parent: file.id,
         snapshot: None,
-        auth_marker: if file.snapshot.is_some() {
-            0
-        } else {
-            file.auth_marker
-        },
+        auth_marker: if file.snapshot.is_some() { 0 } else { file.auth_marker },
         is_damaged: false,
         ..*file
     }

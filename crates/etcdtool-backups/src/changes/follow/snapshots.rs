@@ -103,9 +103,7 @@ impl Snapshots {
         self.complete = None;
         let has_history = saved.period == self.period
             && saved.name.cluster == position.cluster
-            && self
-                .resumed_at
-                .is_none_or(|verified| saved.revision <= verified)
+            && self.resumed_at.is_none_or(|verified| saved.revision <= verified)
             && (self.start..=position.revision).contains(&saved.revision);
         self.requested = self.requested.filter(|_| has_history);
         self.is_named |= has_history;

@@ -47,10 +47,7 @@ impl FollowState {
     /// Whether the cluster has passed an abandoned history that was still ahead of the last file. A rollback to that history looks
     /// like this, so only matching events could justify a link to the file.
     pub(super) fn may_be_rolled_back(&self, tip: &ChangeFile, position: &Position) -> bool {
-        let before = Position {
-            revision: tip.last,
-            ..tip.start()
-        };
+        let before = Position { revision: tip.last, ..tip.start() };
         let mut ends = self.abandoned.iter();
         ends.any(|end| before.has_left(end) && !position.has_left(end))
     }
@@ -63,9 +60,7 @@ impl FollowState {
             tip.last == 1
                 || *number == tip.last
                     && events.fingerprint(tip.form.is_encrypted) == tip.fingerprint
-                    && self
-                        .digest
-                        .is_none_or(|digest| digest == events.fingerprint(false))
+                    && self.digest.is_none_or(|digest| digest == events.fingerprint(false))
         })
     }
 }

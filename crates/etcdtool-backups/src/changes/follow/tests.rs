@@ -27,15 +27,9 @@ fn position(second: i64, revision: i64) -> TimedPosition {
 }
 
 fn revision(number: i64, value: &[u8], lease: i64) -> WatchedRevision {
-    let pair = KeyValue {
-        mod_revision: number,
-        value: value.to_vec().into(),
-        ..KeyValue::default()
-    };
-    let mut revision = WatchedRevision {
-        number,
-        ..WatchedRevision::default()
-    };
+    let pair =
+        KeyValue { mod_revision: number, value: value.to_vec().into(), ..KeyValue::default() };
+    let mut revision = WatchedRevision { number, ..WatchedRevision::default() };
     revision.events.add(&etcdtool_client::watch::Event {
         kv: Some(pair),
         ..etcdtool_client::watch::Event::default()
@@ -52,11 +46,7 @@ impl Follower {
             check_interval: Duration::from_secs(300),
             encoding: Encoding::default(),
         });
-        let mut follower = Self {
-            state,
-            uptime: Duration::ZERO,
-            files: Vec::new(),
-        };
+        let mut follower = Self { state, uptime: Duration::ZERO, files: Vec::new() };
         follower.handle(100, Event::Listed(None, Vec::new()));
         follower.handle(100, Event::Started(position(100, 2), Start::Unrelated));
         follower.receive(100, 2);
@@ -67,15 +57,11 @@ impl Follower {
 
     /// The actions as text: a file is its `until` and its revisions.
     fn handle(&mut self, second: i64, event: Event) -> String {
-        let now = Now {
-            time: second * 1000,
-            uptime: self.uptime,
-        };
+        let now = Now { time: second * 1000, uptime: self.uptime };
         let actions = self.state.handle(event, now).unwrap().into_iter();
         let actions = actions.map(|action| match action {
             Action::Store(file, bytes) => {
-                self.files
-                    .push((file, Content::parse(&file, bytes.into()).unwrap().unwrap()));
+                self.files.push((file, Content::parse(&file, bytes.into()).unwrap().unwrap()));
                 let named = file.snapshot.map_or("", |_| " named");
                 format!("{} {}..{}{named}", file.until, file.after, file.last)
             }
@@ -96,18 +82,8 @@ impl Follower {
     }
 
     fn save(&mut self, second: i64, period: u64, revision: i64) -> String {
-        let name = BackupName {
-            time: Timestamp::from_second(second).unwrap(),
-            cluster: 1,
-        };
-        self.handle(
-            second,
-            Event::Saved(SavedSnapshot {
-                period,
-                name,
-                revision,
-            }),
-        );
+        let name = BackupName { time: Timestamp::from_second(second).unwrap(), cluster: 1 };
+        self.handle(second, Event::Saved(SavedSnapshot { period, name, revision }));
         self.ask(second, self.state.revision())
     }
 }
@@ -159,10 +135,7 @@ fn new_and_ended_leases_are_saved_with_the_next_revision() {
 
 #[test]
 fn skipped_revision_is_an_error() {
-    let now = Now {
-        time: 102_000,
-        uptime: Duration::ZERO,
-    };
+    let now = Now { time: 102_000, uptime: Duration::ZERO };
     let event = Event::Received(revision(4, b"v", 0));
     let error = Follower::started().state.handle(event, now).unwrap_err();
     assert_eq!(error.message(), "the member has sent revision 4 after 2");
@@ -173,10 +146,7 @@ fn large_batch_is_stored_before_its_time_with_its_leases() {
     let mut follower = Follower::started();
     let large = revision(3, &vec![0; MAX_BATCH], 7);
     assert_eq!(follower.handle(102, Event::Received(large)), "leases");
-    assert_eq!(
-        follower.handle(102, Event::LookedUp(vec![(7, 30)])),
-        "101001 2..3"
-    );
+    assert_eq!(follower.handle(102, Event::LookedUp(vec![(7, 30)])), "101001 2..3");
     assert_eq!(follower.files[2].1.ttls, [(7, 30)].into());
 }
 
@@ -187,22 +157,11 @@ fn snapshot_is_due_by_the_uptime_and_after_a_change_of_users() {
     follower.uptime = Duration::from_secs(3600);
     assert_eq!(follower.ask(9001, 2), "snapshot 2; 9001000 2..2");
     let with_users = |second| Event::Asked(position(second, 2), Some(5));
-    assert_eq!(
-        follower.handle(9002, with_users(9002)),
-        "9002000 2..2",
-        "one is still running"
-    );
+    assert_eq!(follower.handle(9002, with_users(9002)), "9002000 2..2", "one is still running");
     follower.save(9003, 2, 2);
-    assert_eq!(
-        follower.handle(9004, with_users(9004)),
-        "snapshot 2; 9004000 2..2"
-    );
+    assert_eq!(follower.handle(9004, with_users(9004)), "snapshot 2; 9004000 2..2");
     follower.save(9005, 2, 2);
-    let auth_marker = follower
-        .files
-        .iter()
-        .rev()
-        .map(|(file, _)| file.auth_marker);
+    let auth_marker = follower.files.iter().rev().map(|(file, _)| file.auth_marker);
     assert_eq!(Vec::from_iter(auth_marker.take(6)), [5, 5, 0, 5, 5, 0]);
 }
 
@@ -212,10 +171,7 @@ fn only_the_same_events_continue_the_last_file() {
     assert_eq!(state.resume_revision(&position(200, 9).position), Ok(2));
     assert!(state.is_continued_by(&revision(2, b"v", 0)));
     assert!(!state.is_continued_by(&revision(2, b"w", 0)));
-    let restored = Position {
-        max_surplus: Some(-5),
-        ..position(200, 9).position
-    };
+    let restored = Position { max_surplus: Some(-5), ..position(200, 9).position };
     assert_eq!(state.resume_revision(&restored), Err(Start::Unrelated));
     assert!(!state.is_followed_by(&restored));
 }
@@ -223,11 +179,7 @@ fn only_the_same_events_continue_the_last_file() {
 #[test]
 fn gap_is_reported_and_needs_a_snapshot_from_after_it() {
     for (start, reason, has_parent) in [
-        (
-            Start::Compacted,
-            "the changes since then were compacted",
-            true,
-        ),
+        (Start::Compacted, "the changes since then were compacted", true),
         (Start::Unmarked, "cannot be verified", true),
         (Start::Unrelated, "as after a restore", false),
     ] {
@@ -237,17 +189,9 @@ fn gap_is_reported_and_needs_a_snapshot_from_after_it() {
         assert!(warning.contains(reason), "{warning}");
         assert_eq!(follower.ask(200, 9), "snapshot 3; 200000 9..9");
         assert_eq!(follower.files[2].0.parent != 0, has_parent);
-        assert_eq!(
-            follower.save(201, 2, 9),
-            "201000 9..9",
-            "it was requested before the gap"
-        );
+        assert_eq!(follower.save(201, 2, 9), "201000 9..9", "it was requested before the gap");
         assert_eq!(follower.ask(202, 9), "snapshot 3; 202000 9..9");
-        assert_eq!(
-            follower.save(203, 3, 8),
-            "203000 9..9",
-            "a member that is behind has sent it"
-        );
+        assert_eq!(follower.save(203, 3, 8), "203000 9..9", "a member that is behind has sent it");
         follower.ask(204, 9);
         assert_eq!(follower.save(205, 3, 9), "205000 9..9 named");
     }
@@ -277,12 +221,9 @@ fn late_revisions_have_a_file_of_their_own() {
 
 #[test]
 fn revision_is_late_unless_a_probe_shows_that_it_is_new() {
-    for (probed, late_since) in [
-        (None, 101_000),
-        (Some((3, 108)), 101_000),
-        (Some((2, 105)), 105_000),
-        (Some((2, 108)), 0),
-    ] {
+    for (probed, late_since) in
+        [(None, 101_000), (Some((3, 108)), 101_000), (Some((2, 105)), 105_000), (Some((2, 108)), 0)]
+    {
         let mut follower = Follower::started();
         if let Some((revision, second)) = probed {
             follower.handle(108, Event::Probed(revision, Duration::from_secs(second)));
@@ -299,11 +240,7 @@ fn revision_is_late_unless_a_probe_shows_that_it_is_new() {
 fn clock_that_is_set_back_shows_in_the_names() {
     let mut follower = Follower::started();
     follower.ask(400, 2);
-    assert_eq!(
-        follower.ask(399, 2),
-        "400001 2..2",
-        "a small step is no jump"
-    );
+    assert_eq!(follower.ask(399, 2), "400001 2..2", "a small step is no jump");
     assert_eq!(
         follower.ask(110, 2),
         "400002 2..2; 110000 2..2; the clock shows 1970-01-01T00:01:50Z, but changes up to 1970-01-01T00:06:40Z are saved: \

@@ -41,18 +41,9 @@ impl Outcomes {
     }
 
     pub(super) fn assert_varied(&self) {
-        let rare = [
-            self.inexact,
-            self.gaps,
-            self.damaged,
-            self.removed_files,
-            self.protected,
-        ];
+        let rare = [self.inexact, self.gaps, self.damaged, self.removed_files, self.protected];
         assert!(rare.iter().all(|count| *count > 100), "{self:?}");
-        assert!(
-            self.exact > 5 * self.inexact && self.good_statuses > self.exact / 4,
-            "{self:?}"
-        );
+        assert!(self.exact > 5 * self.inexact && self.good_statuses > self.exact / 4, "{self:?}");
     }
 }
 
@@ -67,20 +58,14 @@ pub(super) struct Checks<'a> {
 }
 
 pub(super) fn at(second: i64) -> Target {
-    Target {
-        at: Some(second),
-        ..Target::default()
-    }
+    Target { at: Some(second), ..Target::default() }
 }
 
 impl Checks<'_> {
     pub(super) fn run(&self, outcomes: &mut Outcomes, rng: &mut Rng) {
         let now = self.truth.clock.read() / 1000;
-        let status = self
-            .view
-            .changes
-            .status(now, Some(Duration::from_secs(MAX_LAG as u64)))
-            .unwrap();
+        let status =
+            self.view.changes.status(now, Some(Duration::from_secs(MAX_LAG as u64))).unwrap();
         let latest = self.restore(Target::default());
         if let Ok(latest) = &latest {
             self.check_latest(latest);
@@ -90,18 +75,14 @@ impl Checks<'_> {
             self.check_good_status(&latest, now);
         }
 
-        let near = rng
-            .choice(&self.store.files)
-            .map_or(now, |file| file.name.until / 1000);
+        let near = rng.choice(&self.store.files).map_or(now, |file| file.name.until / 1000);
         let second = near + rng.i64(-20..=20);
         let is_claimed = status.periods.iter().any(|period| {
             let (from, to) = period.seconds();
             (from..=to).contains(&second)
         });
-        let is_called_exact = !status
-            .inexact
-            .iter()
-            .any(|(from, to, _)| (from..=to).contains(&&second));
+        let is_called_exact =
+            !status.inexact.iter().any(|(from, to, _)| (from..=to).contains(&&second));
         match self.restore(at(second)) {
             Ok(restored) if restored.has_changes && !restored.is_inexact => {
                 outcomes.exact += 1;
@@ -112,10 +93,7 @@ impl Checks<'_> {
                 // Readers ignore the files of a clock that was far ahead, and with them the cause of a warning.
                 let is_named =
                     restored.is_inexact && (!is_called_exact || self.truth.clock.was_far_ahead());
-                assert!(
-                    !is_claimed || is_named,
-                    "status claims {second}: {restored:?}"
-                );
+                assert!(!is_claimed || is_named, "status claims {second}: {restored:?}");
             }
             Err(error) if error.kind() == Kind::Unhealthy => outcomes.damaged += 1,
             Err(error) => {
@@ -128,19 +106,14 @@ impl Checks<'_> {
             && period.first_revision <= period.last_revision
         {
             let revision = rng.i64(period.first_revision..=period.last_revision);
-            let target = Target {
-                revision: Some(revision),
-                ..Target::default()
-            };
+            let target = Target { revision: Some(revision), ..Target::default() };
             self.check_revision(revision);
             match self.restore(target) {
                 Ok(restored) => assert_eq!(restored.state.revision, revision),
                 // A usage error offers the histories that have this revision.
-                Err(error) => assert_ne!(
-                    error.kind(),
-                    Kind::NotFound,
-                    "status claims revision {revision}"
-                ),
+                Err(error) => {
+                    assert_ne!(error.kind(), Kind::NotFound, "status claims revision {revision}")
+                }
             }
         }
     }
@@ -150,11 +123,7 @@ impl Checks<'_> {
         assert!(self.view.changes.has_revision(revision));
         if let Some(file) = self.view.changes.earlier_file_with(revision, None) {
             let (revision, file) = (Some(revision), Some(file.id));
-            match self.restore(Target {
-                revision,
-                file,
-                ..Target::default()
-            }) {
+            match self.restore(Target { revision, file, ..Target::default() }) {
                 Ok(restored) => assert_eq!(Some(restored.state.revision), revision),
                 Err(error) => assert_eq!(error.kind(), Kind::Unhealthy, "{error}"),
             }
@@ -178,11 +147,7 @@ impl Checks<'_> {
     fn check_exact(&self, restored: &Restored, time: i64) {
         let (state, auth_marker) = (restored.state, restored.auth_marker);
         // No follower notices a step of its clock that is below a second.
-        let slack = if self.truth.clock.errors.len() > 1 {
-            SECOND
-        } else {
-            0
-        };
+        let slack = if self.truth.clock.errors.len() > 1 { SECOND } else { 0 };
         let is_true = |moment: i64| {
             let seen = || {
                 self.truth
@@ -195,25 +160,14 @@ impl Checks<'_> {
                 })
         };
         let moments = self.truth.clock.moments(time);
-        assert!(
-            moments.into_iter().any(is_true),
-            "{restored:?} is not the state at {time}"
-        );
-        for file in self
-            .store
-            .files
-            .iter()
-            .filter(|file| self.is_one_chain && time <= file.name.until)
+        assert!(moments.into_iter().any(is_true), "{restored:?} is not the state at {time}");
+        for file in
+            self.store.files.iter().filter(|file| self.is_one_chain && time <= file.name.until)
         {
             if let Some((end, error)) = file.confirmed
                 && let Some(parent) = self.store.file(file.name.parent)
                 && let Some((start, _)) = parent.confirmed.filter(|_| parent.name.until <= time)
-                && !self
-                    .truth
-                    .clock
-                    .errors
-                    .iter()
-                    .any(|(jump, _)| (start..=end).contains(jump))
+                && !self.truth.clock.errors.iter().any(|(jump, _)| (start..=end).contains(jump))
             {
                 assert!(
                     is_true(time - error),
@@ -226,25 +180,16 @@ impl Checks<'_> {
 
     /// Without a warning, the state is not older than the newest file that has changes or can be restored.
     fn check_latest(&self, latest: &Restored) {
-        let confirmed = self
-            .store
-            .files
-            .iter()
-            .filter_map(|file| Some((file.confirmed?.0, file.name)));
+        let confirmed =
+            self.store.files.iter().filter_map(|file| Some((file.confirmed?.0, file.name)));
         let confirmed = confirmed.filter(|(_, file)| file.cluster == self.cluster);
         let Some((moment, file)) = confirmed.max_by_key(|(moment, _)| *moment) else {
             return;
         };
         if latest.warnings.is_empty() && !self.truth.had(latest.state, moment, i64::MAX) {
-            let newer = self.view.restore(Target {
-                file: Some(file.id),
-                ..Target::default()
-            });
+            let newer = self.view.restore(Target { file: Some(file.id), ..Target::default() });
             let has_changes = file.last > file.after && self.truth.clock.errors.len() == 1;
-            assert!(
-                newer.is_err() && !has_changes,
-                "{latest:?} is older than {file}"
-            );
+            assert!(newer.is_err() && !has_changes, "{latest:?} is older than {file}");
         }
     }
 
@@ -255,12 +200,8 @@ impl Checks<'_> {
             Err(error) => return assert_eq!(error.kind(), Kind::Unhealthy, "{error}"),
         };
         let limits = [now - MAX_LAG - 1, now, now + MAX_LAG + 1].into_iter();
-        let oldest = limits
-            .flat_map(|second| self.truth.clock.moments(second * 1000))
-            .min();
-        let is_recent = self
-            .truth
-            .had(latest.state, oldest.unwrap() - SECOND, i64::MAX);
+        let oldest = limits.flat_map(|second| self.truth.clock.moments(second * 1000)).min();
+        let is_recent = self.truth.had(latest.state, oldest.unwrap() - SECOND, i64::MAX);
         assert!(
             is_recent || !latest.warnings.is_empty(),
             "the status is good, and the state is {latest:?}"

@@ -21,10 +21,7 @@ pub(super) struct State {
 }
 
 impl State {
-    const EMPTY: Self = Self {
-        revision: 1,
-        hash: 0,
-    };
+    const EMPTY: Self = Self { revision: 1, hash: 0 };
 
     pub(super) fn after(self, event: &Event) -> Self {
         let pair = event.kv.as_ref().unwrap();
@@ -136,10 +133,7 @@ pub(super) struct Cluster {
 impl Cluster {
     pub(super) fn new(real: i64) -> Self {
         let mut cluster = Self {
-            clock: Clock {
-                real,
-                errors: vec![(0, 0)],
-            },
+            clock: Clock { real, errors: vec![(0, 0)] },
             data: Data::empty(1),
             set_aside: None,
             last_id: 1,
@@ -196,10 +190,7 @@ impl Cluster {
             lease,
             ..KeyValue::default()
         };
-        let event = Event {
-            kv: Some(pair),
-            ..Event::default()
-        };
+        let event = Event { kv: Some(pair), ..Event::default() };
         let state = self.state().after(&event);
         self.data.past.push((state, Some(event)));
         self.data.entries += 1;
@@ -237,10 +228,7 @@ impl Cluster {
             !(all.clone()).any(|it| it.key == pair.key && compacted.contains(&it.mod_revision))
         });
         kept.map(|pair| Record {
-            revision: Revision {
-                main: pair.mod_revision,
-                sub: 0,
-            },
+            revision: Revision { main: pair.mod_revision, sub: 0 },
             is_deletion: false,
             key: &pair.key,
             value: &pair.value,
@@ -296,9 +284,7 @@ impl Cluster {
 
     /// The result of a linearizable read between two status requests.
     pub(super) fn position(&self) -> Position {
-        let Data {
-            id, entries, term, ..
-        } = self.data;
+        let Data { id, entries, term, .. } = self.data;
         let is_outdated = self.snapshot_at == Some((self.eras.len(), entries));
         let (raft_term, applied) = if is_outdated { (2, 4) } else { (term, entries) };
         let header = PbResponseHeader {

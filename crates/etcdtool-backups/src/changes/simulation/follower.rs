@@ -68,10 +68,7 @@ impl Follower {
         };
         let actions = self.state.handle(event, now).unwrap();
         // The files for a clock that was set back confirm nothing.
-        if actions
-            .iter()
-            .any(|action| matches!(action, Action::Warn(_)))
-        {
+        if actions.iter().any(|action| matches!(action, Action::Warn(_))) {
             self.asked.clear();
         }
         for action in actions {
@@ -86,11 +83,7 @@ impl Follower {
                     if self.outbox.iter().any(|waiting| waiting.name == file) => {}
                 Action::CheckChain { period, file } => self.requested_check = Some((period, file)),
                 Action::LookUpLeases if self.watch.is_some() => {
-                    let ttls = self
-                        .state
-                        .unknown_leases()
-                        .map(|lease| (lease, 60))
-                        .collect();
+                    let ttls = self.state.unknown_leases().map(|lease| (lease, 60)).collect();
                     self.handle(Event::LookedUp(ttls), cluster);
                 }
                 Action::LookUpLeases | Action::Warn(_) => {}
@@ -124,17 +117,12 @@ impl Follower {
             other => (other.err().unwrap_or(Start::Unrelated), position.revision),
         };
         (self.watch, self.next_tick, self.member) = (Some(first.max(2)), 0, rng.usize(..3));
-        self.handle(
-            Event::Started(TimedPosition { time, position }, start),
-            cluster,
-        );
+        self.handle(Event::Started(TimedPosition { time, position }, start), cluster);
         self.receive(first.max(2), cluster);
     }
 
     fn receive(&mut self, last: i64, cluster: &Cluster) {
-        while let Some(next) = self
-            .watch
-            .filter(|next| *next <= last.min(cluster.state().revision))
+        while let Some(next) = self.watch.filter(|next| *next <= last.min(cluster.state().revision))
         {
             if next < cluster.compacted() {
                 return self.disconnect(cluster);
@@ -213,10 +201,7 @@ impl Follower {
             let time = clock.read();
             self.asked.insert(time, (clock.real, clock.error()));
             self.handle(
-                Event::Asked(
-                    TimedPosition { time, position },
-                    Some(cluster.now().auth_marker),
-                ),
+                Event::Asked(TimedPosition { time, position }, Some(cluster.now().auth_marker)),
                 cluster,
             );
         } else {

@@ -73,9 +73,7 @@ fn member_that_has_caught_up_from_a_snapshot_is_no_restore() {
 fn restored_cluster_that_overtakes_the_old_one_stays_one_history() {
     for_each_seed(100, |rng| {
         let mut world = World::without_follower(rng);
-        world.policy = rng
-            .bool()
-            .then(|| policy(rng.usize(1..4).try_into().unwrap(), None));
+        world.policy = rng.bool().then(|| policy(rng.usize(1..4).try_into().unwrap(), None));
         world.write(rng.usize(1..20));
         world.cluster.grant_leases(rng.i64(10..40));
         world.back_up(rng);
@@ -182,11 +180,7 @@ fn files_after_a_rollback_do_not_continue_those_of_the_restored_cluster() {
             return;
         }
         world.run(MINUTE, &[], rng);
-        world.inject(
-            Fault::Replaced(Origin::WayBack),
-            &mut Outcomes::default(),
-            rng,
-        );
+        world.inject(Fault::Replaced(Origin::WayBack), &mut Outcomes::default(), rng);
         let abandoned = world.followers[0].iter().flat_map(|it| &it.outbox);
         let abandoned = abandoned.chain(&world.store.files).map(|it| it.name.id);
         let abandoned = BTreeSet::from_iter(abandoned);

@@ -23,10 +23,8 @@ impl Store {
         let own = self.reserved.iter().filter(|name| {
             name.cluster == cluster.id() && name.time.as_second() <= second + FUTURE
         });
-        let name = BackupName {
-            time: Timestamp::from_second(second).unwrap(),
-            cluster: cluster.id(),
-        };
+        let name =
+            BackupName { time: Timestamp::from_second(second).unwrap(), cluster: cluster.id() };
         let mut name = own.max().map_or(name, |last| name.max(last.next()));
         while !self.reserved.insert(name) {
             name = name.next();
@@ -84,10 +82,7 @@ impl Job {
             is_damaged: false,
         };
         store.snapshots.insert(self.backup.name, snapshot);
-        store.made.insert(
-            self.backup.name,
-            (self.content, self.began..cluster.clock.real),
-        );
+        store.made.insert(self.backup.name, (self.content, self.began..cluster.clock.real));
         true
     }
 }

@@ -58,12 +58,8 @@ const FAULTS: [Fault; 20] = [
     Fault::Expiry, Fault::OtherBackup, Fault::Prune, Fault::RaftSnapshot,
 ];
 
-const HARM_TO_FILES: [Fault; 4] = [
-    Fault::LostFile,
-    Fault::DamagedFile,
-    Fault::Expiry,
-    Fault::ClockJump,
-];
+const HARM_TO_FILES: [Fault; 4] =
+    [Fault::LostFile, Fault::DamagedFile, Fault::Expiry, Fault::ClockJump];
 
 struct World {
     cluster: Cluster,
@@ -110,9 +106,8 @@ impl World {
         while self.cluster.clock.real < end {
             self.cluster.clock.real = end.min(self.cluster.clock.real + rng.i64(1..300));
             for (follower, paused_until) in self.followers.iter_mut().zip(self.paused_until) {
-                if let Some(follower) = follower
-                    .as_mut()
-                    .filter(|_| self.cluster.clock.real >= paused_until)
+                if let Some(follower) =
+                    follower.as_mut().filter(|_| self.cluster.clock.real >= paused_until)
                 {
                     follower.listen(&self.cluster);
                 }
@@ -134,10 +129,8 @@ impl World {
         }
         let (cluster, store) = (&self.cluster, &mut self.store);
         let job = self.job.take_if(|job| job.is_due(cluster, store));
-        let mut new = Vec::from_iter(
-            job.filter(|job| job.finish(cluster, store))
-                .map(|job| job.backup.name),
-        );
+        let mut new =
+            Vec::from_iter(job.filter(|job| job.finish(cluster, store)).map(|job| job.backup.name));
         for place in 0..2 {
             self.pass(rng.i64(1..2000), rng);
             if self.cluster.clock.real >= self.paused_until[place]
@@ -212,9 +205,7 @@ impl World {
             Fault::Expiry => {
                 let last = store.files.drain(..file.unwrap_or(0)).next_back();
                 let time = last.map_or(0, |file| file.name.until);
-                store
-                    .snapshots
-                    .retain(|name, _| name.time.as_millisecond() > time);
+                store.snapshots.retain(|name, _| name.time.as_millisecond() > time);
             }
             Fault::OtherBackup if store.is_away => {}
             Fault::OtherBackup => self.job = Some(Job::begin(cluster, store, rng)),
@@ -235,11 +226,7 @@ impl World {
             None => Some(checks.view.prune(policy)),
         };
         let Some(plan) = plan else { return };
-        if self
-            .faults
-            .iter()
-            .all(|fault| !HARM_TO_FILES.contains(fault))
-        {
+        if self.faults.iter().all(|fault| !HARM_TO_FILES.contains(fault)) {
             checks.check_last_backups(&plan, outcomes);
         }
         let before = checks.before_prune(&plan, policy);
@@ -267,33 +254,13 @@ impl Drop for World {
             clock.errors
         );
         for file in &self.store.files {
-            let ChangeFile {
-                until,
-                after,
-                last,
-                parent,
-                id,
-                snapshot,
-                ..
-            } = file.name;
+            let ChangeFile { until, after, last, parent, id, snapshot, .. } = file.name;
             let snapshot = snapshot.map(|name| name.time.as_millisecond() - START);
-            eprintln!(
-                "{} {after}..{last} {parent:x} > {id:x} {snapshot:?}",
-                until - START
-            );
+            eprintln!("{} {after}..{last} {parent:x} > {id:x} {snapshot:?}", until - START);
         }
-        for (
-            name,
-            StoredSnapshot {
-                backup, content, ..
-            },
-        ) in &self.store.snapshots
-        {
+        for (name, StoredSnapshot { backup, content, .. }) in &self.store.snapshots {
             let (time, history) = (name.time.as_millisecond() - START, backup.recorded_history);
-            eprintln!(
-                "{time} {name} {content:?}, history {history}, {:?}",
-                backup.problem
-            );
+            eprintln!("{time} {name} {content:?}, history {history}, {:?}", backup.problem);
         }
     }
 }

@@ -15,18 +15,9 @@ impl Checks<'_> {
     /// Only the last backup before a restore has the writes that the restore has dropped. It must stay if the restore has raised
     /// the revision, or if the next job has seen it, and ran before any further write.
     pub(super) fn check_last_backups(&self, plan: &PrunePlan, outcomes: &mut Outcomes) {
-        let made = self
-            .store
-            .made
-            .iter()
-            .filter(|(name, _)| name.cluster == self.cluster);
+        let made = self.store.made.iter().filter(|(name, _)| name.cluster == self.cluster);
         for ((name, (last, last_job)), (_, (next, next_job))) in made.clone().zip(made.skip(1)) {
-            let first = self
-                .truth
-                .record
-                .iter()
-                .find(|seen| seen.era == next.era)
-                .unwrap();
+            let first = self.truth.record.iter().find(|seen| seen.era == next.era).unwrap();
             let is_certain = match self.truth.eras[next.era] {
                 Origin::RaisedRestore => true,
                 Origin::Empty | Origin::Restore => {
@@ -45,16 +36,9 @@ impl Checks<'_> {
     }
 
     pub(super) fn before_prune(&self, plan: &PrunePlan, policy: &RetentionPolicy) -> Restorable {
-        let state = |target| {
-            self.view
-                .restore(target)
-                .ok()
-                .map(|restored| restored.state)
-        };
-        let kept = plan
-            .backups
-            .iter()
-            .filter(|kept| kept.reasons.iter().any(|reason| reason == "last"));
+        let state = |target| self.view.restore(target).ok().map(|restored| restored.state);
+        let kept =
+            plan.backups.iter().filter(|kept| kept.reasons.iter().any(|reason| reason == "last"));
         let newest = kept.clone().map(|kept| kept.backup.history).max();
         let kept = kept.filter(|kept| Some(kept.backup.history) == newest);
         let kept = Vec::from_iter(kept.map(|kept| Some(kept.backup.name)));
@@ -63,21 +47,13 @@ impl Checks<'_> {
         let named = names.clone().filter(|file| kept.contains(&file.snapshot));
         let named = named.map(|file| file.until);
         // The files of a second follower can begin some seconds later.
-        let first = if self.is_one_chain {
-            named.min()
-        } else {
-            named.max()
-        };
+        let first = if self.is_one_chain { named.min() } else { named.max() };
         let newest = names.clone().map(|file| file.until).max().unwrap_or(0);
-        let limit = policy
-            .changes
-            .map(|limit| newest - limit.as_millis() as i64);
+        let limit = policy.changes.map(|limit| newest - limit.as_millis() as i64);
         let has_true_times = self.truth.clock.errors.len() == 1;
         let start = limit.or(first);
         let start = start.filter(|_| has_true_times).unwrap_or(i64::MAX);
-        let seconds = names
-            .map(|file| file.until / 1000)
-            .filter(|second| second * 1000 >= start);
+        let seconds = names.map(|file| file.until / 1000).filter(|second| second * 1000 >= start);
         let exact = |second| {
             let restored = self.view.restore(at(second)).ok()?;
             (restored.has_changes && !restored.is_inexact).then_some(second)
@@ -90,9 +66,8 @@ impl Checks<'_> {
 
     pub(super) fn after_prune(&self, before: &Restorable) {
         if let Some(state) = before.latest {
-            let latest = self
-                .restore(Target::default())
-                .expect("the prune has removed the latest state");
+            let latest =
+                self.restore(Target::default()).expect("the prune has removed the latest state");
             let mut record = self.truth.record.iter();
             let since = record.find(|seen| seen.state == state).unwrap().time;
             assert!(

@@ -40,10 +40,7 @@ impl World {
         let max_lag = Duration::from_millis(2 * INTERVAL as u64);
         let status = view.changes.status(now / 1000, Some(max_lag)).unwrap();
         assert!(status.is_ok, "{status:?}");
-        assert_eq!(
-            view.restore(Target::default()).unwrap().state,
-            self.cluster.state()
-        );
+        assert_eq!(view.restore(Target::default()).unwrap().state, self.cluster.state());
         status
     }
 }

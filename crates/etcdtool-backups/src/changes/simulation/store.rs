@@ -83,20 +83,11 @@ impl Store {
         }
         let mut files = Vec::from_iter(self.files.iter().map(|file| file.name));
         files.sort_by_key(|file| (file.until, file.id));
-        let listing = ChangeListing {
-            folder: ChangeFolder::of(&location),
-            is_followed: true,
-            files,
-            time,
-        };
+        let listing =
+            ChangeListing { folder: ChangeFolder::of(&location), is_followed: true, files, time };
         let catalog = Catalog::new(&location, backups, Files::new()).with_restores_in(&listing);
         let changes = Changes::new(&listing, catalog.backups(), cluster);
-        View {
-            store: self,
-            catalog,
-            listing,
-            changes,
-        }
+        View { store: self, catalog, listing, changes }
     }
 
     pub(super) fn remove(&mut self, plan: &PrunePlan) {
@@ -116,11 +107,7 @@ impl Store {
         for file in &mut self.files {
             file.name.is_damaged = file.content.is_none();
         }
-        for snapshot in self
-            .snapshots
-            .values_mut()
-            .filter(|snapshot| snapshot.is_damaged)
-        {
+        for snapshot in self.snapshots.values_mut().filter(|snapshot| snapshot.is_damaged) {
             snapshot.backup.problem = Some("damaged".to_owned());
         }
     }
@@ -137,11 +124,7 @@ impl Store {
     }
 
     fn read(&self, name: BackupName) -> Result<Restored> {
-        let StoredSnapshot {
-            content,
-            is_damaged,
-            ..
-        } = &self.snapshots[&name];
+        let StoredSnapshot { content, is_damaged, .. } = &self.snapshots[&name];
         let restored = Restored {
             state: content.state,
             auth_marker: Some(content.auth_marker),
@@ -156,10 +139,7 @@ impl Store {
     fn open(&self, route: &Route) -> Result<Restored> {
         let Ok(mut built) = self.read(route.base.name) else {
             let built = self.open(route.detour.as_ref().ok_or_else(damaged)?)?;
-            return Ok(Restored {
-                auth_marker: None,
-                ..built
-            });
+            return Ok(Restored { auth_marker: None, ..built });
         };
         let warns_of = |topic| route.warnings.iter().any(|warning| warning.contains(topic));
         (built.has_changes, built.is_inexact) = (true, warns_of("clock"));
@@ -172,9 +152,7 @@ impl Store {
                 }
                 if route.is_beyond(&revision) {
                     if let Some(outage) = route.outage(&revision) {
-                        built = outage
-                            .nearer
-                            .map_or(Ok(built), |nearer| self.open(&nearer))?;
+                        built = outage.nearer.map_or(Ok(built), |nearer| self.open(&nearer))?;
                         built.is_inexact = true;
                     }
                     return Ok(built);
@@ -191,16 +169,8 @@ impl View<'_> {
     /// The result of `Catalog::recent`.
     pub(super) fn recent(&self) -> Catalog {
         let newest = self.catalog.newest().map(|backup| backup.name);
-        let recent = self
-            .catalog
-            .backups()
-            .iter()
-            .filter(|backup| Some(backup.name) >= newest);
-        Catalog::new(
-            self.catalog.location(),
-            recent.cloned().collect(),
-            Files::new(),
-        )
+        let recent = self.catalog.backups().iter().filter(|backup| Some(backup.name) >= newest);
+        Catalog::new(self.catalog.location(), recent.cloned().collect(), Files::new())
     }
 
     /// The steps of `backup restore`.
@@ -213,10 +183,7 @@ impl View<'_> {
             None => self.store.read(chosen.backup.name)?,
         };
         let warnings = plan.warnings;
-        Ok(Restored {
-            warnings,
-            ..restored
-        })
+        Ok(Restored { warnings, ..restored })
     }
 
     /// The steps of `backup prune`.

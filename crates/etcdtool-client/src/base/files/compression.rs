@@ -59,8 +59,6 @@ impl Compression {
 /// Whether a decoder failed because of its own limits, in which case the file may be intact.
 pub fn is_unsupported(error: &io::Error) -> bool {
     let message = error.to_string();
-    matches!(
-        error.kind(),
-        io::ErrorKind::Unsupported | io::ErrorKind::OutOfMemory
-    ) || ZSTD_LIMITS.iter().any(|limit| message.contains(limit))
+    matches!(error.kind(), io::ErrorKind::Unsupported | io::ErrorKind::OutOfMemory)
+        || ZSTD_LIMITS.iter().any(|limit| message.contains(limit))
 }

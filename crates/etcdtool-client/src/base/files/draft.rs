@@ -53,19 +53,13 @@ impl Draft {
         }
         let created = match create_unnamed(folder_of(&destination)) {
             Some(file) => Ok((file, None)),
-            None => name_beside(&destination, |name| {
-                private().read(true).create_new(true).open(name)
-            })
-            .map(|(file, name)| (file, Some(name))),
+            None => {
+                name_beside(&destination, |name| private().read(true).create_new(true).open(name))
+                    .map(|(file, name)| (file, Some(name)))
+            }
         };
         let (file, name) = created.map_err(|error| cannot_open(target, &error))?;
-        Ok(Self {
-            file,
-            name,
-            target: target.to_owned(),
-            destination,
-            may_replace: true,
-        })
+        Ok(Self { file, name, target: target.to_owned(), destination, may_replace: true })
     }
 
     /// Makes `finish` fail if the target exists at that point.
@@ -123,13 +117,7 @@ impl Draft {
     pub fn finish(self) -> Result<()> {
         let synced = self.file.sync_all();
         synced.map_err(|error| failed(&self.target, "fsync snapshot", &error))?;
-        let Self {
-            file,
-            name,
-            target,
-            destination,
-            may_replace,
-        } = self;
+        let Self { file, name, target, destination, may_replace } = self;
         let name = match name {
             Some(name) => Ok(name),
             None => name_beside(&destination, |name| link(&file, name)).map(|((), name)| name),
@@ -210,11 +198,9 @@ fn unwritten(target: &Path, error: &io::Error) -> Error {
 fn failed(target: &Path, what: &str, error: &io::Error) -> Error {
     let reason = system_reason(error);
     let target = target.display();
-    Error::failed(format!(
-        "saving {target} failed; the incomplete file was removed"
-    ))
-    .local_cause(&*reason)
-    .etcdctl_message(format!("could not {what}: {reason}"))
+    Error::failed(format!("saving {target} failed; the incomplete file was removed"))
+        .local_cause(&*reason)
+        .etcdctl_message(format!("could not {what}: {reason}"))
 }
 
 #[cfg(target_os = "linux")]
@@ -262,9 +248,8 @@ mod tests {
 
     fn names(folder: &Path) -> Vec<String> {
         let entries = std::fs::read_dir(folder).unwrap();
-        let mut names: Vec<_> = entries
-            .map(|entry| entry.unwrap().file_name().into_string().unwrap())
-            .collect();
+        let mut names: Vec<_> =
+            entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
         names.sort();
         names
     }

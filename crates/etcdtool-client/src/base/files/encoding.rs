@@ -20,18 +20,11 @@ pub struct Form {
 
 impl Form {
     pub const PLAIN: Self = Self::new(false, false);
-    pub const ALL: [Self; 4] = [
-        Self::PLAIN,
-        Self::new(true, false),
-        Self::new(false, true),
-        Self::new(true, true),
-    ];
+    pub const ALL: [Self; 4] =
+        [Self::PLAIN, Self::new(true, false), Self::new(false, true), Self::new(true, true)];
 
     pub const fn new(is_compressed: bool, is_encrypted: bool) -> Self {
-        Self {
-            is_compressed,
-            is_encrypted,
-        }
+        Self { is_compressed, is_encrypted }
     }
 
     /// The file name suffix that the zstd and age programs would add.

@@ -37,10 +37,7 @@ impl Recipients {
             }
             texts.extend(words);
         }
-        let keys = texts
-            .iter()
-            .map(|text| recipient(text))
-            .collect::<Result<_>>()?;
+        let keys = texts.iter().map(|text| recipient(text)).collect::<Result<_>>()?;
         let recipients = Self { keys, texts };
         // Build an encryptor now to fail early, because some key types cannot be combined.
         recipients.encryptor()?;

@@ -18,11 +18,7 @@ pub fn behind_links(path: &Path) -> io::Result<PathBuf> {
         }
         resolved = next;
     }
-    if resolved.is_symlink() {
-        resolved.metadata().map(|_| resolved)
-    } else {
-        Ok(resolved)
-    }
+    if resolved.is_symlink() { resolved.metadata().map(|_| resolved) } else { Ok(resolved) }
 }
 
 /// Yields the path, and then the target of each link in the chain.

@@ -24,28 +24,18 @@ pub struct NotLocked {
 impl Locked {
     pub fn take(path: &Path) -> std::result::Result<Self, NotLocked> {
         // Follow links first, so that all paths to the file share one lock.
-        let path = &behind_links(path).map_err(|error| NotLocked {
-            lock: path.to_owned(),
-            error: Some(error),
-        })?;
+        let path = &behind_links(path)
+            .map_err(|error| NotLocked { lock: path.to_owned(), error: Some(error) })?;
         let lock = beside(path, ".lock");
         // Make the lock file private, because any user who can read it could hold the lock.
-        let locked = open_private(&lock)
-            .map_err(TryLockError::Error)
-            .and_then(|file| {
-                file.try_lock()?;
-                Ok(file)
-            });
+        let locked = open_private(&lock).map_err(TryLockError::Error).and_then(|file| {
+            file.try_lock()?;
+            Ok(file)
+        });
         match locked {
-            Ok(file) => Ok(Self {
-                path: path.to_owned(),
-                lock: file,
-            }),
+            Ok(file) => Ok(Self { path: path.to_owned(), lock: file }),
             Err(TryLockError::WouldBlock) => Err(NotLocked { lock, error: None }),
-            Err(TryLockError::Error(error)) => Err(NotLocked {
-                lock,
-                error: Some(error),
-            }),
+            Err(TryLockError::Error(error)) => Err(NotLocked { lock, error: Some(error) }),
         }
     }
 

@@ -46,12 +46,7 @@ pub(super) fn check_owner(entry: &Path) -> io::Result<()> {
     use std::os::unix::fs::MetadataExt;
     let folder = folder_of(entry).metadata()?;
     let user = rustix::process::geteuid().as_raw();
-    if is_foreign(
-        folder.mode(),
-        folder.uid(),
-        entry.symlink_metadata()?.uid(),
-        user,
-    ) {
+    if is_foreign(folder.mode(), folder.uid(), entry.symlink_metadata()?.uid(), user) {
         Err(io::Error::other(format!(
             "another user has put {} into a shared directory",
             entry.display()
@@ -75,9 +70,7 @@ fn is_foreign(folder_mode: u32, folder_owner: u32, owner: u32, user: u32) -> boo
 }
 
 pub(super) fn folder_of(path: &Path) -> &Path {
-    let folder = path
-        .parent()
-        .filter(|folder| !folder.as_os_str().is_empty());
+    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
     folder.unwrap_or(Path::new("."))
 }
 

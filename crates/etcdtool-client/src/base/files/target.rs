@@ -74,10 +74,7 @@ impl Target {
 impl Stream {
     pub fn write(&mut self, bytes: &[u8]) -> Result<()> {
         self.file.write_all(bytes).map_err(|error| {
-            let message = format!(
-                "the output written to {} is incomplete",
-                self.target.display()
-            );
+            let message = format!("the output written to {} is incomplete", self.target.display());
             Error::failed(message).local_cause(&*system_reason(&error))
         })
     }
@@ -152,9 +149,7 @@ fn writable(file: File) -> io::Result<File> {
 fn is_our_own(number: &Path) -> bool {
     let described = std::fs::read_to_string(Path::new(DESCRIBED).join(number));
     let described = described.unwrap_or_default();
-    let flags = described
-        .lines()
-        .find_map(|line| line.strip_prefix("flags:"));
+    let flags = described.lines().find_map(|line| line.strip_prefix("flags:"));
     flags
         .and_then(|flags| u32::from_str_radix(flags.trim(), 8).ok())
         .is_some_and(|flags| flags & CLOSE_ON_EXEC != 0)

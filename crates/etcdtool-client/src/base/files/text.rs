@@ -126,10 +126,7 @@ impl<R: BufRead> Decoded<R> {
     }
 
     fn not_text(&self) -> NotText {
-        NotText {
-            line: self.line,
-            encoding: self.decoder.encoding(),
-        }
+        NotText { line: self.line, encoding: self.decoder.encoding() }
     }
 
     fn refill(&mut self) -> io::Result<()> {
@@ -138,8 +135,7 @@ impl<R: BufRead> Decoded<R> {
             let bytes = self.input.fill_buf()?;
             let is_last = bytes.is_empty();
             let (result, read, written) =
-                self.decoder
-                    .decode_to_utf8_without_replacement(bytes, &mut self.buffer, is_last);
+                self.decoder.decode_to_utf8_without_replacement(bytes, &mut self.buffer, is_last);
             self.input.consume(read);
             self.end = written;
             self.state = match result {

@@ -58,11 +58,7 @@ fn find<R: BufRead>(
         }
         (input, signature) = entry.finish()?;
     }
-    if signature == LIST {
-        Ok(None)
-    } else {
-        Err(damaged())
-    }
+    if signature == LIST { Ok(None) } else { Err(damaged()) }
 }
 
 impl<R: BufRead> Read for ZippedFile<R> {
@@ -106,9 +102,7 @@ impl<R: BufRead> Entry<R> {
         let mut extra = vec![0; field(24, 2) as usize];
         input.read_exact(&mut name)?;
         input.read_exact(&mut extra)?;
-        let size = large_size(&extra)
-            .filter(|_| size == u64::from(u32::MAX))
-            .unwrap_or(size);
+        let size = large_size(&extra).filter(|_| size == u64::from(u32::MAX)).unwrap_or(size);
         let (is_encrypted, has_descriptor) = (flags & 1 != 0, flags & 8 != 0);
         let is_folder = name.ends_with(b"/");
         let data = match method {
@@ -148,11 +142,7 @@ impl<R: BufRead> Entry<R> {
                 next = array(&mut input)?;
             }
         }
-        if expected_crc == Some(self.crc.sum().into()) {
-            Ok((input, next))
-        } else {
-            Err(damaged())
-        }
+        if expected_crc == Some(self.crc.sum().into()) { Ok((input, next)) } else { Err(damaged()) }
     }
 }
 
@@ -192,10 +182,7 @@ fn damaged() -> io::Error {
 }
 
 fn unsupported(reason: &str) -> io::Error {
-    io::Error::new(
-        ErrorKind::Unsupported,
-        format!("{reason}: unpack it with unzip"),
-    )
+    io::Error::new(ErrorKind::Unsupported, format!("{reason}: unpack it with unzip"))
 }
 
 #[cfg(test)]

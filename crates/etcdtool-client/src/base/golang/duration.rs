@@ -61,11 +61,7 @@ pub fn parse(text: &str) -> Result<i64, DurationError> {
         None => (false, text.strip_prefix('+').unwrap_or(text)),
     };
     // Only a lone zero needs no unit.
-    let total = if unsigned == "0" {
-        0
-    } else {
-        parse_sum(unsigned)?
-    };
+    let total = if unsigned == "0" { 0 } else { parse_sum(unsigned)? };
     let signed = if negative {
         0_i64.checked_sub_unsigned(total)
     } else {
@@ -130,9 +126,7 @@ fn multiply(whole: &str, fraction: &str, unit: u64) -> Option<u64> {
         "" => 0,
         digits => digits.parse().ok()?,
     };
-    whole
-        .checked_mul(unit)?
-        .checked_add(parse_fraction(fraction, unit))
+    whole.checked_mul(unit)?.checked_add(parse_fraction(fraction, unit))
 }
 
 /// The nanoseconds in a fraction of `unit`. Uses floating point in order to round exactly like Go.
@@ -141,9 +135,7 @@ fn parse_fraction(digits: &str, unit: u64) -> u64 {
     let mut scale = 1_f64;
     for digit in digits.bytes() {
         // Like Go, ignore digits that do not fit.
-        let next = value
-            .checked_mul(10)
-            .and_then(|tens| tens.checked_add(u64::from(digit - b'0')));
+        let next = value.checked_mul(10).and_then(|tens| tens.checked_add(u64::from(digit - b'0')));
         match next {
             Some(next) if next <= LARGEST => value = next,
             _ => break,

@@ -15,9 +15,7 @@ pub fn parse_in(text: &str, radix: u32) -> Result<i64, String> {
 /// The digits of a hexadecimal number that may begin with `0x`.
 pub fn hex_digits(text: &str) -> &str {
     let digits = text.strip_prefix("0x").or_else(|| text.strip_prefix("0X"));
-    digits
-        .filter(|digits| !digits.starts_with(['+', '-']))
-        .unwrap_or(text)
+    digits.filter(|digits| !digits.starts_with(['+', '-'])).unwrap_or(text)
 }
 
 /// The suffix for an error about an invalid hex ID. Suggests the hex form of a decimal ID, as printed by `-w json`.
@@ -100,24 +98,15 @@ mod tests {
         assert_eq!(parse_unsigned("0x_10"), Ok(16));
         for text in ["-1", "+1", "", "x", "18446744073709551616"] {
             let error = parse_unsigned(text).err().unwrap_or_default();
-            assert!(
-                error.starts_with("strconv.ParseUint: parsing "),
-                "{text}: {error}"
-            );
+            assert!(error.starts_with("strconv.ParseUint: parsing "), "{text}: {error}");
         }
     }
 
     #[test]
     fn accepts_the_same_texts_as_go() {
         let numbers = [("0", 0), ("-5", -5), ("+2", 2), ("0x1F", 31), ("0b11", 3)];
-        let more = [
-            ("010", 8),
-            ("0o17", 15),
-            ("-0x10", -16),
-            ("0x_1_0", 16),
-            ("0_7", 7),
-            ("1_0", 10),
-        ];
+        let more =
+            [("010", 8), ("0o17", 15), ("-0x10", -16), ("0x_1_0", 16), ("0_7", 7), ("1_0", 10)];
         for (text, number) in numbers.into_iter().chain(more) {
             assert_eq!(parse(text), Ok(number), "{text}");
         }
@@ -126,9 +115,7 @@ mod tests {
 
     #[test]
     fn errors_are_those_of_go() {
-        for text in [
-            "", "x", "1.5", "--1", "08", "0x", "_1", "1_", "0x1_", "0x1__0", " 1", "+-1",
-        ] {
+        for text in ["", "x", "1.5", "--1", "08", "0x", "_1", "1_", "0x1_", "0x1__0", " 1", "+-1"] {
             let error = parse(text).err().unwrap_or_default();
             assert!(error.ends_with("invalid syntax"), "{text}: {error}");
         }

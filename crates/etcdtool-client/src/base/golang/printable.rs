@@ -21,9 +21,7 @@ fn is_mark(c: char) -> bool {
 fn is_newer_than_go(c: char) -> bool {
     let code = u32::from(c);
     let next = NEWER.partition_point(|&(first, _)| first <= code);
-    next.checked_sub(1)
-        .and_then(|index| NEWER.get(index))
-        .is_some_and(|&(_, last)| code <= last)
+    next.checked_sub(1).and_then(|index| NEWER.get(index)).is_some_and(|&(_, last)| code <= last)
 }
 
 /// Ranges that Unicode 16 and 17 added.

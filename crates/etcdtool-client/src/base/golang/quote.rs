@@ -76,10 +76,7 @@ pub fn unquote(input: &str) -> Result<(Vec<u8>, &str), QuoteError> {
         let (raw, rest) = body.split_once('`').ok_or_else(never_closed)?;
         Ok((raw.as_bytes().to_vec(), rest))
     } else {
-        Err(QuoteError {
-            offset: 0,
-            message: "expected a string in quotes".to_owned(),
-        })
+        Err(QuoteError { offset: 0, message: "expected a string in quotes".to_owned() })
     }
 }
 
@@ -97,19 +94,13 @@ fn read_escaped<'a>(input: &'a str, body: &'a str) -> Result<(Vec<u8>, &'a str),
                 Ok(chars.as_str())
             }
         };
-        rest = read.map_err(|message| QuoteError {
-            offset: input.len() - rest.len(),
-            message,
-        })?;
+        rest = read.map_err(|message| QuoteError { offset: input.len() - rest.len(), message })?;
     }
 }
 
 /// The error for an unclosed quote. Its offset points to the opening quote.
 fn never_closed() -> QuoteError {
-    QuoteError {
-        offset: 0,
-        message: "this quote is never closed".to_owned(),
-    }
+    QuoteError { offset: 0, message: "this quote is never closed".to_owned() }
 }
 
 /// Parses an escape after its backslash; returns the remaining text.

@@ -19,11 +19,7 @@ impl Glob {
         let glob = all.trim_start_matches('!');
         let is_negated = (all.len() - glob.len()) % 2 == 1;
         let pattern = Pattern::parse(&format!("(?s)^(?:{})$", translate(glob)?))?;
-        Ok(Self {
-            text,
-            pattern,
-            is_negated,
-        })
+        Ok(Self { text, pattern, is_negated })
     }
 
     pub fn as_bytes(&self) -> &[u8] {
@@ -111,18 +107,13 @@ fn unescaped(next: char, rest: &mut Chars<'_>) -> Result<char, &'static str> {
     if next != '\\' {
         return Ok(next);
     }
-    Ok(
-        match rest
-            .next()
-            .ok_or(r"the pattern ends with an unescaped backslash")?
-        {
-            'b' => '\x08',
-            'n' => '\n',
-            'r' => '\r',
-            't' => '\t',
-            other => other,
-        },
-    )
+    Ok(match rest.next().ok_or(r"the pattern ends with an unescaped backslash")? {
+        'b' => '\x08',
+        'n' => '\n',
+        'r' => '\r',
+        't' => '\t',
+        other => other,
+    })
 }
 
 fn literal(character: char) -> String {
@@ -183,16 +174,7 @@ mod tests {
 
     #[test]
     fn incomplete_globs_are_refused() {
-        for wrong in [
-            "app/[",
-            "{a",
-            "[a",
-            r"[a\]",
-            "[]",
-            "[z-a]",
-            "[[:upper:]]",
-            r"a\",
-        ] {
+        for wrong in ["app/[", "{a", "[a", r"[a\]", "[]", "[z-a]", "[[:upper:]]", r"a\"] {
             assert!(Glob::parse(wrong.into()).is_err(), "{wrong}");
         }
     }

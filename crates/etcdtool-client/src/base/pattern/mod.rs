@@ -29,10 +29,7 @@ impl Pattern {
         let unpaired = text.replace(r"\\", "");
         let mut escapes = unpaired.split(r"\x").skip(1);
         let has_byte = escapes.any(|hex| hex.starts_with(|it: char| it.to_digit(16) >= Some(8)));
-        let regex = RegexBuilder::new(text)
-            .unicode(!has_byte)
-            .size_limit(MAX_SIZE)
-            .build();
+        let regex = RegexBuilder::new(text).unicode(!has_byte).size_limit(MAX_SIZE).build();
         Ok(Self {
             regex: regex.map_err(|error| error.to_string())?,
             // Also match a literal as raw bytes, because the result is the same and it is faster.

@@ -197,10 +197,7 @@ impl Log {
         let (log, mut pipe) = (self.clone(), BufReader::new(pipe));
         thread::Builder::new().spawn(move || {
             let mut line = Vec::new();
-            while let Ok(1..) = (&mut pipe)
-                .take(MAX_LINE_BYTES)
-                .read_until(b'\n', &mut line)
-            {
+            while let Ok(1..) = (&mut pipe).take(MAX_LINE_BYTES).read_until(b'\n', &mut line) {
                 let text = String::from_utf8_lossy(&line).trim().to_owned();
                 let mut lines = log.lock();
                 lines.truncate(MAX_LINES);
@@ -211,11 +208,7 @@ impl Log {
     }
 
     pub fn lines(&self) -> Vec<String> {
-        self.lock()
-            .iter()
-            .rev()
-            .map(|(_, line)| line.clone())
-            .collect()
+        self.lock().iter().rev().map(|(_, line)| line.clone()).collect()
     }
 
     /// The lines that have arrived after `since`, with their times.

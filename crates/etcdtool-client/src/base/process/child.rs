@@ -35,11 +35,8 @@ pub fn separate_group(_: &mut Command) {}
 
 /// The child's exit code, or 128 plus the signal that ended it.
 pub fn exit_code(status: ExitStatus) -> u8 {
-    let code = status
-        .code()
-        .or_else(|| signal_of(status).map(|signal| 128 + signal));
-    code.and_then(|code| u8::try_from(code).ok())
-        .unwrap_or(exit::FAILED)
+    let code = status.code().or_else(|| signal_of(status).map(|signal| 128 + signal));
+    code.and_then(|code| u8::try_from(code).ok()).unwrap_or(exit::FAILED)
 }
 
 #[cfg(unix)]

@@ -36,12 +36,7 @@ impl Consumer {
         let mut job = Job::spawn(command.stdin(Stdio::piped()), reporter)?;
         let input = job.take_stdin();
         let guard = input.as_ref().and_then(|input| guard(&job, input));
-        Ok(Self {
-            job,
-            input,
-            guard,
-            has_succeeded: false,
-        })
+        Ok(Self { job, input, guard, has_succeeded: false })
     }
 
     pub async fn write(&mut self, bytes: &[u8]) -> Result<(), ConsumerError> {
@@ -67,11 +62,7 @@ impl Consumer {
         self.input = None;
         let status = self.job.wait().await.map_err(ConsumerError::Io)?;
         self.has_succeeded = status.success();
-        if self.has_succeeded {
-            Ok(())
-        } else {
-            Err(ConsumerError::Failed(status))
-        }
+        if self.has_succeeded { Ok(()) } else { Err(ConsumerError::Failed(status)) }
     }
 
     #[cfg(unix)]

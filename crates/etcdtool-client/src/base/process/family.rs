@@ -37,9 +37,7 @@ pub(super) struct Process {
 /// A new name for a family's variable. Each family has its own name, so that a nested family still belongs to the outer one.
 pub(super) fn new_variable() -> String {
     static COUNT: AtomicU64 = AtomicU64::new(0);
-    let time = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .unwrap_or_default();
+    let time = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let count = COUNT.fetch_add(1, Ordering::Relaxed);
     let prefix = variable_prefix(std::process::id());
     format!("{prefix}{:x}_{count}", time.as_nanos())
@@ -54,9 +52,7 @@ impl Family {
     /// The family of a child that has just started with `variable` in its environment.
     pub(super) fn new(child: Option<u32>, variable: String) -> Self {
         // Check the parent too, because `/proc` may belong to another PID namespace.
-        let process = child
-            .and_then(Process::read)
-            .filter(|it| it.parent == std::process::id());
+        let process = child.and_then(Process::read).filter(|it| it.parent == std::process::id());
         Self {
             child,
             variable,
@@ -165,9 +161,7 @@ pub(super) fn is_in_our_group(_: u32) -> bool {
 pub(super) fn children_of(child: u32) -> Vec<u32> {
     let all = running();
     // Check the parent too, because `/proc` may belong to another PID namespace.
-    let is_own = all
-        .iter()
-        .any(|it| it.id == child && it.parent == std::process::id());
+    let is_own = all.iter().any(|it| it.id == child && it.parent == std::process::id());
     let children = all.iter().filter(|it| is_own && it.parent == child);
     children.map(|it| it.id).collect()
 }
@@ -278,10 +272,6 @@ mod tests {
         assert_eq!((process.parent, process.group, process.start), (5, 6, 4711));
         assert!(process.ignores(Signal::Interrupt) && !process.ignores(Signal::Hangup));
         assert!(!process.is_zombie);
-        assert!(
-            Process::parse(7, &stat.replace(") S", ") Z"))
-                .unwrap()
-                .is_zombie
-        );
+        assert!(Process::parse(7, &stat.replace(") S", ") Z")).unwrap().is_zombie);
     }
 }

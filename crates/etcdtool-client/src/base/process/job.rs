@@ -85,11 +85,7 @@ impl Job {
         // Listen first, because these signals would otherwise end this process and leave the job running.
         let passed_on = Some(JobSignals::listen()?);
         let sentinel = Sentinel::start();
-        Ok(Self {
-            sentinel,
-            passed_on,
-            ..Self::spawn(command, reporter)?
-        })
+        Ok(Self { sentinel, passed_on, ..Self::spawn(command, reporter)? })
     }
 
     pub fn take_stdin(&mut self) -> Option<ChildStdin> {
@@ -138,9 +134,7 @@ impl Job {
                 (Event::Exited(status), _)
                     if is_ended_by_hangup(status, steps_at_hangup.as_deref()) =>
                 {
-                    break self
-                        .end(Signal::Hangup, Reached::NoProcess, GRACE_PERIOD)
-                        .await?;
+                    break self.end(Signal::Hangup, Reached::NoProcess, GRACE_PERIOD).await?;
                 }
                 (Event::Exited(status), Some(reached)) => {
                     let stopped = tokio::select! {
@@ -183,8 +177,7 @@ impl Job {
     pub async fn terminate(&mut self, timeout: Duration) -> io::Result<ExitStatus> {
         // Kill at once on Windows, which cannot ask a single process to exit.
         let timeout = if cfg!(unix) { timeout } else { Duration::ZERO };
-        self.end(Signal::Terminate, Reached::NoProcess, timeout)
-            .await
+        self.end(Signal::Terminate, Reached::NoProcess, timeout).await
     }
 
     /// Kills all processes. They are frozen first, so that none of them can react to the end of another one.
@@ -249,10 +242,7 @@ impl Job {
     /// Ends the descendants if a signal has killed the child, because they are then the unfinished steps of a script.
     async fn finish(&mut self, status: ExitStatus) -> io::Result<ExitStatus> {
         match signal_of(status) {
-            Some(_) => {
-                self.end(Signal::Terminate, Reached::NoProcess, GRACE_PERIOD)
-                    .await
-            }
+            Some(_) => self.end(Signal::Terminate, Reached::NoProcess, GRACE_PERIOD).await,
             None => Ok(status),
         }
     }
@@ -263,9 +253,7 @@ impl Job {
         let has_reached_group = match &mut self.sentinel {
             Some(sentinel) => sentinel.has_been_signalled().await,
             None if request == Request::End(Signal::Interrupt) && io::stdin().is_terminal() => true,
-            None => time::timeout(GROUP_SIGNAL_DELAY, self.child.wait())
-                .await
-                .is_ok(),
+            None => time::timeout(GROUP_SIGNAL_DELAY, self.child.wait()).await.is_ok(),
         };
         if !has_reached_group {
             return Reached::NoProcess;
@@ -340,17 +328,12 @@ impl Job {
         self.send_to_running(&steps, signal, reached);
         // Many services only reload their settings on SIGHUP.
         if signal == Signal::Hangup
-            && time::timeout_at(start + timeout / 2, self.all_ended())
-                .await
-                .is_err()
+            && time::timeout_at(start + timeout / 2, self.all_ended()).await.is_err()
         {
             self.send_to_child(Request::End(Signal::Terminate));
             self.send_to_running(&steps, Signal::Terminate, Reached::NoProcess);
         }
-        if time::timeout_at(start + timeout, self.all_ended())
-            .await
-            .is_err()
-        {
+        if time::timeout_at(start + timeout, self.all_ended()).await.is_err() {
             self.kill_remaining(timeout).await;
         }
         self.child.wait().await

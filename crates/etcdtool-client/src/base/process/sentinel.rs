@@ -26,11 +26,7 @@ impl Sentinel {
         // The trap keeps SIGQUIT from writing a core file.
         command.args(["-c", "trap exit QUIT; read -r line"]);
         // The shell needs no variable, and ours can contain passwords.
-        command
-            .env_clear()
-            .stdin(Stdio::piped())
-            .stdout(Stdio::null())
-            .stderr(Stdio::null());
+        command.env_clear().stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
         let mut shell = command.kill_on_drop(true).spawn().ok()?;
         let _input = shell.stdin.take();
         Some(Self { shell, _input })
@@ -38,8 +34,6 @@ impl Sentinel {
 
     /// Whether the signal that we have just received has also reached the sentinel.
     pub(super) async fn has_been_signalled(&mut self) -> bool {
-        time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait())
-            .await
-            .is_ok()
+        time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await.is_ok()
     }
 }

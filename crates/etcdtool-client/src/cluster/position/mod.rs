@@ -157,13 +157,7 @@ mod tests {
             (at(99, 3, 500), Continuity::No(Break::Revision)),
             (at(150, 2, 500), Continuity::No(Break::Term)),
             (at(1_000_100, 3, 5), Continuity::No(Break::Surplus)),
-            (
-                Position {
-                    cluster: 2,
-                    ..earlier
-                },
-                Continuity::No(Break::Cluster),
-            ),
+            (Position { cluster: 2, ..earlier }, Continuity::No(Break::Cluster)),
         ] {
             assert_eq!(later.continues(&earlier), expected, "{later:?}");
         }
@@ -193,10 +187,7 @@ mod tests {
     #[test]
     fn revision_alone_is_no_evidence_of_the_same_history() {
         let known = at(100, 3, 120);
-        let only = |revision| Position {
-            revision,
-            ..Position::default()
-        };
+        let only = |revision| Position { revision, ..Position::default() };
         assert_eq!(only(100).continues(&known), Continuity::Unknown);
         assert_eq!(known.continues(&only(100)), Continuity::Unknown);
         assert!(only(99).has_left(&known) && known.has_left(&only(101)));

@@ -66,9 +66,7 @@ impl Witness {
             }
         }
         let is_watched = |write: &Write| {
-            whole
-                .zip(write.key().ok())
-                .is_some_and(|(range, key)| range.contains(&key))
+            whole.zip(write.key().ok()).is_some_and(|(range, key)| range.contains(&key))
         };
         let continues =
             message.next_revision <= known.until + 1 && known.writes.iter().all(is_watched);
@@ -79,16 +77,10 @@ impl Witness {
             (_, None) => return,
         };
         let is_untouched = |write: &Write| {
-            write
-                .key()
-                .is_ok_and(|key| !events.clone().any(|(_, pair)| pair.key == key))
+            write.key().is_ok_and(|key| !events.clone().any(|(_, pair)| pair.key == key))
         };
         let mut all = Vec::from_iter(
-            known
-                .writes
-                .iter()
-                .filter(|write| continues && is_untouched(write))
-                .cloned(),
+            known.writes.iter().filter(|write| continues && is_untouched(write)).cloned(),
         );
         all.append(&mut writes);
         let writes = all.split_off(all.len().saturating_sub(most));
@@ -115,22 +107,14 @@ impl Witness {
     pub fn note(newest: &mut Option<Self>, other: Option<&Self>) -> bool {
         let is_newer = |other: &&Self| {
             !other.writes.is_empty()
-                && newest
-                    .as_ref()
-                    .is_none_or(|newest| newest.until < other.until)
+                && newest.as_ref().is_none_or(|newest| newest.until < other.until)
         };
-        other
-            .filter(is_newer)
-            .map(|newer| *newest = Some(newer.clone()))
-            .is_some()
+        other.filter(is_newer).map(|newer| *newest = Some(newer.clone())).is_some()
     }
 
     /// The reason to print when the cluster is missing one of the writes.
     pub fn reason(&self) -> String {
-        let revision = self
-            .writes
-            .last()
-            .map_or(self.until, |write| write.revision);
+        let revision = self.writes.last().map_or(self.until, |write| write.revision);
         format!("the cluster has other keys at revision {revision} than before")
     }
 
@@ -168,10 +152,7 @@ impl Write {
         match at(until).await {
             // That revision is compacted, so check the current key. It proves something only if it has not changed since.
             Err(error) if error.is(ServerError::Compacted) => {
-                match self
-                    .read(GetOptions::new().with_keys_only(), connection)
-                    .await?
-                {
+                match self.read(GetOptions::new().with_keys_only(), connection).await? {
                     Some((revision, _)) if revision == self.revision => {
                         let now = at(0).await?;
                         Ok(now.is_some_and(|(revision, _)| revision == self.revision)
@@ -209,8 +190,7 @@ fn short_hash(pair: &Pair<'_>) -> u16 {
     let numbers = [pair.version, pair.lease, pair.value.len() as i64].map(i64::to_be_bytes);
     let value = pair.value.iter().take(COMPARED);
     let bytes = numbers.as_flattened().iter().chain(value);
-    let hash = bytes.fold(0x811c_9dc5_u32, |hash, byte| {
-        (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193)
-    });
+    let hash = bytes
+        .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193));
     (hash >> 16 ^ hash) as u16
 }

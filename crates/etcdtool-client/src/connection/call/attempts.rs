@@ -179,11 +179,7 @@ impl<'a, M: Members> Attempts<'a, M> {
         if retry == Retry::Anywhere {
             self.retry(endpoints, start + PAUSE);
         }
-        if joins {
-            "trying another endpoint"
-        } else {
-            "trying again"
-        }
+        if joins { "trying another endpoint" } else { "trying again" }
     }
 
     /// Begins another attempt, if there is an endpoint, and if the number of retries and the time allow it.
@@ -365,9 +361,7 @@ mod tests {
 
     fn all_members() -> impl Iterator<Item = [Member; 3]> {
         const ALL: [Member; 6] = [Down, Frozen, Freezing, Isolated, Learner, Voter];
-        let triples = ALL
-            .into_iter()
-            .flat_map(|a| ALL.map(|b| ALL.map(|c| [a, b, c])));
+        let triples = ALL.into_iter().flat_map(|a| ALL.map(|b| ALL.map(|c| [a, b, c])));
         triples.flatten().filter(|members| members.contains(&Voter))
     }
 
@@ -391,10 +385,7 @@ mod tests {
         for members in all_members().filter(|members| !members.contains(&Freezing)) {
             let (result, took, most) = call(members, Duration::from_secs(1), rpc::TXN).await;
             result.unwrap_or_else(|error| panic!("{members:?}: {error}"));
-            assert!(
-                took <= Duration::from_secs(1) + PAUSE,
-                "{members:?}: {took:?}"
-            );
+            assert!(took <= Duration::from_secs(1) + PAUSE, "{members:?}: {took:?}");
             assert_eq!(most, 1, "{members:?}");
         }
     }

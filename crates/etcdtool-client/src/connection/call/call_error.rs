@@ -60,12 +60,7 @@ pub struct CallError {
 impl CallError {
     /// An error that occurred before any endpoint was reached.
     pub(crate) fn local(rpc: Rpc, failure: Failure) -> Self {
-        Self {
-            rpc,
-            endpoint: None,
-            failure,
-            second_cluster: None,
-        }
+        Self { rpc, endpoint: None, failure, second_cluster: None }
     }
 
     pub fn server_error(&self) -> Option<ServerError> {
@@ -158,10 +153,7 @@ pub(crate) fn refuses_request(code: Code) -> bool {
 
 /// Whether the server gave up waiting for the cluster.
 pub(crate) fn is_server_timeout(status: &Status) -> bool {
-    matches!(
-        status.code(),
-        Code::DeadlineExceeded | Code::Cancelled | Code::Unavailable
-    )
+    matches!(status.code(), Code::DeadlineExceeded | Code::Cancelled | Code::Unavailable)
 }
 
 impl fmt::Display for CallError {

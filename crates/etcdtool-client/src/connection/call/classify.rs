@@ -44,12 +44,7 @@ impl From<Status> for Error {
 
 impl From<CallError> for Error {
     fn from(error: CallError) -> Self {
-        let CallError {
-            rpc,
-            endpoint,
-            failure,
-            second_cluster,
-        } = error;
+        let CallError { rpc, endpoint, failure, second_cluster } = error;
         let failed = format!("{} failed", rpc.doing);
         let error =
             match failure {
@@ -65,20 +60,12 @@ impl From<CallError> for Error {
                         .etcdctl_message(OUT_OF_TIME)
                         .hint(hints.next().unwrap_or_else(|| UNREACHABLE.to_owned()));
                     let is_accepted = failures.iter().any(|failure| failure.is_accepted);
-                    let error = if is_accepted {
-                        error
-                    } else {
-                        error.unconnected()
-                    };
+                    let error = if is_accepted { error } else { error.unconnected() };
                     failures.into_iter().fold(error, |error, failure| {
                         error.cause(failure.stage, Some(failure.endpoint), failure.message)
                     })
                 }
-                Failure::Deadline {
-                    sent,
-                    allowed,
-                    state,
-                } => {
+                Failure::Deadline { sent, allowed, state } => {
                     let reason = no_response_within(allowed);
                     let (hint, stage, reason) = match state {
                         None => (show_state_hint(), Stage::Timeout, reason),
@@ -217,9 +204,7 @@ fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) 
         }
         _ => Error::failed(failed).cause(Stage::ServerRefusal, endpoint, plain(message)),
     };
-    error
-        .with_server_error(refusals::identify(message))
-        .etcdctl_message(go_message(rpc, status))
+    error.with_server_error(refusals::identify(message)).etcdctl_message(go_message(rpc, status))
 }
 
 /// etcdctl's message. Errors that are not etcd's own, and all errors of a snapshot, contain gRPC's code.
@@ -235,9 +220,8 @@ fn go_message(rpc: Rpc, status: &Status) -> String {
 /// The error for gRPC's `Unimplemented`: the server does not support the call, or this form of it.
 fn unimplemented(rpc: Rpc, failed: String, endpoint: Option<String>, message: &str) -> Error {
     let error = Error::failed(failed);
-    let is_missing = ["unknown method", "unknown service"]
-        .iter()
-        .any(|text| message.starts_with(text));
+    let is_missing =
+        ["unknown method", "unknown service"].iter().any(|text| message.starts_with(text));
     match rpc.since_minor {
         Some(minor) if is_missing => {
             let cause = format!("needs etcd 3.{minor}, and the server is older");

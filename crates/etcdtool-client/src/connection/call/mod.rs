@@ -119,13 +119,7 @@ impl Connection {
             // Retry a repeatable write even while all members are down, so that a lock survives a restart of its only member.
             waits_for_members: rpc.is_repeatable && self.shared.cluster.is_known(),
         };
-        let call = Call {
-            connection: self,
-            rpc,
-            head,
-            content,
-            since: Instant::now(),
-        };
+        let call = Call { connection: self, rpc, head, content, since: Instant::now() };
         Attempts::new(&call, self.endpoints(), rules).run().await
     }
 }
@@ -200,10 +194,7 @@ impl Members for Call<'_> {
     }
 
     fn silent(&self, endpoint: &str) {
-        let (doing, reason) = (
-            self.rpc.doing,
-            no_response_within(self.connection.interval()),
-        );
+        let (doing, reason) = (self.rpc.doing, no_response_within(self.connection.interval()));
         let line = format!("{doing} at {endpoint}: {reason}; also trying another endpoint");
         self.connection.log(&line);
     }
@@ -234,8 +225,7 @@ impl Call<'_> {
                 Content::Stream(requests) => requests.body(),
             };
             let request = Request::from_parts(self.head.clone(), body);
-            live.session
-                .call(request, live.token.value.clone(), deadline)
+            live.session.call(request, live.token.value.clone(), deadline)
         };
         if rpc.access == Access::Write || rpc.in_chunks {
             let begun = async { begin(send().await?).await };
@@ -274,10 +264,7 @@ async fn begin(answer: Response<Body>) -> Outcome {
     let (head, mut body) = answer.into_parts();
     let first = body.frame().await.transpose().map_err(inner_error)?;
     let frames = stream::iter(first.map(Ok)).chain(BodyStream::new(body));
-    Ok(Response::from_parts(
-        head,
-        Body::new(StreamBody::new(frames)),
-    ))
+    Ok(Response::from_parts(head, Body::new(StreamBody::new(frames))))
 }
 
 fn inner_error(status: Status) -> CallError {
@@ -311,11 +298,7 @@ impl StreamRequests {
         };
         let later = stream::poll_fn(move |cx| {
             let mut rest = rest.lock().unwrap_or_else(PoisonError::into_inner);
-            if rest.0 == attempt {
-                Pin::new(&mut rest.1).poll_frame(cx)
-            } else {
-                Poll::Ready(None)
-            }
+            if rest.0 == attempt { Pin::new(&mut rest.1).poll_frame(cx) } else { Poll::Ready(None) }
         });
         let first = self.first.clone().map(|first| Ok(Frame::data(first)));
         Body::new(StreamBody::new(stream::iter(first).chain(later)))

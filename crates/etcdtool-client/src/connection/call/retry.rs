@@ -78,10 +78,7 @@ pub(crate) async fn pause_for_member(rpc: Rpc, error: &CallError, misses: u32) -
     if !has_missed || misses >= MAX_MISSES {
         return false;
     }
-    sleep(Duration::from_millis(fastrand::u64(
-        ..MAX_PAUSE_FOR_MEMBER_MS,
-    )))
-    .await;
+    sleep(Duration::from_millis(fastrand::u64(..MAX_PAUSE_FOR_MEMBER_MS))).await;
     true
 }
 
@@ -129,10 +126,7 @@ mod tests {
 
     #[test]
     fn a_write_is_repeated_only_if_it_was_certainly_not_applied() {
-        let lost = |sent| Failure::Lost {
-            sent,
-            message: String::new(),
-        };
+        let lost = |sent| Failure::Lost { sent, message: String::new() };
         let status = |message| Failure::Status(Status::unavailable(message));
         for (failure, read, write) in [
             (lost(true), Anywhere, Never),
@@ -141,11 +135,7 @@ mod tests {
             (status("etcdserver: no leader"), Anywhere, Anywhere),
             (status("etcdserver: too many requests"), Anywhere, Anywhere),
             (status("etcdserver: not capable"), Anywhere, Anywhere),
-            (
-                status("rpc not supported for learner"),
-                Elsewhere,
-                Elsewhere,
-            ),
+            (status("rpc not supported for learner"), Elsewhere, Elsewhere),
             (status("etcdserver: request timed out"), Anywhere, Never),
             (Failure::Status(Status::unknown("no leader")), Never, Never),
         ] {

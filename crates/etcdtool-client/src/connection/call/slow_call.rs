@@ -69,10 +69,7 @@ pub(crate) async fn ask(
             // Only the status timed out, so the member is alive. Its store may be locked, as during a large deletion.
             Failure::Deadline { .. } => return Some(MemberState::Busy),
             // The member checks for a leader before it checks the user, so any other refusal means that it has one.
-            Failure::Status(_) => MemberState::Undecided {
-                behind: 0,
-                applied: 0,
-            },
+            Failure::Status(_) => MemberState::Undecided { behind: 0, applied: 0 },
             _ => return None,
         },
     };
@@ -92,11 +89,7 @@ pub(crate) async fn ask(
         let voters = known.members.iter().filter(|member| !member.is_learner);
         voters.count() == 1 && !is_proxy
     });
-    Some(if agrees || is_alone {
-        MemberState::Busy
-    } else {
-        state
-    })
+    Some(if agrees || is_alone { MemberState::Busy } else { state })
 }
 
 impl Connection {
@@ -115,11 +108,7 @@ impl Connection {
         }
         let mut call = pin!(call);
         let (mut pause, mut found) = (self.slow_call_threshold(), None::<MemberState>);
-        let times = if rpc.is_long {
-            LONG_TIMEOUT_FACTOR
-        } else {
-            TIMEOUT_FACTOR
-        };
+        let times = if rpc.is_long { LONG_TIMEOUT_FACTOR } else { TIMEOUT_FACTOR };
         let latest = Deadline::after(deadline.allowed().saturating_mul(times));
         let mut limit = deadline;
         loop {
@@ -195,10 +184,7 @@ impl Connection {
     async fn ask_members(&self, within: Duration) -> Option<PbMemberListResponse> {
         let live = self.current()?;
         let (token, deadline) = (live.token.value, Deadline::after(within));
-        live.session
-            .ask(rpc::MEMBER_LIST, (), token, deadline)
-            .await
-            .ok()
+        live.session.ask(rpc::MEMBER_LIST, (), token, deadline).await.ok()
     }
 
     async fn ask_status(

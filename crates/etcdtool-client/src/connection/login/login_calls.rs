@@ -48,14 +48,8 @@ pub(crate) async fn authenticate(
     password: &str,
     deadline: Deadline,
 ) -> std::result::Result<Option<SecretString>, CallError> {
-    let request = AuthenticateRequest {
-        name: name.to_owned(),
-        password: password.to_owned(),
-    };
-    match session
-        .ask(rpc::AUTHENTICATE, request, None, deadline)
-        .await
-    {
+    let request = AuthenticateRequest { name: name.to_owned(), password: password.to_owned() };
+    match session.ask(rpc::AUTHENTICATE, request, None, deadline).await {
         Ok(PbAuthenticateResponse { token, .. }) => Ok(Some(token.into())),
         Err(error) if error.is(ServerError::AuthDisabled) => Ok(None),
         Err(error) => Err(*error),

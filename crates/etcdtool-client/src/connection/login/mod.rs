@@ -83,10 +83,7 @@ impl Login {
             cache: token_file(settings).map(|file| (file, reporter)),
             ..Latest::default()
         };
-        Self {
-            latest: latest.into(),
-            ..Self::new(settings)
-        }
+        Self { latest: latest.into(), ..Self::new(settings) }
     }
 
     /// Makes the next connection log in. A member that has received its data as a snapshot does not have earlier tokens.

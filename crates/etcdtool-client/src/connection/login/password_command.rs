@@ -31,11 +31,10 @@ impl PasswordCommand {
     pub fn run(&self) -> Result<SecretString> {
         let (start, allowed) = (Instant::now(), self.allowed.unwrap_or(TIMEOUT));
         let late = || {
-            self.failed(&format!("it printed no password within {allowed:?}"))
-                .hint(format!(
-                    "check that it does not wait for input, or increase {}-timeout",
-                    self.setting
-                ))
+            self.failed(&format!("it printed no password within {allowed:?}")).hint(format!(
+                "check that it does not wait for input, or increase {}-timeout",
+                self.setting
+            ))
         };
         let [program, arguments @ ..] = self.words.as_slice() else {
             return Err(self.failed("there is no program"));

@@ -19,10 +19,7 @@ pub struct Secret {
 impl Secret {
     /// A secret that was read from this file.
     pub fn of_file(file: PathBuf, first: SecretString) -> Self {
-        Self {
-            file: Some(file),
-            ..first.into()
-        }
+        Self { file: Some(file), ..first.into() }
     }
 
     /// Rereads the file. Returns the last value read if the file is missing or empty.
@@ -49,10 +46,6 @@ impl Secret {
 
 impl From<SecretString> for Secret {
     fn from(secret: SecretString) -> Self {
-        Self {
-            first: secret.clone(),
-            file: None,
-            latest: Arc::new(Mutex::new(secret)),
-        }
+        Self { first: secret.clone(), file: None, latest: Arc::new(Mutex::new(secret)) }
     }
 }

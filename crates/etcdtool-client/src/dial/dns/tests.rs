@@ -9,12 +9,7 @@ const NAME: &str = "_etcd-client._tcp.example.test";
 /// A response with one record, after `change`.
 fn response(query: &[u8], port: u16, change: impl Fn(&mut Packet<'_>)) -> Vec<u8> {
     let mut packet = Packet::parse(query).unwrap().into_reply();
-    let data = RData::SRV(SRV {
-        priority: 0,
-        weight: 0,
-        port,
-        target: Name::new("m1").unwrap(),
-    });
+    let data = RData::SRV(SRV { priority: 0, weight: 0, port, target: Name::new("m1").unwrap() });
     let record = ResourceRecord::new(Name::new(NAME).unwrap(), CLASS::IN, 60, data);
     packet.answers.push(record);
     change(&mut packet);
@@ -58,10 +53,7 @@ async fn server(respond: fn(&[u8], usize) -> Vec<Vec<u8>>) -> SocketAddr {
 }
 
 async fn port_from(servers: &[SocketAddr]) -> Result<u16, String> {
-    let resolver = Resolver {
-        servers: servers.to_vec(),
-        is_tcp_only: false,
-    };
+    let resolver = Resolver { servers: servers.to_vec(), is_tcp_only: false };
     let name = parse_name(NAME).unwrap();
     let records = timeout(Duration::from_secs(60), resolver.srv_records(&name));
     Ok(records.await.unwrap()?[0].1)
@@ -122,10 +114,7 @@ async fn missing_name_waits_for_no_other_server() {
 fn config_has_servers_also_with_unknown_lines() {
     let text = b"# comment\nunknown line\nnameserver 127.0.0.53\nnameserver ::1\noptions use-vc\n";
     let servers = ["127.0.0.53:53", "[::1]:53"].map(|it| it.parse().unwrap());
-    let expected = Resolver {
-        servers: servers.into(),
-        is_tcp_only: true,
-    };
+    let expected = Resolver { servers: servers.into(), is_tcp_only: true };
     assert_eq!(Resolver::of_config(text), expected);
     assert!(Resolver::of_config(b"").servers[0].ip().is_loopback());
 }

@@ -18,22 +18,14 @@ impl Tunnel {
                 self.via
             )));
         };
-        let output = ssh
-            .run(&format!("echo {BEGIN}; {line}"))
-            .await
-            .map_err(|failure| {
-                let error = Error::new(
-                    Kind::Unreachable,
-                    format!("a command on {} failed", self.via),
-                );
-                error.cause(failure.stage, None, failure.message)
-            })?;
+        let output = ssh.run(&format!("echo {BEGIN}; {line}")).await.map_err(|failure| {
+            let error = Error::new(Kind::Unreachable, format!("a command on {} failed", self.via));
+            error.cause(failure.stage, None, failure.message)
+        })?;
         let start = memmem::find(&output, format!("{BEGIN}\n").as_bytes());
         let output = start.and_then(|start| output.get(start + BEGIN.len() + 1..));
         let message = || format!("{} runs no commands for this user", self.via);
-        output
-            .map(<[u8]>::to_vec)
-            .ok_or_else(|| Error::failed(message()))
+        output.map(<[u8]>::to_vec).ok_or_else(|| Error::failed(message()))
     }
 
     /// Reads a file on the SSH host, with sudo only if the user cannot read it. `all` lists every needed file, for the hint.
@@ -45,11 +37,7 @@ impl Tunnel {
             let message = format!("cannot read {path} on {}", self.via);
             if !reason.contains("sudo") {
                 let is_missing = reason.contains("cat: ");
-                let kind = if is_missing {
-                    Kind::Usage
-                } else {
-                    error.kind()
-                };
+                let kind = if is_missing { Kind::Usage } else { error.kind() };
                 return Error::new(kind, message).local_cause(reason);
             }
             self.with_remedies(Error::new(Kind::Refused, message).local_cause(reason), all)
@@ -60,11 +48,8 @@ impl Tunnel {
         let Transport::Ssh(ssh) = &self.transport else {
             return error;
         };
-        let commands = Vec::from_iter(
-            paths
-                .iter()
-                .map(|path| format!("/bin/cat {}", for_sudoers(path))),
-        );
+        let commands =
+            Vec::from_iter(paths.iter().map(|path| format!("/bin/cat {}", for_sudoers(path))));
         let sudoers = format!(
             "this line for `visudo` allows exactly these files: `{} ALL=(root) NOPASSWD: {}`",
             ssh.user().unwrap_or("USER"),
@@ -85,12 +70,8 @@ impl Tunnel {
 
 /// Escapes a path for sudoers, so that it matches only itself.
 fn for_sudoers(path: &str) -> String {
-    let escaped = path.chars().flat_map(|c| {
-        r"*?[]!^:\,= #"
-            .contains(c)
-            .then_some('\\')
-            .into_iter()
-            .chain([c])
-    });
+    let escaped = path
+        .chars()
+        .flat_map(|c| r"*?[]!^:\,= #".contains(c).then_some('\\').into_iter().chain([c]));
     escaped.collect()
 }

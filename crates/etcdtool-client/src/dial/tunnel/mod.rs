@@ -57,12 +57,7 @@ impl Tunnel {
             }
             Target::Kube(object) => Transport::Kube(Kube::new(object, record, dial_timeout).into()),
         };
-        Self {
-            via,
-            transport,
-            opened_in: OnceLock::new(),
-            waited: OnceLock::new(),
-        }
+        Self { via, transport, opened_in: OnceLock::new(), waited: OnceLock::new() }
     }
 
     pub fn via(&self) -> &Via {
@@ -103,11 +98,7 @@ impl Tunnel {
             Transport::Ssh(ssh) => ssh.check().await,
             Transport::Kube(kube) => kube.check().await,
         };
-        Some(format!(
-            "the tunnel {} is not open: {}",
-            self.via,
-            checked.err()?.message
-        ))
+        Some(format!("the tunnel {} is not open: {}", self.via, checked.err()?.message))
     }
 
     /// Stops ssh from prompting, because a user's program is about to read the terminal and would receive the answer.
@@ -138,8 +129,7 @@ impl Tunnel {
         };
         // Do not count the successful login, which may have prompted. A failure uses up all the time, so that a
         // refused login is not repeated.
-        self.waited
-            .get_or_init(|| if opened.is_ok() { waited } else { timeout });
+        self.waited.get_or_init(|| if opened.is_ok() { waited } else { timeout });
         if opened.is_ok() {
             self.opened_in.get_or_init(|| start.elapsed());
         }
@@ -195,10 +185,8 @@ impl Tunnel {
     ) -> std::result::Result<Box<dyn Stream>, DialError> {
         trace.begin(Step::Tunnel);
         let Address::Tcp(host, port) = endpoint.address() else {
-            let error = DialError::new(
-                Stage::Connect,
-                "a Unix socket cannot be reached through --via",
-            );
+            let error =
+                DialError::new(Stage::Connect, "a Unix socket cannot be reached through --via");
             return Err(error.hint("use a TCP address of the member"));
         };
         match &self.transport {

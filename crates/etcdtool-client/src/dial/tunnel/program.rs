@@ -140,11 +140,7 @@ struct Relay<'a> {
 impl<'a> Relay<'a> {
     fn new(reporter: Option<&'a Reporter>) -> Self {
         let (reporter, start) = (reporter.filter(|it| it.is_terminal()), Instant::now());
-        Self {
-            reporter,
-            start,
-            shown: start,
-        }
+        Self { reporter, start, shown: start }
     }
 
     fn show(&mut self, log: &Log) {

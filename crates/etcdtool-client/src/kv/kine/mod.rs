@@ -49,18 +49,13 @@ impl Connection {
         let ask = async || {
             let (request, token) = (MemberListRequest::default(), live.token.value.clone());
             let listed =
-                live.session
-                    .ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
+                live.session.ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
             match Box::pin(listed).await {
                 Err(error) if !error.is_refusal() => Err(error),
                 listed => Ok(listed.is_ok_and(|list| is_of_kine(&list))),
             }
         };
-        self.shared
-            .is_kine
-            .get_or_try_init(ask)
-            .await
-            .is_ok_and(|it| *it)
+        self.shared.is_kine.get_or_try_init(ask).await.is_ok_and(|it| *it)
     }
 
     fn is_known_as_kine(&self) -> bool {
@@ -88,9 +83,7 @@ impl Connection {
         if !(is_adapted && self.is_known_as_kine()) {
             let sent = send.await;
             was_applied = sent.is_ok();
-            let is_refused = sent
-                .as_ref()
-                .is_err_and(|it| it.is(ServerError::Unsupported));
+            let is_refused = sent.as_ref().is_err_and(|it| it.is(ServerError::Unsupported));
             if !(is_refused || is_adapted && was_applied) || !self.is_kine().await {
                 return sent;
             }
@@ -119,19 +112,14 @@ impl Connection {
             self.ranges_of_kine(request).await?.encode_to_vec()
         } else if rpc == rpc::PUT {
             let request = Message::decode(request).map_err(malformed)?;
-            self.put_to_kine(request, was_applied)
-                .await?
-                .encode_to_vec()
+            self.put_to_kine(request, was_applied).await?.encode_to_vec()
         } else {
             return Err(self.missing(rpc));
         })
     }
 
     fn missing(&self, rpc: Rpc) -> CallError {
-        CallError::local(
-            rpc,
-            Failure::Settings(missing_in_kine(rpc.doing, self.endpoint())),
-        )
+        CallError::local(rpc, Failure::Settings(missing_in_kine(rpc.doing, self.endpoint())))
     }
 
     /// Sends a call directly, without adapting it to kine.
@@ -141,9 +129,7 @@ impl Connection {
         A: Message + Default + 'static,
     {
         let live = self.live(rpc, &self.endpoints()).await?;
-        let answer = live
-            .session
-            .ask(rpc, request, None, self.deadline_of_step());
+        let answer = live.session.ask(rpc, request, None, self.deadline_of_step());
         answer.await.map_err(|error| *error)
     }
 }
@@ -154,7 +140,5 @@ fn response_of(message: &[u8]) -> Response<Body> {
     let mut trailers = HeaderMap::new();
     trailers.insert("grpc-status", HeaderValue::from_static("0"));
     let frames = [Frame::data(framed), Frame::trailers(trailers)];
-    Response::new(Body::new(StreamBody::new(stream::iter(
-        frames.map(Ok::<_, CallError>),
-    ))))
+    Response::new(Body::new(StreamBody::new(stream::iter(frames.map(Ok::<_, CallError>)))))
 }

@@ -46,37 +46,25 @@ impl Connection {
             let mut read = self.page(&key, key.key(), 0, 0, false).await?;
             let current = read.kvs.pop();
             let revision = current.as_ref().map_or(0, |kv| kv.mod_revision);
-            let is_written = current
-                .as_ref()
-                .is_some_and(|kv| kv.value == put.value && kv.lease == put.lease);
+            let is_written =
+                current.as_ref().is_some_and(|kv| kv.value == put.value && kv.lease == put.lease);
             if was_confirmed && is_written {
                 let mut prev_kv = None;
                 if put.prev_kv {
-                    prev_kv = self
-                        .page(&key, key.key(), revision - 1, 0, false)
-                        .await?
-                        .kvs
-                        .pop();
+                    prev_kv = self.page(&key, key.key(), revision - 1, 0, false).await?.kvs.pop();
                 }
-                let header = read
-                    .header
-                    .map(|header| PbResponseHeader { revision, ..header });
+                let header = read.header.map(|header| PbResponseHeader { revision, ..header });
                 return Ok(PbPutResponse { header, prev_kv });
             }
             let options = PutOptions::new().with_lease(put.lease);
             let txn = Txn::new()
                 .when([Compare::mod_revision(key.key(), CompareOp::Equal, revision)])
                 .and_then([TxnOp::put(key.key(), &*put.value, Some(options))])
-                .or_else(Vec::from_iter(
-                    current.iter().map(|_| TxnOp::get(key.key(), None)),
-                ));
+                .or_else(Vec::from_iter(current.iter().map(|_| TxnOp::get(key.key(), None))));
             let done: PbTxnResponse = self.ask_kine(rpc::TXN, PbTxnRequest::from(txn)).await?;
             if done.succeeded {
                 let prev_kv = current.filter(|_| put.prev_kv);
-                return Ok(PbPutResponse {
-                    header: done.header,
-                    prev_kv,
-                });
+                return Ok(PbPutResponse { header: done.header, prev_kv });
             }
         }
         let error = Error::new(

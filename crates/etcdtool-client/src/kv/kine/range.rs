@@ -53,17 +53,12 @@ impl Connection {
         let range = KeyRange::between(request.key.clone(), request.range_end.clone());
         let listed = self.range_for_kine(&range).await?;
         if request.count_only && listed == range && !range.is_single() {
-            let count = RangeRequest {
-                count_only: true,
-                ..plain(&range, range.key(), request.revision)
-            };
+            let count =
+                RangeRequest { count_only: true, ..plain(&range, range.key(), request.revision) };
             return self.ask_kine(rpc::RANGE, count).await;
         }
         let is_sorted = request.sort_target != 0 || request.sort_order == SortOrder::Descend as i32;
-        let limit = usize::try_from(request.limit)
-            .ok()
-            .filter(|it| *it > 0)
-            .unwrap_or(usize::MAX);
+        let limit = usize::try_from(request.limit).ok().filter(|it| *it > 0).unwrap_or(usize::MAX);
         let needs_values = !request.keys_only || request.sort_target == SortTarget::Value as i32;
         let mut result = PbRangeResponse::default();
         let (mut start, mut revision) = (range.key().max(listed.key()).to_vec(), request.revision);
@@ -71,24 +66,14 @@ impl Connection {
             let is_full = request.count_only || !is_sorted && result.kvs.len() >= limit;
             let keys_only = is_full || !needs_values;
             let size = if keys_only { PAGE_WITHOUT_VALUES } else { PAGE };
-            let page = self
-                .page(&listed, &start, revision, size, keys_only)
-                .await?;
+            let page = self.page(&listed, &start, revision, size, keys_only).await?;
             // Before 0.16.3, kine matches a key as a case-insensitive pattern, so retry as a range if other keys came back.
             if range.is_single() && page.kvs.iter().any(|kv| kv.key != range.key()) {
                 let range_end = [range.key(), b"\0"].concat().into();
-                return Box::pin(self.range_of_kine(RangeRequest {
-                    range_end,
-                    ..request
-                }))
-                .await;
+                return Box::pin(self.range_of_kine(RangeRequest { range_end, ..request })).await;
             }
             let header = *result.header.get_or_insert(page.header.unwrap_or_default());
-            revision = if revision > 0 {
-                revision
-            } else {
-                header.revision
-            };
+            revision = if revision > 0 { revision } else { header.revision };
             let mut has_more = false;
             for kv in page.kvs {
                 // Skip keys already seen, because before 0.16.3 kine ignores the null byte at the end of the start key.
@@ -121,10 +106,7 @@ impl Connection {
 
     /// Emulates a read-only transaction by running its reads one by one.
     pub(super) async fn ranges_of_kine(&self, txn: PbTxnRequest) -> Result<PbTxnResponse> {
-        let mut result = PbTxnResponse {
-            succeeded: true,
-            ..PbTxnResponse::default()
-        };
+        let mut result = PbTxnResponse { succeeded: true, ..PbTxnResponse::default() };
         for read in txn.success {
             let request = match read.request {
                 Some(PbTxnOpRequest::RequestRange(range)) => {
@@ -180,15 +162,8 @@ fn plain(range: &KeyRange, start: &[u8], revision: i64) -> RangeRequest {
 /// Whether the key's revisions are within the request's bounds. A bound of 0 means no bound.
 fn is_within_bounds(kv: &PbKeyValue, request: &RangeRequest) -> bool {
     let is_within = |value, min, max| value >= min && (max == 0 || value <= max);
-    is_within(
-        kv.mod_revision,
-        request.min_mod_revision,
-        request.max_mod_revision,
-    ) && is_within(
-        kv.create_revision,
-        request.min_create_revision,
-        request.max_create_revision,
-    )
+    is_within(kv.mod_revision, request.min_mod_revision, request.max_mod_revision)
+        && is_within(kv.create_revision, request.min_create_revision, request.max_create_revision)
 }
 
 fn order(one: &PbKeyValue, other: &PbKeyValue, request: &RangeRequest) -> Ordering {
@@ -199,9 +174,5 @@ fn order(one: &PbKeyValue, other: &PbKeyValue, request: &RangeRequest) -> Orderi
         Ok(SortTarget::Value) => one.value.cmp(&other.value),
         _ => one.key.cmp(&other.key),
     };
-    if request.sort_order == SortOrder::Descend as i32 {
-        order.reverse()
-    } else {
-        order
-    }
+    if request.sort_order == SortOrder::Descend as i32 { order.reverse() } else { order }
 }

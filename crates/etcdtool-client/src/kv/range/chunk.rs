@@ -91,10 +91,6 @@ impl Run {
 
     pub(super) fn end(&mut self, data: &Bytes, end: usize) -> Option<Chunk> {
         let Self { start, last, keys } = std::mem::take(self);
-        (keys > 0).then(|| Chunk {
-            fields: data.slice(start..end),
-            keys,
-            last: last - start,
-        })
+        (keys > 0).then(|| Chunk { fields: data.slice(start..end), keys, last: last - start })
     }
 }

@@ -92,8 +92,7 @@ impl Decoder {
             }
             let known = self.partial.split().freeze();
             let taken = self.take_whole(&known, chunks)?;
-            self.partial
-                .extend_from_slice(known.get(taken..).unwrap_or_default());
+            self.partial.extend_from_slice(known.get(taken..).unwrap_or_default());
         }
         Ok(())
     }
@@ -171,11 +170,8 @@ impl Decoder {
         if length > self.max_bytes {
             return Err(DecodeFailure::TooLarge(length));
         }
-        let state = if self.wrapped {
-            DecoderState::Wrapper(length)
-        } else {
-            DecoderState::Field(length)
-        };
+        let state =
+            if self.wrapped { DecoderState::Wrapper(length) } else { DecoderState::Field(length) };
         Ok(Ok(Unit::Step(FRAME, state)))
     }
 

@@ -138,21 +138,12 @@ impl RangeAnswer {
     }
 
     fn late(&self) -> CallError {
-        let failure = Failure::Deadline {
-            sent: true,
-            allowed: self.timeout,
-            state: None,
-        };
+        let failure = Failure::Deadline { sent: true, allowed: self.timeout, state: None };
         self.error(failure)
     }
 
     fn error(&self, failure: Failure) -> CallError {
-        CallError {
-            rpc: self.rpc,
-            endpoint: self.endpoint.clone(),
-            failure,
-            second_cluster: None,
-        }
+        CallError { rpc: self.rpc, endpoint: self.endpoint.clone(), failure, second_cluster: None }
     }
 }
 
@@ -165,10 +156,7 @@ fn framed(rpc: Rpc, request: &GetRequest) -> http::Request<Body> {
     *framed.version_mut() = Version::HTTP_2;
     *framed.uri_mut() = Uri::from_static(rpc.path);
     let headers = framed.headers_mut();
-    headers.insert(
-        header::CONTENT_TYPE,
-        HeaderValue::from_static("application/grpc"),
-    );
+    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/grpc"));
     headers.insert(header::TE, HeaderValue::from_static("trailers"));
     // Stream the response instead of buffering it.
     framed.extensions_mut().insert(rpc.in_chunks());

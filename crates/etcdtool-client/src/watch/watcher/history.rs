@@ -138,17 +138,10 @@ impl Watcher {
         if self.is_proxy == Some(true) && self.unchecked.is_none() {
             self.unchecked.clone_from(&self.witness);
         }
-        let request = self
-            .watches
-            .get(message.watch)
-            .and_then(Option::as_ref)
-            .map(|watch| &watch.request);
+        let request =
+            self.watches.get(message.watch).and_then(Option::as_ref).map(|watch| &watch.request);
         let whole = request.filter(|request| request.only.is_none());
-        Witness::note_message(
-            &mut self.witness,
-            message,
-            whole.map(|request| &request.range),
-        );
+        Witness::note_message(&mut self.witness, message, whole.map(|request| &request.range));
     }
 
     /// Fails if the cluster's history differs from the events seen so far. A restore that raises the revision can look like a

@@ -13,10 +13,7 @@ impl Watcher {
         }
         (self.is_kine, self.stream, self.requested) = (true, None, None);
         self.confirmed_before = 0;
-        self.watches
-            .iter_mut()
-            .flatten()
-            .for_each(|it| it.id = None);
+        self.watches.iter_mut().flatten().for_each(|it| it.id = None);
     }
 
     pub(super) async fn request_for_kine(
@@ -37,9 +34,7 @@ impl Watch {
     pub(super) fn response_of_kine(&self, mut response: WatchResponse) -> Option<WatchResponse> {
         let had_events = !response.events.is_empty();
         response.events.retain_mut(|event| {
-            event
-                .prev_kv
-                .take_if(|kv| !self.request.prev_kv || kv.mod_revision == 0);
+            event.prev_kv.take_if(|kv| !self.request.prev_kv || kv.mod_revision == 0);
             let Some(kv) = &mut event.kv else {
                 return false;
             };

@@ -44,13 +44,7 @@ impl Message {
         next_revision: i64,
         response: WatchResponse,
     ) -> Self {
-        Self {
-            watch,
-            response,
-            next_revision,
-            next_after: next_revision,
-            failure: None,
-        }
+        Self { watch, response, next_revision, next_after: next_revision, failure: None }
     }
 
     pub(super) fn failed(watch: WatchNumber, next_revision: i64, error: &CallError) -> Self {
@@ -63,10 +57,7 @@ impl Message {
             canceled: true,
             ..WatchResponse::default()
         };
-        Self {
-            failure: Some(reason),
-            ..Self::without_events(watch, next_revision, response)
-        }
+        Self { failure: Some(reason), ..Self::without_events(watch, next_revision, response) }
     }
 }
 
@@ -96,9 +87,7 @@ impl Fragments {
             return Some(response);
         }
         let last = response.events.last().map_or(0, revision);
-        let complete = response
-            .events
-            .partition_point(|event| revision(event) < last);
+        let complete = response.events.partition_point(|event| revision(event) < last);
         self.0 = response.events.split_off(complete);
         (complete > 0).then_some(response)
     }

@@ -223,10 +223,9 @@ impl Watcher {
         self.check_for_kine().await;
         self.check_for_proxy().await;
         let request = match self.requested.map_or_else(|| self.unconfirmed(), |_| None) {
-            Some((number, request)) if self.is_kine => Some((
-                number,
-                Box::pin(self.request_for_kine(number, request)).await?,
-            )),
+            Some((number, request)) if self.is_kine => {
+                Some((number, Box::pin(self.request_for_kine(number, request)).await?))
+            }
             request => request,
         };
         // Request progress only once all watches are confirmed, because an unconfirmed watch would get no notification.
@@ -264,11 +263,7 @@ impl Watcher {
     async fn next_of_stream(&mut self) -> std::result::Result<Option<WatchResponse>, CallError> {
         loop {
             self.check_if_due().await?;
-            let poll = self
-                .polling
-                .as_ref()
-                .filter(|_| !self.is_kine)
-                .map(|it| it.due);
+            let poll = self.polling.as_ref().filter(|_| !self.is_kine).map(|it| it.due);
             let due = poll.into_iter().chain(self.next_check()).min();
             let Some(stream) = &mut self.stream else {
                 return Ok(None);
@@ -291,11 +286,8 @@ impl Watcher {
             if let Some(watch) = slot.as_ref().filter(|watch| watch.id.is_none()) {
                 // A new watch for future events requests revision 0. Given the next revision instead, newer servers would send no
                 // progress until that revision exists.
-                let revision = if watch.was_confirmed {
-                    watch.resume_revision()
-                } else {
-                    watch.next_revision
-                };
+                let revision =
+                    if watch.was_confirmed { watch.resume_revision() } else { watch.next_revision };
                 let starts_earlier =
                     watch.starts_earlier(self.needs_all_events, self.policy.is_native());
                 let request = WatchRequest {

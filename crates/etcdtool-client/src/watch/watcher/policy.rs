@@ -20,13 +20,9 @@ pub enum RetryPolicy {
 }
 
 impl RetryPolicy {
-    pub const NEVER: Self = Self::Native {
-        give_up_after: Some(Duration::ZERO),
-    };
+    pub const NEVER: Self = Self::Native { give_up_after: Some(Duration::ZERO) };
     /// Tolerates a restart or an election.
-    pub const BRIEFLY: Self = Self::Native {
-        give_up_after: Some(BRIEFLY),
-    };
+    pub const BRIEFLY: Self = Self::Native { give_up_after: Some(BRIEFLY) };
 
     pub(super) fn is_native(self) -> bool {
         self != Self::Etcdctl

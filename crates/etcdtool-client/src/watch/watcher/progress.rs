@@ -28,11 +28,7 @@ pub(super) struct Polling {
 
 impl Polling {
     pub(super) fn new() -> Self {
-        Self {
-            due: Instant::now() + INTERVAL,
-            interval: INTERVAL,
-            ordered_member: None,
-        }
+        Self { due: Instant::now() + INTERVAL, interval: INTERVAL, ordered_member: None }
     }
 }
 
@@ -77,11 +73,7 @@ impl Watcher {
             let status = status.filter(|status| has_fix(&status.version, &ORDERED_SINCE));
             polling.ordered_member = status.and_then(|status| Some(status.header?.member_id));
         }
-        if let Some(stream) = self
-            .stream
-            .as_ref()
-            .filter(|_| polling.ordered_member.is_some())
-        {
+        if let Some(stream) = self.stream.as_ref().filter(|_| polling.ordered_member.is_some()) {
             stream.ask_progress();
         }
     }

@@ -46,13 +46,7 @@ impl Watcher {
             );
         }
         // Restart without the event filter, because it could hide a batch. `deliver` filters instead.
-        if is_proxy
-            && self
-                .watches
-                .iter()
-                .flatten()
-                .any(|it| it.request.only.is_some())
-        {
+        if is_proxy && self.watches.iter().flatten().any(|it| it.request.only.is_some()) {
             self.leave_stream();
         }
     }
@@ -60,24 +54,13 @@ impl Watcher {
     /// Passes on a message with events that were not seen before, or with progress.
     pub(super) fn deliver(&mut self, mut message: Message) {
         let response = &mut message.response;
-        if let Some(last) = response
-            .events
-            .last()
-            .filter(|_| self.is_proxy == Some(true))
-        {
-            if !response.fragment
-                && response
-                    .header
-                    .is_some_and(|it| revision(last) < it.revision)
+        if let Some(last) = response.events.last().filter(|_| self.is_proxy == Some(true)) {
+            if !response.fragment && response.header.is_some_and(|it| revision(last) < it.revision)
             {
                 self.leave_stream();
             }
-            let excluded = self
-                .watch(message.watch)
-                .and_then(|it| it.request.excluded_type());
-            response
-                .events
-                .retain(|event| Some(event.r#type) != excluded);
+            let excluded = self.watch(message.watch).and_then(|it| it.request.excluded_type());
+            response.events.retain(|event| Some(event.r#type) != excluded);
             if response.events.is_empty() {
                 return;
             }

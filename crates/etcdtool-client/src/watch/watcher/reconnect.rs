@@ -32,11 +32,7 @@ pub(super) struct Loss {
 
 impl Loss {
     fn new(since: Instant, error: &CallError) -> Self {
-        Self {
-            since,
-            attempts: 0,
-            error: error.clone(),
-        }
+        Self { since, attempts: 0, error: error.clone() }
     }
 }
 
@@ -97,9 +93,7 @@ impl Watcher {
             if !self.is_confirmed() || !self.connection.has_leader(within).await {
                 return None;
             }
-            super::now(&self.connection, &watch.request.range)
-                .await
-                .ok()
+            super::now(&self.connection, &watch.request.range).await.ok()
         };
         Some(Deadline::after(within).limit(check).await??.revision)
     }
@@ -111,29 +105,21 @@ impl Watcher {
             self.end_all(&error);
             return Ok(());
         }
-        let loss = self
-            .loss
-            .get_or_insert_with(|| Loss::new(Instant::now(), &error));
+        let loss = self.loss.get_or_insert_with(|| Loss::new(Instant::now(), &error));
         loss.error = error.clone();
         let (failing_for, attempts) = (loss.since.elapsed(), loss.attempts);
         loss.attempts += 1;
         // A new watch gives up at once if no member is reachable, so a second attempt implies that a member was reached.
         let was_reached = self.was_connected || attempts > 0;
-        if !self
-            .policy
-            .should_retry(&error, failing_for, self.was_connected, was_reached)
-        {
+        if !self.policy.should_retry(&error, failing_for, self.was_connected, was_reached) {
             return Err(self.give_up(error));
         }
         let endpoint = error.endpoint.as_deref();
         if attempts == 0 {
             let server = endpoint.unwrap_or("the cluster");
-            self.log(&format!(
-                "{error} at {server}: continuing at any member that answers"
-            ));
+            self.log(&format!("{error} at {server}: continuing at any member that answers"));
         } else {
-            self.all
-                .report_wait_to(&self.reporter, &error.clone().into());
+            self.all.report_wait_to(&self.reporter, &error.clone().into());
         }
         // Avoid a member that returned an error, because one that is cut off from the others still accepts connections.
         self.connection = match &error.failure {
@@ -256,11 +242,9 @@ pub(super) fn rolled_back(seen: i64, now: i64) -> CallError {
 
 pub(super) fn other_history(reason: String) -> CallError {
     impossible(
-        Error::failed("the watch cannot continue")
-            .cause(Stage::ServerRefusal, None, reason)
-            .hint(
-                "was it restored from a snapshot? Its revisions do not match the ones already seen",
-            ),
+        Error::failed("the watch cannot continue").cause(Stage::ServerRefusal, None, reason).hint(
+            "was it restored from a snapshot? Its revisions do not match the ones already seen",
+        ),
     )
 }
 

@@ -25,8 +25,7 @@ impl Watcher {
             };
         }
         self.connected();
-        self.furthest
-            .advance(&Position::from(&response.header.unwrap_or_default()));
+        self.furthest.advance(&Position::from(&response.header.unwrap_or_default()));
         if response.watch_id == NO_ID && response.events.is_empty() && !response.canceled {
             match self.polling {
                 Some(_) => self.advance_all(&response.header.unwrap_or_default()),
@@ -59,10 +58,7 @@ impl Watcher {
             return Ok(());
         };
         if !is_kine && watch.is_at_compaction(&response) {
-            self.at_compaction = Some(AtCompaction {
-                watch: number,
-                refusal: response,
-            });
+            self.at_compaction = Some(AtCompaction { watch: number, refusal: response });
         } else if response.canceled {
             self.end(number, response);
         } else if let Some(message) = watch.new_events(number, response) {
@@ -94,22 +90,13 @@ impl Watcher {
             self.note_state(&header);
         }
         self.connected();
-        let has_polled = self
-            .polling
-            .as_ref()
-            .is_some_and(|it| it.ordered_member.is_some());
+        let has_polled = self.polling.as_ref().is_some_and(|it| it.ordered_member.is_some());
         let Some(watch) = self.watch(number) else {
             return Ok(());
         };
         if is_refused {
             let canceled = true;
-            self.end(
-                number,
-                WatchResponse {
-                    canceled,
-                    ..response
-                },
-            );
+            self.end(number, WatchResponse { canceled, ..response });
             return Ok(());
         }
         watch.id = Some(response.watch_id);
@@ -131,11 +118,7 @@ impl Watcher {
         if self.connection.may_log_in_again(reason) {
             return true;
         }
-        let was_valid = self
-            .watches
-            .iter()
-            .flatten()
-            .any(|watch| watch.id.is_some());
+        let was_valid = self.watches.iter().flatten().any(|watch| watch.id.is_some());
         let Some(watch) = self.watch(number) else {
             return false;
         };

@@ -55,28 +55,19 @@ fn watcher(policy: RetryPolicy, revisions: &[i64]) -> Watcher {
 
 fn response(watch_id: i64, revision: i64) -> WatchResponse {
     WatchResponse {
-        header: Some(PbResponseHeader {
-            revision,
-            ..PbResponseHeader::default()
-        }),
+        header: Some(PbResponseHeader { revision, ..PbResponseHeader::default() }),
         watch_id,
         ..WatchResponse::default()
     }
 }
 
 fn created(watch_id: i64, revision: i64) -> WatchResponse {
-    WatchResponse {
-        created: true,
-        ..response(watch_id, revision)
-    }
+    WatchResponse { created: true, ..response(watch_id, revision) }
 }
 
 fn events(watch_id: i64, revisions: &[i64], fragment: bool) -> WatchResponse {
     let event = |&mod_revision| Event {
-        kv: Some(KeyValue {
-            mod_revision,
-            ..KeyValue::default()
-        }),
+        kv: Some(KeyValue { mod_revision, ..KeyValue::default() }),
         ..Event::default()
     };
     WatchResponse {
@@ -132,12 +123,7 @@ fn fragments_are_joined_to_whole_revisions() {
     });
     assert_eq!(
         told.collect::<Vec<_>>(),
-        [
-            (0, vec![5], 6),
-            (1, vec![9], 10),
-            (0, vec![6, 6, 6], 7),
-            (0, vec![7, 7], 8),
-        ]
+        [(0, vec![5], 6), (1, vec![9], 10), (0, vec![6, 6, 6], 7), (0, vec![7, 7], 8),]
     );
 }
 
@@ -197,11 +183,8 @@ async fn a_resumed_watch_starts_at_the_last_seen_revision() {
 
 #[tokio::test]
 async fn a_watch_at_the_compacted_revision_does_not_end_at_once() {
-    let refused = |compact_revision| WatchResponse {
-        canceled: true,
-        compact_revision,
-        ..response(0, 0)
-    };
+    let refused =
+        |compact_revision| WatchResponse { canceled: true, compact_revision, ..response(0, 0) };
     for (oldest, ends) in [(5, false), (6, true)] {
         let mut watcher = watcher(RetryPolicy::BRIEFLY, &[5]);
         watcher.require_all_events();
@@ -238,10 +221,7 @@ fn older_events_are_removed() {
     // A watch of new events began before the revision in the confirmation.
     confirm(&mut watcher, 1, created(1, 40));
     watcher.handle(events(1, &[39], false)).unwrap();
-    assert_eq!(
-        (watcher.ready[2].next_revision, next(&watcher, 1)),
-        (40, 40)
-    );
+    assert_eq!((watcher.ready[2].next_revision, next(&watcher, 1)), (40, 40));
     watcher.handle(events(1, &[40], false)).unwrap();
     assert_eq!(next(&watcher, 1), 41);
 }
@@ -249,10 +229,7 @@ fn older_events_are_removed() {
 #[test]
 fn another_cluster_is_an_error_except_in_the_drop_in() {
     let of = |cluster_id, response: WatchResponse| WatchResponse {
-        header: Some(PbResponseHeader {
-            cluster_id,
-            ..response.header.unwrap()
-        }),
+        header: Some(PbResponseHeader { cluster_id, ..response.header.unwrap() }),
         ..response
     };
     for (policy, goes_on) in [(RetryPolicy::BRIEFLY, false), (RetryPolicy::Etcdctl, true)] {

@@ -49,9 +49,8 @@ pub(super) fn very_slow(it: &Subject<'_>) -> Option<Cause> {
 pub(super) fn slow(it: &Subject<'_>) -> Option<Cause> {
     let sync = readable(slow_syncs(it)?.0);
     let others = it.slowest_sync_of_others().map(readable);
-    let others = others.map_or_else(String::new, |it| {
-        format!("the others need {it} at most, and ")
-    });
+    let others =
+        others.map_or_else(String::new, |it| format!("the others need {it} at most, and "));
     let evidence = format!("a sync of its log takes {sync}; {others}good is below 10ms");
     let cause = it.with_effect(it.cause("the disk of", "is slow").evidence(evidence));
     Some(it.with_bypass(cause).then(Step::advice(FASTER_DISK)))
@@ -65,9 +64,7 @@ fn slow_syncs(it: &Subject<'_>) -> Option<(f64, bool)> {
     let (sync, stands_out) = it.slow_syncs().or(few.map(|it| (it.sync_seconds, false)))?;
     let share = if stands_out { 0.2 } else { 0.5 };
     let is_steady = work.is_none_or(|it| it.slow_syncs >= (it.syncs * share).max(2.0));
-    let ratio = it
-        .cpu_shortage()
-        .map_or(MIN_CPU_RATIO, |_| MIN_LIMITED_CPU_RATIO);
+    let ratio = it.cpu_shortage().map_or(MIN_CPU_RATIO, |_| MIN_LIMITED_CPU_RATIO);
     let is_own = sync > it.member.delay_seconds.unwrap_or(0.0) * ratio;
     (is_steady && is_own).then_some((sync, stands_out))
 }

@@ -8,9 +8,8 @@ use crate::causes::{Cause, Gap, MEMBER_DOWN, NO_QUORUM};
 use crate::health::{Finding, LOG_IN, Level, Member, Observation, ProblemKind, readable};
 
 /// The `health` checks whose warnings mean that the cluster is slow or broken now. The other checks warn of future problems.
-const SYMPTOMS: [&str; 9] = [
-    "members", "leader", "reads", "requests", "raft_lag", "disk", "network", "cpu", "clock",
-];
+const SYMPTOMS: [&str; 9] =
+    ["members", "leader", "reads", "requests", "raft_lag", "disk", "network", "cpu", "clock"];
 /// The duration in seconds at which etcd logs a request as slow.
 const SLOW_REQUEST: f64 = 0.1;
 /// The minimum number of log entries during the sample for judging the disks.
@@ -29,10 +28,7 @@ pub(in crate::causes) fn find(
                 "check its database; `{}` measures a read",
                 Suggestion::on_cluster("health")
             );
-            return vec![essential(
-                "kine, which has no members and no metrics of etcd",
-                needs,
-            )];
+            return vec![essential("kine, which has no members and no metrics of etcd", needs)];
         }
         Ok(members) => members,
         Err(problem) => {
@@ -64,18 +60,11 @@ pub(in crate::causes) fn find(
 }
 
 fn essential(subject: impl Into<String>, needs: impl Into<Message>) -> Gap {
-    Gap {
-        subject: subject.into(),
-        needs: needs.into(),
-        is_essential: true,
-    }
+    Gap { subject: subject.into(), needs: needs.into(), is_essential: true }
 }
 
 fn optional(subject: impl Into<String>, needs: &str) -> Gap {
-    Gap {
-        is_essential: false,
-        ..essential(subject, needs)
-    }
+    Gap { is_essential: false, ..essential(subject, needs) }
 }
 
 /// Returns a gap if the finding is a `health` check that could not run.
@@ -103,10 +92,7 @@ pub(in crate::causes) fn details(cause: &Cause) -> Option<Gap> {
         "login-storm" | "write-flood" => "the address of the client",
         _ => return None,
     };
-    Some(optional(
-        subject,
-        &format!("add the log of {member} with --log FILE"),
-    ))
+    Some(optional(subject, &format!("add the log of {member} with --log FILE")))
 }
 
 /// Signs of a slow or broken cluster that no rule explains.
@@ -115,22 +101,12 @@ fn symptoms(members: &[Member], findings: &[Finding]) -> Vec<Gap> {
     let is_symptom = |it: &&Finding| {
         it.level == Level::Critical || it.level == Level::Warn && SYMPTOMS.contains(&it.check)
     };
-    let found = findings
-        .iter()
-        .filter(is_symptom)
-        .map(|it| it.message.clone());
+    let found = findings.iter().filter(is_symptom).map(|it| it.message.clone());
     let mut found: Vec<_> = found.collect();
     if found.is_empty() {
-        found.extend(
-            members
-                .iter()
-                .filter(|it| it.is_up())
-                .filter_map(slow_requests),
-        );
+        found.extend(members.iter().filter(|it| it.is_up()).filter_map(slow_requests));
     }
-    let gaps = found
-        .iter()
-        .map(|it| essential(format!("the cause of this finding: {it}"), &needs));
+    let gaps = found.iter().map(|it| essential(format!("the cause of this finding: {it}"), &needs));
     gaps.collect()
 }
 
@@ -147,10 +123,7 @@ fn slow_requests(member: &Member) -> Option<String> {
 
 /// Returns a gap if there were too few writes to judge the disks, because the timed writes were rejected or had no time to run.
 fn idle_disks(members: &[Member]) -> Option<Gap> {
-    let entries = members
-        .iter()
-        .filter_map(Member::work)
-        .map(|it| it.committed_entries);
+    let entries = members.iter().filter_map(Member::work).map(|it| it.committed_entries);
     entries.reduce(f64::max).filter(|it| *it < MIN_ENTRIES)?;
     let needs = "log in as a user with the role root, or measure longer with --sample 30s";
     Some(essential("the disks: there were too few writes", needs))

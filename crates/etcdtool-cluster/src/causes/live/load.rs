@@ -26,19 +26,15 @@ const UNSENT_EVENTS: f64 = 100.0;
 /// Adds the effect on clients and the remedies to an overload cause. `for_good` is the permanent fix.
 fn overload(it: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
     let throttle = Step::advice(THROTTLE);
-    it.with_effect(cause)
-        .now(throttle)
-        .then(Step::advice(for_good))
+    it.with_effect(cause).now(throttle).then(Step::advice(for_good))
 }
 
 pub(super) fn logins(it: &Subject<'_>) -> Option<Cause> {
     let work = it.member.work().filter(|it| it.login_rate >= LOGINS)?;
-    let cause = it
-        .cause("clients log in too often at", "")
-        .evidence(format!(
-            "{:.0} log-ins per second, each with a password hash; the member uses {:.1} cores",
-            work.login_rate, work.cpu
-        ));
+    let cause = it.cause("clients log in too often at", "").evidence(format!(
+        "{:.0} log-ins per second, each with a password hash; the member uses {:.1} cores",
+        work.login_rate, work.cpu
+    ));
     Some(overload(
         it,
         cause,
@@ -52,59 +48,32 @@ pub(super) fn watchers(it: &Subject<'_>) -> Option<Cause> {
     if work.event_rate <= EVENTS || per_put <= EVENTS_PER_PUT {
         return None;
     }
-    let watchers = it
-        .member
-        .metrics
-        .as_ref()
-        .ok()?
-        .activity
-        .watchers
-        .unwrap_or(0.0);
-    let cause = it
-        .cause("", "has too many watchers of the same keys")
-        .evidence(format!(
-            "{watchers:.0} watchers receive {:.0} events per second, {per_put:.0} for each put",
-            work.event_rate
-        ));
-    Some(overload(
-        it,
-        cause,
-        "let clients share one watch, or watch through etcd's gRPC proxy",
-    ))
+    let watchers = it.member.metrics.as_ref().ok()?.activity.watchers.unwrap_or(0.0);
+    let cause = it.cause("", "has too many watchers of the same keys").evidence(format!(
+        "{watchers:.0} watchers receive {:.0} events per second, {per_put:.0} for each put",
+        work.event_rate
+    ));
+    Some(overload(it, cause, "let clients share one watch, or watch through etcd's gRPC proxy"))
 }
 
 pub(super) fn ranges(it: &Subject<'_>) -> Option<Cause> {
-    let work = it
-        .member
-        .work()
-        .filter(|it| it.read_byte_rate > READ_BYTES)?;
+    let work = it.member.work().filter(|it| it.read_byte_rate > READ_BYTES)?;
     let bytes = humanize::bytes(work.read_byte_rate as i64);
     let cause = it
         .cause("clients read large ranges from", "")
-        .evidence(format!(
-            "it sends {bytes} per second, without events and snapshots"
-        ))
+        .evidence(format!("it sends {bytes} per second, without events and snapshots"))
         .now(Step::advice(
             "measure again, and continue only if the load lasts: a single list ends by itself",
         ));
-    Some(overload(
-        it,
-        cause,
-        "let clients read in pages, or read once and then watch",
-    ))
+    Some(overload(it, cause, "let clients read in pages, or read once and then watch"))
 }
 
 pub(super) fn leases(it: &Subject<'_>) -> Option<Cause> {
-    let work = it
-        .member
-        .work()
-        .filter(|it| it.lease_expiry_rate > EXPIRED_LEASES)?;
-    let cause = it
-        .cause("", "revokes too many expired leases")
-        .evidence(format!(
-            "{:.0} leases expire per second, and each costs a commit of the database",
-            work.lease_expiry_rate
-        ));
+    let work = it.member.work().filter(|it| it.lease_expiry_rate > EXPIRED_LEASES)?;
+    let cause = it.cause("", "revokes too many expired leases").evidence(format!(
+        "{:.0} leases expire per second, and each costs a commit of the database",
+        work.lease_expiry_rate
+    ));
     let cause = overload(it, cause, "let keys share a lease, and renew it");
     Some(cause.now(Step::advice("wait until the remaining leases have expired")))
 }
@@ -123,11 +92,7 @@ pub(super) fn writes(it: &Subject<'_>) -> Option<Cause> {
     let cause = it.cause("clients write too much through", "").evidence(format!(
         "the cluster gets {rate:.0} write requests per second, {own:.0} of them here; about {waiting:.0} wait at a time"
     ));
-    Some(overload(
-        it,
-        cause,
-        "let clients write less often, or several keys in one transaction",
-    ))
+    Some(overload(it, cause, "let clients write less often, or several keys in one transaction"))
 }
 
 pub(super) fn slow_watcher(it: &Subject<'_>) -> Option<Cause> {
@@ -142,11 +107,7 @@ pub(super) fn slow_watcher(it: &Subject<'_>) -> Option<Cause> {
             "{watchers} behind at the start and at the end of the sample, and {:.0} events wait",
             work.unsent_events
         ))
-        .now(Step::advice(
-            "find out why that client is busy; other clients are not slowed down",
-        ))
-        .then(Step::advice(
-            "let it read events at once, or watch fewer keys",
-        ));
+        .now(Step::advice("find out why that client is busy; other clients are not slowed down"))
+        .then(Step::advice("let it read events at once, or watch fewer keys"));
     Some(cause)
 }

@@ -72,22 +72,13 @@ pub(super) fn diagnose(seen: &Observation) -> Diagnosis {
         causes.splice(..0, members.iter().filter_map(separate::of_member));
     }
     let gaps = gaps::find(seen, &findings, &causes);
-    Diagnosis {
-        causes,
-        gaps,
-        notes: Vec::new(),
-        findings,
-    }
+    Diagnosis { causes, gaps, notes: Vec::new(), findings }
 }
 
 fn apply_rules(seen: &Observation) -> Vec<Cause> {
     let members = seen.members.as_deref().unwrap_or_default();
     let leader = leader(members).map(|(leader, _)| leader);
-    let compare = |member| Compared {
-        member,
-        members,
-        leader,
-    };
+    let compare = |member| Compared { member, members, leader };
     let mut all: Vec<_> = members.iter().map(compare).collect();
     // Every write waits for the leader, so its causes come first.
     all.sort_by_key(|it| !it.leads());

@@ -21,24 +21,16 @@ pub(super) fn link_cut(it: &Subject<'_>) -> Option<Cause> {
         return None;
     }
     let cause = it
-        .cause(
-            "",
-            &format!("is cut off from the leader {}", leader.shown_name()),
-        )
+        .cause("", &format!("is cut off from the leader {}", leader.shown_name()))
         .evidence("it runs, but receives nothing from the leader and serves no reads");
     // Accept any traffic at all, because a member without a leader sends only occasional vote requests.
     let is_bridge = |other: &&Member| {
-        let rate = other
-            .work()
-            .and_then(|work| work.received_rates.get(&it.member.id));
+        let rate = other.work().and_then(|work| work.received_rates.get(&it.member.id));
         other.id != leader.id && !is_stalled(other) && rate.is_some_and(|rate| *rate > 0.0)
     };
     let cause = match it.others().find(is_bridge) {
         Some(bridge) => cause
-            .evidence(format!(
-                "{} receives messages from both",
-                bridge.shown_name()
-            ))
+            .evidence(format!("{} receives messages from both", bridge.shown_name()))
             .now(move_leader(bridge)),
         None => it.with_bypass(cause),
     };
@@ -59,9 +51,7 @@ pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
             "it receives messages from the leader and responds, but the leader receives nothing",
         )
         .evidence("it serves no reads")
-        .now(Step::advice(format!(
-            "allow connections from the other members to {urls}"
-        )));
+        .now(Step::advice(format!("allow connections from the other members to {urls}")));
     Some(cause)
 }
 
@@ -89,10 +79,7 @@ pub(super) fn delay(it: &Subject<'_>) -> Option<Cause> {
         "a round trip to {partner} takes about {}, which disks and CPUs do not explain; good is below 100ms",
         readable(time)
     );
-    let cause = it.with_effect(
-        it.cause("the network link of", "is slow")
-            .evidence(evidence),
-    );
+    let cause = it.with_effect(it.cause("the network link of", "is slow").evidence(evidence));
     Some(it.with_bypass(cause).then(Step::advice(REPAIR)))
 }
 
@@ -103,20 +90,13 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     // for late reads at all followers instead.
     let is_common = it.leads()
         && followers.clone().count() > 1
-        && followers
-            .clone()
-            .all(|it| late(it) >= MIN_LATE_READS_OF_EACH);
+        && followers.clone().all(|it| late(it) >= MIN_LATE_READS_OF_EACH);
     let affected = followers.filter(|_| is_common).chain([it.member]);
     let late_reads: usize = affected.clone().map(late).sum();
     let is_blamed = is_common || !it.leads() && it.leader.is_some_and(|it| late(it) == 0);
-    let late_by = affected
-        .clone()
-        .filter_map(|it| it.latency.late_by)
-        .reduce(f64::min)?;
+    let late_by = affected.clone().filter_map(|it| it.latency.late_by).reduce(f64::min)?;
     // Count the leader's pause twice, because a late read may have missed one confirmation and waited for the next.
-    let mut pauses = involved(it)
-        .map(longest_pause)
-        .chain([2.0 * majority_pause(it)]);
+    let mut pauses = involved(it).map(longest_pause).chain([2.0 * majority_pause(it)]);
     let is_explained = pauses.any(|pause| late_by < pause * MIN_RATIO);
     if !is_blamed || late_reads < MIN_LATE_READS || is_explained {
         return None;
@@ -126,10 +106,7 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let cause = it.cause("the network link of", "loses or delays packets").evidence(format!(
         "{late_reads} of {reads} reads through {through} were about {} late, which disks and CPUs do not explain", readable(late_by)
     ));
-    Some(
-        it.with_bypass(it.with_effect(cause))
-            .then(Step::advice(REPAIR)),
-    )
+    Some(it.with_bypass(it.with_effect(cause)).then(Step::advice(REPAIR)))
 }
 
 /// The typical time that a read waits for the member itself: twice its CPU delay plus its disk delay. Infinite if unknown.
@@ -151,11 +128,7 @@ fn typical_pause(member: &Member) -> f64 {
 /// The longest time that a read waits for the member itself: the maximum of its slowest CPU-only request, its p99 WAL sync time
 /// and `typical_pause`.
 fn longest_pause(member: &Member) -> f64 {
-    let sync = member
-        .metrics
-        .as_ref()
-        .ok()
-        .and_then(|it| it.activity.wal_fsync_p99);
+    let sync = member.metrics.as_ref().ok().and_then(|it| it.activity.wal_fsync_p99);
     let pauses = [member.latency.slowest_check, sync].into_iter().flatten();
     pauses.fold(typical_pause(member), f64::max)
 }

@@ -12,12 +12,7 @@ fn is_down(member: &Member) -> bool {
 }
 
 pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
-    let problem = it
-        .member
-        .status
-        .as_ref()
-        .err()
-        .filter(|_| is_down(it.member))?;
+    let problem = it.member.status.as_ref().err().filter(|_| is_down(it.member))?;
     // If the leader still gets its messages, the member is not down: it is too busy to respond, or only clients cannot reach it.
     if it.leader.and_then(|leader| receives(leader, it.member)) == Some(true) {
         return None;
@@ -42,11 +37,7 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
             ),
         )
     };
-    Some(
-        it.cause("", state)
-            .evidence(&problem.reason)
-            .now(Step::advice(step)),
-    )
+    Some(it.cause("", state).evidence(&problem.reason).now(Step::advice(step)))
 }
 
 pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
@@ -60,9 +51,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
         }
         Err(_) => return None,
     };
-    let mut reads = members
-        .iter()
-        .filter_map(|it| it.read_seconds.as_ref().err());
+    let mut reads = members.iter().filter_map(|it| it.read_seconds.as_ref().err());
     let is_refused = reads.any(|it| it.kind == ProblemKind::Refused);
     if has_quorum(members) || is_refused || seen.proxy.is_some() || seen.is_kine {
         return None;
@@ -90,17 +79,11 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     };
     let mut cause = match () {
         () if running < needed => cause
-            .evidence(format!(
-                "voters that run: {running} of {all}; a quorum is {needed}"
-            ))
+            .evidence(format!("voters that run: {running} of {all}; a quorum is {needed}"))
             .now(start),
         () if has_no_leader => cause
-            .evidence(format!(
-                "voters that run: {running} of {all}, but none has a leader"
-            ))
-            .now(Step::advice(
-                "check that the members reach each other at their peer URLs",
-            )),
+            .evidence(format!("voters that run: {running} of {all}, but none has a leader"))
+            .now(Step::advice("check that the members reach each other at their peer URLs")),
         () => return None,
     };
     cause.evidence.extend(down.filter_map(|it| {
@@ -108,20 +91,14 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
             Some(_) => "is missing",
             None => "is down",
         };
-        Some(format!(
-            "{} {state}: {}",
-            it.shown_name(),
-            it.status.as_ref().err()?.reason
-        ))
+        Some(format!("{} {state}: {}", it.shown_name(), it.status.as_ref().err()?.reason))
     }));
     Some(cause.then(last_resort))
 }
 
 /// Turns alarm findings into causes. The findings already name each alarm's type and the command that fixes it.
 pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
-    let raised = findings
-        .iter()
-        .filter(|it| it.check == "alarms" && it.level == Level::Critical);
+    let raised = findings.iter().filter(|it| it.check == "alarms" && it.level == Level::Critical);
     raised.map(|finding| Cause {
         now: Vec::from_iter(finding.command.clone().map(Step::Tool)),
         ..Cause::new("alarm", finding.member.as_deref(), &finding.message)

@@ -13,32 +13,20 @@ pub(super) fn defragmentation(it: &Subject<'_>) -> Option<Cause> {
     let cause = it
         .cause("", "defragments its database")
         .evidence("its metrics show a defragmentation, during which it serves no requests")
-        .now(Step::advice(
-            "wait until it has finished, and send clients to the other members",
-        ))
-        .then(Step::advice(
-            "defragment when there is little load, one member at a time",
-        ));
+        .now(Step::advice("wait until it has finished, and send clients to the other members"))
+        .then(Step::advice("defragment when there is little load, one member at a time"));
     Some(cause)
 }
 
 pub(super) fn compaction(it: &Subject<'_>) -> Option<Cause> {
-    let work = it
-        .member
-        .work()
-        .filter(|it| it.compaction_share >= COMPACTION_SHARE)?;
+    let work = it.member.work().filter(|it| it.compaction_share >= COMPACTION_SHARE)?;
     // Cap the share at 100%, because a batch that began before the sample is counted in full.
     let percent = work.compaction_share.min(1.0) * 100.0;
     let evidence = format!("the compaction has locked its database for {percent:.0}% of the time");
     let cause = it
-        .with_effect(
-            it.cause("", "removes many old revisions")
-                .evidence(evidence),
-        )
+        .with_effect(it.cause("", "removes many old revisions").evidence(evidence))
         .now(Step::advice("wait until it has finished"))
-        .then(Step::advice(
-            "compact more often, so that each compaction removes fewer revisions",
-        ));
+        .then(Step::advice("compact more often, so that each compaction removes fewer revisions"));
     Some(cause)
 }
 
@@ -47,10 +35,7 @@ pub(super) fn cpu(it: &Subject<'_>) -> Option<Cause> {
     let mut cause = it.cause("", "lacks CPU").evidence(format!(
         "it typically delays its responses by {own}, most others by {others} or less"
     ));
-    let cores = it
-        .member
-        .work()
-        .map(|it| format!("it uses {:.2} cores", it.cpu));
+    let cores = it.member.work().map(|it| format!("it uses {:.2} cores", it.cpu));
     cause.evidence.extend(cores);
     let for_good =
         Step::advice("raise its CPU limit, or move other processes away from its machine");
@@ -68,18 +53,14 @@ pub(super) fn clock(it: &Subject<'_>) -> Option<Cause> {
     let directions: [(Vec<_>, _); 2] =
         [(ahead.collect(), "ahead of"), (behind.collect(), "behind")];
     let (seconds, direction) =
-        directions
-            .into_iter()
-            .find_map(|(mut differences, direction)| {
-                differences.retain(|it| *it > MAX_CLOCK_DIFFERENCE);
-                let least = differences.iter().copied().reduce(f64::min)?;
-                (differences.len() >= majority(voters)).then_some((least, direction))
-            })?;
+        directions.into_iter().find_map(|(mut differences, direction)| {
+            differences.retain(|it| *it > MAX_CLOCK_DIFFERENCE);
+            let least = differences.iter().copied().reduce(f64::min)?;
+            (differences.len() >= majority(voters)).then_some((least, direction))
+        })?;
     let cause = it
         .cause("the clock of", "is wrong")
-        .evidence(format!(
-            "it is at least {seconds:.0}s {direction} the clocks of a majority"
-        ))
+        .evidence(format!("it is at least {seconds:.0}s {direction} the clocks of a majority"))
         .now(Step::advice("synchronise it with NTP"));
     Some(cause)
 }

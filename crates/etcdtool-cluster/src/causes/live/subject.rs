@@ -28,11 +28,7 @@ impl<'a> Deref for Subject<'a> {
 
 impl<'a> Subject<'a> {
     pub(super) fn new(id: &'static str, compared: Compared<'a>, taken: i64) -> Self {
-        Self {
-            id,
-            compared,
-            taken,
-        }
+        Self { id, compared, taken }
     }
 
     pub(super) fn name(&self) -> &str {
@@ -76,10 +72,7 @@ impl<'a> Subject<'a> {
     /// Adds a step that routes clients or leadership away from this member, if a healthier member exists.
     pub(super) fn with_bypass(&self, cause: Cause) -> Cause {
         let fit = self.others().filter(|&member| {
-            let other = Compared {
-                member,
-                ..self.compared
-            };
+            let other = Compared { member, ..self.compared };
             !is_stalled(member) && other.cpu_shortage().is_none() && other.slow_syncs().is_none()
         });
         let read = |member: &Member| member.latency.read.unwrap_or(f64::INFINITY);
@@ -117,11 +110,5 @@ pub(super) fn receives(to: &Member, from: &Member) -> Option<bool> {
 
 /// Whether the member has sent messages to any other one; `None` without its metrics.
 pub(super) fn sends(member: &Member) -> Option<bool> {
-    Some(
-        member
-            .work()?
-            .sent_rates
-            .values()
-            .any(|it| *it >= MIN_TRAFFIC),
-    )
+    Some(member.work()?.sent_rates.values().any(|it| *it >= MIN_TRAFFIC))
 }

@@ -22,10 +22,7 @@ pub struct Blocker {
 
 impl Blocker {
     pub(super) fn new(reason: impl Into<String>, next: impl Into<Message>) -> Self {
-        Self {
-            reason: reason.into(),
-            next: next.into(),
-        }
+        Self { reason: reason.into(), next: next.into() }
     }
 }
 
@@ -40,9 +37,7 @@ pub(super) fn can_stop(members: &[Member], id: &str) -> bool {
 /// The names of the members other than `id`, if they had a quorum shortly before the Unix time `now`.
 pub(super) fn quorum<'a>(seen: &'a Observation, id: &str, now: i64) -> Option<Vec<&'a str>> {
     let members = seen.members.as_deref().ok()?;
-    let others = members
-        .iter()
-        .filter(|it| it.id != id && it.read_seconds.is_ok());
+    let others = members.iter().filter(|it| it.id != id && it.read_seconds.is_ok());
     (now - seen.taken <= MAX_AGE && others_have_quorum(members, id))
         .then(|| others.map(Member::shown_name).collect())
 }
@@ -69,10 +64,7 @@ pub fn check_member(
             "name only the members of one cluster in --endpoints",
         );
     }
-    let mut alarms = members
-        .iter()
-        .filter(|it| it.id != id)
-        .flat_map(|it| &it.alarms);
+    let mut alarms = members.iter().filter(|it| it.id != id).flat_map(|it| &it.alarms);
     if alarms.any(|it| it == "CORRUPT") {
         return Err(Blocker::new(
             "another member has the alarm CORRUPT",
@@ -111,10 +103,9 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
             "check that this is the right machine, and stop etcd there",
         ),
         State::Unreadable(reason) => Blocker::new(reason, "run the command as the user of etcd"),
-        State::Empty => Blocker::new(
-            format!("{path} has no data of etcd"),
-            "check the path and its mount",
-        ),
+        State::Empty => {
+            Blocker::new(format!("{path} has no data of etcd"), "check the path and its mount")
+        }
         _ if files.data_dir.ends_with("db/etcd-tmp") => Blocker::new(
             format!("{path} is the temporary copy of k3s or RKE2"),
             "give the directory etcd beside it as --data-dir",

@@ -9,10 +9,7 @@ pub(crate) fn files() -> MemberFiles {
     MemberFiles {
         data_dir: "/data".into(),
         wal_dir: None,
-        ids: Some(Ids {
-            member: 3,
-            cluster: 9,
-        }),
+        ids: Some(Ids { member: 3, cluster: 9 }),
         members: Vec::new(),
         applied_index: 40,
         state: State::Sound,
@@ -34,9 +31,7 @@ fn cluster(states: &str) -> Observation {
         id: format!("{id}"),
         name: format!("m{id}"),
         is_learner: state == 'l',
-        read_seconds: if "dw".contains(state) { down } else { up }
-            .read_seconds
-            .clone(),
+        read_seconds: if "dw".contains(state) { down } else { up }.read_seconds.clone(),
         ..if state == 'd' { down } else { up }.clone()
     });
     seen.members = Ok(members.collect());
@@ -46,10 +41,7 @@ fn cluster(states: &str) -> Observation {
 /// The reason against moving the files of the member `3`; empty for none.
 fn objection(files: &MemberFiles, seen: &Observation) -> String {
     let checked = check_member(files, "3", seen, seen.taken);
-    checked
-        .err()
-        .map(|obstacle| obstacle.reason)
-        .unwrap_or_default()
+    checked.err().map(|obstacle| obstacle.reason).unwrap_or_default()
 }
 
 #[test]
@@ -65,11 +57,7 @@ fn other_voters_must_be_a_majority_that_serves_reads() {
         // The member was removed.
         ("uu", true),
     ] {
-        let expected = if has_quorum {
-            ""
-        } else {
-            "the others were not seen to have a quorum"
-        };
+        let expected = if has_quorum { "" } else { "the others were not seen to have a quorum" };
         assert_eq!(objection(&files(), &cluster(states)), expected, "{states}");
     }
 }
@@ -92,10 +80,7 @@ fn member_can_stop_if_a_majority_of_other_voters_runs() {
 
 #[test]
 fn member_that_responds_keeps_its_files() {
-    assert_eq!(
-        objection(&files(), &cluster("uuu")),
-        "the member 3 responds"
-    );
+    assert_eq!(objection(&files(), &cluster("uuu")), "the member 3 responds");
 }
 
 #[test]
@@ -107,15 +92,11 @@ fn copies_of_the_cluster_are_an_obstacle() {
 
 #[test]
 fn only_the_corruption_of_another_member_is_an_obstacle() {
-    for (place, alarm, is_obstacle) in [
-        (0, "CORRUPT", true),
-        (2, "CORRUPT", false),
-        (0, "NOSPACE", false),
-    ] {
+    for (place, alarm, is_obstacle) in
+        [(0, "CORRUPT", true), (2, "CORRUPT", false), (0, "NOSPACE", false)]
+    {
         let mut seen = cluster("uud");
-        seen.members.as_mut().unwrap()[place]
-            .alarms
-            .push(alarm.to_owned());
+        seen.members.as_mut().unwrap()[place].alarms.push(alarm.to_owned());
         let objection = objection(&files(), &seen);
         assert_eq!(!objection.is_empty(), is_obstacle, "{place} {alarm}");
     }
@@ -123,10 +104,7 @@ fn only_the_corruption_of_another_member_is_an_obstacle() {
 
 #[test]
 fn files_without_an_id_must_be_those_of_the_only_member_that_is_down() {
-    let files = MemberFiles {
-        ids: None,
-        ..files()
-    };
+    let files = MemberFiles { ids: None, ..files() };
     // The second cluster has left the member out.
     for states in ["uud", "uu"] {
         assert_eq!(objection(&files, &cluster(states)), "");
@@ -139,28 +117,14 @@ fn directory_must_be_the_unused_data_of_that_member() {
     type Change = fn(&mut MemberFiles);
     let cases: [(Change, &str); 6] = [
         (
-            |files| {
-                files.ids = Some(Ids {
-                    member: 0xa,
-                    cluster: 9,
-                })
-            },
+            |files| files.ids = Some(Ids { member: 0xa, cluster: 9 }),
             "belongs to the member a, not to 3",
         ),
         (|files| files.state = State::InUse, "etcd runs on"),
-        (
-            |files| files.state = State::Unreadable("denied".to_owned()),
-            "denied",
-        ),
+        (|files| files.state = State::Unreadable("denied".to_owned()), "denied"),
         (|files| files.state = State::Empty, "has no data"),
-        (
-            |files| files.data_dir = "/k3s/db/etcd-tmp".into(),
-            "temporary copy",
-        ),
-        (
-            |files| files.stray_path = Some("/wal/notes".into()),
-            "does not fit",
-        ),
+        (|files| files.data_dir = "/k3s/db/etcd-tmp".into(), "temporary copy"),
+        (|files| files.stray_path = Some("/wal/notes".into()), "does not fit"),
     ];
     for (change, expected) in cases {
         let mut files = files();

@@ -44,11 +44,7 @@ impl<'a> Sources<'a> {
                 is_same_member(log, other) && (other.end, at) > (log.end, *position)
             })
         };
-        let logs = self
-            .logs
-            .iter()
-            .enumerate()
-            .filter(|it| it.1.has_entries && !is_replaced(it));
+        let logs = self.logs.iter().enumerate().filter(|it| it.1.has_entries && !is_replaced(it));
         let mut files = self.files;
         let with_files = logs
             .map(|(_, log)| Case::new(self, Some(log), files.take_if(|it| has_written(log, it))));
@@ -72,17 +68,9 @@ impl<'a> Sources<'a> {
         let listed = self.listed(id).map(|it| &it.name);
         let logs = self.logs.iter().filter(|it| it.id.as_deref() == Some(id));
         let stored = self.files.iter().flat_map(|it| &it.members);
-        let stored = stored
-            .filter(|it| format!("{:x}", it.id) == id)
-            .map(|it| &it.name);
-        let mut names = listed
-            .into_iter()
-            .chain(logs.flat_map(|it| &it.flags.name))
-            .chain(stored);
-        names
-            .find(|name| !name.is_empty())
-            .map_or(id, String::as_str)
-            .to_owned()
+        let stored = stored.filter(|it| format!("{:x}", it.id) == id).map(|it| &it.name);
+        let mut names = listed.into_iter().chain(logs.flat_map(|it| &it.flags.name)).chain(stored);
+        names.find(|name| !name.is_empty()).map_or(id, String::as_str).to_owned()
     }
 }
 
@@ -102,10 +90,7 @@ fn has_written(log: &LogOutput, files: &MemberFiles) -> bool {
     let Some(ids) = files.ids else {
         return log.has_failed() || log.has(LogEvent::Waits);
     };
-    let stored = files
-        .members
-        .iter()
-        .find(|it| it.id == ids.member && !it.name.is_empty());
+    let stored = files.members.iter().find(|it| it.id == ids.member && !it.name.is_empty());
     let id = log.id.as_ref().or(log.earlier_id.as_ref());
     match (id, log.flags.name.as_ref().zip(stored)) {
         (Some(id), _) => *id == format!("{:x}", ids.member),
@@ -121,12 +106,9 @@ impl<'a> Case<'a> {
         files: Option<&'a MemberFiles>,
     ) -> Self {
         let stored = files.and_then(|it| it.ids);
-        let id = stored
-            .map(|it| format!("{:x}", it.member))
-            .or_else(|| log?.id.clone());
-        let cluster_id = stored
-            .map(|it| format!("{:x}", it.cluster))
-            .or_else(|| log?.cluster_id.clone());
+        let id = stored.map(|it| format!("{:x}", it.member)).or_else(|| log?.id.clone());
+        let cluster_id =
+            stored.map(|it| format!("{:x}", it.cluster)).or_else(|| log?.cluster_id.clone());
         let by_id = id.as_deref().and_then(|id| sources.listed(id));
         let seen_id = sources.seen.and_then(|seen| seen.cluster_id.as_ref());
         let is_related = by_id.is_some() || cluster_id.is_none() || cluster_id.as_ref() == seen_id;
@@ -152,29 +134,18 @@ impl<'a> Case<'a> {
             case.listed = only(case.members.iter().filter(|it| !it.is_up())).filter(is_stored);
             case.is_inferred = case.listed.is_some();
         }
-        let listed_name = case
-            .listed
-            .map(|it| it.name.clone())
-            .filter(|it| !it.is_empty());
+        let listed_name = case.listed.map(|it| it.name.clone()).filter(|it| !it.is_empty());
         case.name = listed_name.or(case.name);
         case
     }
 
     /// Finds this member in the cluster's list by name or by peer URL.
     fn find_listed(&self) -> Option<&'a Member> {
-        let urls = self
-            .log
-            .map(|it| it.flags.peer_urls.as_slice())
-            .unwrap_or_default();
+        let urls = self.log.map(|it| it.flags.peer_urls.as_slice()).unwrap_or_default();
         let is_at = |it: &&Member| {
-            it.peer_urls
-                .iter()
-                .any(|url| urls.contains(url) || self.stored_urls().contains(url))
+            it.peer_urls.iter().any(|url| urls.contains(url) || self.stored_urls().contains(url))
         };
-        let named = self
-            .members
-            .iter()
-            .filter(|it| Some(&it.name) == self.name.as_ref());
+        let named = self.members.iter().filter(|it| Some(&it.name) == self.name.as_ref());
         // etcd 3.4 does not log the address that it joins with, so fall back to the only member that has not started.
         let is_joining = |it: &&Member| it.name.is_empty() && self.has(LogEvent::WrongList);
         only(named)
@@ -237,10 +208,8 @@ impl<'a> Case<'a> {
     /// Whether etcd has stopped at a record that reaches beyond the end of its write-ahead log. Only etcd 3.5.5 and 3.5.6 log
     /// these words. Later versions drop such a record, so the files count as intact.
     pub(super) fn stops_at_cut_record(&self) -> bool {
-        self.event(LogEvent::WalCorrupt).is_some_and(|it| {
-            it.text
-                .contains("wal: max entry size limit exceeded, recBytes")
-        })
+        self.event(LogEvent::WalCorrupt)
+            .is_some_and(|it| it.text.contains("wal: max entry size limit exceeded, recBytes"))
     }
 
     /// Returns a reason why the log may not belong to the member that has this name now. Returns `None` if the
@@ -257,15 +226,9 @@ impl<'a> Case<'a> {
         let id = log.id.as_ref().or(log.earlier_id.as_ref())?;
         // A re-added member has no name until it starts with its own data, so only a named member with another
         // ID makes the log stale.
-        let is_stale = self
-            .listed
-            .is_some_and(|it| it.id != *id && !it.name.is_empty());
-        is_stale.then(|| {
-            format!(
-                "{} is the log of the member {id}, and it has another ID",
-                log.source
-            )
-        })
+        let is_stale = self.listed.is_some_and(|it| it.id != *id && !it.name.is_empty());
+        is_stale
+            .then(|| format!("{} is the log of the member {id}, and it has another ID", log.source))
     }
 
     /// The names of the other members, if they were seen to have a quorum without this one.
@@ -309,10 +272,6 @@ fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
 pub(super) fn quote(log: &LogOutput, tally: &Tally) -> String {
     let mut characters = tally.text.chars();
     let start = String::from_iter(characters.by_ref().take(MAX_QUOTE));
-    let more = if characters.next().is_some() {
-        "..."
-    } else {
-        ""
-    };
+    let more = if characters.next().is_some() { "..." } else { "" };
     format!("{}: {start}{more}", log.source)
 }

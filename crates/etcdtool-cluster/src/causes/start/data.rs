@@ -16,52 +16,34 @@ const NEWER_ETCD: &str = "etcd 3.5.5 and 3.5.6 stop at a partly written last rec
 pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
     let who = case.who();
     // Require a quorum, because otherwise the member list may be stale.
-    let id = case
-        .id
-        .as_ref()
-        .filter(|_| case.cluster_id.is_some() && case.quorum().is_some());
+    let id = case.id.as_ref().filter(|_| case.cluster_id.is_some() && case.quorum().is_some());
     let id = id.filter(|id| case.members.iter().all(|it| it.id != **id));
-    let evidence = [
-        case.line(LogEvent::Removed),
-        id.map(|id| format!("the cluster has no member {id}")),
-    ];
-    let cause = match case
-        .listed
-        .filter(|it| Some(&it.id) != case.id.as_ref() && case.id.is_some())
+    let evidence =
+        [case.line(LogEvent::Removed), id.map(|id| format!("the cluster has no member {id}"))];
+    let cause = match case.listed.filter(|it| Some(&it.id) != case.id.as_ref() && case.id.is_some())
     {
         Some(new) => {
             let summary =
                 format!("{who} was added again, but still has the data from before its removal");
-            let added = format!(
-                "the cluster has the new member {} at {}",
-                new.id,
-                new.peer_urls.join(",")
-            );
-            case.cause("added-with-old-data", summary, evidence)?
-                .evidence(added)
+            let added =
+                format!("the cluster has the new member {} at {}", new.id, new.peer_urls.join(","));
+            case.cause("added-with-old-data", summary, evidence)?.evidence(added)
         }
-        None => case.cause(
-            "member-removed",
-            format!("{who} was removed from the cluster"),
-            evidence,
-        )?,
+        None => {
+            case.cause("member-removed", format!("{who} was removed from the cluster"), evidence)?
+        }
     };
     Some(case.replace(cause))
 }
 
 pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
-    let ids = case
-        .cluster_id
-        .as_ref()
-        .zip(case.sources.seen.and_then(|it| it.cluster_id.as_ref()));
+    let ids = case.cluster_id.as_ref().zip(case.sources.seen.and_then(|it| it.cluster_id.as_ref()));
     let ids = ids.filter(|(own, seen)| own != seen && case.listed.is_some());
     let ids =
         ids.map(|(own, seen)| format!("its cluster ID is {own}, that of the others is {seen}"));
     // Both sides log the mismatch, so blame the member that has no active peer in its own cluster.
     let log = case.log.filter(|log| {
-        let foreign = log
-            .others()
-            .filter(|(_, it)| it.events.contains_key(&LogEvent::PeerForeign));
+        let foreign = log.others().filter(|(_, it)| it.events.contains_key(&LogEvent::PeerForeign));
         log.others().all(|(_, it)| !it.is_active)
             && (log.has(LogEvent::Start) || foreign.count() != 1)
     });
@@ -84,11 +66,8 @@ pub(super) fn wal_corrupt(case: &Case<'_>) -> Option<Cause> {
         _ => None,
     };
     let summary = format!("the write-ahead log of {} is damaged", case.who());
-    let mut cause = case.cause(
-        "wal-corrupt",
-        summary,
-        [damage, case.line(LogEvent::WalCorrupt)],
-    )?;
+    let mut cause =
+        case.cause("wal-corrupt", summary, [damage, case.line(LogEvent::WalCorrupt)])?;
     // With a quorum, a replacement loses no write, so the repair is not worth its risk.
     if case.stops_at_cut_record() && case.quorum().is_none() {
         cause = cause.now(Step::advice(NEWER_ETCD));
@@ -102,11 +81,8 @@ pub(super) fn database_corrupt(case: &Case<'_>) -> Option<Cause> {
         _ => None,
     };
     let summary = format!("the database of {} is damaged", case.who());
-    let cause = case.cause(
-        "db-corrupt",
-        summary,
-        [damage, case.line(LogEvent::DatabaseCorrupt)],
-    )?;
+    let cause =
+        case.cause("db-corrupt", summary, [damage, case.line(LogEvent::DatabaseCorrupt)])?;
     Some(case.replace(cause).then(check_disk()))
 }
 
@@ -115,10 +91,8 @@ pub(super) fn snap_missing(case: &Case<'_>) -> Option<Cause> {
         Some(State::Mismatch(it @ Mismatch::SnapFileMissing(_))) => Some(it.to_string()),
         _ => None,
     };
-    let summary = format!(
-        "{} lacks the .snap file at which its write-ahead log begins",
-        case.who()
-    );
+    let summary =
+        format!("{} lacks the .snap file at which its write-ahead log begins", case.who());
     Some(case.replace(case.cause(
         "snap-missing",
         summary,
@@ -135,10 +109,7 @@ pub(super) fn database_behind(case: &Case<'_>) -> Option<Cause> {
     });
     let (id, state) = match indexes {
         Some((0, _)) => ("db-missing", "missing or empty"),
-        Some(_) => (
-            "db-old",
-            "older than its log, as after a disk has lost writes",
-        ),
+        Some(_) => ("db-old", "older than its log, as after a disk has lost writes"),
         None => ("db-old", "older than its log, or missing"),
     };
     let indexes = indexes.map(|(applied, snapshot)| {
@@ -159,18 +130,14 @@ pub(super) fn wal_missing(case: &Case<'_>) -> Option<Cause> {
     let missing = is_missing
         .then(|| format!("the database has applied entry {entry}, but there is no .wal file"))?;
     let summary = format!("the write-ahead log of {} is missing", case.who());
-    let cause = case.cause(
-        "wal-missing",
-        summary,
-        [Some(missing), case.line(LogEvent::Bootstrapped)],
-    )?;
+    let cause =
+        case.cause("wal-missing", summary, [Some(missing), case.line(LogEvent::Bootstrapped)])?;
     Some(case.replace(cause.now(Step::advice(CHECK_PATHS))))
 }
 
 pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
-    let empty_log = case
-        .event(LogEvent::LogTooShort)
-        .filter(|it| it.text.contains("[lastIndex(0)]"));
+    let empty_log =
+        case.event(LogEvent::LogTooShort).filter(|it| it.text.contains("[lastIndex(0)]"));
     let line = case
         .line(LogEvent::Bootstrapped)
         .or_else(|| empty_log.and(case.line(LogEvent::LogTooShort)));
@@ -182,16 +149,9 @@ pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
             && matches!(it.state, State::NoWalDir | State::NoWalFiles)
             && has_started
     });
-    let empty = files.map(|it| {
-        format!(
-            "{} has no write-ahead log and no keys",
-            it.data_dir.display()
-        )
-    });
-    let summary = format!(
-        "{} has lost its data, and the cluster still lists it",
-        case.who()
-    );
+    let empty =
+        files.map(|it| format!("{} has no write-ahead log and no keys", it.data_dir.display()));
+    let summary = format!("{} has lost its data, and the cluster still lists it", case.who());
     let cause = case.cause("data-wiped", summary, [line, empty])?;
     Some(case.replace(cause.now(Step::advice(CHECK_PATHS))))
 }
@@ -201,14 +161,11 @@ pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
         "{} lacks entries that it had confirmed, as after a start without its data, or on an old copy",
         case.who()
     );
-    let cause = case.cause(
-        "data-rolled-back",
-        summary,
-        [case.line(LogEvent::LogTooShort)],
-    )?;
-    Some(case.replace(cause).then(Step::advice(
-        "never start a single member from a backup or a disk snapshot",
-    )))
+    let cause = case.cause("data-rolled-back", summary, [case.line(LogEvent::LogTooShort)])?;
+    Some(
+        case.replace(cause)
+            .then(Step::advice("never start a single member from a backup or a disk snapshot")),
+    )
 }
 
 /// Detects intact files with the cluster's IDs but a different history, as when one side was restored.
@@ -231,10 +188,7 @@ pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
     let owner = case.sources.listed(log.id.as_ref()?)?;
     let mut others = case.members.iter().filter(|it| it.id != owner.id);
     let member = others.find(|it| {
-        let is_at = it
-            .peer_urls
-            .iter()
-            .any(|it| log.flags.peer_urls.contains(it));
+        let is_at = it.peer_urls.iter().any(|it| log.flags.peer_urls.contains(it));
         is_at && it.read_seconds.is_err()
     })?;
     // If the owner is down, it may instead have been started with the other member's flags by mistake.
@@ -272,12 +226,8 @@ pub(super) fn wal_torn(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause("wal-torn", summary, [case.line(LogEvent::WalRepaired)])?;
     Some(
         cause
-            .now(Step::advice(
-                "nothing after a crash: the write was not confirmed",
-            ))
-            .then(Step::advice(
-                "if there was no crash, the file was damaged: check the disk",
-            )),
+            .now(Step::advice("nothing after a crash: the write was not confirmed"))
+            .then(Step::advice("if there was no crash, the file was damaged: check the disk")),
     )
 }
 

@@ -25,10 +25,8 @@ const K3S: Deployment = Deployment::Rancher("k3s");
 const RKE2: Deployment = Deployment::Rancher("rke2-server");
 
 /// Data directory suffixes that identify a deployment. They also match below another mount point.
-const DATA_DIRS: [(&str, Deployment); 2] = [
-    ("rancher/k3s/server/db/etcd", K3S),
-    ("rancher/rke2/server/db/etcd", RKE2),
-];
+const DATA_DIRS: [(&str, Deployment); 2] =
+    [("rancher/k3s/server/db/etcd", K3S), ("rancher/rke2/server/db/etcd", RKE2)];
 /// The paths at which a deployment mounts the certificates into the container.
 const CERTIFICATES: [(&str, Deployment); 3] = [
     ("/system/secrets/etcd/", Deployment::Talos),

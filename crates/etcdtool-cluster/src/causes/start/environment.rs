@@ -20,31 +20,18 @@ pub(super) fn unknown_flag(case: &Case<'_>) -> Option<Cause> {
     }
     let (_, flag) = case.event(LogEvent::UnknownFlag)?.text.split_once(": -")?;
     let flag = format!("--{}", flag.trim_start_matches('-'));
-    let summary = format!(
-        "{} has the flag {flag}, which its version of etcd lacks",
-        case.who()
-    );
+    let summary = format!("{} has the flag {flag}, which its version of etcd lacks", case.who());
     let cause = case.cause("unknown-flag", summary, [case.line(LogEvent::UnknownFlag)])?;
-    Some(cause.now(Step::advice(format!(
-        "remove or rename {flag}, and start etcd again"
-    ))))
+    Some(cause.now(Step::advice(format!("remove or rename {flag}, and start etcd again"))))
 }
 
 pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("another process listens at a port of {}", case.who());
     let mut cause = case.cause("port-in-use", summary, [case.line(LogEvent::PortInUse)])?;
-    let (before, _) = case
-        .event(LogEvent::PortInUse)?
-        .text
-        .split_once(": bind")
-        .unwrap_or_default();
-    let port = before
-        .rsplit(':')
-        .next()
-        .and_then(|port| port.parse::<u16>().ok());
-    cause
-        .now
-        .extend(port.map(|port| Step::Shell(format!("ss -ltnp 'sport = :{port}'"))));
+    let (before, _) =
+        case.event(LogEvent::PortInUse)?.text.split_once(": bind").unwrap_or_default();
+    let port = before.rsplit(':').next().and_then(|port| port.parse::<u16>().ok());
+    cause.now.extend(port.map(|port| Step::Shell(format!("ss -ltnp 'sport = :{port}'"))));
     Some(cause.now(Step::advice(
         "unless that process is a member that works, end it or change the port, and start etcd again",
     )))
@@ -52,9 +39,7 @@ pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
 
 /// Returns the disk information, unless etcd is running on the files.
 fn disk<'a>(case: &Case<'a>) -> Option<&'a Disk> {
-    case.files
-        .filter(|it| it.state != State::InUse)
-        .map(|it| &it.disk)
+    case.files.filter(|it| it.state != State::InUse).map(|it| &it.disk)
 }
 
 pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
@@ -62,17 +47,11 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
     let disk = disk(case).filter(|_| case.has(LogEvent::Denied) || case.log.is_none());
     let foreign = disk.and_then(|it| Some((it.owner, it.foreign_file.as_ref()?)));
     let owners = foreign.map(|((user, _), (path, owner))| {
-        format!(
-            "{} belongs to user {owner}, and member/ to user {user}",
-            path.display()
-        )
+        format!("{} belongs to user {owner}, and member/ to user {user}", path.display())
     });
     let summary = format!("{} lacks the permission to open a file", case.who());
-    let mut cause = case.cause(
-        "wrong-permissions",
-        summary,
-        [case.line(LogEvent::Denied), owners],
-    )?;
+    let mut cause =
+        case.cause("wrong-permissions", summary, [case.line(LogEvent::Denied), owners])?;
     cause.now.push(match foreign.zip(case.files) {
         Some((((user, group), _), files)) => {
             // Limit chown to `member/` and the log, because the given directories may hold other users' files.
@@ -89,9 +68,7 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
-    let free = disk(case)
-        .and_then(|it| it.free)
-        .filter(|free| *free < RESERVED);
+    let free = disk(case).and_then(|it| it.free).filter(|free| *free < RESERVED);
     let free = free.map(|free| {
         let free = humanize::bytes(free.cast_signed());
         format!("{free} are free; etcd reserves 64 MB for the next file of its write-ahead log")
@@ -108,53 +85,32 @@ pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(super) fn newer_data(case: &Case<'_>) -> Option<Cause> {
-    let summary = format!(
-        "the data of {} is of a newer version than its program",
-        case.who()
-    );
-    let cause = case.cause(
-        "data-of-newer-version",
-        summary,
-        [case.line(LogEvent::NewerData)],
-    )?;
-    Some(
-        cause
-            .now(Step::advice("start the newer etcd again"))
-            .then(Step::advice(message!(
-                "to return to the older one, downgrade the cluster first: `{}`",
-                Suggestion::local("help upgrades")
-            ))),
-    )
+    let summary = format!("the data of {} is of a newer version than its program", case.who());
+    let cause = case.cause("data-of-newer-version", summary, [case.line(LogEvent::NewerData)])?;
+    Some(cause.now(Step::advice("start the newer etcd again")).then(Step::advice(message!(
+        "to return to the older one, downgrade the cluster first: `{}`",
+        Suggestion::local("help upgrades")
+    ))))
 }
 
 pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
-    let summary = format!(
-        "the --initial-cluster of {} differs from the members of the cluster",
-        case.who()
-    );
+    let summary =
+        format!("the --initial-cluster of {} differs from the members of the cluster", case.who());
     let text = &case.event(LogEvent::WrongList)?.text;
     let (_, reason) = text.rsplit_once("}: ").unwrap_or(("", "they differ"));
     let line = format!("{}: error validating peerURLs: {reason}", case.log?.source);
     let cause = case.cause("join-wrong-list", summary, [Some(line)])?;
     let member = Regex::new(r"PeerURLs:\[([^\]]*)\][^{]*\{Name:([^ ]*) ").ok()?;
     let members = Vec::from_iter(member.captures_iter(text).map(|it| it.extract::<2>().1));
-    let is_listed = members
-        .iter()
-        .any(|[_, name]| name.is_empty() || *name == case.who());
+    let is_listed = members.iter().any(|[_, name]| name.is_empty() || *name == case.who());
     let pairs = members.iter().flat_map(|&[urls, name]| {
         let name = if name.is_empty() { case.who() } else { name };
         urls.split(' ').map(move |url| format!("{name}={url}"))
     });
     Some(cause.now(Step::advice(if members.is_empty() {
-        message!(
-            "compare its --initial-cluster with `{}`",
-            Suggestion::on_cluster("member list")
-        )
+        message!("compare its --initial-cluster with `{}`", Suggestion::on_cluster("member list"))
     } else if is_listed {
-        message!(
-            "start it with --initial-cluster {}",
-            Vec::from_iter(pairs).join(",")
-        )
+        message!("start it with --initial-cluster {}", Vec::from_iter(pairs).join(","))
     } else {
         message!(
             "add it with `{}`, and start it with the variables that this prints",
@@ -166,7 +122,5 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
 pub(super) fn other_error(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("{} has ended with an error", case.who());
     let cause = case.cause("fatal-error", summary, [case.line(LogEvent::Fatal)])?;
-    Some(cause.now(Step::advice(
-        "keep its files, and remove the reason that the message names",
-    )))
+    Some(cause.now(Step::advice("keep its files, and remove the reason that the message names")))
 }

@@ -8,11 +8,7 @@ use crate::logs::LogEvent;
 use crate::member_files::State;
 
 fn gap(subject: impl Into<String>, needs: &str, is_essential: bool) -> Gap {
-    Gap {
-        subject: subject.into(),
-        needs: needs.into(),
-        is_essential,
-    }
+    Gap { subject: subject.into(), needs: needs.into(), is_essential }
 }
 
 /// Returns a gap for each source that is missing or unusable.
@@ -59,13 +55,10 @@ pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
         }
         None => None,
     });
-    let cluster = sources.seen.is_none().then(|| {
-        gap(
-            "the cluster: no endpoints are set",
-            "add --endpoints",
-            false,
-        )
-    });
+    let cluster = sources
+        .seen
+        .is_none()
+        .then(|| gap("the cluster: no endpoints are set", "add --endpoints", false));
     logs.chain(cluster).collect()
 }
 
@@ -83,10 +76,7 @@ pub(super) fn of_case(case: &Case<'_>) -> Vec<Gap> {
     let mut gaps = Vec::from_iter(of_files(case).into_iter().chain(of_log(case)));
     let is_reached = case.sources.seen.is_some_and(|it| it.members.is_ok());
     if is_reached && case.members.is_empty() {
-        let subject = format!(
-            "the cluster of {}: the endpoints belong to another one",
-            case.who()
-        );
+        let subject = format!("the cluster of {}: the endpoints belong to another one", case.who());
         gaps.push(gap(subject, "set --endpoints to its cluster", true));
     }
     gaps
@@ -122,10 +112,7 @@ fn of_files(case: &Case<'_>) -> Option<Gap> {
         ),
         _ if case.log.is_some() || case.works() => return None,
         _ => gap(
-            format!(
-                "the flags, ports and peers of {}: its files are intact",
-                case.who()
-            ),
+            format!("the flags, ports and peers of {}: its files are intact", case.who()),
             "add --log",
             false,
         ),
@@ -141,11 +128,7 @@ fn of_log(case: &Case<'_>) -> Option<Gap> {
         Some(gap(subject, needs, true))
     } else if case.has(LogEvent::Stop) && case.listed.is_none() {
         let subject = format!("whether {who} runs: {source} ends with a shutdown by a signal");
-        Some(gap(
-            subject,
-            "start it if it does not",
-            !case.has(LogEvent::Ready),
-        ))
+        Some(gap(subject, "start it if it does not", !case.has(LogEvent::Ready)))
     } else if case.works() || case.has(LogEvent::Ready) || case.is_contradicted() {
         None
     } else if case.has(LogEvent::Waits) {
@@ -156,11 +139,7 @@ fn of_log(case: &Case<'_>) -> Option<Gap> {
         ))
     } else if case.has(LogEvent::Start) {
         let subject = format!("the last start of {who}: {source} ends before it succeeds or fails");
-        Some(gap(
-            subject,
-            "give the log again after 15 seconds, or that of the start before",
-            true,
-        ))
+        Some(gap(subject, "give the log again after 15 seconds, or that of the start before", true))
     } else {
         Some(gap(
             format!("the start of {who}: {source} begins after it"),

@@ -68,10 +68,7 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
         text.replace("MEMBER", case.who())
     };
     let count = counted(tally.count, "connection has", "connections have");
-    let evidence = [
-        quote(case.log?, tally),
-        format!("{count} failed in this way"),
-    ];
+    let evidence = [quote(case.log?, tally), format!("{count} failed in this way")];
     let cause = case.cause(id, fill(summary), evidence.map(Some))?;
     let mut remedy = Message::from(fill(remedy));
     if fault == Fault::Plain && side != Side::Client {

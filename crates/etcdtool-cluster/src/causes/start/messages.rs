@@ -108,10 +108,7 @@ pub(super) fn failure(case: &Case<'_>) -> Option<Cause> {
     let text = case.event(LogEvent::BadFlags).map_or("", |it| &it.text);
     let is_not_yaml = NOT_YAML_ERRORS.iter().any(|error| text.contains(error));
     let first = Some(&NOT_YAML).filter(|_| is_not_yaml);
-    first
-        .into_iter()
-        .chain(FAILURES)
-        .find_map(|row| cause(case, row))
+    first.into_iter().chain(FAILURES).find_map(|row| cause(case, row))
 }
 
 /// Detects a DNS failure, which would otherwise look like wrong flags or like peers that are down.
@@ -129,8 +126,7 @@ pub(super) fn unresolved(case: &Case<'_>) -> Option<Cause> {
 
 /// Detects fatal errors that a running member also logs as mere warnings.
 pub(super) fn other_failure(case: &Case<'_>) -> Option<Cause> {
-    case.event(LogEvent::Fatal)
-        .or(case.event(LogEvent::JoinUnanswered))?;
+    case.event(LogEvent::Fatal).or(case.event(LogEvent::JoinUnanswered))?;
     let mut rows = [INCOMPATIBLE, JOIN, NO_DESCRIPTORS].into_iter();
     rows.find_map(|row| cause(case, &row))
 }

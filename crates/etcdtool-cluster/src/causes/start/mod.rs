@@ -101,9 +101,7 @@ impl Diagnosis {
             transfers::add(case, &mut self.causes);
         }
         let is_receiver = |case: &Case<'_>| {
-            self.causes
-                .iter()
-                .any(|it| it.id == transfers::ID && it.member == case.name)
+            self.causes.iter().any(|it| it.id == transfers::ID && it.member == case.name)
         };
         unexplained.retain(|case| !is_receiver(case));
         if let Some(seen) = sources.seen {
@@ -113,8 +111,7 @@ impl Diagnosis {
             self.add_log(case);
             self.gaps.extend(gaps::of_loss(case));
             self.gaps.extend(open::order(case));
-            self.gaps
-                .extend(case.log.into_iter().flat_map(open::of_log));
+            self.gaps.extend(case.log.into_iter().flat_map(open::of_log));
         }
         transfers::put_full_disks_first(&mut self.causes);
         if sources.seen.is_none() {
@@ -128,8 +125,7 @@ impl Diagnosis {
         for case in &cases {
             let has_failed = case.log.is_some_and(LogOutput::has_failed);
             let position = if has_failed { self.causes.len() } else { 0 };
-            self.causes
-                .splice(position..position, resets::forced_start(case));
+            self.causes.splice(position..position, resets::forced_start(case));
             self.gaps.extend(resets::earlier(case));
         }
         let empty = unexplained.iter().filter_map(|it| resets::empty_start(it));
@@ -138,8 +134,7 @@ impl Diagnosis {
             self.causes.extend(open::connection(sources));
             self.gaps.extend(cases.iter().flat_map(open::symptoms));
         }
-        self.gaps
-            .extend(unexplained.into_iter().flat_map(gaps::of_case));
+        self.gaps.extend(unexplained.into_iter().flat_map(gaps::of_case));
         self.gaps.extend(gaps::of_sources(sources));
         self.drop_repetitions();
         self.notes = Vec::from_iter(cases.iter().flat_map(|it| notes::of_case(it, self)));
@@ -160,10 +155,7 @@ impl Diagnosis {
     fn add_log(&mut self, case: &Case<'_>) {
         running::add(case, &mut self.causes);
         slowness::add(case, &mut self.causes);
-        let own = self
-            .causes
-            .iter_mut()
-            .filter(|it| case.log.is_some() && it.member == case.name);
+        let own = self.causes.iter_mut().filter(|it| case.log.is_some() && it.member == case.name);
         for cause in own {
             let request = live::gaps::details(cause);
             self.gaps.retain(|gap| Some(gap) != request.as_ref());
@@ -183,9 +175,7 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
         return Some((0, cause));
     }
     if !case.works() {
-        return (0..)
-            .zip(RULES)
-            .find_map(|(rank, rule)| Some((rank, rule(case)?)));
+        return (0..).zip(RULES).find_map(|(rank, rule)| Some((rank, rule(case)?)));
     }
     // A member that has bootstrapped its own cluster also appears to work, so still check for that.
     let cause = data::other_cluster(case).filter(|_| case.members.len() == 1)?;
@@ -195,9 +185,8 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
 /// Whether `live`, a cause found in the running cluster, is only a symptom of `cause`.
 fn explains(cause: &Cause, case: &Case<'_>, live: &Cause) -> bool {
     // Compare by `shown_name`, because the cluster has no name for a member that never started.
-    let is_same_member = case
-        .listed
-        .is_some_and(|it| live.member.as_deref() == Some(it.shown_name()));
+    let is_same_member =
+        case.listed.is_some_and(|it| live.member.as_deref() == Some(it.shown_name()));
     match cause.id {
         data::COPIED => live.member == cause.member,
         peers::ALONE => live.id == NO_QUORUM || (is_same_member && live.id == MEMBER_DOWN),

@@ -176,11 +176,7 @@ fn age(log: &LogOutput) -> Option<Gap> {
 pub(super) fn connection(sources: Sources<'_>) -> Option<Cause> {
     let problem = sources.seen?.members.as_ref().err();
     let problem = problem.filter(|it| it.kind == ProblemKind::Failed)?;
-    let cause = Cause::new(
-        "connection-failed",
-        None,
-        "the connection to the cluster fails",
-    );
+    let cause = Cause::new("connection-failed", None, "the connection to the cluster fails");
     let advice =
         "correct the endpoints or the certificates that the reason names, or start the member";
     Some(cause.evidence(&problem.reason).now(Step::advice(advice)))

@@ -61,9 +61,7 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
     let Some(log) = case.log else {
         return Vec::new();
     };
-    let others = log
-        .others()
-        .filter(|(id, _)| !case.sources.listed(id).is_some_and(works));
+    let others = log.others().filter(|(id, _)| !case.sources.listed(id).is_some_and(works));
     let causes = others.filter_map(|(id, peer)| {
         let name = case.sources.name_of(id);
         let cause = |id, summary: String, tally: &Tally| {
@@ -106,35 +104,22 @@ pub(super) fn own_certificate(case: &Case<'_>) -> Option<Cause> {
     if !case.has(LogEvent::Waits) || log.others().any(|(_, it)| it.is_active) {
         return None;
     }
-    let probes = log
-        .others()
-        .filter_map(|(_, it)| it.events.get(&LogEvent::PeerUnreachable));
+    let probes = log.others().filter_map(|(_, it)| it.events.get(&LogEvent::PeerUnreachable));
     let refusal = probes
         .chain(log.get(LogEvent::Handshake))
         .find(|it| it.text.contains("remote error: tls"))?;
     let of_peers = case.sources.logs.iter().find_map(|other| {
-        let probes = other
-            .peers
-            .get(case.id.as_ref()?)?
-            .events
-            .get(&LogEvent::PeerUnreachable)?;
+        let probes = other.peers.get(case.id.as_ref()?)?.events.get(&LogEvent::PeerUnreachable)?;
         Some((certificate_fault(probes)?, quote(other, probes)))
     });
     let (fault, reason) = of_peers.unzip();
     let (id, fault) = fault.unwrap_or(if refusal.text.contains("expired certificate") {
         (EXPIRED, "has expired, or is not valid yet")
     } else {
-        (
-            "peer-cert-refused",
-            "is refused; the log of another member has the reason",
-        )
+        ("peer-cert-refused", "is refused; the log of another member has the reason")
     });
     let summary = format!("the peer certificate of {} {fault}", case.who());
-    Some(renew(case.cause(
-        id,
-        summary,
-        [reason, Some(quote(log, refusal))],
-    )?))
+    Some(renew(case.cause(id, summary, [reason, Some(quote(log, refusal))])?))
 }
 
 pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
@@ -143,9 +128,7 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
     let listed = case.listed.map_or(case.stored_urls(), |it| &it.peer_urls);
     let differ = !listed.is_empty()
         && !flags.is_empty()
-        && flags
-            .iter()
-            .all(|url| url != DEFAULT_PEER_URL && !listed.contains(url));
+        && flags.iter().all(|url| url != DEFAULT_PEER_URL && !listed.contains(url));
     // Require an active peer, because a member that has moved can still connect to the others.
     if !differ || !case.has(LogEvent::Waits) || log.others().all(|(_, it)| !it.is_active) {
         return None;
@@ -153,18 +136,13 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
     let (flags, listed) = (flags.join(","), listed.join(","));
     let urls = format!("its flags have {flags}, and the list of members has {listed}");
     let summary = format!("the others send to an old peer URL of {}", case.who());
-    let cause = case.cause(
-        "peer-url-changed",
-        summary,
-        [Some(urls), case.line(LogEvent::Waits)],
-    )?;
+    let cause =
+        case.cause("peer-url-changed", summary, [Some(urls), case.line(LogEvent::Waits)])?;
     let member = match case.check_change() {
         Ok(_) => &case.listed?.id,
         Err(blocker) => {
-            let later = message!(
-                "give it the new URL with `{}`",
-                Suggestion::on_cluster("member update")
-            );
+            let later =
+                message!("give it the new URL with `{}`", Suggestion::on_cluster("member update"));
             return Some(case.keep(cause, blocker).then(Step::advice(later)));
         }
     };
@@ -179,18 +157,13 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
             // On an idle etcd 3.7, the member finishes starting only after a new log entry follows its snapshot.
             // `alarm list` creates one.
             .now(Step::Tool(Suggestion::on_cluster("alarm list")))
-            .now(Step::advice(format!(
-                "repeat the last command until {} responds",
-                case.who()
-            ))),
+            .now(Step::advice(format!("repeat the last command until {} responds", case.who()))),
     )
 }
 
 pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
-    let failed = log
-        .others()
-        .filter_map(|(id, peer)| Some((id, failed_probes(case, peer)?)));
+    let failed = log.others().filter_map(|(id, peer)| Some((id, failed_probes(case, peer)?)));
     let failed = Vec::from_iter(failed.filter(|(_, it)| certificate_fault(it).is_none()));
     // A log without its start does not show the member count, and a single peer may be a learner, so require more evidence.
     let is_certain = case.has(LogEvent::Waits) || (log.has(LogEvent::Start) && failed.len() > 1);

@@ -49,9 +49,7 @@ impl Case<'_> {
             return Err(Blocker::new(doubt, next));
         }
         self.quorum().ok_or_else(|| {
-            let has_peers = self
-                .log
-                .is_some_and(|log| log.has(LogEvent::ForeignRequest));
+            let has_peers = self.log.is_some_and(|log| log.has(LogEvent::ForeignRequest));
             let next = if self.members.len() <= 1 && has_peers {
                 message!("{AGAIN} with --endpoints of the other members")
             } else if self.members.len() <= 1 {
@@ -83,9 +81,7 @@ impl Case<'_> {
             }
             recover = recover.bytes(files.data_dir.as_os_str().as_encoded_bytes());
             if let Some(wal_dir) = &files.wal_dir {
-                recover = recover
-                    .words("--wal-dir")
-                    .bytes(wal_dir.as_os_str().as_encoded_bytes());
+                recover = recover.words("--wal-dir").bytes(wal_dir.as_os_str().as_encoded_bytes());
             }
         } else {
             recover = recover.arg("DATA_DIR");
@@ -123,23 +119,18 @@ impl Case<'_> {
         let used = logged.and_then(|it| it.canonicalize().ok());
         if used.is_some_and(|it| it != files.data_dir) {
             let given = files.data_dir.display();
-            return Err(elsewhere(format!(
-                "its log names another directory than {given}"
-            )));
+            return Err(elsewhere(format!("its log names another directory than {given}")));
         }
         if flags.is_some_and(|it| it.wal_dir.is_some()) && files.wal_dir.is_none() {
             return Err(elsewhere("its write-ahead log was not checked".to_owned()));
         }
         let evidence = safety::check_history(files)?;
         let mut command = Suggestion::on_cluster("member set-aside").arg(id);
-        for (flag, path) in [
-            ("--data-dir", Some(&files.data_dir)),
-            ("--wal-dir", files.wal_dir.as_ref()),
-        ] {
+        for (flag, path) in
+            [("--data-dir", Some(&files.data_dir)), ("--wal-dir", files.wal_dir.as_ref())]
+        {
             if let Some(path) = path {
-                command = command
-                    .words(flag)
-                    .bytes(path.as_os_str().as_encoded_bytes());
+                command = command.words(flag).bytes(path.as_os_str().as_encoded_bytes());
             }
         }
         Ok((Step::Tool(command), evidence))
@@ -170,12 +161,8 @@ impl Case<'_> {
     /// Adds the advice to keep the member's files, because they may hold the only copy of the latest writes.
     pub(super) fn keep(&self, cause: Cause, blocker: Blocker) -> Cause {
         let keep = format!("keep all files of {}: {}", self.who(), blocker.reason);
-        let mut cause = cause
-            .now(Step::advice(keep))
-            .now(Step::advice(blocker.next));
-        cause
-            .then
-            .extend(self.quorum().is_none().then(Step::lost_majority));
+        let mut cause = cause.now(Step::advice(keep)).now(Step::advice(blocker.next));
+        cause.then.extend(self.quorum().is_none().then(Step::lost_majority));
         cause
     }
 
@@ -228,11 +215,7 @@ impl Case<'_> {
             return steps;
         }
         let start = deployment.start(who);
-        let mut steps = vec![
-            deployment.stop(who),
-            Step::advice(self.join_flags()),
-            set_aside,
-        ];
+        let mut steps = vec![deployment.stop(who), Step::advice(self.join_flags()), set_aside];
         match self.listed {
             Some(listed) if listed.name.is_empty() => steps.push(Step::advice(start)),
             // Use the ID, because the name would select the new member if the command were repeated later.
@@ -279,15 +262,8 @@ impl Case<'_> {
     pub(super) fn initial_cluster(&self) -> String {
         let pairs = self.members.iter().flat_map(|member| {
             let is_own = self.listed.is_some_and(|it| it.id == member.id);
-            let name = if is_own {
-                self.who()
-            } else {
-                member.shown_name()
-            };
-            member
-                .peer_urls
-                .iter()
-                .map(move |url| format!("{name}={url}"))
+            let name = if is_own { self.who() } else { member.shown_name() };
+            member.peer_urls.iter().map(move |url| format!("{name}={url}"))
         });
         Vec::from_iter(pairs).join(",")
     }

@@ -43,9 +43,7 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
 
 /// Evidence for another cause: the member runs without its data, and the rest of its cluster still connects to it.
 pub(super) fn loss_beside_peers(case: &Case<'_>) -> Option<String> {
-    let log = case
-        .log
-        .filter(|log| log.has(LogEvent::ForeignRequest) && !log.has_failed())?;
+    let log = case.log.filter(|log| log.has(LogEvent::ForeignRequest) && !log.has_failed())?;
     log.empty_start()?;
     Some(format!(
         "{} has started without the data of an earlier start: keep clients away from it",

@@ -101,14 +101,10 @@ pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
     let slow =
         slow_disk(case).filter(|_| !known.iter().any(|it| explains_delays(it) || is_slow(it)));
     let others = || symptom().or_else(|| stopped(case));
-    let has_own = known
-        .iter()
-        .any(|it| it.member == case.name && it.id != "member-down");
+    let has_own = known.iter().any(|it| it.member == case.name && it.id != "member-down");
     let restarts = restart_loop(case).filter(|_| !has_own);
     let blocked = defragmentation(case).filter(|_| !known.iter().any(explains_delays));
-    slow.or(restarts)
-        .or(blocked)
-        .or_else(|| others().filter(|_| known.is_empty()))
+    slow.or(restarts).or(blocked).or_else(|| others().filter(|_| known.is_empty()))
 }
 
 /// The evidence of delays that are many or long enough for a cause.
@@ -124,22 +120,15 @@ fn delays(case: &Case<'_>, delays: &Tally) -> Option<String> {
         "small request or heartbeat was",
         "small requests or heartbeats were",
     );
-    Some(format!(
-        "{}: {count} late, by up to {longest:?}",
-        log.source
-    ))
+    Some(format!("{}: {count} late, by up to {longest:?}", log.source))
 }
 
 fn defragmentation(case: &Case<'_>) -> Option<Cause> {
     let evidence = delays(case, case.event(LogEvent::Blocked)?)? + ", during a defragmentation";
-    let summary = format!(
-        "{} has served no requests while it defragmented its database",
-        case.who()
-    );
+    let summary =
+        format!("{} has served no requests while it defragmented its database", case.who());
     let cause = case.cause("defragmentation", summary, [Some(evidence)])?;
-    Some(cause.now(Step::advice(
-        "defragment when there is little load, one member at a time",
-    )))
+    Some(cause.now(Step::advice("defragment when there is little load, one member at a time")))
 }
 
 fn slow_disk(case: &Case<'_>) -> Option<Cause> {
@@ -147,10 +136,7 @@ fn slow_disk(case: &Case<'_>) -> Option<Cause> {
         delays(case, case.event(LogEvent::Delay)?)?,
         "the log does not show which; a slow leader also leaves these lines".to_owned(),
     ];
-    let summary = format!(
-        "{} is slow: its disk or its CPU does not keep up",
-        case.who()
-    );
+    let summary = format!("{} is slow: its disk or its CPU does not keep up", case.who());
     let cause = case.cause("disk-slow", summary, evidence.map(Some))?;
     Some(
         cause
@@ -190,10 +176,7 @@ fn restart_loop(case: &Case<'_>) -> Option<Cause> {
 /// Detects a single run that a signal stopped early. A pod's log covers only one run, so it cannot show a whole restart loop.
 fn stopped(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
-    let start = case
-        .event(LogEvent::Ready)
-        .or(case.event(LogEvent::Start))?
-        .time?;
+    let start = case.event(LogEvent::Ready).or(case.event(LogEvent::Start))?.time?;
     let is_short = case.event(LogEvent::Stop)?.time? - start <= SHORT_RUN;
     if case.listed.is_some() || !is_short || !(log.is_of_pod || log.is_excerpt()) {
         return None;

@@ -13,9 +13,7 @@ pub(super) fn opens_database(case: &Case<'_>) -> Option<Cause> {
         return None;
     }
     let (who, line) = (case.who(), case.line(LogEvent::OpensDatabase)?);
-    let lock = case
-        .files
-        .map(|it| format!("a process has locked {}", it.database().display()));
+    let lock = case.files.map(|it| format!("a process has locked {}", it.database().display()));
     let summary = format!("{who} is still opening its database");
     Some(
         case.cause("slow-start", summary, [Some(line), lock])?

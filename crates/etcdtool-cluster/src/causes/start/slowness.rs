@@ -50,10 +50,7 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
 fn large_reads(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     let (applied, answered) = (&log.requests.applied_reads, &log.requests.answered_reads);
-    let groups = applied
-        .iter()
-        .chain(answered)
-        .filter(|(_, it)| it.count >= MIN_LARGE_READS);
+    let groups = applied.iter().chain(answered).filter(|(_, it)| it.count >= MIN_LARGE_READS);
     let (prefix, reads) = groups.max_by_key(|(_, it)| it.count)?;
     let keys = match prefix.as_str() {
         "" => "all keys".to_owned(),
@@ -66,9 +63,7 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
             log.source,
             until(reads)
         )),
-        answered
-            .get(prefix)
-            .map(|it| format!("the last one came from {}", it.text)),
+        answered.get(prefix).map(|it| format!("the last one came from {}", it.text)),
     ];
     let cause = case.cause(
         "large-ranges",
@@ -98,9 +93,7 @@ fn stalled_disk(case: &Case<'_>) -> Option<Cause> {
     )?;
     Some(
         cause
-            .now(Step::advice(
-                "find out what else used the disk at that time",
-            ))
+            .now(Step::advice("find out what else used the disk at that time"))
             .then(Step::advice("give etcd a disk of its own")),
     )
 }
@@ -111,9 +104,8 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let Some(log) = case.log else {
         return Vec::new();
     };
-    let drifts = log
-        .others()
-        .filter_map(|(id, peer)| Some((id, peer.events.get(&LogEvent::PeerClock)?)));
+    let drifts =
+        log.others().filter_map(|(id, peer)| Some((id, peer.events.get(&LogEvent::PeerClock)?)));
     let is_drift = |it: &Tally| it.count > 2 || it.largest > MAX_PROBE_DELAY || log.is_excerpt();
     let drifts = Vec::from_iter(drifts.filter(|(_, it)| is_drift(it)));
     let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
@@ -125,20 +117,14 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
             (Some(peer.as_str()), "behind")
         };
         let name = member.unwrap_or(who);
-        Cause::new(
-            "clock-drift",
-            member,
-            format!("the clock of {name} is {side}"),
-        )
-        .evidence(format!(
-            "{}: {who} is {} ahead of {peer}{}",
-            log.source,
-            duration(drift.largest),
-            until(drift)
-        ))
-        .now(Step::advice(format!(
-            "synchronize the clock of {name} with NTP"
-        )))
+        Cause::new("clock-drift", member, format!("the clock of {name} is {side}"))
+            .evidence(format!(
+                "{}: {who} is {} ahead of {peer}{}",
+                log.source,
+                duration(drift.largest),
+                until(drift)
+            ))
+            .now(Step::advice(format!("synchronize the clock of {name} with NTP")))
     });
     causes.collect()
 }
@@ -155,11 +141,8 @@ fn busiest_client(case: &Case<'_>, cause: &str) -> Option<String> {
     if cause == "large-ranges" && large_reads(case).is_some() {
         return None;
     }
-    let clients = log
-        .requests
-        .clients
-        .iter()
-        .filter(|((method, _), _)| methods.contains(&method.as_str()));
+    let clients =
+        log.requests.clients.iter().filter(|((method, _), _)| methods.contains(&method.as_str()));
     let ((method, host), it) = clients.max_by_key(|(_, it)| it.count)?;
     let (source, count, address) = (&log.source, it.count, &it.text);
     Some(format!(
@@ -168,14 +151,10 @@ fn busiest_client(case: &Case<'_>, cause: &str) -> Option<String> {
 }
 
 fn duration(seconds: f64) -> String {
-    format!(
-        "{:?}",
-        rounded(Duration::try_from_secs_f64(seconds).unwrap_or_default())
-    )
+    format!("{:?}", rounded(Duration::try_from_secs_f64(seconds).unwrap_or_default()))
 }
 
 fn until(tally: &Tally) -> String {
     let time = tally.time.map(shown_time);
-    time.map(|time| format!(", last at {time}"))
-        .unwrap_or_default()
+    time.map(|time| format!(", last at {time}")).unwrap_or_default()
 }

@@ -50,10 +50,9 @@ pub(super) fn unresolved<'a>(
     let all = case.log.into_iter().flat_map(|log| &log.transfers);
     all.filter_map(move |(to, transfers)| {
         let (name, is_working) = match to {
-            Some(id) => (
-                Some(case.sources.name_of(id)),
-                case.sources.listed(id).is_some_and(works),
-            ),
+            Some(id) => {
+                (Some(case.sources.name_of(id)), case.sources.listed(id).is_some_and(works))
+            }
             None => (case.name.clone(), case.works()),
         };
         let receiver = to.as_ref().or(case.id.as_ref());

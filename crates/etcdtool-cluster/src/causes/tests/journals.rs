@@ -24,12 +24,7 @@ pub(super) fn diagnose(log: &str) -> Diagnosis {
     let mut log = LogOutput::read("log", log.as_bytes());
     log.use_failed_start();
     let mut diagnosis = Diagnosis::default();
-    diagnosis.add(Sources {
-        seen: None,
-        logs: &[log],
-        files: None,
-        now: time::now(),
-    });
+    diagnosis.add(Sources { seen: None, logs: &[log], files: None, now: time::now() });
     diagnosis
 }
 
@@ -45,14 +40,7 @@ fn result(log: &str) -> &'static str {
 
 #[test]
 fn newest_start_counts_in_any_order_of_files() {
-    let orders = [
-        [0, 1, 2],
-        [0, 2, 1],
-        [1, 0, 2],
-        [1, 2, 0],
-        [2, 0, 1],
-        [2, 1, 0],
-    ];
+    let orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
     for (newest, expected) in [(&FAILED[..], "wal-corrupt"), (&RUNNING[..], "nothing")] {
         for older in [&FAILED[..], &RUNNING[..]] {
             let files = [lines(1, older), lines(20, older), lines(40, newest)];
@@ -101,8 +89,7 @@ fn journal(program: &str, further: &[String]) -> String {
     let lines = lines(1, &RUNNING);
     let own = lines.lines().map(|line| format!("{program}[700]: {line}"));
     let all = own.chain(further.iter().cloned());
-    all.map(|it| format!("Jan 31 12:01:00 host {it}\n"))
-        .collect()
+    all.map(|it| format!("Jan 31 12:01:00 host {it}\n")).collect()
 }
 
 #[test]
@@ -120,11 +107,7 @@ fn kill_counts_for_the_unit_that_runs_etcd() {
         ("etcd@agent", "etcd", "out-of-memory"),
         ("etcd-backup", "etcd", "nothing"),
     ] {
-        assert_eq!(
-            result(&journal(program, &[killed(unit)])),
-            expected,
-            "{unit}"
-        );
+        assert_eq!(result(&journal(program, &[killed(unit)])), expected, "{unit}");
     }
     let failed =
         "systemd[1]: etcd-sync.service: Main process exited, code=exited, status=1/FAILURE";

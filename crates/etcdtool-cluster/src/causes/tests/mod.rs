@@ -78,9 +78,7 @@ const STARTS: &[(&str, &str, &str)] = &[
 ];
 
 fn path(file: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../../tests/incidents")
-        .join(file)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/incidents").join(file)
 }
 
 fn observation(incident: &str) -> Observation {
@@ -89,22 +87,14 @@ fn observation(incident: &str) -> Observation {
 
 /// Only a recent observation shows a quorum.
 fn as_of_now(incident: &str) -> Observation {
-    Observation {
-        taken: time::now(),
-        ..observation(incident)
-    }
+    Observation { taken: time::now(), ..observation(incident) }
 }
 
 fn of_start(incident: &str, seen: Option<&Observation>, files: Option<&MemberFiles>) -> Diagnosis {
     let log = File::open(path(&format!("{incident}.log"))).unwrap();
     let logs = &[LogOutput::read("m3.log", log)];
     let mut diagnosis = seen.map(Diagnosis::of).unwrap_or_default();
-    diagnosis.add(Sources {
-        seen,
-        logs,
-        files,
-        now: time::now(),
-    });
+    diagnosis.add(Sources { seen, logs, files, now: time::now() });
     diagnosis
 }
 
@@ -126,11 +116,7 @@ fn text(step: &Step) -> String {
 
 fn gives_up_data(diagnosis: &Diagnosis) -> bool {
     let mut steps = diagnosis.causes.iter().flat_map(|it| &it.now).map(text);
-    steps.any(|step| {
-        ["mv ", "aside", "member replace"]
-            .iter()
-            .any(|it| step.contains(it))
-    })
+    steps.any(|step| ["mv ", "aside", "member replace"].iter().any(|it| step.contains(it)))
 }
 
 #[test]
@@ -172,14 +158,8 @@ fn each_rule_for_a_running_cluster_has_a_recording() {
 #[test]
 fn leader_is_not_moved_if_all_disks_are_slow() {
     let found = Diagnosis::of(&observation("disk-slow-all"));
-    assert_eq!(
-        names(&found),
-        ["disk-slow m1", "disk-slow m2", "disk-slow m3"]
-    );
-    assert!(
-        found.causes.iter().all(|it| it.now.is_empty()),
-        "{found:#?}"
-    );
+    assert_eq!(names(&found), ["disk-slow m1", "disk-slow m2", "disk-slow m3"]);
+    assert!(found.causes.iter().all(|it| it.now.is_empty()), "{found:#?}");
 }
 
 #[test]
@@ -221,11 +201,7 @@ fn repaired_log_is_a_cause_only_without_the_cluster() {
 #[test]
 fn files_decide_between_causes_with_the_same_log() {
     for (incident, applied_index, state) in [
-        (
-            "db-missing",
-            0,
-            State::Mismatch(Mismatch::DatabaseBehind(21)),
-        ),
+        ("db-missing", 0, State::Mismatch(Mismatch::DatabaseBehind(21))),
         ("db-old", 7, State::Mismatch(Mismatch::DatabaseBehind(21))),
         ("wal-missing", 30, State::NoWalFiles),
         ("data-wiped", 0, State::NoWalDir),
@@ -250,10 +226,7 @@ fn files_decide_between_causes_with_the_same_log() {
 #[test]
 fn log_without_files_gives_up_no_data() {
     for (incident, ..) in STARTS {
-        let stale = Observation {
-            taken: time::now() - 3600,
-            ..observation(incident)
-        };
+        let stale = Observation { taken: time::now() - 3600, ..observation(incident) };
         for seen in [None, Some(&stale)] {
             let found = of_start(incident, seen, None);
             assert!(!gives_up_data(&found), "{incident}: {found:#?}");

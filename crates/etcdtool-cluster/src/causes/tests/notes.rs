@@ -24,14 +24,9 @@ fn start(minute: i64) -> String {
 
 fn notes(log: &str) -> Vec<String> {
     let diagnosis = diagnose(log);
-    assert!(
-        diagnosis.gaps.iter().all(|gap| !gap.is_essential),
-        "{diagnosis:#?}"
-    );
+    assert!(diagnosis.gaps.iter().all(|gap| !gap.is_essential), "{diagnosis:#?}");
     let notes = diagnosis.notes.iter();
-    notes
-        .map(|it| format!("{}: {}", it.summary, it.line))
-        .collect()
+    notes.map(|it| format!("{}: {}", it.summary, it.line)).collect()
 }
 
 #[test]
@@ -117,14 +112,8 @@ fn transfers_count_for_each_receiver_until_the_log_cannot_know_more() {
     let after = |rest: &str| names(&diagnose(&(slow.clone() + &line(101, "info", rest))));
     let [b2, c3] = ["snapshot-transfer-fails b2", "snapshot-transfer-fails c3"];
     assert_eq!(after(r#""compact""#), [c3, b2]);
-    assert_eq!(
-        after(r#""removed member","removed-remote-peer-id":"c3""#),
-        [b2]
-    );
-    assert_eq!(
-        after(r#""raft.node: a1 changed leader from a1 to b2 at term 3""#),
-        [""; 0]
-    );
+    assert_eq!(after(r#""removed member","removed-remote-peer-id":"c3""#), [b2]);
+    assert_eq!(after(r#""raft.node: a1 changed leader from a1 to b2 at term 3""#), [""; 0]);
     let single = diagnose(&failure(0, "c3")).notes;
     assert!(single[0].summary.ends_with("to c3 failed"), "{single:?}");
 }
@@ -132,18 +121,11 @@ fn transfers_count_for_each_receiver_until_the_log_cannot_know_more() {
 #[test]
 fn worst_stall_outlasts_many_small_ones() {
     let stall = |hour: i64, took: &str| {
-        line(
-            hour * 60,
-            "warn",
-            &format!(r#""slow fdatasync","took":"{took}""#),
-        )
+        line(hour * 60, "warn", &format!(r#""slow fdatasync","took":"{took}""#))
     };
     let small = String::from_iter((2..30).map(|hour| stall(hour, "1.1s")));
     let found = notes(&(stall(0, "1.1s") + &stall(1, "12s") + &small + &start(40 * 60)));
-    assert!(
-        found.len() == 5 && found[0].contains("up to 12s"),
-        "{found:#?}"
-    );
+    assert!(found.len() == 5 && found[0].contains("up to 12s"), "{found:#?}");
 }
 
 #[test]

@@ -22,10 +22,7 @@ fn files() -> MemberFiles {
     let number = |id: &str| u64::from_str_radix(id, 16).unwrap();
     MemberFiles {
         data_dir: DATA_DIR.into(),
-        ids: Some(Ids {
-            member: number(&m3.id),
-            cluster: number(&seen.cluster_id.unwrap()),
-        }),
+        ids: Some(Ids { member: number(&m3.id), cluster: number(&seen.cluster_id.unwrap()) }),
         state: State::WalDamaged("wrong checksum".to_owned()),
         ..safety::tests::files()
     }
@@ -92,21 +89,9 @@ fn data_is_moved_unless_the_cluster_may_lack_a_write() {
 #[test]
 fn certificate_shows_the_deployment() {
     for (certificate, part, expected) in [
-        (
-            "/etc/kubernetes/pki/etcd/peer.crt",
-            0,
-            "move etcd.yaml back",
-        ),
-        (
-            "/etc/kubernetes/static-pod-certs/peer.crt",
-            0,
-            "forceRedeploymentReason",
-        ),
-        (
-            "/system/secrets/etcd/peer.crt",
-            1,
-            "talosctl etcd remove-member",
-        ),
+        ("/etc/kubernetes/pki/etcd/peer.crt", 0, "move etcd.yaml back"),
+        ("/etc/kubernetes/static-pod-certs/peer.crt", 0, "forceRedeploymentReason"),
+        ("/system/secrets/etcd/peer.crt", 1, "talosctl etcd remove-member"),
     ] {
         let flag = format!("\"--peer-cert-file={certificate}\",\"--name\"");
         let log = recorded_log(INCIDENT).replace("\"--name\"", &flag);
@@ -122,10 +107,7 @@ fn data_directory_shows_the_deployment() {
         log.replace("127.0.0.1", "etcd-2.etcd-headless.default.svc")
     };
     for (directory, expected) in [
-        (
-            "/none/rancher/k3s/server/db/etcd-tmp",
-            "stop the service k3s",
-        ),
+        ("/none/rancher/k3s/server/db/etcd-tmp", "stop the service k3s"),
         ("/none/rancher/rke2/server/db/etcd", "rke2-killall.sh"),
         ("/none/bitnami/etcd/data", "volume claim"),
     ] {
@@ -169,10 +151,7 @@ fn steps_are_general_without_evidence_of_a_deployment() {
 #[test]
 fn intact_files_contradict_the_log() {
     let state = State::Sound;
-    let found = diagnose(
-        &recorded_log(INCIDENT),
-        Some(&MemberFiles { state, ..files() }),
-    );
+    let found = diagnose(&recorded_log(INCIDENT), Some(&MemberFiles { state, ..files() }));
     assert_eq!(names(&found), ["member-down m3"]);
     let mut gaps = found.gaps.iter();
     assert!(gaps.any(|gap| gap.subject.contains("are intact")));
@@ -183,10 +162,9 @@ fn log_of_another_member_costs_no_data() {
     let own = recorded_log(INCIDENT);
     // This start of m3 is from another cluster, so it has the name of m3 and another ID. It is dated before.
     let earlier = recorded_log("wal-torn").replace("\"ts\":\"2", "\"ts\":\"1");
-    for (start, expected) in [
-        (own.replace("m3", "m2"), "has lines of several members"),
-        (earlier, "it has another ID"),
-    ] {
+    for (start, expected) in
+        [(own.replace("m3", "m2"), "has lines of several members"), (earlier, "it has another ID")]
+    {
         let found = diagnose(&(start + &own), None);
         assert_keeps_data(&found);
         let [now, _] = remedy(&found);

@@ -16,9 +16,7 @@ fn numbered_keys(count: usize) -> Vec<Bytes> {
 #[test]
 fn heartbeats_do_not_push_a_lost_write_out_of_the_tail() {
     let heartbeats = || std::iter::repeat_n(Action::Write(put(b"a", b"1")), 9000);
-    let own = [Action::Write(put(b"b", b"1"))]
-        .into_iter()
-        .chain(heartbeats());
+    let own = [Action::Write(put(b"b", b"1"))].into_iter().chain(heartbeats());
     let cluster = Store::after(&Vec::from_iter(heartbeats().chain(heartbeats().take(1))));
     let mut files = Files::intact(own.collect());
     for applied in [files.applied, None] {

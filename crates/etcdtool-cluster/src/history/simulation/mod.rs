@@ -35,13 +35,8 @@ struct Store {
 
 impl Store {
     fn after(entries: &[Action<'static>]) -> Self {
-        let mut store = Self {
-            revision: 1,
-            index: 0,
-            compacted: 0,
-            denied: None,
-            changes: Vec::new(),
-        };
+        let mut store =
+            Self { revision: 1, index: 0, compacted: 0, denied: None, changes: Vec::new() };
         entries.iter().for_each(|entry| store.apply(entry));
         store
     }
@@ -72,11 +67,7 @@ impl Store {
                     }
                 }
             }
-            Operation::Txn {
-                conditions,
-                success,
-                failure,
-            } => {
+            Operation::Txn { conditions, success, failure } => {
                 let holds = conditions.iter().all(|condition| {
                     let found = self.get(condition.key, self.revision);
                     found.is_some_and(|record| Target::Value(record.value) == condition.target)
@@ -105,10 +96,7 @@ impl Store {
 
     /// The verdict of this cluster, by the steps of `compare`.
     fn judge(&self, tail: &Tail) -> History {
-        let position = Position {
-            revision: self.revision,
-            index: self.index,
-        };
+        let position = Position { revision: self.revision, index: self.index };
         let early = verdict::of_files(tail, false).or_else(|| verdict::of_position(tail, position));
         early.unwrap_or_else(|| {
             let readings = tail.writes.iter().map(|write| {
@@ -147,10 +135,7 @@ fn random_entry(rng: &mut Rng) -> Action<'static> {
         0..=1 => return Action::None,
         2..=6 => put(b"a", b"1"),
         7..=8 => Operation::Delete { key, end: b"" },
-        9 => Operation::Delete {
-            key: b"c",
-            end: b"f",
-        },
+        9 => Operation::Delete { key: b"c", end: b"f" },
         10..=11 => Operation::Txn {
             conditions: vec![Condition {
                 key,
@@ -183,13 +168,7 @@ impl Files {
     /// The files after a clean stop.
     fn intact(entries: Vec<Action<'static>>) -> Self {
         let end = entries.len();
-        Self {
-            entries,
-            applied: Some(end),
-            committed: end,
-            purged: 0,
-            readable: end,
-        }
+        Self { entries, applied: Some(end), committed: end, purged: 0, readable: end }
     }
 
     fn random(entries: Vec<Action<'static>>, rng: &mut Rng) -> Self {
@@ -218,27 +197,16 @@ impl Files {
             ..Tail::default()
         };
         if self.applied.is_some() {
-            let (database, mut records) = (
-                Store::after(&self.entries[..applied]),
-                NewestRecords::default(),
-            );
+            let (database, mut records) =
+                (Store::after(&self.entries[..applied]), NewestRecords::default());
             tail.revision = database.revision;
-            database
-                .changes
-                .iter()
-                .for_each(|(_, record)| records.add(*record));
+            database.changes.iter().for_each(|(_, record)| records.add(*record));
             records.finish(&mut tail);
         }
         let mut writes = LoggedWrites::new(tail.revision, self.purged <= applied, false);
         for place in applied.max(self.purged)..self.readable {
             let action = self.entries[place].clone();
-            writes.add(
-                &Request {
-                    action,
-                    ..Request::default()
-                },
-                place < self.committed,
-            );
+            writes.add(&Request { action, ..Request::default() }, place < self.committed);
         }
         writes.finish(&mut tail);
         tail
@@ -292,10 +260,8 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
             }
             cluster.apply(&random_entry(rng));
             let history = cluster.judge(&tail);
-            let (verdict, lost) = (
-                name(&history),
-                lost_changes(&member, &fork, files.purged, &cluster),
-            );
+            let (verdict, lost) =
+                (name(&history), lost_changes(&member, &fork, files.purged, &cluster));
             let is_compacted = cluster.compacted > 0;
             let is_clean = files.applied == Some(files.entries.len()) && !tail.has_unread_entries;
             // Without proof in either direction, scripts get the exit code that they have always got.
@@ -306,10 +272,7 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
                 // With a whole database and the cluster's whole history, the answer is exact.
                 _ => (!is_clean || is_compacted) && is_compatible(),
             };
-            assert!(
-                is_right,
-                "{history:?}\nlost: {lost:?}\n{files:?}\n{cluster:?}"
-            );
+            assert!(is_right, "{history:?}\nlost: {lost:?}\n{files:?}\n{cluster:?}");
             let case = match (is_behind, is_compacted) {
                 (true, false) => "behind",
                 (true, true) => "behind, compacted",
@@ -321,9 +284,7 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
     });
     let percent = |case, verdicts: &[&str]| {
         let of_case = counts.iter().filter(|((other, _), _)| *other == case);
-        let chosen = of_case
-            .clone()
-            .filter(|((_, verdict), _)| verdicts.contains(verdict));
+        let chosen = of_case.clone().filter(|((_, verdict), _)| verdicts.contains(verdict));
         100 * chosen.map(|(_, count)| count).sum::<u32>()
             / of_case.map(|(_, count)| count).sum::<u32>()
     };
@@ -331,8 +292,5 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
     assert!(percent("behind", &accepted) >= 85, "{counts:?}");
     assert!(percent("behind", &["shared"]) >= 50, "{counts:?}");
     assert!(percent("behind, compacted", &accepted) >= 65, "{counts:?}");
-    assert!(
-        percent("lost", &["differs", "unknown", "unconfirmed"]) >= 70,
-        "{counts:?}"
-    );
+    assert!(percent("lost", &["differs", "unknown", "unconfirmed"]) >= 70, "{counts:?}");
 }

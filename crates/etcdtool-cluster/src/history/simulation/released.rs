@@ -43,11 +43,7 @@ fn add(operation: &Operation<'static>, puts: &mut Vec<Put>) {
     match operation {
         Operation::Put { key, value, .. } => {
             let (value, revision) = (value.unwrap(), None);
-            let put = Put {
-                key,
-                value,
-                revision,
-            };
+            let put = Put { key, value, revision };
             puts.insert(0, put);
         }
         Operation::Delete { key, end } => {

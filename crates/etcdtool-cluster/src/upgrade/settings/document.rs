@@ -15,9 +15,7 @@ const PASSED: [&str; 2] = ["etcd-arg", "etcd-arg+"];
 /// Whether a text with this first line is YAML or JSON. The keys of all these formats begin in lower case.
 pub(super) fn begins_with(line: &str) -> bool {
     let word = line.split_whitespace().next().unwrap_or_default();
-    let key = word
-        .strip_suffix(':')
-        .map(|it| it.trim_matches(['"', '\'']));
+    let key = word.strip_suffix(':').map(|it| it.trim_matches(['"', '\'']));
     let is_list = |rest: &str| rest.trim().is_empty() || rest.trim().starts_with(['{', '"']);
     matches!(word, "---" | "%YAML" | "-")
         || word.starts_with('{')
@@ -41,11 +39,7 @@ impl EtcdSettings {
         if depth > MAX_DEPTH {
             return Err("it is nested too deeply".to_owned());
         }
-        let position = Position {
-            depth,
-            is_top: true,
-            is_of_etcd: false,
-        };
+        let position = Position { depth, is_top: true, is_of_etcd: false };
         for document in yaml::documents(text, usize::MAX)? {
             self.add_value(&document, position);
         }
@@ -53,10 +47,7 @@ impl EtcdSettings {
     }
 
     fn add_value(&mut self, value: &Value, position: Position) {
-        let below = Position {
-            is_top: false,
-            ..position
-        };
+        let below = Position { is_top: false, ..position };
         match value {
             Value::Object(map) => self.add_map(map, position),
             Value::Array(list) => {
@@ -92,9 +83,7 @@ impl EtcdSettings {
                     self.include(&format!("the ConfigMap {}", text_of(name)));
                 }
                 if key == "env_file" {
-                    items(value)
-                        .iter()
-                        .for_each(|it| self.include(&text_of(it)));
+                    items(value).iter().for_each(|it| self.include(&text_of(it)));
                 }
                 self.add_key(key, &text_of(value), position.is_top);
                 let below = Position {
@@ -132,9 +121,7 @@ fn named_value(map: &Map<String, Value>) -> Option<(&str, String)> {
 
 /// The items of a list, or else the value itself.
 fn items(value: &Value) -> &[Value] {
-    value
-        .as_array()
-        .map_or(std::slice::from_ref(value), Vec::as_slice)
+    value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
 }
 
 fn is_line(value: &Value) -> bool {

@@ -72,10 +72,7 @@ impl EtcdSettings {
     }
 
     fn named(source: &str) -> Self {
-        Self {
-            source: source.to_owned(),
-            ..Self::default()
-        }
+        Self { source: source.to_owned(), ..Self::default() }
     }
 
     /// Whether the source was parsed and contains no etcd setting.
@@ -168,8 +165,7 @@ impl EtcdSettings {
     }
 
     fn include(&mut self, file: &str) {
-        self.environment_files
-            .extend((!file.is_empty()).then(|| file.to_owned()));
+        self.environment_files.extend((!file.is_empty()).then(|| file.to_owned()));
     }
 
     /// Adds `NAME=VALUE`, with or without dashes.

@@ -15,8 +15,7 @@ pub(super) fn is_script(text: &str) -> bool {
     first_words.any(|word| {
         // Do not mistake base64 padding for an assignment.
         let is_base64 = word.ends_with('=') && !word.contains('_');
-        word.split_once('=')
-            .is_some_and(|(name, _)| is_name(name) && !is_base64)
+        word.split_once('=').is_some_and(|(name, _)| is_name(name) && !is_base64)
             || word.starts_with("#!")
             || (word.starts_with('[') && word.ends_with(']'))
             || word.ends_with("etcd")
@@ -28,10 +27,7 @@ pub(super) fn is_script(text: &str) -> bool {
 /// in a systemd unit.
 pub(super) fn code(text: &str) -> impl Iterator<Item = &str> {
     let is_comment = |line: &str| line.starts_with(['#', ';']) && !line.starts_with(";;");
-    let lines = text
-        .lines()
-        .map(str::trim)
-        .filter(move |it| !is_comment(it));
+    let lines = text.lines().map(str::trim).filter(move |it| !is_comment(it));
     let mut quote = None;
     lines.map(move |line| {
         let mut before = ' ';

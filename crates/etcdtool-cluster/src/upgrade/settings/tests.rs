@@ -86,10 +86,7 @@ fn other_content_is_a_problem() {
         ("\u{1f}\u{fffd}\u{8}\0", "not text"),
         ("args:\n  - --name=a\n {{- end }}", "invalid YAML in line"),
         ("{\"args\": [\"--name=a\"", "invalid YAML"),
-        (
-            "Error from server: pods \"etcd\" not found",
-            "no systemd unit",
-        ),
+        ("Error from server: pods \"etcd\" not found", "no systemd unit"),
         ("{{- if .Values.on }}", "no systemd unit"),
         ("<html\n  lang=en>Not found</html>", "no systemd unit"),
         ("-----BEGIN CERTIFICATE-----\nMIIB=\n", "no systemd unit"),
@@ -105,10 +102,7 @@ fn included_files_are_named() {
     let settings = EtcdSettings::of_file("it", unit);
     let files = Vec::from_iter(settings.included_files());
     assert_eq!(files, ["/etc/default/etcd", "a.yaml"]);
-    for text in [
-        ". etcd.env\nexec etcd $ARGS",
-        "etcd:\n  env_file: [etcd.env]",
-    ] {
+    for text in [". etcd.env\nexec etcd $ARGS", "etcd:\n  env_file: [etcd.env]"] {
         let settings = EtcdSettings::of_file("it", text);
         assert_eq!(Vec::from_iter(settings.included_files()), ["etcd.env"]);
     }
@@ -121,8 +115,6 @@ fn value_is_that_which_etcd_uses() {
     assert_eq!(settings.value("data-dir"), Some("my data"));
     assert_eq!(settings.value("wal-dir"), Some("w"));
     assert_eq!(settings.value("name"), None);
-    settings
-        .all
-        .extend(EtcdSettings::of_file("it", "data-dir: c").all);
+    settings.all.extend(EtcdSettings::of_file("it", "data-dir: c").all);
     assert_eq!(settings.value("data-dir"), Some("c"));
 }

@@ -64,10 +64,7 @@ fn wrong_added_prefix(
         "the keys of the file have this prefix already"
     } else if !added.ends_with(b"/")
         && !directory.starts_with(&with_slash)
-        && stale
-            .keys
-            .iter()
-            .any(|key| key.key().starts_with(&with_slash))
+        && stale.keys.iter().any(|key| key.key().starts_with(&with_slash))
     {
         "the slash at its end is probably missing"
     } else {

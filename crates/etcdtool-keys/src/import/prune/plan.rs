@@ -64,10 +64,7 @@ pub fn plan(
         });
     }
     notices.extend(mistakes::find(prefix, rewrite, files, &stale).map(Notice::Risk));
-    PrunePlan {
-        deletions: stale.keys,
-        notices,
-    }
+    PrunePlan { deletions: stale.keys, notices }
 }
 
 /// Fails if there are more deletions than `--max-deletes` allows. Separate from `plan`, so that `--dry-run` can list them first.

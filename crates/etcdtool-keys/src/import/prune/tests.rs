@@ -24,17 +24,11 @@ fn export(prefix: &str, keys: &str) -> Inspected {
         leases: false,
         part: None,
     });
-    Inspected {
-        header,
-        ..file(keys)
-    }
+    Inspected { header, ..file(keys) }
 }
 
 fn pair(key: &str) -> Pair<'_> {
-    Pair {
-        key: key.as_bytes(),
-        ..Pair::default()
-    }
+    Pair { key: key.as_bytes(), ..Pair::default() }
 }
 
 /// Prunes a cluster with three keys.
@@ -84,22 +78,10 @@ fn keys_of_any_file_leased_keys_and_checkpoints_stay() {
         let (mut lock, mut checkpoint) = (pair("a/lock"), pair("a/mirror"));
         (lock.lease, checkpoint.value) = (5, br#"{"format":"etcdtool-mirror"}"#);
         let mut stale = StaleKeys::default();
-        for key in [
-            pair("a/first"),
-            lock,
-            checkpoint,
-            pair("a/old"),
-            pair("a/second"),
-        ] {
+        for key in [pair("a/first"), lock, checkpoint, pair("a/old"), pair("a/second")] {
             stale.add(key, &files);
         }
-        let plan = plan(
-            b"a/",
-            &PrefixRewrite::default(),
-            skips_leased,
-            &files,
-            stale,
-        );
+        let plan = plan(b"a/", &PrefixRewrite::default(), skips_leased, &files, stale);
         assert_eq!(deleted(&plan), [b"a/old"]);
         assert_eq!(plan.notices, notices);
     }

@@ -1,10 +1,7 @@
 use super::*;
 
 fn value(value: &[u8]) -> Option<Pair<'_>> {
-    Some(Pair {
-        value,
-        ..Pair::default()
-    })
+    Some(Pair { value, ..Pair::default() })
 }
 
 fn all(path: &Path) -> Vec<Undoable> {
@@ -40,32 +37,16 @@ fn writes_are_returned_last_first_without_an_incomplete_line() {
     file.write_all(b"{\"key\":\"c\",\"exi").unwrap();
     assert_eq!(all(&path).len(), 4);
 
-    let old = Pair {
-        value: b"old",
-        lease: 7,
-        ..Pair::default()
-    };
+    let old = Pair { value: b"old", lease: 7, ..Pair::default() };
     let mut log = UndoLog::open(&path, 0xab).unwrap();
     log.add(b"\xfe", Some(old), None).unwrap();
     log.sync().unwrap();
     let all = all(&path);
     let keys: Vec<_> = all.iter().map(|it| (&*it.key, it.line)).collect();
-    assert_eq!(
-        keys,
-        [
-            (&b"\xfe"[..], 6),
-            (b"b", 5),
-            (b"b", 4),
-            (b"b", 3),
-            (b"a", 2)
-        ]
-    );
+    assert_eq!(keys, [(&b"\xfe"[..], 6), (b"b", 5), (b"b", 4), (b"b", 3), (b"a", 2)]);
     assert!(all[0].old.as_ref().unwrap().equals(old));
     assert_eq!(all[0].new, None);
-    assert_eq!(
-        (&all[4].new, &all[4].old),
-        (&value(b"\xff").map(KeyState::from), &None)
-    );
+    assert_eq!((&all[4].new, &all[4].old), (&value(b"\xff").map(KeyState::from), &None));
     assert!(UndoFile::is_undo_file(&path));
 }
 

@@ -50,11 +50,9 @@ impl CheckpointFile {
         text.push(b'\n');
         self.0.save(&text).map_err(|error| {
             let path = self.0.path().display();
-            Error::failed(format!("saving the checkpoint {path} failed"))
-                .because(&error)
-                .hint(
-                    "the last saved checkpoint is still valid: changes since then will be repeated",
-                )
+            Error::failed(format!("saving the checkpoint {path} failed")).because(&error).hint(
+                "the last saved checkpoint is still valid: changes since then will be repeated",
+            )
         })
     }
 

@@ -67,8 +67,7 @@ impl Cluster {
             let options = Some(request.options());
             Ok(kv.get(request.range.key(), options).await?.0)
         });
-        read.await
-            .map_err(|error| error.about("reading the checkpoint"))
+        read.await.map_err(|error| error.about("reading the checkpoint"))
     }
 
     /// Asks for the cluster's position. `keys` must be a range that the user may read.
@@ -106,10 +105,7 @@ impl Cluster {
     async fn read_data(&self, key: Vec<u8>) -> Result<Option<CheckpointData>> {
         let found = self.read(KeyRange::single(key)).await?;
         // Ignore an unreadable checkpoint here, because `resume` reports it.
-        Ok(found
-            .kvs
-            .first()
-            .and_then(|kv| CheckpointData::parse(&kv.value).ok()))
+        Ok(found.kvs.first().and_then(|kv| CheckpointData::parse(&kv.value).ok()))
     }
 
     /// Finds a mirror from a different source cluster that writes to the same prefix in this cluster.
@@ -140,10 +136,7 @@ impl Cluster {
         };
         Ok(checkpoints.kvs.into_iter().find_map(|kv| {
             let data = CheckpointData::parse(&kv.value).ok().filter(&matches)?;
-            Some(OtherMirror {
-                key: kv.key,
-                description: data.mirror(),
-            })
+            Some(OtherMirror { key: kv.key, description: data.mirror() })
         }))
     }
 }
@@ -210,10 +203,7 @@ impl Checkpoint {
         let mut checkpoint = Self {
             destination,
             data,
-            storage: Storage::Key {
-                key: key.clone(),
-                mod_revision: 0,
-            },
+            storage: Storage::Key { key: key.clone(), mod_revision: 0 },
             is_destination_restored: false,
         };
         for _ in 0..MAX_CLAIMS {
@@ -377,8 +367,7 @@ impl Checkpoint {
                     let is_applied = match &mut self.storage {
                         // Record this revision, because later writes require their keys to be unchanged since this response.
                         Storage::File { .. } => {
-                            self.note_destination(Some(answer.revision), has_reconnected)
-                                .await?;
+                            self.note_destination(Some(answer.revision), has_reconnected).await?;
                             answer.succeeded
                         }
                         Storage::Key { mod_revision, .. } if answer.succeeded => {
@@ -413,10 +402,7 @@ impl Checkpoint {
             // A comparison may have written keys, so refresh the destination's revision.
             self.note_destination(None, true).await?;
         }
-        if let Storage::File {
-            file, destination, ..
-        } = &self.storage
-        {
+        if let Storage::File { file, destination, .. } = &self.storage {
             data.destination = Some(DestinationState::new(destination));
             file.save(&data)?;
         }
@@ -431,19 +417,10 @@ impl Checkpoint {
     /// Records the destination's revision after a write, or asks for it. Fails if the destination was restored. Only a checkpoint
     /// file needs this check, because a checkpoint key is rolled back together with the data.
     async fn note_destination(&mut self, written: Option<i64>, must_ask: bool) -> Result<()> {
-        let Storage::File {
-            destination,
-            keys,
-            checked,
-            ..
-        } = &mut self.storage
-        else {
+        let Storage::File { destination, keys, checked, .. } = &mut self.storage else {
             return Ok(());
         };
-        let mut now = Position {
-            revision: written.unwrap_or_default(),
-            ..Position::default()
-        };
+        let mut now = Position { revision: written.unwrap_or_default(), ..Position::default() };
         if must_ask || checked.elapsed() >= CHECK_INTERVAL {
             (now, *checked) = (self.destination.position(keys).await?, Instant::now());
         }

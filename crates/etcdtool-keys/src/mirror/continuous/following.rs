@@ -94,8 +94,7 @@ impl<'a> Following<'a> {
             stats.behind_since = None;
         });
         loop {
-            self.checkpoint
-                .note_source_surplus(self.watcher.min_surplus());
+            self.checkpoint.note_source_surplus(self.watcher.min_surplus());
             self.checkpoint.note_write(self.watcher.witness());
             let within = self.checkpoint.data().within;
             let next = self.queue.next(self.max_changes, self.max_bytes, within);

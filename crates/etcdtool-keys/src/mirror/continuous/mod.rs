@@ -83,10 +83,7 @@ impl ContinuousMirror {
             _ if self.options.prune => Delete::All,
             0 => Delete::None,
             // The checkpoint shows which keys this mirror has written.
-            first => Delete::Mirrored {
-                first,
-                last: first + i64::from(checkpoint.within > 0),
-            },
+            first => Delete::Mirrored { first, last: first + i64::from(checkpoint.within > 0) },
         }
     }
 
@@ -126,11 +123,7 @@ impl ContinuousMirror {
                 let stats = self.stats.get();
                 if stats.deletes > earlier_deletes {
                     let keys = counted(stats.deletes - earlier_deletes, "key", "keys");
-                    let bound = if stats.is_lower_bound {
-                        "at least "
-                    } else {
-                        ""
-                    };
+                    let bound = if stats.is_lower_bound { "at least " } else { "" };
                     let message = format!("deleted {bound}{keys} that only the destination had");
                     self.reporter.status(&message);
                 }
@@ -206,9 +199,7 @@ impl ContinuousMirror {
         let source_cluster = self.source_cluster().await?;
         let destination = self.cluster(&self.destination);
         let (place, rewrite) = (&self.options.checkpoint, &self.options.rewrite);
-        destination
-            .completed_checkpoint(place, source_cluster, rewrite)
-            .await
+        destination.completed_checkpoint(place, source_cluster, rewrite).await
     }
 
     async fn claim(&self, source_cluster: u64) -> Result<Checkpoint> {
@@ -265,8 +256,7 @@ impl ContinuousMirror {
                 "run it without --prune, which compares all keys and deletes none; then --prune --dry-run counts the keys that only the destination has",
             ));
         }
-        self.reporter
-            .status(&format!("{message}: comparing all keys"));
+        self.reporter.status(&format!("{message}: comparing all keys"));
         Ok(())
     }
 
@@ -327,12 +317,7 @@ impl ContinuousMirror {
 
     /// Warns once that mirrored copies of leased keys do not expire.
     pub fn warn_of_leases(&self, keys: u64) {
-        if keys > 0
-            && !self
-                .stats
-                .has_warned_of_leases
-                .swap(true, Ordering::Relaxed)
-        {
+        if keys > 0 && !self.stats.has_warned_of_leases.swap(true, Ordering::Relaxed) {
             self.reporter.warn(&format!(
                 "keys without their lease at the destination: {keys}; they do not expire there unless the mirror is running"
             ));
@@ -351,23 +336,18 @@ impl ContinuousMirror {
         let position = self.cluster(&self.source).position(&keys).await;
         let position = position.map_err(|error| error.about("querying the source"))?;
         // Overwrite the revision instead of keeping the maximum, because a restored source has a lower one.
-        self.stats
-            .update(|stats| stats.source_revision = position.revision);
+        self.stats.update(|stats| stats.source_revision = position.revision);
         Ok(position)
     }
 
     async fn count_source(&self, keys: KeyRange) -> Result<PbRangeResponse> {
-        let request = GetRequest {
-            count_only: true,
-            ..GetRequest::of(keys.for_reading())
-        };
+        let request = GetRequest { count_only: true, ..GetRequest::of(keys.for_reading()) };
         let read = retry_unreachable(&self.source, self.options.retry_policy, async || {
             let mut kv = self.source.with_command_timeout().kv().await?;
             let options = Some(request.options());
             Ok(kv.get(request.range.key(), options).await?.0)
         });
-        read.await
-            .map_err(|error| error.about("querying the source"))
+        read.await.map_err(|error| error.about("querying the source"))
     }
 
     fn comparison(&self, delete: Delete, activity: &str) -> Comparison<'_> {
@@ -450,15 +430,10 @@ impl ContinuousMirror {
             Err(error) => return Err(error),
         };
         // Remember the newest write only if the source has a raft log, as the watcher does.
-        let newest = comparison
-            .newest_write()
-            .map(|write| write.read_at(differences.revision));
+        let newest = comparison.newest_write().map(|write| write.read_at(differences.revision));
         checkpoint.note_write(newest.as_ref().filter(|_| source.min_surplus.is_some()));
         checkpoint.save(differences.revision).await?;
-        let message = format!(
-            "all keys as of revision {} are copied",
-            differences.revision
-        );
+        let message = format!("all keys as of revision {} are copied", differences.revision);
         self.reporter.status(&message);
         self.warn_of_leases(differences.leases_dropped);
         let has_gap = self.stats.get().has_gap;

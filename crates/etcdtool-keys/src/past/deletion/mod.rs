@@ -159,10 +159,7 @@ fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
         let first = recent.iter().position(Deleted::is_continuation);
         let (before, parts) = recent.split_at(first.unwrap_or(0));
         let is_above = |it: &&Deleted| it.keys.len() < 3 && parts.iter().all(|p| p.is_below(it));
-        return (
-            before.len() - before.iter().rev().take_while(is_above).count(),
-            false,
-        );
+        return (before.len() - before.iter().rev().take_while(is_above).count(), false);
     };
     let mut parts = Vec::from_iter(recent.iter().skip(start));
     let has_marks = parts.iter().skip(1).all(|it| it.is_continuation());
@@ -266,19 +263,12 @@ mod tests {
 
     #[test]
     fn unclear_deletions_have_a_revision_before_all_their_parts() {
-        let unmarked = |size| {
-            Vec::from_iter(0..300)
-                .chunks(size)
-                .map(<[u32]>::to_vec)
-                .collect()
-        };
+        let unmarked = |size| Vec::from_iter(0..300).chunks(size).map(<[u32]>::to_vec).collect();
         let mut interrupted = marked(0..300, 128);
         interrupted.insert(2, vec![999]);
         let mut seen_in_part = marked(0..300, 128);
         seen_in_part.truncate(2);
-        seen_in_part
-            .iter_mut()
-            .for_each(|keys| keys.retain(|key| (165..=172).contains(key)));
+        seen_in_part.iter_mut().for_each(|keys| keys.retain(|key| (165..=172).contains(key)));
         let [even, odd] = [0, 1].map(|first| marked((first..900).step_by(2), 128));
         let at_once = even.into_iter().zip(odd).flat_map(<[_; 2]>::from).collect();
         let with_conflict = vec![vec![8], vec![7, 6], vec![5], vec![3, 2, 1]];
@@ -294,11 +284,7 @@ mod tests {
             with_conflict,
             single_rest,
         ] {
-            assert_eq!(
-                found(&[range(1000..1500), parts.clone()]),
-                (11, None),
-                "{parts:?}"
-            );
+            assert_eq!(found(&[range(1000..1500), parts.clone()]), (11, None), "{parts:?}");
         }
     }
 

@@ -19,9 +19,7 @@ pub async fn last_deletion(
     range: &KeyRange,
     progress: &Progress,
 ) -> Result<LastDeletion> {
-    let now = watch::now(&cluster.with_command_timeout(), range)
-        .await?
-        .revision;
+    let now = watch::now(&cluster.with_command_timeout(), range).await?.revision;
     let mut window = FIRST_WINDOW;
     loop {
         let start = now - window;

@@ -141,10 +141,7 @@ impl History {
                 }
                 let events = chunk.pairs().map(|pair| {
                     let kv = Some(pair?.into());
-                    Ok(Event {
-                        kv,
-                        ..Event::default()
-                    })
+                    Ok(Event { kv, ..Event::default() })
                 });
                 return events.collect::<Result<_>>().map(Some);
             }
@@ -252,11 +249,7 @@ impl History {
     fn compaction_of(&self, ended: &Message) -> Result<i64> {
         let response = &ended.response;
         match response.compact_revision {
-            0 => Err(refusal(
-                FAILED,
-                self.watcher.endpoint(),
-                &response.cancel_reason,
-            )),
+            0 => Err(refusal(FAILED, self.watcher.endpoint(), &response.cancel_reason)),
             compacted => Ok(compacted),
         }
     }
@@ -275,10 +268,7 @@ impl History {
         let request = GetRequest {
             revision: compacted,
             mod_revision: (ended.next_revision, 0),
-            sort: Sort {
-                target: SortTarget::Mod,
-                order: SortOrder::Ascend,
-            },
+            sort: Sort { target: SortTarget::Mod, order: SortOrder::Ascend },
             ..GetRequest::of(self.range.clone())
         };
         let options = ScanOptions::relaxed(&self.connection).with_mode(ReadMode::SingleCall);

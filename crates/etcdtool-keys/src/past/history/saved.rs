@@ -41,12 +41,7 @@ struct Period {
 impl SavedHistory {
     /// Creates an empty history, for reading without a cluster.
     pub fn new(range: KeyRange) -> Self {
-        Self {
-            range,
-            changes: BTreeMap::new(),
-            uncompacted: None,
-            oldest: None,
-        }
+        Self { range, changes: BTreeMap::new(), uncompacted: None, oldest: None }
     }
 
     /// Begins with the changes that the cluster still has.
@@ -77,22 +72,14 @@ impl SavedHistory {
     /// not continue this snapshot, which means that the cluster was restored to an earlier state.
     pub fn add_snapshot(&mut self, snapshot: &Snapshot) -> Result<bool> {
         let snapshot = Period::read(snapshot, &self.range)?;
-        if self
-            .oldest
-            .as_ref()
-            .is_some_and(|it| !it.continues(&snapshot))
-        {
+        if self.oldest.as_ref().is_some_and(|it| !it.continues(&snapshot)) {
             return Ok(false);
         }
-        let deletions = self
-            .oldest
-            .iter()
-            .flat_map(|it| it.deletions_since(&snapshot));
+        let deletions = self.oldest.iter().flat_map(|it| it.deletions_since(&snapshot));
         for (change_id, change) in by_revision(snapshot.changes.iter().cloned().chain(deletions)) {
             self.changes.entry(change_id).or_insert(change);
         }
-        self.uncompacted
-            .get_or_insert(snapshot.compact_revision + 1..=snapshot.revision);
+        self.uncompacted.get_or_insert(snapshot.compact_revision + 1..=snapshot.revision);
         self.oldest = Some(snapshot);
         Ok(true)
     }
@@ -103,10 +90,7 @@ impl SavedHistory {
         by_revision(events.iter().cloned()).all(|(change_id, event)| {
             match self.changes.get(&change_id) {
                 Some(known) => written(known) == written(&event),
-                None => self
-                    .uncompacted
-                    .as_ref()
-                    .is_none_or(|it| !it.contains(&change_id.0)),
+                None => self.uncompacted.as_ref().is_none_or(|it| !it.contains(&change_id.0)),
             }
         })
     }
@@ -114,8 +98,7 @@ impl SavedHistory {
     /// Adds events saved by `backup follow`. Returns false and adds nothing if they contradict the known changes.
     pub fn add_events(&mut self, events: Vec<Event>) -> bool {
         let is_same_history = self.agrees_with(&events);
-        self.changes
-            .extend(by_revision(events.into_iter()).filter(|_| is_same_history));
+        self.changes.extend(by_revision(events.into_iter()).filter(|_| is_same_history));
         is_same_history
     }
 

@@ -70,11 +70,7 @@ async fn read(
     let (mut next, mut size, mut max_size) = (counted_from, 1, OPERATIONS as i64);
     while next < last {
         let end = last.min(next + size);
-        match connection
-            .with_command_timeout()
-            .count_at(range, next..end)
-            .await
-        {
+        match connection.with_command_timeout().count_at(range, next..end).await {
             Ok(counts) if counts.iter().all(|count| *count == scan.count()) => next = end,
             Ok(_) => return Ok(Silence::Changes),
             Err(error) if size > 1 && error.is_request_too_large() => max_size = size / 2,
@@ -99,12 +95,7 @@ async fn keys_at(
     revision: i64,
     limit: i64,
 ) -> Result<Scan> {
-    let request = GetRequest {
-        revision,
-        limit,
-        keys_only: true,
-        ..GetRequest::of(range)
-    };
+    let request = GetRequest { revision, limit, keys_only: true, ..GetRequest::of(range) };
     let options = ScanOptions::relaxed(connection);
     Scan::start(connection.clone(), request, options).await
 }

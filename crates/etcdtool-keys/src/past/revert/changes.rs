@@ -42,11 +42,7 @@ pub struct WrittenKeys<'a> {
 
 impl<'a> WrittenKeys<'a> {
     pub fn new(revisions: &'a Revisions) -> Self {
-        Self {
-            revisions,
-            keys: BTreeMap::new(),
-            checksum: WriteChecksum::default(),
-        }
+        Self { revisions, keys: BTreeMap::new(), checksum: WriteChecksum::default() }
     }
 
     /// Processes the next event. Pass all events from the first revision to undo up to now. Fails if a needed previous value was
@@ -115,10 +111,7 @@ impl<'a> WrittenKeys<'a> {
 
     /// Builds the undo plan. `ended` holds the old states' leases that have expired or were revoked.
     pub fn plan(self, ended: &HashSet<i64>) -> Undo {
-        let mut undo = Undo {
-            has_writes: !self.keys.is_empty(),
-            ..Undo::default()
-        };
+        let mut undo = Undo { has_writes: !self.keys.is_empty(), ..Undo::default() };
         for Written { mut change, later } in self.keys.into_values() {
             if !differs(&change) {
                 continue;

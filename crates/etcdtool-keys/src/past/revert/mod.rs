@@ -18,19 +18,12 @@ const SNAPSHOT_HINT: &str = "use --from FILE to take the earlier state from a sn
 
 /// The hint for finding a revision.
 pub fn history_hint() -> Message {
-    message!(
-        "`{}` lists the revisions",
-        Suggestion::on_cluster("history")
-    )
+    message!("`{}` lists the revisions", Suggestion::on_cluster("history"))
 }
 
 /// Adds a hint if the earlier state is compacted.
 pub fn mention_snapshot(error: Error) -> Error {
-    if error.is(ServerError::Compacted) {
-        error.hint(SNAPSHOT_HINT)
-    } else {
-        error
-    }
+    if error.is(ServerError::Compacted) { error.hint(SNAPSHOT_HINT) } else { error }
 }
 
 /// The last revision that has changed the value, the lease or the existence of a key.
@@ -46,12 +39,7 @@ pub struct LastChange {
 
 impl LastChange {
     pub fn deletion(revision: i64) -> Self {
-        Self {
-            revision,
-            verb: "deleted",
-            repetitions: 0,
-            last_writes: revision,
-        }
+        Self { revision, verb: "deleted", repetitions: 0, last_writes: revision }
     }
 
     pub fn notice(&self) -> Notice {
@@ -75,11 +63,7 @@ pub struct Search {
 
 impl Search {
     pub fn new(current: PbKeyValue) -> Self {
-        Self {
-            last_writes: current.mod_revision,
-            earliest: current,
-            repetitions: 0,
-        }
+        Self { last_writes: current.mod_revision, earliest: current, repetitions: 0 }
     }
 
     /// The revision at which the key must be read next.
@@ -126,10 +110,7 @@ fn is_repetition(earlier: &PbKeyValue, later: &PbKeyValue) -> bool {
 }
 
 fn refusal(reason: &str) -> Error {
-    Error::new(
-        Kind::ConditionNotMet,
-        format!("nothing was written: {reason}"),
-    )
+    Error::new(Kind::ConditionNotMet, format!("nothing was written: {reason}"))
 }
 
 /// Fails unless the range is a single key. Several keys have no common last change: different clients may have changed them at
@@ -148,9 +129,7 @@ pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChang
     if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
         let error =
             Error::usage("no keys existed at that point: this would delete every key in the store");
-        let del = Suggestion::on_cluster("del")
-            .arg("")
-            .words("--prefix --all");
+        let del = Suggestion::on_cluster("del").arg("").words("--prefix --all");
         return Err(error.hint(message!("`{}` deletes every key", del)));
     }
     let Some(last) = last else {

@@ -88,17 +88,12 @@ fn write_after_the_search_is_not_taken_back() {
         }
         check_changes(&KeyRange::single("k"), &changes, Some(last))
     };
-    let (repeated, deleted) = (
-        search(&["a", "b", "b"], 0).unwrap(),
-        LastChange::deletion(5),
-    );
+    let (repeated, deleted) = (search(&["a", "b", "b"], 0).unwrap(), LastChange::deletion(5));
     check(repeated, &["k a b"], 5).unwrap();
     check(deleted, &["k a -"], 0).unwrap();
-    for changed in [
-        check(repeated, &["k a c"], 6),
-        check(deleted, &["k a c"], 6),
-        check(repeated, &[], 0),
-    ] {
+    for changed in
+        [check(repeated, &["k a c"], 6), check(deleted, &["k a c"], 6), check(repeated, &[], 0)]
+    {
         assert_fails(changed, Kind::ConditionNotMet, "has just changed");
     }
 }

@@ -113,18 +113,16 @@ pub fn plan<'a>(
                 && existing.binary_search(key).is_err()
                 && may_be_selected(selection, key, undecided)
         }
-        Chosen::Likely | Chosen::Outdated | Chosen::Later => plan
-            .differences
-            .binary_search_by_key(&key.as_slice(), KeyDifference::key)
-            .is_ok(),
+        Chosen::Likely | Chosen::Outdated | Chosen::Later => {
+            plan.differences.binary_search_by_key(&key.as_slice(), KeyDifference::key).is_ok()
+        }
     });
     let undecided = Vec::from_iter(undecided.map(|(key, undecided)| (key.as_slice(), undecided)));
     if only_certain {
         let is_decided = |key: &KeyDifference| !doubts.undecided.contains_key(key.key());
         plan.differences.retain(is_decided);
     }
-    plan.notices
-        .extend(describe_undecided(&undecided, only_certain));
+    plan.notices.extend(describe_undecided(&undecided, only_certain));
     Ok((plan, undecided))
 }
 
@@ -132,13 +130,9 @@ pub fn plan<'a>(
 fn may_be_selected(selection: &Selection, key: &[u8], undecided: &Undecided) -> bool {
     let candidates = undecided.candidates.iter();
     let values = candidates.filter_map(|candidate| candidate.value.as_deref());
-    values.chain([&[][..]]).any(|value| {
-        selection.filter.accepts(&Pair {
-            key,
-            value,
-            ..Pair::default()
-        })
-    })
+    values
+        .chain([&[][..]])
+        .any(|value| selection.filter.accepts(&Pair { key, value, ..Pair::default() }))
 }
 
 fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> Vec<Notice> {

@@ -49,9 +49,7 @@ pub const HISTORY: Terms = Terms {
 
 /// Returns the found deletion and a notice that describes it. Turns every other search result into an error.
 pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(Deletion, Notice)> {
-    let Terms {
-        source, step, flag, ..
-    } = terms;
+    let Terms { source, step, flag, .. } = terms;
     let (kind, message, hint) = match found {
         LastDeletion::Found(deletion) => {
             let notice = describe_deletion(&deletion, terms);
@@ -95,9 +93,7 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
 }
 
 fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {
-    let Terms {
-        step, steps, flag, ..
-    } = terms;
+    let Terms { step, steps, flag, .. } = terms;
     let mut message = match deletion.revisions {
         (first, last) if first < last => format!("last deletion: {steps} {first} to {last}"),
         (_, last) => format!("last deletion: {step} {last}"),
@@ -112,11 +108,7 @@ fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {
 
 pub fn describe_keys(range: &KeyRange) -> String {
     let key = printable(range.key());
-    if range.is_single() {
-        format!("'{key}'")
-    } else {
-        format!("keys with the prefix '{key}'")
-    }
+    if range.is_single() { format!("'{key}'") } else { format!("keys with the prefix '{key}'") }
 }
 
 /// Whether `undelete` must fail because none of the requested keys existed in the earlier state. A request for a single key that
@@ -145,10 +137,8 @@ pub fn plan(
         let message = format!("no {selected}key of that state is missing");
         notices.push(Notice::Status(message));
     }
-    let restores_leased = matches!(
-        selection.ended_leases,
-        Some(EndedLeases::Renew | EndedLeases::Permanent)
-    );
+    let restores_leased =
+        matches!(selection.ended_leases, Some(EndedLeases::Renew | EndedLeases::Permanent));
     // Skip leased keys, because they belong to a running process such as a lock holder.
     if deletion.is_some() && !selection.range.is_single() && !restores_leased {
         differences.retain(|key| key.old.as_ref().is_none_or(|old| old.lease == 0));
@@ -159,10 +149,7 @@ pub fn plan(
             "leaving out {keys} with a lease: {state_flag} restores all keys"
         )));
     }
-    Plan {
-        differences,
-        notices,
-    }
+    Plan { differences, notices }
 }
 
 /// Whether `deletion` deleted the key. Always true for `None`, which means that the user restores the missing keys from an

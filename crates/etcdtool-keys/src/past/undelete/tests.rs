@@ -8,18 +8,11 @@ use crate::past::fixtures::{assert_fails, changes, differences};
 use crate::past::wal::{Chosen, Doubts, Undecided};
 
 fn all_keys() -> Selection {
-    Selection {
-        range: KeyRange::prefix(""),
-        filter: KeyFilter::default(),
-        ended_leases: None,
-    }
+    Selection { range: KeyRange::prefix(""), filter: KeyFilter::default(), ended_leases: None }
 }
 
 fn single_key() -> Selection {
-    Selection {
-        range: KeyRange::single("a"),
-        ..all_keys()
-    }
+    Selection { range: KeyRange::single("a"), ..all_keys() }
 }
 
 fn matching(glob: &str) -> Selection {
@@ -30,11 +23,7 @@ fn matching(glob: &str) -> Selection {
 
 /// The deletion of these keys in the revisions 10 to 12.
 fn deletion(keys: &str) -> Deletion {
-    Deletion {
-        revisions: (10, 12),
-        keys: keys.split(' ').map(Vec::from).collect(),
-        previous: None,
-    }
+    Deletion { revisions: (10, 12), keys: keys.split(' ').map(Vec::from).collect(), previous: None }
 }
 
 fn names<'a>(keys: impl Iterator<Item = &'a [u8]>) -> String {
@@ -90,10 +79,7 @@ fn empty_plan_has_a_reason() {
 #[test]
 fn deletion_of_a_prefix_returns_keys_with_a_lease_only_on_request() {
     let (keys, last) = (["a 1@5 -", "b 1 -"], deletion("a b"));
-    let with = |ended_leases| Selection {
-        ended_leases,
-        ..all_keys()
-    };
+    let with = |ended_leases| Selection { ended_leases, ..all_keys() };
     for choice in [None, Some(EndedLeases::Skip)] {
         let plan = undelete(&with(choice), &keys, Some(&last));
         let warning = "leaving out 1 key with a lease: --rev 9 restores all keys";
@@ -113,11 +99,9 @@ fn deletion_of_a_prefix_returns_keys_with_a_lease_only_on_request() {
 
 #[test]
 fn state_without_the_keys_fails_unless_the_single_key_exists() {
-    for (lines, single, prefix) in [
-        (&[][..], true, true),
-        (&["a - 1"], false, true),
-        (&["a 1 -"], false, false),
-    ] {
+    for (lines, single, prefix) in
+        [(&[][..], true, true), (&["a - 1"], false, true), (&["a 1 -"], false, false)]
+    {
         assert_eq!(lacks_keys(&single_key().range, &changes(lines)), single);
         assert_eq!(lacks_keys(&all_keys().range, &changes(lines)), prefix);
     }
@@ -138,10 +122,7 @@ fn only_a_clear_deletion_is_accepted() {
     for (found, kind, text) in cases {
         assert_fails(accept(found, &range, &HISTORY), kind, text);
     }
-    let found = LastDeletion::Found(Deletion {
-        previous: Some((5, 7)),
-        ..deletion("a/1")
-    });
+    let found = LastDeletion::Found(Deletion { previous: Some((5, 7)), ..deletion("a/1") });
     let status = "last deletion: entries 10 to 12; the previous one is entry 7: --until-index 4 also restores that";
     let (_, notice) = accept(found, &range, &LOG).unwrap();
     assert_eq!(notice, Notice::Status(status.into()));
@@ -149,17 +130,10 @@ fn only_a_clear_deletion_is_accepted() {
 
 fn doubts(keys: &[(&str, Chosen)]) -> Doubts {
     let undecided = |&(key, chosen): &(&str, Chosen)| {
-        let undecided = Undecided {
-            candidates: Vec::new(),
-            later: None,
-            chosen,
-        };
+        let undecided = Undecided { candidates: Vec::new(), later: None, chosen };
         (Vec::from(key), undecided)
     };
-    Doubts {
-        undecided: keys.iter().map(undecided).collect(),
-        ..Doubts::default()
-    }
+    Doubts { undecided: keys.iter().map(undecided).collect(), ..Doubts::default() }
 }
 
 fn log_state<'a>(lines: &[&str], doubts: &'a Doubts) -> LogState<'a> {
@@ -184,10 +158,7 @@ fn risks(plan: &Plan) -> Vec<&str> {
 #[test]
 fn only_doubtful_entries_of_the_deletion_are_reported() {
     let warning = |entries: &[u64]| {
-        refusal_warning(
-            &deletion("a"),
-            &BTreeSet::from_iter(entries.iter().copied()),
-        )
+        refusal_warning(&deletion("a"), &BTreeSet::from_iter(entries.iter().copied()))
     };
     assert_eq!(warning(&[9, 13]), None);
     for (entries, last) in [(&[10][..], "entry 10:"), (&[10, 12, 13], "entry 12:")] {
@@ -226,15 +197,8 @@ fn keys_older_than_the_log_are_mentioned_if_the_deletion_may_have_had_some() {
         (all_keys(), false, None, 0, false),
         (single_key(), true, None, 0, false),
     ] {
-        let doubts = Doubts {
-            may_lack,
-            ..Doubts::default()
-        };
-        let state = LogState {
-            deletion,
-            last_incomplete,
-            ..log_state(&["a 1 -"], &doubts)
-        };
+        let doubts = Doubts { may_lack, ..Doubts::default() };
+        let state = LogState { deletion, last_incomplete, ..log_state(&["a 1 -"], &doubts) };
         let (plan, _) = log::plan(&selection, state, false).unwrap();
         let warning = "entries 5 to 20; keys that were last written before can be missing";
         assert_eq!(risks(&plan), Vec::from_iter(warns.then_some(warning)));
@@ -286,9 +250,7 @@ fn undecided_keys_that_would_not_return_are_not_named() {
 #[test]
 fn long_list_of_undecided_keys_is_cut() {
     let keys = Vec::from_iter((10..21).map(|number| number.to_string()));
-    let doubts = doubts(&Vec::from_iter(
-        keys.iter().map(|key| (&**key, Chosen::Absent)),
-    ));
+    let doubts = doubts(&Vec::from_iter(keys.iter().map(|key| (&**key, Chosen::Absent))));
     let (plan, _) = log::plan(&all_keys(), log_state(&["a 1 -"], &doubts), false).unwrap();
     let listed = "assuming the absence of 11 keys: 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, …";
     assert_eq!(risks(&plan), [listed]);

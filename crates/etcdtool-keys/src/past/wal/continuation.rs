@@ -246,8 +246,5 @@ impl WriteAheadLog {
 /// Whether the entry can create a revision.
 fn can_write(entry: LogEntry<'_>) -> bool {
     let action = Request::decode(entry.request).map(|it| it.action);
-    matches!(
-        action,
-        None | Some(Action::Write(_) | Action::RevokeLease(_))
-    )
+    matches!(action, None | Some(Action::Write(_) | Action::RevokeLease(_)))
 }

@@ -83,10 +83,7 @@ impl WriteAheadLog {
     fn apply_later_alarms(&self, model: &mut Model, index: u64) -> Result<()> {
         self.each_entry(index, self.committed, |entry| {
             let request = Request::decode(entry.request).unwrap_or_default();
-            if matches!(
-                request.action,
-                Action::RaiseAlarm(_) | Action::DisarmAlarm(_)
-            ) {
+            if matches!(request.action, Action::RaiseAlarm(_) | Action::DisarmAlarm(_)) {
                 model.apply(entry.index, &request, true, &mut |_, _| {});
             }
             Ok(())

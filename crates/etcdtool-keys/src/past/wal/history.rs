@@ -59,11 +59,7 @@ impl LoggedHistory {
         let mut is_new = log.is_of_new_cluster();
         let backup = backup.map(|it| log.open_backup(it, checkpoint.as_ref()));
         let backup = backup.transpose()?;
-        let mut history = Self {
-            log,
-            first: Model::of_new_cluster(true),
-            backup,
-        };
+        let mut history = Self { log, first: Model::of_new_cluster(true), backup };
         // Each retry drops one assumption that the previous pass disproved.
         loop {
             history.begin(is_new, Origin::unknown(trusts_clients));
@@ -113,15 +109,8 @@ impl LoggedHistory {
                 model.learn_settings(&member.alarms, member.has_auth, member.is_later);
             }
         };
-        let model = self.run(
-            self.log.content.last_index,
-            after_entry,
-            |_, _, _, _| Ok(()),
-        )?;
-        Ok(Survey {
-            origin: model.origin().clone(),
-            matches_member,
-        })
+        let model = self.run(self.log.content.last_index, after_entry, |_, _, _, _| Ok(()))?;
+        Ok(Survey { origin: model.origin().clone(), matches_member })
     }
 
     pub fn log(&self) -> &WriteAheadLog {
@@ -211,8 +200,7 @@ impl LoggedHistory {
         let (log, mut model) = (&self.log, self.first.clone());
         let entries = until.saturating_sub(log.content.start_index);
         let progress =
-            log.reporter
-                .progress("reading the write-ahead log", Some(entries), Unit::Items);
+            log.reporter.progress("reading the write-ahead log", Some(entries), Unit::Items);
         after_entry(&mut model, log.content.start_index);
         log.each_entry(0, until, |entry| {
             progress.advance(1);
@@ -224,16 +212,11 @@ impl LoggedHistory {
                 }
                 Request::default()
             });
-            model.apply(
-                index,
-                &request,
-                index <= log.committed,
-                &mut |write, before| {
-                    if handled.is_ok() {
-                        handled = handle(index, request.user, write, before);
-                    }
-                },
-            );
+            model.apply(index, &request, index <= log.committed, &mut |write, before| {
+                if handled.is_ok() {
+                    handled = handle(index, request.user, write, before);
+                }
+            });
             after_entry(&mut model, index);
             handled
         })?;
@@ -243,10 +226,7 @@ impl LoggedHistory {
 
     /// Fails if a part of the backup was unreadable when it was needed.
     pub(super) fn check_backup(&self) -> Result<()> {
-        let checked = self
-            .backup
-            .iter()
-            .try_for_each(|it| it.base.check_complete());
+        let checked = self.backup.iter().try_for_each(|it| it.base.check_complete());
         checked.map_err(|error| {
             let failed = Error::failed("reading the snapshot failed");
             failed.local_cause(system_reason(&error))
@@ -278,10 +258,10 @@ impl WriteAheadLog {
         });
         let (current, settings) = current.unzip();
         // A running member may have moved past the log since it was read, so fall back to its earlier position.
-        let earlier = self.member.as_ref().map(|member| Checkpoint {
-            index: member.index,
-            revision: member.revision,
-        });
+        let earlier = self
+            .member
+            .as_ref()
+            .map(|member| Checkpoint { index: member.index, revision: member.revision });
         let is_logged = |it: &Checkpoint| (first..=self.committed).contains(&it.index);
         (current.into_iter().chain(earlier).find(is_logged), settings)
     }
@@ -304,10 +284,7 @@ impl WriteAheadLog {
                 self.describe()
             ));
         } else {
-            let reason = format!(
-                "its member {:x} is not in the snapshot",
-                self.content.member
-            );
+            let reason = format!("its member {:x} is not in the snapshot", self.content.member);
             return Err(self.of_other_cluster(reason));
         }
         let base = damage_of(Base::read(file)).map_err(|error| cannot_read(path, &error))?;

@@ -91,9 +91,7 @@ impl WriteAheadLog {
         let (directory, database) = paths.resolve()?;
         let member = database.as_ref().and_then(|database| {
             let read = |it: &Backend<'_>| Ok(Position::of(it)?);
-            Snapshot::of_member(database, reporter)
-                .read(Verify::PagesRead, read)
-                .ok()
+            Snapshot::of_member(database, reporter).read(Verify::PagesRead, read).ok()
         });
         let content = LogContent::read_intact(&directory, needed).map_err(|it| unreadable(&it))?;
         let damage = content.damage.as_ref().or(content.early_end.as_ref());

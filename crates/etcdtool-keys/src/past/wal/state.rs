@@ -116,10 +116,7 @@ impl LoggedHistory {
             ttls: model.ttls().clone(),
         };
         let mut database = TemporaryDatabase::new().map_err(unwritable)?;
-        for key in model
-            .keys()
-            .named(range.key(), range.end().unwrap_or_default())
-        {
+        for key in model.keys().named(range.key(), range.end().unwrap_or_default()) {
             let (candidates, later) = match frozen.remove(key) {
                 Some(old) => (old.candidates, old.later),
                 None => (model.keys().get(key).into_owned(), None),
@@ -139,19 +136,12 @@ impl LoggedHistory {
             // Any key might predate the log. `may_lack` already covers that, so do not report these keys one by one.
             let is_unseen = !likely.exists && candidates.iter().all(|it| it.value.is_none());
             let is_reported = !is_decided && !is_unseen && index_of(key).is_some();
-            let mut undecided = Undecided {
-                candidates,
-                later,
-                chosen,
-            };
+            let mut undecided = Undecided { candidates, later, chosen };
             if let Some(rules) = rules.filter(|_| is_reported) {
                 undecided.chosen = rules.choose(key, &undecided);
             }
             let value = match undecided.chosen {
-                Chosen::Likely => likely
-                    .value
-                    .as_deref()
-                    .map(|it| (it, likely.lease.unwrap_or(0))),
+                Chosen::Likely => likely.value.as_deref().map(|it| (it, likely.lease.unwrap_or(0))),
                 Chosen::Outdated => stored.map(|it| (it.value, it.lease)),
                 Chosen::Later => undecided.later.as_ref().map(|(_, value)| (&**value, 0)),
                 Chosen::Lacking | Chosen::Absent => None,
@@ -172,10 +162,7 @@ impl LoggedHistory {
     pub fn changes(&self, range: &KeyRange, until: u64) -> Result<(KeySource, Entries)> {
         let mut database = TemporaryDatabase::new().map_err(unwritable)?;
         if let Some(backup) = self.backup_keys() {
-            for record in backup
-                .records_from(range.key())
-                .take_while(|it| range.contains(it.key))
-            {
+            for record in backup.records_from(range.key()).take_while(|it| range.contains(it.key)) {
                 let value = Some((record.value, record.lease));
                 database.add(1, record.key, value).map_err(unwritable)?;
             }
@@ -190,9 +177,7 @@ impl LoggedHistory {
             if std::mem::replace(&mut entry, write.index) != write.index {
                 written = HashMap::new();
             }
-            entries
-                .revisions
-                .extend(write.revision.map(|it| (write.index, it)));
+            entries.revisions.extend(write.revision.map(|it| (write.index, it)));
             entries.undecided.extend(write.doubt().map(|_| write.index));
             for key in write.keys {
                 let is_put = matches!(write.change, Change::Put { .. });
@@ -204,9 +189,7 @@ impl LoggedHistory {
                     _ if existed => None,
                     _ => continue,
                 };
-                database
-                    .add(write.index.cast_signed(), key, value)
-                    .map_err(unwritable)?;
+                database.add(write.index.cast_signed(), key, value).map_err(unwritable)?;
             }
             Ok(())
         })?;

@@ -4,10 +4,7 @@ use super::*;
 
 /// The detected format and the keys, or the error.
 fn read(name: &str, text: &str) -> String {
-    let options = ReadOptions {
-        name: PathBuf::from(name),
-        ..ReadOptions::default()
-    };
+    let options = ReadOptions { name: PathBuf::from(name), ..ReadOptions::default() };
     let records = match Records::open(text.as_bytes(), &options) {
         Ok(records) => records,
         Err(error) => return refused(&error, name),
@@ -163,10 +160,7 @@ fn responses_of_the_v2_api_are_detected() {
     }
     let empty = r#"{"action":"get","node":{"dir":true}}"#;
     assert_eq!(read("keys.json", empty), "etcd-v2: ");
-    assert_eq!(
-        read("a.json", r#"{"dir":"/a","nodes":3}"#),
-        "tree: dir=/a nodes=3"
-    );
+    assert_eq!(read("a.json", r#"{"dir":"/a","nodes":3}"#), "tree: dir=/a nodes=3");
     let error = r#"{"errorCode":100,"message":"Key not found","cause":"/x","index":6}"#;
     assert!(read("-", error).contains("it is an error message of etcd"));
 }
@@ -174,35 +168,15 @@ fn responses_of_the_v2_api_are_detected() {
 #[test]
 fn copied_text_is_refused_with_its_cause() {
     for (name, text, reason) in [
-        (
-            "a.json",
-            "```json\n{\"a\": 1}\n```\n",
-            "a code block of a Markdown document",
-        ),
-        (
-            "a.yaml",
-            "a:\n  b: 1\n  c:\u{a0}2\n  d: 3\n",
-            "line 3 has a no-break space",
-        ),
+        ("a.json", "```json\n{\"a\": 1}\n```\n", "a code block of a Markdown document"),
+        ("a.yaml", "a:\n  b: 1\n  c:\u{a0}2\n  d: 3\n", "line 3 has a no-break space"),
         ("a.toml", "a =\u{a0}1\n", "this is a no-break space"),
-        (
-            "a.properties",
-            "a =\u{a0}1\n",
-            "a no-break space is between name and value",
-        ),
+        ("a.properties", "a =\u{a0}1\n", "a no-break space is between name and value"),
     ] {
         let refused = read(name, text);
         assert!(refused.contains(reason), "{name}: {refused}");
     }
-    for name in [
-        "-",
-        "a.json",
-        "a.yaml",
-        "a.toml",
-        "a.properties",
-        "a.csv",
-        "a.lines",
-    ] {
+    for name in ["-", "a.json", "a.yaml", "a.toml", "a.properties", "a.csv", "a.lines"] {
         for text in ["", " \r\n"] {
             assert!(read(name, text).ends_with("the file is empty"), "{name}");
         }

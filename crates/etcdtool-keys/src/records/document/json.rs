@@ -126,10 +126,7 @@ fn explained(error: ReaderError) -> RecordError {
     match error {
         ReaderError::SyntaxError(JsonSyntaxError { kind, location }) => {
             let column = location.line_pos.map_or(0, |position| position.column) + 1;
-            RecordError::file(
-                line(&location),
-                format!("{} (column {column})", reason(kind)),
-            )
+            RecordError::file(line(&location), format!("{} (column {column})", reason(kind)))
         }
         ReaderError::IoError { error, location } => RecordError::unreadable(line(&location), error),
         ReaderError::MaxNestingDepthExceeded { location, .. } => RecordError::file(

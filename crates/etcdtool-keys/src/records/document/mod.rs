@@ -72,9 +72,5 @@ pub(super) fn open_json_or_yaml<'r>(
     let is_json = is_json(start.map_err(|error| RecordError::unreadable(1, error))?);
     // Decode even UTF-8, so that invalid bytes are reported with their line.
     let input = Decoded::new(input, UTF_8);
-    Ok(if is_json {
-        Box::new(Json::new(input))
-    } else {
-        Box::new(Yaml::new(input))
-    })
+    Ok(if is_json { Box::new(Json::new(input)) } else { Box::new(Yaml::new(input)) })
 }

@@ -24,10 +24,7 @@ impl Document for vec::IntoIter<(Event, u64)> {
 
 pub(in crate::records) fn open_toml(text: &[u8]) -> Result<Box<dyn Document>, RecordError> {
     if text.len() > MAX_TEXT {
-        let reason = format!(
-            "TOML files larger than {} MiB are not supported",
-            MAX_TEXT >> 20
-        );
+        let reason = format!("TOML files larger than {} MiB are not supported", MAX_TEXT >> 20);
         return Err(RecordError::file(1, reason));
     }
     let text = from_utf8(text).map_err(|error| {
@@ -47,12 +44,7 @@ pub(in crate::records) fn open_toml(text: &[u8]) -> Result<Box<dyn Document>, Re
         };
         RecordError::file(line, format!("invalid TOML: {reason}{hint}"))
     })?;
-    let mut events = Events {
-        text,
-        events: Vec::new(),
-        offset: 0,
-        line: 1,
-    };
+    let mut events = Events { text, events: Vec::new(), offset: 0, line: 1 };
     events.table(document.as_table());
     Ok(Box::new(events.events.into_iter()))
 }
@@ -133,11 +125,7 @@ pub(in crate::records) fn is_toml(sample: &Sample<'_>) -> bool {
     let is_like = first.starts_with(b"[") || memchr::memmem::find(first, b" = ").is_some();
     let text = String::from_utf8_lossy(sample.text);
     // The sample may end in the middle of a table, so leave out the last table.
-    let end = if sample.is_whole() {
-        None
-    } else {
-        text.rfind("\n[")
-    };
+    let end = if sample.is_whole() { None } else { text.rfind("\n[") };
     let text = text.get(..end.unwrap_or(text.len())).unwrap_or_default();
     is_like && TomlDocument::parse(text).is_ok()
 }

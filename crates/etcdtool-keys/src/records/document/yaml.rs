@@ -14,9 +14,7 @@ use super::{Document, Event, Scalar};
 use crate::records::RecordError;
 
 /// Quotes that word processors insert instead of straight ones.
-const CURLY: &[char] = &[
-    '\u{2018}', '\u{2019}', '\u{201a}', '\u{201c}', '\u{201d}', '\u{201e}',
-];
+const CURLY: &[char] = &['\u{2018}', '\u{2019}', '\u{201a}', '\u{201c}', '\u{201d}', '\u{201e}'];
 
 pub(super) struct Yaml<R: BufRead> {
     parser: Parser<'static, BufferedInput<Chars<R>>>,
@@ -66,11 +64,7 @@ impl<R: BufRead> Yaml<R> {
                     check_plain(&text, is_name)?;
                 }
                 let bytes = bytes(&text, tag.as_deref())?;
-                if is_name {
-                    Event::Name(bytes)
-                } else {
-                    Event::Scalar(Scalar { bytes, is_plain })
-                }
+                if is_name { Event::Name(bytes) } else { Event::Scalar(Scalar { bytes, is_plain }) }
             }
             _ => return Ok(None),
         };

@@ -5,11 +5,7 @@ use proptest::prelude::*;
 use super::*;
 
 fn compare(key: &[u8], operator: CompareOperator, target: CompareTarget) -> Compare {
-    Compare {
-        key: key.to_vec(),
-        operator,
-        target,
-    }
+    Compare { key: key.to_vec(), operator, target }
 }
 
 #[test]
@@ -71,11 +67,7 @@ fn render(compare: &Compare) -> String {
         Less => "<",
         Greater => ">",
     };
-    format!(
-        "{target}({}) {operator} {}",
-        quote(&compare.key),
-        quote(&value)
-    )
+    format!("{target}({}) {operator} {}", quote(&compare.key), quote(&value))
 }
 
 proptest! {

@@ -95,11 +95,7 @@ impl TryFrom<PutInput> for PutRequest {
         }
         Ok(Self {
             key: key(input.key, input.key_base64)?,
-            value: if input.ignore_value {
-                Vec::new()
-            } else {
-                required("value", value)?
-            },
+            value: if input.ignore_value { Vec::new() } else { required("value", value)? },
             lease: input.lease.as_deref().map_or(Ok(0), parse_lease)?,
             prev_kv: input.prev_kv,
             ignore_value: input.ignore_value,
@@ -134,10 +130,7 @@ impl TryFrom<DeleteInput> for DeleteRequest {
     fn try_from(input: DeleteInput) -> Result<Self, String> {
         let key = key(input.key, input.key_base64)?;
         let end = bytes("range_end", input.range_end, input.range_end_base64)?;
-        Ok(Self {
-            range: range(key, input.prefix, input.from_key, end)?,
-            prev_kv: input.prev_kv,
-        })
+        Ok(Self { range: range(key, input.prefix, input.from_key, end)?, prev_kv: input.prev_kv })
     }
 }
 
@@ -188,14 +181,11 @@ fn bytes(
     base64: Option<String>,
 ) -> Result<Option<Vec<u8>>, String> {
     match (text, base64) {
-        (Some(_), Some(_)) => Err(format!(
-            "{field} and {field}_base64 cannot be used together"
-        )),
+        (Some(_), Some(_)) => Err(format!("{field} and {field}_base64 cannot be used together")),
         (Some(text), None) => Ok(Some(text.into_bytes())),
-        (None, Some(base64)) => STANDARD
-            .decode(base64)
-            .map(Some)
-            .map_err(|error| format!("{field}_base64: {error}")),
+        (None, Some(base64)) => {
+            STANDARD.decode(base64).map(Some).map_err(|error| format!("{field}_base64: {error}"))
+        }
         (None, None) => Ok(None),
     }
 }

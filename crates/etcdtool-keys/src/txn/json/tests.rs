@@ -39,18 +39,11 @@ fn requests_are_read() {
     };
     let get = GetRequest {
         limit: 10,
-        sort: Sort {
-            target: SortTarget::Mod,
-            order: SortOrder::Descend,
-        },
+        sort: Sort { target: SortTarget::Mod, order: SortOrder::Descend },
         mod_revision: (0, 9),
         ..GetRequest::of(KeyRange::prefix("a"))
     };
-    let compare = |operator, target| Compare {
-        key: b"a".to_vec(),
-        operator,
-        target,
-    };
+    let compare = |operator, target| Compare { key: b"a".to_vec(), operator, target };
     let delete = |range, prev_kv| Operation::Delete(DeleteRequest { range, prev_kv });
     let expected = TxnRequest {
         compares: vec![
@@ -58,11 +51,7 @@ fn requests_are_read() {
             compare(CompareOperator::Greater, CompareTarget::Value(vec![0xff])),
             compare(CompareOperator::Less, CompareTarget::Lease(0x1f)),
         ],
-        success: vec![
-            Operation::Put(put),
-            Operation::Put(touch),
-            Operation::Get(get),
-        ],
+        success: vec![Operation::Put(put), Operation::Put(touch), Operation::Get(get)],
         failure: vec![
             delete(KeyRange::between("a", "z"), true),
             delete(KeyRange::from_key(""), false),

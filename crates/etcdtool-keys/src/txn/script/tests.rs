@@ -10,11 +10,7 @@ fn shape(script: &Script) -> (usize, Lines<'_>, Lines<'_>) {
         let numbered = lines.iter().map(|line| (line.number, line.text.as_str()));
         numbered.collect()
     }
-    let Script {
-        compares,
-        success,
-        failure,
-    } = script;
+    let Script { compares, success, failure } = script;
     (compares.len(), lines(success), lines(failure))
 }
 
@@ -24,10 +20,7 @@ fn sections_are_read_in_both_modes() {
         let script = parse(FULL, source).unwrap();
         let success = vec![(3, "put a \"b c\""), (4, "get a")];
         assert_eq!(shape(&script), (1, success, vec![(6, "del a")]));
-        assert_eq!(
-            script.success.first().unwrap().words,
-            [&b"put"[..], b"a", b"b c"]
-        );
+        assert_eq!(script.success.first().unwrap().words, [&b"put"[..], b"a", b"b c"]);
     }
 }
 
@@ -56,11 +49,7 @@ fn end_of_file_ends_the_transaction() {
         ("\nput a b", (0, vec![(2, "put a b")], vec![])),
         ("\n\ndel a", (0, vec![], vec![(3, "del a")])),
     ] {
-        assert_eq!(
-            shape(&parse(text, ScriptInput::File).unwrap()),
-            expected,
-            "{text:?}"
-        );
+        assert_eq!(shape(&parse(text, ScriptInput::File).unwrap()), expected, "{text:?}");
     }
 }
 

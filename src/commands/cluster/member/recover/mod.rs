@@ -62,12 +62,7 @@ pub struct RecoverArgs {
     /// Path of etcd, which applies the write-ahead log [default: the one in PATH]
     ///
     /// It must have the cluster's version, and is needed only if the database lacks some writes.
-    #[arg(
-        long,
-        value_name = "PATH",
-        default_value = "etcd",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "PATH", default_value = "etcd", hide_default_value = true)]
     etcd: PathBuf,
     /// Replace the survivor's data, and keep the old data in member.old
     #[arg(long)]
@@ -119,10 +114,7 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     let data_dir = &absolute(&args.survivor).map_err(anyhow::Error::from)?;
     let wal_dir = args.wal_dir.as_deref().map(absolute).transpose();
     let wal_dir = wal_dir.map_err(anyhow::Error::from)?;
-    let old = Directories {
-        data_dir,
-        wal_dir: wal_dir.as_deref(),
-    };
+    let old = Directories { data_dir, wal_dir: wal_dir.as_deref() };
     let in_place =
         (args.in_place && !is_dry_run).then(|| InPlace::open(data_dir, old.wal_dir, reporter));
     let in_place = in_place.transpose()?;
@@ -180,9 +172,7 @@ fn check_needs_recovery(
     if let LogVerdict::Damaged(reason) | LogVerdict::Unknown(reason) =
         LogCheck::run(old.data_dir, old.wal_dir).verdict
     {
-        reporter.status(&format!(
-            "{name} is the only member, but needs a recovery: {reason}"
-        ));
+        reporter.status(&format!("{name} is the only member, but needs a recovery: {reason}"));
         return Ok(());
     }
     let message = format!("{name} is the only member, and needs no recovery; nothing was changed");
@@ -207,9 +197,7 @@ fn read_other(path: &Path, reporter: &Reporter) -> Result<Vec<Survivor>> {
     if path.is_dir() {
         return Ok(vec![SurvivorFiles::read(path, None, reporter)?.survivor]);
     }
-    let text = SavedFile::open(path)?
-        .text()
-        .map_err(|error| error.reason());
+    let text = SavedFile::open(path)?.text().map_err(|error| error.reason());
     let report =
         text.and_then(|text| serde_json::from_str::<Report>(&text).map_err(|it| it.to_string()));
     report.map(|report| report.survivors).map_err(|reason| {

@@ -93,19 +93,8 @@ impl MemberRecoverOutput {
 
     /// The lines about one survivor. `end` is the last entry that is kept, if that is decided.
     fn describe(&self, survivor: &Survivor, end: Option<u64>) -> Vec<String> {
-        let Survivor {
-            term,
-            last_index,
-            revision,
-            keys,
-            commit_index,
-            ..
-        } = survivor;
-        let learner = if survivor.is_learner {
-            ", a learner,"
-        } else {
-            ""
-        };
+        let Survivor { term, last_index, revision, keys, commit_index, .. } = survivor;
+        let learner = if survivor.is_learner { ", a learner," } else { "" };
         let mut lines = vec![format!(
             "{}{learner} in {}: term {term}, last entry {last_index}, revision {revision}, {}",
             survivor.label(),
@@ -133,10 +122,8 @@ impl MemberRecoverOutput {
         }));
         let writes = |count| counted(count, "write", "writes");
         if survivor.logged_writes > 0 {
-            lines.push(format!(
-                "  only in the write-ahead log: {}",
-                writes(survivor.logged_writes)
-            ));
+            lines
+                .push(format!("  only in the write-ahead log: {}", writes(survivor.logged_writes)));
         }
         if survivor.uncommitted_writes > 0 {
             let count = writes(survivor.uncommitted_writes);
@@ -146,17 +133,9 @@ impl MemberRecoverOutput {
         }
         let listed = survivor.uncommitted.iter().take(MAX_LISTED);
         for write in listed {
-            let fate = end.map_or("", |end| {
-                if write.index <= end {
-                    " (kept)"
-                } else {
-                    " (dropped)"
-                }
-            });
-            lines.push(format!(
-                "    entry {}{fate}: {}",
-                write.index, write.request
-            ));
+            let fate =
+                end.map_or("", |end| if write.index <= end { " (kept)" } else { " (dropped)" });
+            lines.push(format!("    entry {}{fate}: {}", write.index, write.request));
         }
         if survivor.uncommitted.len() > MAX_LISTED {
             lines.push("    … -o json lists more".to_owned());
@@ -185,16 +164,9 @@ impl Output for MemberRecoverOutput {
             }
             return writeln!(out, "nothing was changed; {NOT_KNOWN}");
         };
-        let Recovered {
-            cluster_id,
-            last_revision,
-            revision,
-            ..
-        } = recovered;
-        let (data_dir, keys) = (
-            printable(recovered.data_dir.as_bytes()),
-            counted(recovered.keys, "key", "keys"),
-        );
+        let Recovered { cluster_id, last_revision, revision, .. } = recovered;
+        let (data_dir, keys) =
+            (printable(recovered.data_dir.as_bytes()), counted(recovered.keys, "key", "keys"));
         writeln!(
             out,
             "# {data_dir} has the new cluster {cluster_id}: {keys}, revision {last_revision} raised to {revision}"
@@ -204,27 +176,11 @@ impl Output for MemberRecoverOutput {
         for note in Vec::from_iter(recovered.notes.iter().filter(is_shown)) {
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;
         }
-        recovered
-            .old_data
-            .iter()
-            .try_for_each(|old| old.write(out))?;
-        let steps = if out.is_human_readable() {
-            &recovered.service_steps
-        } else {
-            &recovered.steps
-        };
-        for Step {
-            member,
-            purpose,
-            command,
-            ..
-        } in steps
-        {
-            writeln!(
-                out,
-                "\n# on {}: {purpose}\n{command}",
-                printable(member.as_bytes())
-            )?;
+        recovered.old_data.iter().try_for_each(|old| old.write(out))?;
+        let steps =
+            if out.is_human_readable() { &recovered.service_steps } else { &recovered.steps };
+        for Step { member, purpose, command, .. } in steps {
+            writeln!(out, "\n# on {}: {purpose}\n{command}", printable(member.as_bytes()))?;
         }
         Ok(())
     }

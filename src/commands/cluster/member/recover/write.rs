@@ -88,22 +88,12 @@ pub(super) async fn run(
     let bump = Bump::rising(content.revision).revisions;
     let (named, unnamed): (Vec<_>, Vec<_>) =
         files.others().cloned().partition(|it| !it.name.is_empty());
-    let directories = Directories {
-        data_dir: &data_dir,
-        wal_dir,
-    };
+    let directories = Directories { data_dir: &data_dir, wal_dir };
     let flags = cx.connection_flags();
-    let site = Site {
-        new: (&member, directories),
-        old: (files.own(), old),
-        others: &named,
-        flags,
-    };
+    let site = Site { new: (&member, directories), old: (files.own(), old), others: &named, flags };
     let owner = Owner::of(old.data_dir);
-    let (steps, service_steps) = (
-        site.steps(owner.as_ref()),
-        site.service_steps(recovery::settings_file(), owner.as_ref()),
-    );
+    let (steps, service_steps) =
+        (site.steps(owner.as_ref()), site.service_steps(recovery::settings_file(), owner.as_ref()));
     let mut notes = notes(&content, files.own().unwrap_or(&member), &named, &unnamed);
     let mut manual_notes = Vec::from_iter(owner.map(|owner| format!("the etcd commands run as {}, the owner of the old data, so that a service can open their files", owner.user)));
     notes.extend(manual_notes.iter().cloned().map(Message::from));
@@ -119,9 +109,7 @@ pub(super) async fn run(
     let (cluster_id, name, path) = (Id(cluster.id()), member.name.clone(), data_dir.clone());
     let SurvivorFiles { database, .. } = files;
     let old_data = cancellable(move |is_cancelled| {
-        let source: &MappedFile = replayed
-            .as_ref()
-            .map_or(Arc::as_ref(&database), |it| &it.file);
+        let source: &MappedFile = replayed.as_ref().map_or(Arc::as_ref(&database), |it| &it.file);
         let write = |data_dir: &Path, wal_dir: Option<&Path>| {
             let restore = Restore {
                 cluster: &cluster,
@@ -132,9 +120,7 @@ pub(super) async fn run(
                 bump_revision: bump,
                 disable_auth: false,
             };
-            restore
-                .run(source, is_cancelled)
-                .map_err(|error| explain(error, &path))
+            restore.run(source, is_cancelled).map_err(|error| explain(error, &path))
         };
         let Target::InPlace(mut in_place) = target else {
             return write(&path, None).map(|()| None);
@@ -144,11 +130,7 @@ pub(super) async fn run(
         in_place.swap()
     })
     .await?;
-    notes.extend(
-        owner_note(&data_dir)
-            .filter(|_| old_data.is_none())
-            .map(Message::from),
-    );
+    notes.extend(owner_note(&data_dir).filter(|_| old_data.is_none()).map(Message::from));
     Ok(Recovered {
         cluster_id,
         id: Id(member.id),
@@ -219,10 +201,7 @@ fn notes(content: &Content, member: &Member, named: &[Member], unnamed: &[Member
     }
     if content.has_alarms {
         let list = Suggestion::on_cluster("alarm list");
-        notes.push(message!(
-            "the data has an alarm, which can forbid writes: see `{}`",
-            list
-        ));
+        notes.push(message!("the data has an alarm, which can forbid writes: see `{}`", list));
     }
     for member in unnamed {
         let urls = member.peer_urls.join(",");

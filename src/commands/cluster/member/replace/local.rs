@@ -38,28 +38,17 @@ pub(super) async fn run(
     process::check_command(start).map_err(|error| {
         error.add_hint("correct the command after --, or leave it out and start etcd yourself")
     })?;
-    let mut file = args
-        .settings
-        .as_deref()
-        .map(SettingsFile::read)
-        .transpose()?
-        .unwrap_or_default();
+    let mut file =
+        args.settings.as_deref().map(SettingsFile::read).transpose()?.unwrap_or_default();
     let wal_dir = check_directories(data_dir, args.wal_dir.as_deref(), &file)?;
     let mut files = read_files(data_dir, wal_dir.as_deref())?;
     let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
     let members = Vec::from_iter(survey.members.iter().map(|it| it.member.clone()));
-    let urls = peer_urls(
-        name,
-        given_urls.or(file.settings.peer_urls()),
-        &survey,
-        files.as_ref(),
-    )?;
+    let urls = peer_urls(name, given_urls.or(file.settings.peer_urls()), &survey, files.as_ref())?;
     if args.settings.is_some() {
         file.settings.check_member(name, &urls)?;
     }
-    let revisions = survey
-        .answers()
-        .filter_map(|(_, status)| Some(status.header?.revision));
+    let revisions = survey.answers().filter_map(|(_, status)| Some(status.header?.revision));
     let facts = Facts {
         name,
         urls: &urls,
@@ -74,26 +63,17 @@ pub(super) async fn run(
     };
     let Join { old, new, data } = facts.plan()?;
     let is_running = files.as_ref().is_some_and(|it| it.state == State::InUse);
-    if let Some(new) = new
-        .as_ref()
-        .filter(|_| is_running && data == OldData::Stays)
-    {
+    if let Some(new) = new.as_ref().filter(|_| is_running && data == OldData::Stays) {
         check_running(new, &survey, data_dir)?;
-        cx.reporter().status(&format!(
-            "etcd is already running on {}: nothing to replace",
-            shown(data_dir)
-        ));
+        cx.reporter()
+            .status(&format!("etcd is already running on {}: nothing to replace", shown(data_dir)));
         return args.promote(new, Some(&file.settings), cx, printer).await;
     }
     let is_other = |it: &PbMember| {
-        ![&old, &new]
-            .iter()
-            .any(|own| own.as_ref().is_some_and(|own| own.id == it.id))
+        ![&old, &new].iter().any(|own| own.as_ref().is_some_and(|own| own.id == it.id))
     };
     let others = Vec::from_iter(members.into_iter().filter(is_other));
-    let changes = file
-        .settings
-        .changes(name, &urls, &initial_cluster(&others, name, &urls));
+    let changes = file.settings.changes(name, &urls, &initial_cluster(&others, name, &urls));
     if old.is_none() && new.is_none() && !args.change.is_forced() {
         check_no_learner(&others)?;
     }
@@ -125,9 +105,7 @@ pub(super) async fn run(
     if let Some((plan, files)) = aside.as_ref().zip(files.as_ref()) {
         move_aside(plan, files, cx)?;
     }
-    let connection = cx
-        .connector()
-        .connection_to(endpoints, cx.connector().fresh_deadline());
+    let connection = cx.connector().connection_to(endpoints, cx.connector().fresh_deadline());
     let joined = async {
         let mut waiting = args.waiting();
         let new = match new {
@@ -135,23 +113,16 @@ pub(super) async fn run(
             None => replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx).await?,
         };
         // List the members again, because another one may have joined meanwhile and etcd requires the exact list.
-        let mut others = list_members(&connection.with_command_timeout(), true)
-            .await?
-            .members;
+        let mut others = list_members(&connection.with_command_timeout(), true).await?.members;
         others.retain(|it| it.id != new.id && old.as_ref().is_none_or(|old| old.id != it.id));
         Ok::<_, Error>((new, initial_cluster(&others, name, &urls)))
     };
     let (new, all) = joined.await.map_err(|error| error.add_hint(CONTINUE))?;
     let left = file.apply(file.settings.changes(name, &urls, &all), cx)?;
     if !left.is_empty() {
-        file.instruct(
-            &left,
-            &format!(", and then {}start etcd", file.reload_step()),
-            cx,
-        );
+        file.instruct(&left, &format!(", and then {}start etcd", file.reload_step()), cx);
     } else if start.is_empty() {
-        cx.reporter()
-            .line(&format!("{}start etcd now", file.reload_step()));
+        cx.reporter().line(&format!("{}start etcd now", file.reload_step()));
     }
     let start = if left.is_empty() { start } else { &[] };
     let has_wal_dir = wal_dir.is_some();
@@ -174,10 +145,7 @@ fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<
         return Err(Error::new(Kind::ConditionNotMet, message)
             .hint("if it was meant to join, stop etcd now, and repeat the command with the --endpoints of the other members"));
     }
-    let is_healthy = survey
-        .members
-        .iter()
-        .any(|it| it.member.id == member.id && it.is_healthy());
+    let is_healthy = survey.members.iter().any(|it| it.member.id == member.id && it.is_healthy());
     let is_corrupt = survey
         .alarms()
         .iter()
@@ -214,35 +182,21 @@ fn check_directories(
     let has_data = |path: &Path| exists(&path.join("member"));
     let is_local = |path: &Path| file.is_editable() || has_data(path) && !has_data(data_dir);
     let configured = |flag| {
-        file.settings
-            .value(flag)
-            .map(Path::new)
-            .filter(|it| it.is_absolute() && is_local(it))
+        file.settings.value(flag).map(Path::new).filter(|it| it.is_absolute() && is_local(it))
     };
-    let real = |path: &Path| {
-        path.canonicalize()
-            .or_else(|_| std::path::absolute(path))
-            .ok()
-    };
+    let real = |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).ok();
     for (flag, given) in [("data-dir", Some(data_dir)), ("wal-dir", wal_dir)] {
-        if let Some((own, given)) = configured(flag)
-            .zip(given)
-            .filter(|(own, given)| real(own) != real(given))
+        if let Some((own, given)) =
+            configured(flag).zip(given).filter(|(own, given)| real(own) != real(given))
         {
-            let message = format!(
-                "--{flag} is {}, but the settings have {}",
-                shown(given),
-                shown(own)
-            );
+            let message =
+                format!("--{flag} is {}, but the settings have {}", shown(given), shown(own));
             return Err(Error::usage(message).hint(format!(
                 "specify the directory that etcd uses; if etcd runs in a container that has the directory under another path, {WITHOUT_SETTINGS}"
             )));
         }
     }
-    match (
-        wal_dir.or(configured("wal-dir")),
-        file.settings.value("wal-dir"),
-    ) {
+    match (wal_dir.or(configured("wal-dir")), file.settings.value("wal-dir")) {
         (None, Some(own)) => Err(Error::usage(format!(
             "the settings have the wal-dir {}",
             printable(own.as_bytes())
@@ -326,22 +280,15 @@ async fn plan_moves(
     safety::check_directory(files, &id).map_err(refusal)?;
     let is_confirmed = guard.yes || guard.dry_run || is_forced || cx.must_ask(guard);
     if *data == OldData::OfEarlierCluster && !is_confirmed {
-        let error = Error::new(
-            Kind::ConditionNotMet,
-            format!("nothing was moved: {EARLIER_CLUSTER}"),
-        );
+        let error =
+            Error::new(Kind::ConditionNotMet, format!("nothing was moved: {EARLIER_CLUSTER}"));
         return Err(error.hint("--yes moves them aside"));
     }
     let mut plan = set_aside::plan(files, is_forced, exists).map_err(refusal)?;
     plan.moves.retain(|it| exists(&it.from));
-    plan.warnings
-        .retain(|it| !is_configured || *it != set_aside::EMPTY_CLUSTER);
-    plan.doubt
-        .iter()
-        .for_each(|doubt| cx.reporter().warn_always(doubt));
-    plan.warnings
-        .iter()
-        .for_each(|warning| cx.reporter().warn(*warning));
+    plan.warnings.retain(|it| !is_configured || *it != set_aside::EMPTY_CLUSTER);
+    plan.doubt.iter().for_each(|doubt| cx.reporter().warn_always(doubt));
+    plan.warnings.iter().for_each(|warning| cx.reporter().warn(*warning));
     Ok(Some(plan))
 }
 
@@ -365,9 +312,9 @@ fn confirm(
     }
     match plan {
         Some(plan) => Ok(args.change.confirm(plan, cx, printer)?.is_some()),
-        None if asks && !steps.is_empty() => cx
-            .agree("Continue the replacement with these steps?")
-            .map(|()| true),
+        None if asks && !steps.is_empty() => {
+            cx.agree("Continue the replacement with these steps?").map(|()| true)
+        }
         None => Ok(!guard.dry_run),
     }
 }

@@ -98,10 +98,10 @@ impl ReplaceArgs {
     fn operands(&self) -> Result<(&str, &[OsString])> {
         let missing = || Error::usage("the member is missing").hint("specify it before --");
         match (&self.member, self.start.as_slice()) {
-            (Some(_), [_, ..]) if self.settings.is_none() => Err(Error::usage(
-                "a command after -- needs --data-dir and --settings",
-            )
-            .hint("with its old settings, the member can bootstrap an empty cluster")),
+            (Some(_), [_, ..]) if self.settings.is_none() => {
+                Err(Error::usage("a command after -- needs --data-dir and --settings")
+                    .hint("with its old settings, the member can bootstrap an empty cluster"))
+            }
             (Some(member), start) => Ok((member, start)),
             (None, [member]) if self.data_dir.is_none() => {
                 Ok((member.to_str().ok_or_else(missing)?, &[]))
@@ -145,13 +145,7 @@ impl ReplaceArgs {
             None => Ok(()),
         };
         let promoted = Box::pin(promote::run_after(check, &promote, cx, printer)).await;
-        promoted.map_err(|error| {
-            if is_dry_run {
-                error
-            } else {
-                error.add_hint(CONTINUE)
-            }
-        })
+        promoted.map_err(|error| if is_dry_run { error } else { error.add_hint(CONTINUE) })
     }
 }
 
@@ -168,11 +162,7 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let given = args
-        .peer_urls
-        .as_deref()
-        .map(peer_urls::parse)
-        .transpose()?;
+    let given = args.peer_urls.as_deref().map(peer_urls::parse).transpose()?;
     args.change.check_format::<MemberChangeOutput>(printer)?;
     let (member, start) = args.operands()?;
     if member.contains("://") {
@@ -184,15 +174,7 @@ pub(super) async fn run(
         )));
     }
     if let Some(data_dir) = &args.data_dir {
-        return Box::pin(local::run(
-            args,
-            (member, given),
-            data_dir,
-            start,
-            cx,
-            printer,
-        ))
-        .await;
+        return Box::pin(local::run(args, (member, given), data_dir, start, cx, printer)).await;
     }
     let is_dry_run = args.change.is_dry_run();
     let default = || PathBuf::from(format!("{member}.env"));
@@ -200,10 +182,7 @@ pub(super) async fn run(
     let earlier = path.exists().then(|| EnvironmentFile::read(&path));
     let earlier = earlier.transpose()?.flatten();
     if earlier.is_none() && path.exists() {
-        let message = format!(
-            "{} exists, but is not a member's environment file",
-            path.display()
-        );
+        let message = format!("{} exists, but is not a member's environment file", path.display());
         return Err(Error::usage(message).hint("use --env FILE to choose another file"));
     }
     // Open the file now, so that an unwritable path fails before any change.
@@ -270,9 +249,8 @@ pub(super) async fn run(
     let new = match new {
         Some(new) => new,
         None => {
-            let connection = cx
-                .connector()
-                .connection_to(endpoints, cx.connector().fresh_deadline());
+            let connection =
+                cx.connector().connection_to(endpoints, cx.connector().fresh_deadline());
             let replaced = replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx);
             replaced.await.map_err(|error| error.add_hint(CONTINUE))?
         }
@@ -400,8 +378,7 @@ async fn replace(
     if let Some(old) = old {
         let remove = async |connection: &Connection| remove(old.id, connection, cx).await;
         waiting.repeat(connection, cx, is_unsettled, remove).await?;
-        cx.reporter()
-            .status(&format!("removed member {}", naming::name(old)));
+        cx.reporter().status(&format!("removed member {}", naming::name(old)));
         // A follower can respond before the leader has finished the removal. Until then, the leader drops further changes of
         // members without an error, and confirms no read. If the read fails, the addition can still succeed.
         let _ = read_from_majority(&connection.with_command_timeout()).await;
@@ -411,8 +388,7 @@ async fn replace(
     let connection = connection.with_command_timeout();
     let added = waiting.repeat(&connection, cx, is_refused_for_now, add);
     let new = added.await?.member.unwrap_or_default();
-    cx.reporter()
-        .status(&format!("added learner {}", naming::name(&new)));
+    cx.reporter().status(&format!("added learner {}", naming::name(&new)));
     Ok(new)
 }
 
@@ -437,15 +413,11 @@ fn explain_start(path: &Path, urls: &[String], cx: &Context) {
             "  # if it has data of the old member, first use: {}",
             Suggestion::on_cluster("member set-aside")
         ),
-        message!(
-            "  set -a; . ./{}; etcd --data-dir /var/lib/etcd",
-            shell_word(&file)
-        ),
+        message!("  set -a; . ./{}; etcd --data-dir /var/lib/etcd", shell_word(&file)),
     ];
     cx.reporter().status(&Message::join(lines, "\n"));
     cx.reporter().status(
         "its ETCD_LISTEN_CLIENT_URLS replaces other listeners, such as 127.0.0.1; on the member's machine, --data-dir and --settings keep them",
     );
-    cx.reporter()
-        .status("after an interruption, run the same command again in this directory");
+    cx.reporter().status("after an interruption, run the same command again in this directory");
 }

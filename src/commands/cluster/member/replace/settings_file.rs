@@ -44,10 +44,7 @@ impl SettingsFile {
 
     /// A line for the plan, if the file is going to be written.
     pub(super) fn describe(&self, changes: &[Change]) -> Option<String> {
-        let path = self
-            .path
-            .as_ref()
-            .filter(|_| self.is_editable() && !changes.is_empty())?;
+        let path = self.path.as_ref().filter(|_| self.is_editable() && !changes.is_empty())?;
         let names = Vec::from_iter(changes.iter().map(Change::variable));
         Some(format!("change {} in {}", names.join(", "), shown(path)))
     }
@@ -60,10 +57,8 @@ impl SettingsFile {
             return Ok(changes);
         };
         if !SavedFile::open(path).is_ok_and(|now| now.bytes() == old.as_bytes()) {
-            return Err(
-                Error::failed(format!("{} has changed in the meantime", shown(path)))
-                    .hint(super::CONTINUE),
-            );
+            return Err(Error::failed(format!("{} has changed in the meantime", shown(path)))
+                .hint(super::CONTINUE));
         }
         let write = |draft: Result<Draft>, text: &str| {
             let written = draft.and_then(|mut draft| {
@@ -78,16 +73,11 @@ impl SettingsFile {
             write(Draft::instead_of(&copy).map(Draft::without_replacing), old)?;
             let word = |path: &Path| {
                 shell_bytes(
-                    std::path::absolute(path)
-                        .unwrap_or_default()
-                        .as_os_str()
-                        .as_encoded_bytes(),
+                    std::path::absolute(path).unwrap_or_default().as_os_str().as_encoded_bytes(),
                 )
             };
-            cx.reporter()
-                .status("to undo this change to the settings, run:");
-            cx.reporter()
-                .status_verbatim(&format!("  cp -p {} {}", word(&copy), word(path)));
+            cx.reporter().status("to undo this change to the settings, run:");
+            cx.reporter().status_verbatim(&format!("  cp -p {} {}", word(&copy), word(path)));
         }
         let new = self.settings.edited(&changes);
         write(Draft::beside(path), &new)?;
@@ -98,10 +88,7 @@ impl SettingsFile {
     /// Fails if the user has to edit the file first. Otherwise etcd could start without its old data and bootstrap an empty
     /// cluster.
     pub(super) fn check_changed(&self, changes: &[Change], cx: &Context) -> Result<()> {
-        let Some(path) = self
-            .path
-            .as_ref()
-            .filter(|_| !self.is_editable() && !changes.is_empty())
+        let Some(path) = self.path.as_ref().filter(|_| !self.is_editable() && !changes.is_empty())
         else {
             return Ok(());
         };
@@ -112,33 +99,22 @@ impl SettingsFile {
         );
         Err(Error::new(Kind::ConditionNotMet, message).hint(format!(
             "make them, {}run the same command again",
-            Some(self.reload_step())
-                .filter(|step| !step.is_empty())
-                .unwrap_or("and ")
+            Some(self.reload_step()).filter(|step| !step.is_empty()).unwrap_or("and ")
         )))
     }
 
     /// The instruction to reload systemd after an edit, or an empty string if the file is not a unit. Without a reload, systemd
     /// would start etcd with the old settings.
     pub(super) fn reload_step(&self) -> &'static str {
-        if self.settings.is_unit() {
-            "run `systemctl daemon-reload`, and "
-        } else {
-            ""
-        }
+        if self.settings.is_unit() { "run `systemctl daemon-reload`, and " } else { "" }
     }
 
     /// Prints the changes that the user has to make, even with --quiet, because the replacement cannot continue without them.
     pub(super) fn instruct(&self, changes: &[Change], then: &str, cx: &Context) {
-        let location = self
-            .path
-            .as_deref()
-            .map_or("its settings".to_owned(), shown);
-        cx.reporter()
-            .line(&format!("make these changes in {location}{then}:"));
+        let location = self.path.as_deref().map_or("its settings".to_owned(), shown);
+        cx.reporter().line(&format!("make these changes in {location}{then}:"));
         for change in changes {
-            cx.reporter()
-                .verbatim(&format!("  {}", self.settings.instruction(change)));
+            cx.reporter().verbatim(&format!("  {}", self.settings.instruction(change)));
         }
     }
 }

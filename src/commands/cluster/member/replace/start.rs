@@ -42,10 +42,7 @@ pub(super) async fn failure_of(
     };
     let mut command = process::command(program, arguments);
     // Send the child's output to stderr, because stdout is reserved for this command's result.
-    command
-        .kill_on_drop(false)
-        .stdin(Stdio::null())
-        .stdout(std::io::stderr());
+    command.kill_on_drop(false).stdin(Stdio::null()).stdout(std::io::stderr());
     let reason = match command.status().await {
         Ok(status) if status.success() => {
             sleep(USUAL_START).await;
@@ -79,16 +76,11 @@ pub(super) async fn other_member(new: &PbMember, wal: &Path, cx: &Context) -> Er
         if read_ids(wal).is_some_and(|ids| ids.member == new.id) {
             return pending().await;
         }
-        failed_checks = if peer_port(new, cx).await == PeerPort::Responds {
-            failed_checks + 1
-        } else {
-            0
-        };
+        failed_checks =
+            if peer_port(new, cx).await == PeerPort::Responds { failed_checks + 1 } else { 0 };
     }
-    let message = format!(
-        "etcd has started, but {} lacks the write-ahead log of the new member",
-        shown(wal)
-    );
+    let message =
+        format!("etcd has started, but {} lacks the write-ahead log of the new member", shown(wal));
     Error::new(Kind::ConditionNotMet, message).hint(
         "stop etcd now, because it may be serving an old or an empty cluster. Then repeat the command with the --data-dir, --wal-dir and --settings that etcd really uses",
     )
@@ -124,15 +116,8 @@ pub(super) async fn check_peer_urls(
         cx.reporter().warn_always(&problem);
         return Ok(());
     }
-    let error = Error::new(
-        Kind::ConditionNotMet,
-        format!("{problem}; it stays a learner"),
-    );
-    let reload = if settings.is_unit() {
-        "run `systemctl daemon-reload`, "
-    } else {
-        ""
-    };
+    let error = Error::new(Kind::ConditionNotMet, format!("{problem}; it stays a learner"));
+    let reload = if settings.is_unit() { "run `systemctl daemon-reload`, " } else { "" };
     Err(error.hint(format!(
         "set {} where etcd gets its settings, {reload}and restart etcd (--force promotes the member anyway, but the cluster then tolerates fewer failures)",
         closed().correction()

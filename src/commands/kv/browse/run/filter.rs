@@ -53,11 +53,7 @@ impl Browser<'_> {
         let rows = self.state.tree.rows().iter();
         let open = rows.filter(|row| row.kind == Kind::Directory { is_open: true });
         let open = open.map(|row| row.name.clone()).collect();
-        self.replaced.get_or_insert(Replaced {
-            filter,
-            selection,
-            open,
-        });
+        self.replaced.get_or_insert(Replaced { filter, selection, open });
         self.state.go_to_tree();
         self.restart();
     }
@@ -69,12 +65,7 @@ impl Browser<'_> {
 
     /// Restores the view from before the filter prompt was opened.
     pub(super) fn discard_draft(&mut self) {
-        if let Some(Replaced {
-            filter,
-            selection,
-            open,
-        }) = self.replaced.take()
-        {
+        if let Some(Replaced { filter, selection, open }) = self.replaced.take() {
             self.loads.reader.filter = filter;
             self.restart();
             for name in open {

@@ -191,8 +191,7 @@ impl<'c> Browser<'c> {
             return self.state.notice = "/ sets the text to find".into();
         };
         self.state.notice = message!("searching '{}' (Esc stops)", &filter.text);
-        self.loads
-            .search(filter.clone(), row.name.clone(), is_backward);
+        self.loads.search(filter.clone(), row.name.clone(), is_backward);
     }
 
     /// Handles a failure of the first request. If permission was denied, falls back to the keys that the user may read.

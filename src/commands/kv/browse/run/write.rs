@@ -55,11 +55,7 @@ impl Browser<'_> {
                     typed.extend(separator);
                 }
                 if typed != name {
-                    self.plan(Intent::Rename {
-                        from: name,
-                        to: typed,
-                        is_directory,
-                    });
+                    self.plan(Intent::Rename { from: name, to: typed, is_directory });
                 }
             }
             Purpose::Confirm(_) if !matches!(text.trim().to_lowercase().as_str(), "y" | "yes") => {
@@ -113,14 +109,7 @@ impl Browser<'_> {
         let cx = self.cx;
         let connection = cx.connection_after_prompt();
         match (write, self.proposal.take()) {
-            (
-                Confirmed::Delete {
-                    name,
-                    keys,
-                    revision,
-                },
-                _,
-            ) => self.start(async move {
+            (Confirmed::Delete { name, keys, revision }, _) => self.start(async move {
                 match keys {
                     Some(keys) => {
                         let deleted =
@@ -212,8 +201,7 @@ impl Browser<'_> {
             Step::Opened(Ok(edit)) | Step::Edited(edit, Ok(None)) => self.opened = Some(edit),
             Step::Planned(Ok(plan)) => {
                 let content = plan.content(self.state.shows_secrets)?;
-                self.state
-                    .propose(plan.first_key(), content, &plan.question);
+                self.state.propose(plan.first_key(), content, &plan.question);
                 self.proposal = Some(Proposal::Plan(plan));
             }
             Step::Edited(edit, Ok(Some(put))) => {
@@ -237,11 +225,8 @@ impl Browser<'_> {
                 }
                 let description = Description::new("deleted", "deletion", &object);
                 let done = description.done.clone();
-                let written = Written {
-                    ranges: vec![range],
-                    revision: deleted.header.revision,
-                    description,
-                };
+                let written =
+                    Written { ranges: vec![range], revision: deleted.header.revision, description };
                 let (hint, undelete) = (written.undelete_hint(), written.undelete_command());
                 self.record(written);
                 if deleted.deleted > OPERATIONS as i64 {

@@ -40,9 +40,7 @@ impl Tree {
 
     /// Removes a key or a directory that does not exist any more.
     pub(in crate::commands::kv::browse) fn forget(&mut self, name: &[u8]) {
-        let index = self
-            .index_of(name, true)
-            .or_else(|| self.index_of(name, false));
+        let index = self.index_of(name, true).or_else(|| self.index_of(name, false));
         if let Some(index) = index {
             let content = self.content(index);
             self.rows.drain(content);

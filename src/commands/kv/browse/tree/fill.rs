@@ -58,11 +58,7 @@ impl Page {
                         chain.truncate(common_directory(levels, key, key, name.len()));
                     }
                     let name = name.to_vec();
-                    found.push(Found {
-                        name,
-                        chain,
-                        is_directory,
-                    });
+                    found.push(Found { name, chain, is_directory });
                 }
             }
         }
@@ -124,11 +120,7 @@ impl Tree {
             name: found.chain,
             known: wanted.known,
             depth,
-            kind: if found.is_directory {
-                Kind::Directory { is_open: false }
-            } else {
-                Kind::Key
-            },
+            kind: if found.is_directory { Kind::Directory { is_open: false } } else { Kind::Key },
         });
         let before = page.before.map(rest);
         let rows = before.into_iter().chain(found).chain(page.after.map(rest));

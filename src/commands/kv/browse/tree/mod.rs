@@ -249,9 +249,7 @@ impl Tree {
         let (mut known, mut depth) = (self.levels.prefix.len(), 0);
         loop {
             let new = self.row_of(key, known, depth);
-            let found = self
-                .rows
-                .binary_search_by(|row| row.order().cmp(&new.order()));
+            let found = self.rows.binary_search_by(|row| row.order().cmp(&new.order()));
             let is_its_chain = |row: &Row| {
                 new.is_directory() && row.is_directory() && row.name.starts_with(&new.name)
             };
@@ -310,9 +308,7 @@ impl Tree {
     /// The index of the row with this name.
     fn index_of(&self, name: &[u8], is_directory: bool) -> Option<usize> {
         let rank = if is_directory { DIRECTORY } else { KEY };
-        let found = self
-            .rows
-            .binary_search_by(|row| row.order().cmp(&(name, rank)));
+        let found = self.rows.binary_search_by(|row| row.order().cmp(&(name, rank)));
         found.ok()
     }
 }
@@ -322,10 +318,7 @@ fn gap(range: KeyRange, known: usize, depth: usize) -> Row {
         name: range.key().to_vec(),
         known,
         depth,
-        kind: Kind::Gap(Gap {
-            range,
-            page: FIRST_PAGE,
-        }),
+        kind: Kind::Gap(Gap { range, page: FIRST_PAGE }),
     }
 }
 

@@ -9,10 +9,7 @@ use super::*;
 type Keys = BTreeSet<Vec<u8>>;
 
 fn levels() -> Levels {
-    Levels {
-        prefix: Vec::new(),
-        separator: b"/".to_vec(),
-    }
+    Levels { prefix: Vec::new(), separator: b"/".to_vec() }
 }
 
 fn tree() -> Tree {
@@ -23,11 +20,7 @@ fn tree() -> Tree {
 fn page(keys: &Keys, wanted: Wanted, limit: usize, revision: i64) -> Page {
     let in_gap = keys.iter().filter(|key| wanted.gap.range.contains(key));
     let in_gap = Vec::from_iter(in_gap.map(Vec::as_slice));
-    let skipped = if wanted.from_end {
-        in_gap.len().saturating_sub(limit)
-    } else {
-        0
-    };
+    let skipped = if wanted.from_end { in_gap.len().saturating_sub(limit) } else { 0 };
     let shown = in_gap.iter().copied().skip(skipped).take(limit);
     let has_more = in_gap.len() > skipped + limit;
     Page::new(wanted, &levels(), shown, has_more, revision)
@@ -86,11 +79,7 @@ fn selection_stays_on_its_row() {
     tree.select(1);
     load(&mut tree, &keys, 2);
     assert_eq!(selected(&tree), "e");
-    let change = |key: &str, is_deletion| TreeChange {
-        key: key.into(),
-        is_deletion,
-        revision: 2,
-    };
+    let change = |key: &str, is_deletion| TreeChange { key: key.into(), is_deletion, revision: 2 };
     tree.apply(change("aa", false));
     tree.apply(change("a", true));
     assert_eq!(selected(&tree), "e");
@@ -118,17 +107,11 @@ fn steps_wait_at_a_gap() {
 #[test]
 fn user_goes_on_in_the_direction_of_the_last_step() {
     let keys = keys("a b c d e f");
-    for (from_end, is_upward, expected) in [
-        (false, false, "a"),
-        (false, true, "["),
-        (true, false, "["),
-        (true, true, "f"),
-    ] {
+    for (from_end, is_upward, expected) in
+        [(false, false, "a"), (false, true, "["), (true, false, "["), (true, true, "f")]
+    {
         let mut tree = tree();
-        let wanted = Wanted {
-            from_end,
-            ..tree.wanted(0..9).unwrap()
-        };
+        let wanted = Wanted { from_end, ..tree.wanted(0..9).unwrap() };
         tree.is_upward = is_upward;
         tree.fill(page(&keys, wanted, 2, 1));
         let selected = &names(&tree)[tree.selected()];
@@ -142,11 +125,7 @@ fn changes_during_a_request_are_not_lost() {
     tree.expect_page();
     let wanted = tree.wanted(0..9).unwrap();
     for (key, is_deletion, revision) in [("a", true, 8), ("b", false, 9), ("old", true, 3)] {
-        tree.apply(TreeChange {
-            key: key.into(),
-            is_deletion,
-            revision,
-        });
+        tree.apply(TreeChange { key: key.into(), is_deletion, revision });
     }
     tree.fill(page(&keys("a c old"), wanted, 9, 5));
     assert_eq!(names(&tree), ["b", "c", "old"]);
@@ -176,16 +155,9 @@ fn chains_follow_the_changes_of_keys() {
         load(&mut tree, &keys, limit);
         let joined = ["a/b/c/", "a/b/c/1", "a/b/c/2", "d"];
         assert_eq!(names(&tree), joined);
-        let change = |is_deletion| TreeChange {
-            key: "a/x".into(),
-            is_deletion,
-            revision: 2,
-        };
+        let change = |is_deletion| TreeChange { key: "a/x".into(), is_deletion, revision: 2 };
         tree.apply(change(false));
-        assert_eq!(
-            names(&tree),
-            ["a/", "a/b/c/", "a/b/c/1", "a/b/c/2", "a/x", "d"]
-        );
+        assert_eq!(names(&tree), ["a/", "a/b/c/", "a/b/c/1", "a/b/c/2", "a/x", "d"]);
         assert_eq!(tree.selected(), 1);
         tree.apply(change(true));
         assert_eq!(names(&tree), joined);

@@ -46,9 +46,9 @@ pub(super) async fn run_jobs(
                 let removed =
                     async { create::retain(&args, &follower.location()?, name, cx).await };
                 match removed.await {
-                    Ok(names) => names
-                        .iter()
-                        .for_each(|name| reporter.status(&format!("removed {name}"))),
+                    Ok(names) => {
+                        names.iter().for_each(|name| reporter.status(&format!("removed {name}")))
+                    }
                     Err(error) => {
                         follower.metrics.progress().add_failure(Work::Retention);
                         reporter.warn_always(&format!("{} failed: {error}", Work::Retention))
@@ -84,11 +84,7 @@ async fn save_snapshot(
     follower.metrics.progress().snapshots += 1;
     let reporter = follower.cx.reporter();
     reporter.status(&format!("saved {name}: revision {revision}"));
-    Ok(SavedSnapshot {
-        period,
-        name,
-        revision,
-    })
+    Ok(SavedSnapshot { period, name, revision })
 }
 
 async fn is_broken(file: ChangeFile, follower: &Follower<'_>) -> Result<bool> {

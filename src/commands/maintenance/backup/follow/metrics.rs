@@ -76,10 +76,7 @@ impl Progress {
 
 impl Metrics {
     pub(super) fn new() -> Self {
-        Self {
-            started: Instant::now(),
-            progress: Mutex::default(),
-        }
+        Self { started: Instant::now(), progress: Mutex::default() }
     }
 
     pub(super) fn progress(&self) -> MutexGuard<'_, Progress> {

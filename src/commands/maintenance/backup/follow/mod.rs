@@ -187,13 +187,7 @@ struct Failures<'a> {
 
 impl<'a> Failures<'a> {
     fn new(work: Work, longest_pause: Duration, follower: &'a Follower<'a>) -> Self {
-        Self {
-            work,
-            pause: FIRST_PAUSE,
-            longest_pause,
-            last_reason: None,
-            follower,
-        }
+        Self { work, pause: FIRST_PAUSE, longest_pause, last_reason: None, follower }
     }
 
     /// Logs a failure and backs off. Usage errors and refusals are fatal until the first backup is stored; after that they are
@@ -222,10 +216,7 @@ impl<'a> Failures<'a> {
     fn end(&mut self) {
         self.pause = FIRST_PAUSE;
         if self.last_reason.take().is_some() {
-            self.follower
-                .cx
-                .reporter()
-                .status(&format!("{} is working again", self.work));
+            self.follower.cx.reporter().status(&format!("{} is working again", self.work));
         }
     }
 }

@@ -94,10 +94,7 @@ impl<'a> Recorder<'a> {
     /// Passes an event to the state machine and performs the resulting actions. Returns whether a file is waiting for lease
     /// lookups.
     pub(super) fn handle(&mut self, event: Event) -> Result<bool> {
-        let now = Now {
-            time: Timestamp::now().as_millisecond(),
-            uptime: self.started.elapsed(),
-        };
+        let now = Now { time: Timestamp::now().as_millisecond(), uptime: self.started.elapsed() };
         let (mut needs_leases, is_broken) = (false, matches!(event, Event::Broken { .. }));
         for action in self.state.handle(event, now)? {
             match action {
@@ -132,10 +129,7 @@ impl<'a> Recorder<'a> {
             let found = time_to_live(&cluster.with_command_timeout(), lease, false).await;
             found.map(|found| (lease, found.granted_ttl))
         });
-        let ttls = lookups
-            .buffer_unordered(CONCURRENT_LOOKUPS)
-            .try_collect()
-            .await?;
+        let ttls = lookups.buffer_unordered(CONCURRENT_LOOKUPS).try_collect().await?;
         self.handle(Event::LookedUp(ttls)).map(drop)
     }
 
@@ -148,8 +142,7 @@ impl<'a> Recorder<'a> {
             self.has_many_leases = list.leases.len() > MAX_LISTED_LEASES;
             if !self.has_many_leases {
                 let leases = list.leases.iter().map(|lease| lease.id).collect();
-                self.handle_with(Event::ListedLeases(leases), cluster)
-                    .await?;
+                self.handle_with(Event::ListedLeases(leases), cluster).await?;
             }
         }
         Ok(())
@@ -181,10 +174,8 @@ impl<'a> Recorder<'a> {
         cluster: &Connection,
         mut probes: Receiver<Event>,
     ) -> Result<()> {
-        let (mut ticks, mut lookups) = (
-            interval(self.follower.args.interval),
-            interval(LEASE_LOOKUPS),
-        );
+        let (mut ticks, mut lookups) =
+            (interval(self.follower.args.interval), interval(LEASE_LOOKUPS));
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         lookups.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut is_stopping = false;
@@ -253,10 +244,7 @@ impl<'a> Recorder<'a> {
             return Ok(None);
         };
         self.handle(Event::Started(asked, start))?;
-        reporter.status(&format!(
-            "following after revision {}",
-            self.state.revision()
-        ));
+        reporter.status(&format!("following after revision {}", self.state.revision()));
         Ok(Some(session))
     }
 

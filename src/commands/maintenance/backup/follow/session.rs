@@ -99,13 +99,8 @@ impl Session {
             progress_notify: false,
             only: None,
         });
-        let mut session = Self {
-            watcher,
-            reconnects,
-            first: None,
-            partial: None,
-            member_revision: 0,
-        };
+        let mut session =
+            Self { watcher, reconnects, first: None, partial: None, member_revision: 0 };
         if let Some(wait) = wait {
             let first = timeout(wait, session.next()).await.ok().transpose()?;
             session.first =
@@ -149,10 +144,8 @@ impl Session {
         let now = response.header.map_or(0, |it| it.revision);
         let before = std::mem::replace(&mut self.member_revision, now);
         for event in &response.events {
-            let (number, lease) = event
-                .kv
-                .as_ref()
-                .map_or((0, 0), |it| (it.mod_revision, it.lease));
+            let (number, lease) =
+                event.kv.as_ref().map_or((0, 0), |it| (it.mod_revision, it.lease));
             if revisions.last().is_none_or(|it| it.number != number) {
                 revisions.push(WatchedRevision {
                     number,
@@ -180,17 +173,8 @@ pub(super) async fn may_lack_deletions(
 }
 
 async fn is_compacted(revision: i64, cluster: &Connection) -> Result<bool> {
-    let request = GetRequest {
-        revision,
-        ..GetRequest::of(KeyRange::single(HEALTH_KEY))
-    };
-    match count_keys(
-        cluster.clone(),
-        request,
-        ScanOptions::relaxed(cluster).timeout,
-    )
-    .await
-    {
+    let request = GetRequest { revision, ..GetRequest::of(KeyRange::single(HEALTH_KEY)) };
+    match count_keys(cluster.clone(), request, ScanOptions::relaxed(cluster).timeout).await {
         Err(error) if error.is(ServerError::Compacted) => Ok(true),
         counted => counted.map(|_| false),
     }

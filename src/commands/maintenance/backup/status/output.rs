@@ -13,11 +13,7 @@ use crate::commands::maintenance::backup::output::ListedBackup;
 use crate::output::{Cell, Id, Output, Table, Text, table};
 
 /// The name of a metric, its help, and its value for a cluster, if it has one.
-type Gauge = (
-    &'static str,
-    &'static str,
-    fn(&NewestBackup) -> Option<i128>,
-);
+type Gauge = (&'static str, &'static str, fn(&NewestBackup) -> Option<i128>);
 
 #[rustfmt::skip]
 const GAUGES: [Gauge; 12] = [
@@ -128,11 +124,7 @@ impl BackupStatusOutput {
         Self {
             ok: !clusters.is_empty()
                 && clusters.iter().all(|it| {
-                    it.ok
-                        && it
-                            .changes
-                            .as_ref()
-                            .is_none_or(|it| it.ok || !it.is_required)
+                    it.ok && it.changes.as_ref().is_none_or(|it| it.ok || !it.is_required)
                 }),
             max_age_seconds: max_age.as_secs(),
             clusters,
@@ -151,16 +143,12 @@ impl BackupStatusOutput {
     pub fn checks(&self, location: &Location) -> impl Iterator<Item = Message> {
         let backups = self.clusters.iter().filter_map(|it| it.backup.as_ref());
         backups.map(move |Backup { name, checked, .. }| match checked {
-            Some(checked) => message!(
-                "{name} was last checked at {}",
-                time::date_and_time(*checked)
-            ),
+            Some(checked) => {
+                message!("{name} was last checked at {}", time::date_and_time(*checked))
+            }
             None => {
                 let check = Suggestion::local("backup check").operand(location.to_string());
-                message!(
-                    "the pages of {name} were never checked: `{}` does that",
-                    check
-                )
+                message!("the pages of {name} were never checked: `{}` does that", check)
             }
         })
     }
@@ -189,11 +177,7 @@ impl Output for BackupStatusOutput {
                 }
             }
         }
-        text.single(
-            "measured_seconds",
-            "Unix time of the measurement.",
-            time::now(),
-        );
+        text.single("measured_seconds", "Unix time of the measurement.", time::now());
         out.write_all(text.finish().as_bytes())
     }
 

@@ -64,14 +64,11 @@ impl From<ChangeStatus> for SavedChanges {
             first_revision: period.first_revision,
             last_revision: period.last_revision,
         });
-        let inexact = status
-            .inexact
-            .iter()
-            .map(|&(from, to, reason)| InexactTime {
-                from: time::date_and_time(from),
-                to: time::date_and_time(to),
-                reason,
-            });
+        let inexact = status.inexact.iter().map(|&(from, to, reason)| InexactTime {
+            from: time::date_and_time(from),
+            to: time::date_and_time(to),
+            reason,
+        });
         Self {
             inexact: inexact.collect(),
             ahead: status.ahead,
@@ -100,14 +97,13 @@ impl SavedChanges {
             )
         });
         let last = self.inexact.iter().skip(earlier);
-        more.into_iter()
-            .chain(last.map(|InexactTime { from, to, reason }| {
-                let reason = match reason {
-                    Doubt::Outage => "the follower had an outage",
-                    Doubt::Clock => "the follower's clock was set back",
-                };
-                format!("--at is not exact from {from} to {to}: {reason}")
-            }))
+        more.into_iter().chain(last.map(|InexactTime { from, to, reason }| {
+            let reason = match reason {
+                Doubt::Outage => "the follower had an outage",
+                Doubt::Clock => "the follower's clock was set back",
+            };
+            format!("--at is not exact from {from} to {to}: {reason}")
+        }))
     }
 
     /// A line for each period, and whether it reports success.
@@ -125,20 +121,14 @@ impl SavedChanges {
         };
         let mut line = match self.ahead {
             Some(ahead) => format!("{}, {} in the future", describe(last), go_duration(ahead)),
-            None => format!(
-                "{}, {} behind",
-                describe(last),
-                go_duration(Duration::from_secs(lag))
-            ),
+            None => format!("{}, {} behind", describe(last), go_duration(Duration::from_secs(lag))),
         };
         if lag > self.max_lag.as_secs() {
             line += &format!(": more than {}", go_duration(self.max_lag));
         } else if !self.ok && self.ahead.is_none() {
             line += ": newer changes cannot be restored";
         }
-        let earlier = earlier
-            .iter()
-            .map(|it| (format!("{}, then a gap", describe(it)), true));
+        let earlier = earlier.iter().map(|it| (format!("{}, then a gap", describe(it)), true));
         earlier.chain([(line, self.ok)]).collect()
     }
 }

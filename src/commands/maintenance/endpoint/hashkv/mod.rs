@@ -77,11 +77,7 @@ pub(super) async fn run(
     if args.backend {
         printer.check::<BackendHashOutput<'_>>()?;
         let (endpoints, names) = members::ask_each(&all.endpoints(cx).await?, cx, backend).await;
-        let hashes = Hashes {
-            endpoints,
-            rev: 0,
-            names,
-        };
+        let hashes = Hashes { endpoints, rev: 0, names };
         printer.print(&BackendHashOutput(HashkvOutput(&hashes)))?;
         return endpoint::outcome(&hashes.endpoints);
     }
@@ -109,9 +105,7 @@ async fn compare(
             *error = explained;
         }
     }
-    let headers = hashes
-        .answered()
-        .map(|(endpoint, hash)| (endpoint, hash.header));
+    let headers = hashes.answered().map(|(endpoint, hash)| (endpoint, hash.header));
     etcdtool_client::check_one_cluster(headers)?;
     let kind = endpoint::common_failure(&hashes.endpoints).unwrap_or(Kind::Unhealthy);
     let found = match hashes.different() {
@@ -126,11 +120,7 @@ async fn compare(
         Some(found) => Error::new(kind, found.sentence()).hint(found.hint()),
         None => Error::new(kind, verdict.words()),
     };
-    printer.print(&HashkvCompareOutput {
-        hashes,
-        verdict,
-        found,
-    })?;
+    printer.print(&HashkvCompareOutput { hashes, verdict, found })?;
     match verdict {
         Verdict::Equal => Ok(Outcome::DONE),
         _ => Err(error),
@@ -149,12 +139,8 @@ async fn members_to_compare(
     let mut members: Vec<Endpoint> = Vec::new();
     if !all && given.len() > 1 {
         let ask = async |connection: Connection| maintenance::status(&connection).await;
-        let answers = connector
-            .ask_each_within(connector.deadline(), given, ask)
-            .await;
-        let ids = answers
-            .iter()
-            .map(|(_, it)| it.as_ref().ok().and_then(MemberId::of));
+        let answers = connector.ask_each_within(connector.deadline(), given, ask).await;
+        let ids = answers.iter().map(|(_, it)| it.as_ref().ok().and_then(MemberId::of));
         members.extend(given.iter().zip(ids).map(|(it, id)| it.for_member(id)));
         let first = members.first().and_then(Endpoint::member);
         if first.is_none() || members.iter().any(|it| it.member() != first) {
@@ -163,16 +149,9 @@ async fn members_to_compare(
     }
     let survey = Survey::without_leader(connector, connector.deadline()).await?;
     endpoint::warn(survey.describe_unanswered(), cx);
-    let given = members
-        .first()
-        .and_then(Endpoint::member)
-        .map(|it| it.member);
+    let given = members.first().and_then(Endpoint::member).map(|it| it.member);
     let mut unreached = Vec::new();
-    for it in survey
-        .members
-        .iter()
-        .filter(|it| Some(it.member.id) != given)
-    {
+    for it in survey.members.iter().filter(|it| Some(it.member.id) != given) {
         let id = MemberId::new(survey.header.unwrap_or_default().cluster_id, it.member.id);
         let url = client_urls(&it.member, connector).next();
         match (it.endpoint(), url) {
@@ -208,11 +187,8 @@ async fn find_different_keys(
     let [old, new] = members.as_slice() else {
         return None;
     };
-    let options = DiffOptions {
-        are_members: true,
-        excluded: Arc::default(),
-        timeout: cx.command_timeout(),
-    };
+    let options =
+        DiffOptions { are_members: true, excluded: Arc::default(), timeout: cx.command_timeout() };
     let read = async {
         let mut diff = KeyDiff::start(&source(old), &source(new), &options).await?;
         let mut keys = Vec::new();
@@ -238,20 +214,12 @@ async fn find_different_keys(
 async fn hash_each(endpoints: &[Endpoint], rev: i64, cx: &Context) -> Hashes {
     let hash = async |connection: Connection| comparison::hash(&connection, rev).await;
     let (endpoints, names) = members::ask_each(endpoints, cx, hash).await;
-    Hashes {
-        endpoints,
-        rev,
-        names,
-    }
+    Hashes { endpoints, rev, names }
 }
 
 /// Hashes the whole backend, at its current revision.
 async fn backend(connection: Connection) -> Result<PbHashKvResponse> {
     let mut maintenance = connection.maintenance().await?;
     let answer = maintenance.hash().await?.0;
-    Ok(PbHashKvResponse {
-        header: answer.header,
-        hash: answer.hash,
-        ..PbHashKvResponse::default()
-    })
+    Ok(PbHashKvResponse { header: answer.header, hash: answer.hash, ..PbHashKvResponse::default() })
 }

@@ -125,11 +125,8 @@ struct MemberHash {
 }
 
 fn views(hashes: &Hashes) -> Vec<HashView<'_>> {
-    let endpoints = hashes
-        .endpoints
-        .iter()
-        .enumerate()
-        .map(|(index, (endpoint, answer))| HashView {
+    let endpoints =
+        hashes.endpoints.iter().enumerate().map(|(index, (endpoint, answer))| HashView {
             endpoint,
             name: hashes.names.get(index),
             ok: answer.is_ok(),
@@ -155,15 +152,8 @@ fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
     let names = views.iter().map(|view| view.name);
     let expendable = names::expendable(&["MEMBER ID", "ENDPOINT", "COMPACTED AT"], names);
     let text = |number: Option<i64>| number.map_or_else(String::new, |number| number.to_string());
-    let mut table = Table::new(&[
-        "ENDPOINT",
-        "NAME",
-        "MEMBER ID",
-        "HASH",
-        "AT REVISION",
-        "COMPACTED AT",
-        last,
-    ]);
+    let mut table =
+        Table::new(&["ENDPOINT", "NAME", "MEMBER ID", "HASH", "AT REVISION", "COMPACTED AT", last]);
     for view in views {
         let hash = view.hash.as_ref();
         table.row([
@@ -182,10 +172,7 @@ fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
             },
         ]);
     }
-    table
-        .of_members()
-        .renamed("MEMBER ID", "ID")
-        .expendable(expendable)
+    table.of_members().renamed("MEMBER ID", "ID").expendable(expendable)
 }
 
 const ETCDCTL_COLUMNS: &[&str] = &["endpoint", "hash", "hash_revision"];
@@ -209,17 +196,10 @@ impl Output for HashkvOutput<'_> {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut views = views(self.0).into_iter();
-        views.try_for_each(
-            |HashView {
-                 endpoint,
-                 hash,
-                 error,
-                 ..
-             }| match hash {
-                Some(hash) => writeln!(out, "{endpoint}, {}, {}", hash.hash, hash.hash_revision),
-                None => writeln!(out, "{endpoint}, no hash, {}", error.unwrap_or_default()),
-            },
-        )
+        views.try_for_each(|HashView { endpoint, hash, error, .. }| match hash {
+            Some(hash) => writeln!(out, "{endpoint}, {}, {}", hash.hash, hash.hash_revision),
+            None => writeln!(out, "{endpoint}, no hash, {}", error.unwrap_or_default()),
+        })
     }
 
     fn table(&self) -> Table {

@@ -44,21 +44,13 @@ pub(super) async fn run(
     let endpoints = args.endpoints(cx).await?;
     let (answers, names) = if printer.is_plain::<EndpointHealthOutput>() {
         // These formats show no member names, so skip the lookup.
-        (
-            cx.connector().ask_each(&endpoints, check).await,
-            Names::default(),
-        )
+        (cx.connector().ask_each(&endpoints, check).await, Names::default())
     } else {
         members::ask_each(&endpoints, cx, check).await
     };
-    let answers = answers
-        .into_iter()
-        .enumerate()
-        .map(|(index, (endpoint, health))| EndpointHealth {
-            name: names.get(index).map(str::to_owned),
-            endpoint,
-            ..health
-        });
+    let answers = answers.into_iter().enumerate().map(|(index, (endpoint, health))| {
+        EndpointHealth { name: names.get(index).map(str::to_owned), endpoint, ..health }
+    });
     let health = EndpointHealthOutput::from_iter(answers);
     let endpoints = health.endpoints.iter();
     endpoint::warn(endpoints.flat_map(|one| one.warnings.clone()), cx);
@@ -68,11 +60,7 @@ pub(super) async fn run(
     }
     // This format prints only the healthy endpoints, so report the others on stderr.
     if printer.format() == Format::Etcdctl(WriteOut::Simple) {
-        for line in health
-            .endpoints
-            .iter()
-            .filter_map(EndpointHealth::complaint)
-        {
+        for line in health.endpoints.iter().filter_map(EndpointHealth::complaint) {
             cx.reporter().warn_always(&line);
         }
     }
@@ -112,11 +100,7 @@ pub(crate) async fn check(connection: Connection) -> EndpointHealth {
 }
 
 async fn read(connection: &Connection) -> Result<()> {
-    connection
-        .kv()
-        .await?
-        .get(etcdtool_client::kv::HEALTH_KEY, None)
-        .await?;
+    connection.kv().await?.get(etcdtool_client::kv::HEALTH_KEY, None).await?;
     Ok(())
 }
 

@@ -160,15 +160,13 @@ impl Output for EndpointHealthOutput {
         let mut endpoints = self.endpoints.iter();
         match format {
             // etcdctl reports the unhealthy endpoints on stderr.
-            WriteOut::Simple => endpoints
-                .filter(|health| health.healthy)
-                .try_for_each(|health| {
-                    let (endpoint, took) = (&health.endpoint, go_duration(health.took));
-                    writeln!(
-                        out,
-                        "{endpoint} is healthy: successfully committed proposal: took = {took}"
-                    )
-                }),
+            WriteOut::Simple => endpoints.filter(|health| health.healthy).try_for_each(|health| {
+                let (endpoint, took) = (&health.endpoint, go_duration(health.took));
+                writeln!(
+                    out,
+                    "{endpoint} is healthy: successfully committed proposal: took = {took}"
+                )
+            }),
             WriteOut::Fields => endpoints.try_for_each(|health| {
                 fields::quoted(out, "Endpoint", health.endpoint.as_bytes())?;
                 fields::bare(out, "Health", health.healthy)?;

@@ -230,20 +230,16 @@ fn write_fields(out: &mut Text<'_>, endpoint: &str, status: &PbStatusResponse) -
 
 impl View for EndpointStatusOutput {
     fn view(&self) -> EndpointStatusDocument<'_> {
-        let endpoints = self
-            .endpoints
-            .iter()
-            .enumerate()
-            .map(|(index, (endpoint, status))| {
-                let answered = status.as_ref().ok();
-                StatusView {
-                    endpoint,
-                    name: self.names.get(index),
-                    ok: status.is_ok(),
-                    error: status.as_ref().err().map(Error::reason),
-                    status: answered.map(|status| MemberStatus::new(status, self)),
-                }
-            });
+        let endpoints = self.endpoints.iter().enumerate().map(|(index, (endpoint, status))| {
+            let answered = status.as_ref().ok();
+            StatusView {
+                endpoint,
+                name: self.names.get(index),
+                ok: status.is_ok(),
+                error: status.as_ref().err().map(Error::reason),
+                status: answered.map(|status| MemberStatus::new(status, self)),
+            }
+        });
         EndpointStatusDocument {
             ok: self.endpoints.iter().all(|(_, status)| status.is_ok()),
             endpoints: endpoints.collect(),
@@ -273,9 +269,7 @@ impl Output for EndpointStatusOutput {
             ],
             names,
         );
-        let mut used = endpoints
-            .iter()
-            .filter_map(|it| it.status.as_ref()?.quota_used_percent);
+        let mut used = endpoints.iter().filter_map(|it| it.status.as_ref()?.quota_used_percent);
         if used.any(|percent| percent >= QUOTA_USED_PERCENT.warning) {
             expendable.retain(|column| *column != "QUOTA");
             expendable.push("ROLE");
@@ -382,16 +376,11 @@ mod tests {
     }
 
     fn lags(statuses: Vec<PbStatusResponse>) -> Vec<Option<u64>> {
-        let endpoints = statuses
-            .into_iter()
-            .map(|status| (String::new(), Ok(status)));
-        let statuses = EndpointStatusOutput {
-            endpoints: endpoints.collect(),
-            names: Names::default(),
-        };
+        let endpoints = statuses.into_iter().map(|status| (String::new(), Ok(status)));
+        let statuses =
+            EndpointStatusOutput { endpoints: endpoints.collect(), names: Names::default() };
         let all = statuses.answered();
-        all.map(|(_, status)| MemberStatus::new(status, &statuses).raft_lag)
-            .collect()
+        all.map(|(_, status)| MemberStatus::new(status, &statuses).raft_lag).collect()
     }
 
     #[test]
@@ -399,15 +388,9 @@ mod tests {
         let deposed = status(1, 1, 2, 90);
         let leader = status(2, 2, 3, 100);
         let follower = status(3, 2, 3, 97);
-        assert_eq!(
-            lags(vec![deposed, leader, follower]),
-            [Some(10), Some(0), Some(3)]
-        );
+        assert_eq!(lags(vec![deposed, leader, follower]), [Some(10), Some(0), Some(3)]);
         // A status that was requested later may be ahead of the leader's.
-        assert_eq!(
-            lags(vec![status(2, 2, 3, 100), status(3, 2, 3, 101)]),
-            [Some(0), Some(0)]
-        );
+        assert_eq!(lags(vec![status(2, 2, 3, 100), status(3, 2, 3, 101)]), [Some(0), Some(0)]);
         assert_eq!(lags(vec![status(3, 2, 3, 97)]), [None]);
     }
 

@@ -181,9 +181,8 @@ impl<'a> EndpointPing<'a> {
         let member = probed.status.as_ref().map(PingedMember::new);
         let sentence = member.as_ref().map(PingedMember::sentence);
         let steps = probed.steps.iter();
-        let steps: Vec<_> = steps
-            .map(|taken| StepView::new(taken, sentence.as_deref(), flags))
-            .collect();
+        let steps: Vec<_> =
+            steps.map(|taken| StepView::new(taken, sentence.as_deref(), flags)).collect();
         Self {
             endpoint,
             ok: probed.failure().is_none(),
@@ -214,12 +213,7 @@ impl<'a> EndpointPing<'a> {
             out.sentence(line.trim_end())
         };
         for step in &self.steps {
-            line(
-                name(step.step),
-                step.result.name(),
-                step.took_seconds,
-                &step.details(),
-            )?;
+            line(name(step.step), step.result.name(), step.took_seconds, &step.details())?;
             for certificate in self.certificates(step.step) {
                 let verdict = certificate.verdict().unwrap_or("shown").replace(' ', "_");
                 line("certificate", &verdict, None, &certificate.details())?;
@@ -269,10 +263,7 @@ impl<'a> EndpointPing<'a> {
             table.row([
                 name(step.step).into(),
                 Cell::new(step.result.name(), tone),
-                step.took_seconds
-                    .map(milliseconds)
-                    .unwrap_or_default()
-                    .into(),
+                step.took_seconds.map(milliseconds).unwrap_or_default().into(),
                 step.details().join("\n").into(),
             ]);
             for certificate in self.certificates(step.step) {

@@ -132,11 +132,7 @@ impl<'a> CertificateView<'a> {
 }
 
 fn subject(contents: &CertificateFields) -> String {
-    if contents.subject.is_empty() {
-        "no subject".to_owned()
-    } else {
-        contents.subject.clone()
-    }
+    if contents.subject.is_empty() { "no subject".to_owned() } else { contents.subject.clone() }
 }
 
 fn remaining(contents: &CertificateFields) -> String {

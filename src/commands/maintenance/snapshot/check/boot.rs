@@ -99,19 +99,14 @@ fn restore(file: &MappedFile, data_dir: &Path, is_cancelled: &AtomicBool) -> Res
 
 async fn start_and_read(spec: &Spec, copy: &Path, revision: i64, cx: &Context) -> Result<Booted> {
     let cluster = Cluster::start_on(spec, |members| {
-        members
-            .iter()
-            .try_for_each(|member| Ok(fs::rename(copy, &member.data_dir)?))
+        members.iter().try_for_each(|member| Ok(fs::rename(copy, &member.data_dir)?))
     });
     let cluster = cluster.await.map_err(playground::explain)?;
     let connection =
         playground::connection_without_user(&cluster, Deadline::never(), cx.reporter())?;
     let version = maintenance::status(&connection).await?.version;
     // Read at the backup's revision, so that keys whose lease expires in the meantime are still counted.
-    let request = GetRequest {
-        revision,
-        ..GetRequest::of(KeyRange::prefix(""))
-    };
+    let request = GetRequest { revision, ..GetRequest::of(KeyRange::prefix("")) };
     let options = ScanOptions::relaxed(&connection);
     let mut scan = Scan::start(connection, request, options).await?;
     while scan.next().await?.is_some() {}

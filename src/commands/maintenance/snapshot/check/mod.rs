@@ -81,10 +81,8 @@ pub(super) async fn check(
     printer.check::<SnapshotCheckOutput>()?;
     let (file, wal_dir) = (args.file.file.as_written(), args.wal_dir.as_deref());
     if wal_dir.is_some() && !file.is_dir() {
-        let message = format!(
-            "--wal-dir needs a data directory, but {} is not one",
-            file.display()
-        );
+        let message =
+            format!("--wal-dir needs a data directory, but {} is not one", file.display());
         return Err(Error::usage(message));
     }
     let snapshot = Snapshot::new(&args.file.file, &cx.storage());
@@ -123,12 +121,7 @@ pub(in crate::commands) async fn check_file(
     {
         inspected.content = Err(damage);
     }
-    let mut checked = SnapshotCheckOutput {
-        file,
-        inspected,
-        log,
-        boot: None,
-    };
+    let mut checked = SnapshotCheckOutput { file, inspected, log, boot: None };
     if let Ok(summary) = &checked.inspected.content
         && options.boot
         && checked.failure().is_none()

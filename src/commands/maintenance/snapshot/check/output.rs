@@ -74,22 +74,16 @@ impl SnapshotCheckOutput {
                 bucket: damage.bucket.as_deref(),
                 message: damage.to_string(),
             }),
-            (_, Some(LogVerdict::Damaged(reason))) => Some(DamageView {
-                page: None,
-                bucket: None,
-                message: reason.clone(),
-            }),
+            (_, Some(LogVerdict::Damaged(reason))) => {
+                Some(DamageView { page: None, bucket: None, message: reason.clone() })
+            }
             _ => self.foreign_bytes().or_else(|| self.hidden_checksum()),
         }
     }
 
     fn hidden_checksum(&self) -> Option<DamageView<'_>> {
         let problem = self.inspected.transfer.hidden_checksum?;
-        Some(DamageView {
-            page: None,
-            bucket: None,
-            message: format!("it {problem}"),
-        })
+        Some(DamageView { page: None, bucket: None, message: format!("it {problem}") })
     }
 
     /// Foreign bytes count as damage, because etcd's own tools cannot restore such a file.
@@ -100,11 +94,7 @@ impl SnapshotCheckOutput {
             Checksum::Wrong => "the checksum of the rest is wrong",
             Checksum::Missing => "the rest has no checksum",
         };
-        Some(DamageView {
-            page: None,
-            bucket: None,
-            message: format!("it has {foreign}; {rest}"),
-        })
+        Some(DamageView { page: None, bucket: None, message: format!("it has {foreign}; {rest}") })
     }
 
     fn log_verdict(&self) -> Option<&LogVerdict> {

@@ -56,11 +56,8 @@ impl Etcd<'_> {
         let replay = Replay::prepare(database, log, until, &data_dir).map_err(failed)?;
         let mut spec = self.spec.clone();
         // Turn the quota off, so that the alarms in the log decide which writes are refused, not the size of the copy.
-        spec.etcd_arg = vec![
-            "--quota-backend-bytes=-1".into(),
-            "--data-dir".into(),
-            data_dir.into(),
-        ];
+        spec.etcd_arg =
+            vec!["--quota-backend-bytes=-1".into(), "--data-dir".into(), data_dir.into()];
         let started = Cluster::start_first(&spec, |_| Ok(())).await;
         let mut cluster =
             started.map_err(|error| playground::explain(error).about("the replay failed"))?;
@@ -86,9 +83,7 @@ impl Etcd<'_> {
     }
 
     async fn wait_until_applied(&self, replay: &Replay) -> Result<()> {
-        let bar = self
-            .reporter
-            .progress("replaying", Some(replay.entries()), Unit::Items);
+        let bar = self.reporter.progress("replaying", Some(replay.entries()), Unit::Items);
         let (timeout, mut applied, mut since) = (self.spec.start_timeout, 0, Instant::now());
         while since.elapsed() < timeout {
             match replay.progress() {
@@ -101,9 +96,7 @@ impl Etcd<'_> {
             }
             sleep(POLL_INTERVAL).await;
         }
-        Err(Error::failed(format!(
-            "etcd has applied no entry for {timeout:?}"
-        )))
+        Err(Error::failed(format!("etcd has applied no entry for {timeout:?}")))
     }
 }
 

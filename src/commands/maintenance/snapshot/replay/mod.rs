@@ -70,12 +70,7 @@ pub struct ReplayArgs {
     #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "until_index")]
     until_rev: Option<i64>,
     /// Path of the etcd program, of the cluster's version [default: the one in PATH]
-    #[arg(
-        long,
-        value_name = "PATH",
-        default_value = "etcd",
-        hide_default_value = true
-    )]
+    #[arg(long, value_name = "PATH", default_value = "etcd", hide_default_value = true)]
     etcd: PathBuf,
     #[command(flatten)]
     overwrite: OverwriteOptions,
@@ -88,15 +83,13 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
         ));
     }
     printer.check::<SnapshotReplayOutput>()?;
-    args.overwrite
-        .confirm([&args.new], args.backup.file(), cx)?;
+    args.overwrite.confirm([&args.new], args.backup.file(), cx)?;
     let reporter = cx.reporter();
     let (backup, position) =
         open_backup(&Snapshot::new(&args.backup, &cx.storage()).without_log())?;
     check_end(args, &position)?;
     let spec = Spec::single(args.etcd.clone(), START_TIMEOUT);
-    spec.check()
-        .map_err(|error| error.hint(where_to_get_etcd(position.version)))?;
+    spec.check().map_err(|error| error.hint(where_to_get_etcd(position.version)))?;
     let version = check_version(&args.etcd, position.version).await?;
     if let Some(original) = position.version.filter(|it| *it != version) {
         reporter.warn(&format!(
@@ -106,10 +99,7 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
     let (path, wal_dir) = (&args.wal, args.wal_dir.as_deref());
     let log = WriteAheadLog::open(LogPaths { path, wal_dir }, Some(position.index), reporter)?;
     log.check_continues(&position)?;
-    let replayer = Replayer {
-        etcd: Etcd { spec, reporter },
-        log: &log,
-    };
+    let replayer = Replayer { etcd: Etcd { spec, reporter }, log: &log };
     let mut signals = Signals::for_command()?;
     // On a signal, the work is dropped, which ends etcd and removes all files.
     let written = tokio::select! {
@@ -122,10 +112,8 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
 }
 
 fn where_to_get_etcd(version: Option<Minor>) -> String {
-    let version = version.map_or_else(
-        || "the cluster's version".to_owned(),
-        |it| format!("version {it}"),
-    );
+    let version =
+        version.map_or_else(|| "the cluster's version".to_owned(), |it| format!("version {it}"));
     format!(
         "use --etcd PATH to select an etcd of {version}. On a kubeadm node, as root: --etcd /proc/$(pgrep -xo etcd)/exe. \
          k3s has no such program: unpack a release from https://github.com/etcd-io/etcd/releases"
@@ -176,13 +164,8 @@ async fn replay(
         None => replayer.run(backup, log.end(args.until_index)?).await?,
     };
     check_complete(args.backup.as_written(), backup)?;
-    let proof = proof::verify(
-        replayer,
-        &result,
-        (backup, position),
-        args.until_rev.is_some(),
-    )
-    .await?;
+    let proof =
+        proof::verify(replayer, &result, (backup, position), args.until_rev.is_some()).await?;
     let size = write(&result, &mut target)?;
     check_complete(&args.new, &result.file)?;
     target.finish()?;

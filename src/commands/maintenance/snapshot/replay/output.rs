@@ -33,11 +33,7 @@ pub struct SnapshotReplayOutput {
 
 impl Output for SnapshotReplayOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let entries = counted(
-            self.index.saturating_sub(self.backup_index),
-            "entry",
-            "entries",
-        );
+        let entries = counted(self.index.saturating_sub(self.backup_index), "entry", "entries");
         out.sentence(&format!(
             "{}: revision {} at entry {}, {entries} after the backup",
             self.file.0.display(),

@@ -39,27 +39,20 @@ pub(super) async fn verify(
         Comparison::Incomplete(reason) => Some(reason),
     };
     let is_equal = unproven.is_none();
-    let doubt = if is_equal {
-        None
-    } else {
-        log.missing_evidence((file, backup), &result.file)?
-    };
+    let doubt = if is_equal { None } else { log.missing_evidence((file, backup), &result.file)? };
     let Some(index) = log.member_index().filter(|it| *it > result.index) else {
         return Ok(unproven.map_or(Proof::AtRevision, Proof::Missing));
     };
     let later = match replayer.run(&result.file, index).await {
         Ok(later) => log.compare(&later.file),
-        Err(error) => Comparison::Incomplete(format!(
-            "going on to entry {index} failed: {}",
-            error.reason()
-        )),
+        Err(error) => {
+            Comparison::Incomplete(format!("going on to entry {index} failed: {}", error.reason()))
+        }
     };
     match later {
         Comparison::Equal | Comparison::Incomplete(_) if is_equal => Ok(Proof::AtRevision),
         Comparison::Equal => Ok(doubt.map_or(Proof::Later, |doubt| {
-            Proof::Missing(format!(
-                "the member has compacted its revision, and {doubt}"
-            ))
+            Proof::Missing(format!("the member has compacted its revision, and {doubt}"))
         })),
         Comparison::Differs(revision) if is_equal && revision - 1 > result.revision => {
             Ok(Proof::AtRevision)

@@ -38,10 +38,7 @@ pub(super) async fn until_revision(
         } else {
             let reached = result.revision;
             let hint = format!("--until-rev {reached} stops at the log's last revision");
-            replayer
-                .log
-                .check_intact()
-                .map_err(|it| it.hint(hint.clone()))?;
+            replayer.log.check_intact().map_err(|it| it.hint(hint.clone()))?;
             let message = format!("the write-ahead log does not reach revision {wanted}");
             return Err(Error::new(Kind::NotFound, message).hint(hint));
         }

@@ -125,11 +125,7 @@ pub(super) fn notes(
         } else {
             "so that clients do not continue with newer data"
         };
-        let compared = if is_rising {
-            ", beyond earlier restores,"
-        } else {
-            ""
-        };
+        let compared = if is_rising { ", beyond earlier restores," } else { "" };
         notes.push(format!(
             "the revision is raised by {}{compared} and marked as compacted, {reason}; --bump-revision 0 turns this off",
             bump.revisions

@@ -29,10 +29,7 @@ impl Bump {
 
     /// A bump by an explicit amount.
     pub(super) const fn of(revisions: u64) -> Self {
-        Self {
-            revisions,
-            kind: BumpKind::Given,
-        }
+        Self { revisions, kind: BumpKind::Given }
     }
 
     /// Raises `revision` to a time-based target that grows faster than any cluster's revision. So each restore ends up above
@@ -47,19 +44,13 @@ impl Bump {
 
     /// A bump that is the same on every machine, because members with different revisions would hold different data.
     pub(super) const fn fixed() -> Self {
-        Self {
-            revisions: MINIMUM,
-            kind: BumpKind::Fixed,
-        }
+        Self { revisions: MINIMUM, kind: BumpKind::Fixed }
     }
 }
 
 fn raise_at(now: Duration, revision: u64) -> u64 {
     let time = u64::try_from(now.saturating_sub(YEAR_2020).as_millis()).unwrap_or(u64::MAX);
-    match time
-        .saturating_mul(PER_MILLISECOND)
-        .saturating_sub(revision)
-    {
+    match time.saturating_mul(PER_MILLISECOND).saturating_sub(revision) {
         // The revision is already beyond the target, because the clock is wrong or an earlier bump was larger.
         0 => MINIMUM,
         raise => raise,

@@ -71,14 +71,8 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let address = &args.file.file;
-    let restored = restore(
-        &Snapshot::new(address, &cx.storage()),
-        None,
-        &args.options,
-        cx,
-        printer,
-    )
-    .await;
+    let restored =
+        restore(&Snapshot::new(address, &cx.storage()), None, &args.options, cx, printer).await;
     restored.map_err(|error| {
         let location = || Location::new(address, &cx.storage());
         if error.kind() != Kind::Usage || !location().is_ok_and(|it| it.has_backups()) {
@@ -149,9 +143,7 @@ pub(in crate::commands) async fn restore(
     };
     if !args.is_plan() {
         if let Some(in_place) = &in_place {
-            restored
-                .notes
-                .extend(target.check_old_data(in_place, &args.name)?);
+            restored.notes.extend(target.check_old_data(in_place, &args.name)?);
         }
         let job = Job {
             snapshot,

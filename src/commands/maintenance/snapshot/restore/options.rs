@@ -75,10 +75,7 @@ fn one_of_several(members: &[Member]) -> Error {
     let urls = urls.flat_map(|it| it.peer_urls.iter().map(|url| format!("{}={url}", it.name)));
     let mut urls = Vec::from_iter(urls);
     urls.sort();
-    let message = format!(
-        "the old cluster has {} members; nothing was changed",
-        members.len()
-    );
+    let message = format!("the old cluster has {} members; nothing was changed", members.len());
     Error::usage(message).hint(message!(
         "stop them all, and add --members {} for the commands of each; with --name and --initial-cluster, the new cluster can have other members. If only this member is lost, use `{}`",
         shell_bytes(urls.join(",").as_bytes()),
@@ -117,9 +114,7 @@ impl RestoreOptions {
         {
             options.name.clone_from(&old.name);
             if self.initial_advertise_peer_urls.is_empty() {
-                options
-                    .initial_advertise_peer_urls
-                    .clone_from(&old.peer_urls);
+                options.initial_advertise_peer_urls.clone_from(&old.peer_urls);
             }
         }
         options
@@ -160,10 +155,7 @@ impl RestoreOptions {
         let own = if own.is_empty() {
             None
         } else {
-            Some(new_members::parse(
-                "--initial-advertise-peer-urls",
-                &own.join(","),
-            )?)
+            Some(new_members::parse("--initial-advertise-peer-urls", &own.join(","))?)
         };
         let Some(list) = &self.initial_cluster else {
             let default = || vec![(self.name.clone(), vec![DEFAULT_URL.to_owned()])];
@@ -254,11 +246,7 @@ impl RestoreOptions {
             command.push(reusable_name(file, "KEY-FILE"));
         }
         for (name, value) in flags {
-            command.extend(
-                value
-                    .into_iter()
-                    .flat_map(|value| [format!("--{name}"), value]),
-            );
+            command.extend(value.into_iter().flat_map(|value| [format!("--{name}"), value]));
         }
         command.extend(self.in_place.then(|| "--in-place".to_owned()));
         command.extend(self.skip_hash_check.then(|| "--skip-hash-check".to_owned()));

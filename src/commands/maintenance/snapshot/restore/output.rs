@@ -56,11 +56,7 @@ impl OldDataView {
     /// Writes the undo instructions as shell comments, so that running the output as a script does not undo the restore.
     pub fn write(&self, out: &mut Text<'_>) -> io::Result<()> {
         let directories = self.directories.join(" and ");
-        writeln!(
-            out,
-            "# The old data is in {}.",
-            printable(directories.as_bytes())
-        )?;
+        writeln!(out, "# The old data is in {}.", printable(directories.as_bytes()))?;
         writeln!(out, "# To go back, stop etcd, and run:")?;
         writeln!(out, "#   {}", self.undo_command)
     }

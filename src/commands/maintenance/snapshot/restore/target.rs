@@ -51,12 +51,7 @@ impl Target {
         }
         let revision = backup.summary.revision.checked_add_unsigned(bump.revisions);
         let revision = revision.ok_or_else(|| explain(RestoreError::RevisionTooHigh, file))?;
-        Ok(Self {
-            cluster,
-            token,
-            bump,
-            revision,
-        })
+        Ok(Self { cluster, token, bump, revision })
     }
 
     /// The members that this run restores or plans, sorted by name. `old` are the members in the backup. `source` has the

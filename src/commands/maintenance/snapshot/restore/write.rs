@@ -115,9 +115,7 @@ pub fn explain(error: RestoreError, data_dir: &Path) -> Error {
             let hint = match below.as_ref().and_then(Error::hint_message) {
                 Some(level) => {
                     let mut hint = level.clone();
-                    hint.push(message!(
-                        "; to replace its data, stop etcd and add --in-place"
-                    ));
+                    hint.push(message!("; to replace its data, stop etcd and add --in-place"));
                     hint
                 }
                 None => message!(
@@ -134,10 +132,7 @@ pub fn explain(error: RestoreError, data_dir: &Path) -> Error {
 }
 
 pub(super) fn unwritten(directory: &Path, error: &io::Error) -> Error {
-    let message = format!(
-        "cannot restore to {}; nothing was written",
-        directory.display()
-    );
+    let message = format!("cannot restore to {}; nothing was written", directory.display());
     Error::failed(message).local_cause(system_reason(error))
 }
 

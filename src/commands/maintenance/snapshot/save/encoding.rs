@@ -30,10 +30,7 @@ impl EncodingOptions {
             nearest(&bare.to_uppercase(), VARIABLES).is_some()
         };
         let mut names = environment.with_prefix().map(|(name, _)| name);
-        if let Some(name) = names
-            .find(is_similar)
-            .filter(|_| self.encrypt_to.is_empty())
-        {
+        if let Some(name) = names.find(is_similar).filter(|_| self.encrypt_to.is_empty()) {
             let message =
                 format!("the variable {name} has no effect: the snapshot would not be encrypted");
             return Err(Error::usage(message).hint("add --encrypt-to, or remove the variable"));

@@ -80,12 +80,10 @@ pub(crate) async fn run_save(
 
 fn check_object_name(url: &str, encoding: &Encoding) -> Result<()> {
     if url.ends_with('/') {
-        return Err(
-            Error::usage(format!("{url} is not an object name")).hint(message!(
-                "add a name; `{}` chooses one",
-                Suggestion::on_cluster("backup create")
-            )),
-        );
+        return Err(Error::usage(format!("{url} is not an object name")).hint(message!(
+            "add a name; `{}` chooses one",
+            Suggestion::on_cluster("backup create")
+        )));
     }
     if has_wrong_suffix(url, encoding) {
         let message = "the name ends with .age, but the snapshot would not be encrypted";
@@ -128,9 +126,7 @@ async fn save(
         }
         (destination, _) => {
             let write = async |bytes: &[u8]| destination.write(bytes).await;
-            encode(&endpoint, (encoding, Check::Checksum), cx, write)
-                .await?
-                .fetched
+            encode(&endpoint, (encoding, Check::Checksum), cx, write).await?.fetched
         }
     };
     destination.finish().await?;
@@ -140,12 +136,7 @@ async fn save(
         mention_kubernetes(&endpoint, cx).await;
     }
     let source = Some((endpoint, status));
-    printer.print(&SnapshotSaveOutput::new(
-        file,
-        source,
-        fetched,
-        start.elapsed(),
-    ))
+    printer.print(&SnapshotSaveOutput::new(file, source, fetched, start.elapsed()))
 }
 
 async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printer) -> Result<()> {
@@ -164,11 +155,7 @@ async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printe
     let write = async |bytes: &[u8]| printer.chunk(bytes);
     let fetched = match encoding.form() {
         Form::PLAIN => copy(&endpoint, cx, write).await?,
-        _ => {
-            encode(&endpoint, (encoding, Check::Checksum), cx, write)
-                .await?
-                .fetched
-        }
+        _ => encode(&endpoint, (encoding, Check::Checksum), cx, write).await?.fetched,
     };
     source.warn_if_old(cx);
     report(&endpoint, &status, &fetched, cx);
@@ -215,13 +202,11 @@ pub(in crate::commands) async fn within_timeout<T>(
     let fetched = deadline.limit(work(connection)).await;
     fetched.unwrap_or_else(|| {
         let message = format!("not done within {:?}", deadline.allowed());
-        Err(
-            Error::new(Kind::Unreachable, "taking the snapshot failed").cause(
-                Stage::Timeout,
-                Some(endpoint.as_str().to_owned()),
-                message,
-            ),
-        )
+        Err(Error::new(Kind::Unreachable, "taking the snapshot failed").cause(
+            Stage::Timeout,
+            Some(endpoint.as_str().to_owned()),
+            message,
+        ))
     })
 }
 
@@ -240,7 +225,6 @@ pub(in crate::commands) async fn mention_kubernetes(endpoint: &Endpoint, cx: &Co
 fn report(endpoint: &Endpoint, status: &PbStatusResponse, fetched: &Fetched, cx: &Context) {
     let revision = status.header.as_ref().map_or(0, |header| header.revision);
     let size = humanize::bytes(i64::try_from(fetched.size).unwrap_or(i64::MAX));
-    cx.reporter().status(&format!(
-        "from {endpoint} at revision {revision}: {size}, checksum verified"
-    ));
+    cx.reporter()
+        .status(&format!("from {endpoint} at revision {revision}: {size}, checksum verified"));
 }

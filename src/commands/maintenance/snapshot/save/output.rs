@@ -97,8 +97,6 @@ impl Output for SnapshotSaveOutput {
             "VERSION" => self.version.as_deref().unwrap_or_default(),
             "TOOK" => readable_duration(self.took),
         );
-        table
-            .renamed("MEMBER ID", "ID")
-            .expendable(["TOOK", "VERSION", "MEMBER ID", "ENDPOINT"])
+        table.renamed("MEMBER ID", "ID").expendable(["TOOK", "VERSION", "MEMBER ID", "ENDPOINT"])
     }
 }

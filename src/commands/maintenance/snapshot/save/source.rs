@@ -23,9 +23,7 @@ impl Source {
     pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
         let (connector, endpoints) = (cx.connector(), &cx.settings().connection.endpoints);
         let ask = async |connection: Connection| maintenance::status(&connection).await;
-        let answers = connector
-            .ask_each_within(connector.fresh_deadline(), endpoints, ask)
-            .await;
+        let answers = connector.ask_each_within(connector.fresh_deadline(), endpoints, ask).await;
         etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;
         let statuses = answers.iter().zip(endpoints);
         let mut statuses =
@@ -37,8 +35,7 @@ impl Source {
         };
         let member = MemberId::of(status);
         if status.leader == 0 && member.is_some() {
-            cx.reporter()
-                .warn(&format!("{endpoint} has no leader: its data may be old"));
+            cx.reporter().warn(&format!("{endpoint} has no leader: its data may be old"));
         }
         let leader = statuses.find(|(_, it)| {
             MemberId::of(it) != member && it.header.is_some_and(|it| it.member_id == status.leader)

@@ -143,11 +143,7 @@ impl ChecksumView {
 
 /// A suffix for the verdict if a running etcd is using the file.
 pub(crate) fn writer(is_in_use: bool) -> &'static str {
-    if is_in_use {
-        "; etcd is running on the file"
-    } else {
-        ""
-    }
+    if is_in_use { "; etcd is running on the file" } else { "" }
 }
 
 impl SnapshotStatusOutput {
@@ -247,26 +243,16 @@ impl Output for SnapshotStatusOutput {
         let compacted = view.compact_revision;
         let compacted = compacted.map_or_else(String::new, |at| format!(", compacted at {at}"));
         let version = view.storage_version.or(view.cluster_version);
-        let auth = if view.auth_enabled {
-            "enabled"
-        } else {
-            "disabled"
-        };
+        let auth = if view.auth_enabled { "enabled" } else { "disabled" };
         let lines = [
-            (
-                "Checksum",
-                format!("{}{}", view.checksum.text(), writer(self.is_in_use)),
-            ),
+            ("Checksum", format!("{}{}", view.checksum.text(), writer(self.is_in_use))),
             ("Hash", self.hash()),
             ("Revision", format!("{}{compacted}", view.revision)),
             ("Keys", view.keys.to_string()),
             ("Changes", view.changes.to_string()),
             ("Size", readable_size(view.size)),
             ("In use", readable_size(view.size_in_use)),
-            (
-                "Version",
-                printable(version.unwrap_or_default().as_bytes()).into_owned(),
-            ),
+            ("Version", printable(version.unwrap_or_default().as_bytes()).into_owned()),
             ("Members", self.members()),
             ("Alarms", self.alarms()),
             ("Leases", view.leases.to_string()),
@@ -312,9 +298,7 @@ impl Output for SnapshotStatusOutput {
         table
             .only_on_terminal("ALARMS")
             .optional("ALARMS")
-            .expendable([
-                "USERS", "LEASES", "IN USE", "FILE", "MEMBERS", "VERSION", "HASH",
-            ])
+            .expendable(["USERS", "LEASES", "IN USE", "FILE", "MEMBERS", "VERSION", "HASH"])
     }
 
     /// Writes the formats of `etcdutl snapshot status`.

@@ -75,8 +75,7 @@ pub(super) async fn run(
         cx.reporter().status(&line);
     }
     if cx.must_ask(args.guard) {
-        cx.reporter()
-            .line("each member serves no requests while it is defragmented");
+        cx.reporter().line("each member serves no requests while it is defragmented");
         cx.agree("Compact and defragment all members?")?;
     }
     let connection = cx.connection_after_prompt();
@@ -89,11 +88,7 @@ pub(super) async fn run(
             .hint("run the command again to complete the work"),
         _ => error,
     })?;
-    let Databases {
-        full,
-        has_full_voter,
-        unknown,
-    } = compare_with_quotas(&metrics, cx).await?;
+    let Databases { full, has_full_voter, unknown } = compare_with_quotas(&metrics, cx).await?;
     if full.is_empty() {
         reclaim.disarmed = disarm(&cx.connection_after_prompt()).await?;
     }
@@ -104,11 +99,7 @@ pub(super) async fn run(
         ));
     }
     printer.print(&reclaim)?;
-    if full.is_empty() {
-        Ok(Outcome::DONE)
-    } else {
-        Err(still_full(&full, has_full_voter))
-    }
+    if full.is_empty() { Ok(Outcome::DONE) } else { Err(still_full(&full, has_full_voter)) }
 }
 
 /// Compacts, then defragments the members one at a time. A signal ends the command, but not a running defragmentation.
@@ -125,11 +116,7 @@ async fn free_space(reclaim: &mut SpaceReclaimOutput, cx: &Context) -> Result<()
     let mut signals = Signals::for_command()?;
     let count = reclaim.members.len();
     for (member, number) in reclaim.members.iter_mut().zip(1..) {
-        check_members(
-            cx,
-            "not all members respond: the next one is not defragmented",
-        )
-        .await?;
+        check_members(cx, "not all members respond: the next one is not defragmented").await?;
         wait_for_compaction(&member.target, cx).await?;
         let status =
             defragment_one(&member.target, (number, count), false, &mut signals, cx).await?;
@@ -145,9 +132,7 @@ async fn plan(
 ) -> Result<SpaceReclaimOutput> {
     let targets = check_members(cx, "not all members respond: nothing was changed").await?;
     for learner in &targets.learners {
-        cx.reporter().status(&format!(
-            "skipping {learner}: a learner can't be defragmented"
-        ));
+        cx.reporter().status(&format!("skipping {learner}: a learner can't be defragmented"));
     }
     warn_of_faults(&targets.members, cx);
     let keys = if args.skip_keys {
@@ -156,8 +141,7 @@ async fn plan(
         match read_keys(cx).await {
             Ok(keys) => Some(keys),
             Err(error) => {
-                cx.reporter()
-                    .warn(&format!("the largest prefixes are not known: {error}"));
+                cx.reporter().warn(&format!("the largest prefixes are not known: {error}"));
                 None
             }
         }
@@ -202,11 +186,7 @@ async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
             .connector()
             .connection_to([target.endpoint.clone()], cx.connector().fresh_deadline());
         let status = maintenance::status(&connection).await?;
-        quiet = if status.db_size_in_use < in_use {
-            0
-        } else {
-            quiet + 1
-        };
+        quiet = if status.db_size_in_use < in_use { 0 } else { quiet + 1 };
         in_use = in_use.min(status.db_size_in_use);
         sleep(PAUSE).await;
     }

@@ -83,9 +83,7 @@ impl SpaceReclaimOutput {
                 b"" => "in keys without /".to_owned(),
                 name => format!("with the prefix '{}'", printable(name)),
             };
-            lines.push(format!(
-                "written most since the last compaction: {written} {scope}"
-            ));
+            lines.push(format!("written most since the last compaction: {written} {scope}"));
         }
         lines.push(match self.revision {
             Some(revision) => format!("compact: drop the history before revision {revision}"),

@@ -25,11 +25,7 @@ fn load() -> TopOutput {
         watchers: Some(1024),
         ..MemberLoad::default()
     };
-    let down = MemberLoad {
-        name: "m3".to_owned(),
-        role: "down",
-        ..MemberLoad::default()
-    };
+    let down = MemberLoad { name: "m3".to_owned(), role: "down", ..MemberLoad::default() };
     TopOutput {
         time: "2027-01-31T12:00:00Z".to_owned(),
         cluster_id: Some("cdf818194e3a8c32".to_owned()),
@@ -40,22 +36,10 @@ fn load() -> TopOutput {
         elections: 0,
         alarms: Vec::new(),
         findings: vec![
-            Finding::new(
-                Level::Warn,
-                QUORUM,
-                "3 of 3 voters respond, 1 more may fail",
-            ),
-            Finding::new(
-                Level::Warn,
-                "members",
-                "m3 does not respond: connection refused",
-            ),
+            Finding::new(Level::Warn, QUORUM, "3 of 3 voters respond, 1 more may fail"),
+            Finding::new(Level::Warn, "members", "m3 does not respond: connection refused"),
         ],
-        members: vec![
-            member("m2", "follower", 1.2),
-            member("m1", "leader", 0.004),
-            down,
-        ],
+        members: vec![member("m2", "follower", 1.2), member("m1", "leader", 0.004), down],
         writes: Some(Writes {
             writes_per_second: 300.0,
             bytes_per_second: 1e6,
@@ -70,11 +54,7 @@ fn load() -> TopOutput {
 }
 
 fn state() -> State {
-    State::new(Options {
-        interval: Duration::from_secs(2),
-        counts_writes: true,
-        levels: 2,
-    })
+    State::new(Options { interval: Duration::from_secs(2), counts_writes: true, levels: 2 })
 }
 
 fn drawn(width: u16, height: u16, state: &State, has_colors: bool) -> (Vec<String>, Buffer) {
@@ -137,10 +117,7 @@ fn narrow_terminal_hides_columns_but_not_the_causes() {
 #[test]
 fn findings_are_wrapped() {
     let (lines, _) = drawn(30, 24, &state(), true);
-    assert_eq!(
-        lines[8..10],
-        ["m3 does not respond:", "  connection refused"]
-    );
+    assert_eq!(lines[8..10], ["m3 does not respond:", "  connection refused"]);
 }
 
 #[test]

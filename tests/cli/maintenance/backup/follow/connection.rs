@@ -14,10 +14,7 @@ use crate::support::{Action, Proxy, Running, metric, wait_for};
 #[test]
 fn follower_continues_after_a_new_connection_that_takes_longer_than_its_interval() {
     let it = Followed::start();
-    let (cuts, is_slow) = (
-        Arc::new(AtomicBool::new(false)),
-        Arc::new(AtomicBool::new(false)),
-    );
+    let (cuts, is_slow) = (Arc::new(AtomicBool::new(false)), Arc::new(AtomicBool::new(false)));
     let (must_cut, must_wait) = (Arc::clone(&cuts), Arc::clone(&is_slow));
     let proxy = Proxy::filtering(&it.member.url, move |_, before| {
         if must_cut.swap(false, SeqCst) {

@@ -20,21 +20,10 @@ fn outage_is_bridged_and_compaction_is_a_named_gap() {
     it.next_second();
     follower.signal(Signal::KILL);
     assert_eq!(it.periods().len(), 1);
-    assert_ends(
-        it.run("backup status b"),
-        0,
-        &["the follower had an outage"],
-    );
-    assert_ends(
-        it.run(&format!("get k {in_outage} --backups b")),
-        0,
-        &["upper bounds"],
-    );
+    assert_ends(it.run("backup status b"), 0, &["the follower had an outage"]);
+    assert_ends(it.run(&format!("get k {in_outage} --backups b")), 0, &["upper bounds"]);
     let history = it.run("history k --backups b").expect(0);
-    assert!(
-        history.stdout_text().contains("3 put k (at or before "),
-        "{history}"
-    );
+    assert!(history.stdout_text().contains("3 put k (at or before "), "{history}");
 
     let lost = it.write("put k 3");
     let in_gap = pause();
@@ -49,29 +38,14 @@ fn outage_is_bridged_and_compaction_is_a_named_gap() {
     let periods = it.periods();
     assert_eq!(periods.len(), 2);
     let before = format!("--at {}", periods[0]["to"].as_str().unwrap());
-    for line in [
-        "get k --backups b",
-        "history k --backups b",
-        "backup restore b",
-    ] {
-        assert_ends(
-            it.run(&format!("{line} {in_gap}")),
-            4,
-            &["is in a gap", &before],
-        );
+    for line in ["get k --backups b", "history k --backups b", "backup restore b"] {
+        assert_ends(it.run(&format!("{line} {in_gap}")), 4, &["is in a gap", &before]);
     }
     assert_eq!(it.restored("k", &before), "2");
     let nearest = format!("--rev {} and --rev {last}", lost - 1);
-    assert_ends(
-        it.run(&format!("backup restore b --rev {lost}")),
-        4,
-        &[&nearest],
-    );
+    assert_ends(it.run(&format!("backup restore b --rev {lost}")), 4, &[&nearest]);
     let metrics = it.run("backup status b -o metrics").expect(0);
-    let gaps = metrics
-        .stdout_text()
-        .lines()
-        .find(|it| it.starts_with("etcdtool_backup_gaps"));
+    let gaps = metrics.stdout_text().lines().find(|it| it.starts_with("etcdtool_backup_gaps"));
     assert!(gaps.unwrap().ends_with(" 1"), "{metrics}");
     pause();
     it.run("backup status b --max-lag 1ms").expect(6);
@@ -92,9 +66,7 @@ fn changes_of_a_replaced_cluster_do_not_continue_the_old_ones() {
     it.write("put other new");
     it.write("put third new");
     crate::support::block_on(async {
-        let mut client = etcd_client::Client::connect([&it.member.url], None)
-            .await
-            .unwrap();
+        let mut client = etcd_client::Client::connect([&it.member.url], None).await.unwrap();
         for _ in 0..=it.files().last().unwrap().surplus {
             client.delete("missing", None).await.unwrap();
         }
@@ -119,9 +91,7 @@ fn changes_of_a_replaced_cluster_do_not_continue_the_old_ones() {
     let before = it.files()[0].cluster;
     it.member.restart_as_other_cluster();
     wait_for("the other cluster", || {
-        it.files()
-            .iter()
-            .any(|it| it.snapshot.is_some() && it.cluster != before)
+        it.files().iter().any(|it| it.snapshot.is_some() && it.cluster != before)
     });
 }
 
@@ -136,16 +106,9 @@ fn check_proves_changes_and_retention_keeps_them() {
         it.next_second();
         follower.signal(Signal::KILL);
     }
-    assert_ends(
-        it.run("backup check b --all"),
-        0,
-        &["with its changes matches"],
-    );
+    assert_ends(it.run("backup check b --all"), 0, &["with its changes matches"]);
     // The oldest and the newest snapshot stay, unless a year has just begun.
-    let pruned = it
-        .run("backup prune b --keep-yearly 3 --yes -o json")
-        .expect(0)
-        .json();
+    let pruned = it.run("backup prune b --keep-yearly 3 --yes -o json").expect(0).json();
     check("backup-prune", &pruned);
     assert_eq!(pruned["backups"][1]["keep"], false);
     assert_eq!(it.restored("k", &format!("--rev {}", revisions[1])), "1");
@@ -163,13 +126,9 @@ fn check_proves_changes_and_retention_keeps_them() {
     std::fs::write(&path, bytes).unwrap();
     it.run("backup check b --all").expect(0);
 
-    let pruned = it
-        .run("backup prune b --keep-changes 1ms --yes -o json")
-        .expect(0)
-        .json();
+    let pruned = it.run("backup prune b --keep-changes 1ms --yes -o json").expect(0).json();
     assert!(pruned["backups"][0]["keep"] == true && pruned["removed_changes"] != 0);
-    it.run(&format!("backup restore b --rev {}", revisions[0]))
-        .expect(4);
+    it.run(&format!("backup restore b --rev {}", revisions[0])).expect(4);
     assert_eq!(it.restored("k", ""), "2");
 
     let mut follower = it.follow("--keep-last 1");
@@ -195,11 +154,7 @@ fn follower_continues_after_a_clock_that_was_ahead() {
         ..last
     };
     std::fs::write(it.folder.path(&format!("b/changes/{ahead}")), "").unwrap();
-    assert_ends(
-        it.run("backup status b --max-lag 1m"),
-        6,
-        &["in the future"],
-    );
+    assert_ends(it.run("backup status b --max-lag 1m"), 6, &["in the future"]);
     let status = assert_ends(it.run("backup status b"), 0, &["their age is unknown"]);
     assert!(!status.stdout_text().contains("behind"), "{status}");
 
@@ -211,13 +166,8 @@ fn follower_continues_after_a_clock_that_was_ahead() {
     it.wait_until_saved(it.write("put k mistake"));
     let is_saved = |file: &ChangeFile| (second * 1000..ahead.until).contains(&file.until);
     wait_for("the second", || it.files().iter().any(is_saved));
-    let read = it.run(&format!(
-        "get k --at @{second} --backups b --print-value-only"
-    ));
-    assert_eq!(
-        assert_ends(read, 0, &["was set back"]).stdout_text(),
-        "good\n"
-    );
+    let read = it.run(&format!("get k --at @{second} --backups b --print-value-only"));
+    assert_eq!(assert_ends(read, 0, &["was set back"]).stdout_text(), "good\n");
     assert_eq!(it.restored("k", ""), "mistake");
     assert_ends(it.run("backup status b --max-lag 1m"), 0, &["is not exact"]);
 }
@@ -251,17 +201,11 @@ fn upload_without_its_json_file_shows_that_the_cluster_has_started_empty() {
     let create = format!("backup create {location} -o json");
     it.write("put k precious");
     let created = minio.serve(it.tool(&create)).run().expect(0).json();
-    minio.remove(&format!(
-        "emptied/{}.json",
-        created["name"].as_str().unwrap()
-    ));
+    minio.remove(&format!("emptied/{}.json", created["name"].as_str().unwrap()));
     it.member.restart_empty();
     let created = minio.serve(it.tool(&create)).run();
     // Retention keeps the last backup of each history.
-    assert_eq!(
-        assert_ends(created, 0, &["started empty"]).json()["backup"]["history"],
-        1
-    );
+    assert_eq!(assert_ends(created, 0, &["started empty"]).json()["backup"]["history"], 1);
     let restored = minio.serve(it.tool(&format!("backup restore {location}")));
     assert_ends(restored.run(), 0, &["started empty"]);
 }
@@ -325,16 +269,8 @@ fn changes_after_a_damaged_snapshot_stay_when_the_cluster_starts_empty() {
         }
         let second = time::now() + 1;
         wait_for("the next second", || time::now() >= second);
-        assert_ends(
-            it.run("backup create b --keep-last 5"),
-            0,
-            &["started empty"],
-        );
-        assert!(
-            it.files()
-                .iter()
-                .any(|file| file.after < revision && revision <= file.last)
-        );
+        assert_ends(it.run("backup create b --keep-last 5"), 0, &["started empty"]);
+        assert!(it.files().iter().any(|file| file.after < revision && revision <= file.last));
         assert_ends(it.run("backup restore b"), 0, &["started empty"]);
     }
 }

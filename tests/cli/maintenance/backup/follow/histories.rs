@@ -18,26 +18,15 @@ fn restore_that_raises_the_revision_keeps_the_last_backup_before_it() {
     it.member.restore_raised(&it.folder.path("first.db"));
     let unnoticed = it.run(&format!("get order --at {needed} --backups b"));
     assert_ends(unnoticed, 0, &["is from before a restore"]);
-    assert_ends(
-        it.run("backup create b --keep-last 1"),
-        0,
-        &["the raft log has begun again"],
-    );
+    assert_ends(it.run("backup create b --keep-last 1"), 0, &["the raft log has begun again"]);
     let newest = it.back_up("--keep-last 1");
 
     let choice = format!("--at {needed} selects its last backup");
     let read = it.run(&format!("get config --at {newest} --backups b"));
     assert_ends(read, 0, &["reading history 2 of 2", &choice]);
     assert_ends(it.run("backup restore b --data-dir r"), 0, &[&choice]);
-    assert_ends(
-        it.run("history config --backups b"),
-        0,
-        &["history 1 was saved from"],
-    );
-    assert_eq!(
-        it.value(&format!("order --at {needed} --backups b")),
-        "paid"
-    );
+    assert_ends(it.run("history config --backups b"), 0, &["history 1 was saved from"]);
+    assert_eq!(it.value(&format!("order --at {needed} --backups b")), "paid");
 }
 
 #[test]
@@ -50,32 +39,18 @@ fn cluster_that_has_passed_all_numbers_is_noticed_by_its_keys() {
     for _ in 0..3 {
         it.write("put other 1");
     }
-    assert_ends(
-        it.run("backup create b --keep-last 1"),
-        0,
-        &["has other keys at revision 3"],
-    );
+    assert_ends(it.run("backup create b --keep-last 1"), 0, &["has other keys at revision 3"]);
     assert_ends(it.run("backup create b --keep-last 1"), 0, &[]);
 
     let flag = format!("--last-file {needed}");
-    assert_ends(
-        it.run("history config --backups b"),
-        0,
-        &[&format!("{flag} selects it")],
-    );
+    assert_ends(it.run("history config --backups b"), 0, &[&format!("{flag} selects it")]);
     let earlier = it.run(&format!("history config --backups b {flag}"));
     assert!(earlier.stdout_text().contains("lost"), "{earlier}");
     assert_ends(earlier, 0, &["reading history 1 of 2"]);
-    assert_eq!(
-        it.value(&format!("config --rev 2 --backups b {flag}")),
-        "good"
-    );
+    assert_eq!(it.value(&format!("config --rev 2 --backups b {flag}")), "good");
     it.write("put config lost");
-    let reverted = it
-        .run(&format!(
-            "revert config --changes 3 --backups b {flag} --dry-run"
-        ))
-        .expect(0);
+    let reverted =
+        it.run(&format!("revert config --changes 3 --backups b {flag} --dry-run")).expect(0);
     assert!(reverted.stdout_text().contains("config"), "{reverted}");
 }
 
@@ -92,13 +67,8 @@ fn name_of_a_backup_selects_that_backup() {
     follower.signal(Signal::TERM);
     assert_eq!(it.value(&format!("release --at {first} --backups b")), "v1");
     assert_eq!(it.restored("release", &format!("--at {first}")), "v1");
-    let since = it
-        .run(&format!("history release --at {first} --backups b"))
-        .expect(0);
-    assert!(
-        since.stdout_text().contains("v2") && !since.stdout_text().contains("v1"),
-        "{since}"
-    );
+    let since = it.run(&format!("history release --at {first} --backups b")).expect(0);
+    assert!(since.stdout_text().contains("v2") && !since.stdout_text().contains("v1"), "{since}");
 
     it.member.restart_as_other_cluster();
     it.write("put release other");
@@ -133,22 +103,14 @@ fn revert_takes_back_the_writes_that_the_backups_list() {
     assert_ends(it.run(&format!("{line} --backups b")), 5, &["app/busy"]);
     let values = ["config", "gone", "busy"].map(|key| it.value(&format!("app/{key}")));
     assert_eq!(values, ["good", "here", "later"]);
-    it.run(&format!(
-        "revert app/ --prefix --changes {later} --backups b"
-    ))
-    .expect(4);
+    it.run(&format!("revert app/ --prefix --changes {later} --backups b")).expect(4);
 
     // Another cluster has other writes under these revisions.
     it.member.restart_as_other_cluster();
     while it.write("put app/order paid") < last {}
-    let other = it.run(&format!(
-        "revert app/ --prefix --changes {first} --backups b"
-    ));
+    let other = it.run(&format!("revert app/ --prefix --changes {first} --backups b"));
     assert_ends(other, 5, &["the backups are of cluster"]);
-    assert_eq!(
-        [it.value("app/order"), it.value("app/config")],
-        ["paid", ""]
-    );
+    assert_eq!([it.value("app/order"), it.value("app/config")], ["paid", ""]);
 }
 
 #[test]
@@ -165,9 +127,7 @@ fn time_of_another_cluster_between_two_backups_is_named() {
         &["another cluster can have run"],
     );
     assert!(
-        !it.run(&format!("get k --at @{first} --backups b"))
-            .stderr_text()
-            .contains("can have run")
+        !it.run(&format!("get k --at @{first} --backups b")).stderr_text().contains("can have run")
     );
 }
 
@@ -177,10 +137,8 @@ fn revert_finds_the_writes_in_a_snapshot() {
     it.write("put config good");
     let mistake = it.write("put config mistake");
     it.back_up("");
-    it.run(&format!("compaction {} --yes", it.write("put other 1")))
-        .expect(0);
-    it.run(&format!("revert config --changes {mistake} --backups b"))
-        .expect(0);
+    it.run(&format!("compaction {} --yes", it.write("put other 1"))).expect(0);
+    it.run(&format!("revert config --changes {mistake} --backups b")).expect(0);
     assert_eq!(it.value("config"), "good");
 }
 
@@ -188,16 +146,10 @@ fn revert_finds_the_writes_in_a_snapshot() {
 #[ignore = "slow: restarts followers with each version"]
 fn compacted_transaction_is_no_restore() {
     for version in versions() {
-        let it = Followed {
-            member: Member::start(&version, &[]),
-            ..Followed::start()
-        };
+        let it = Followed { member: Member::start(&version, &[]), ..Followed::start() };
         it.write("put old 1");
         let follower = it.follow("");
-        it.tool("txn")
-            .stdin("\nput new 1\ndel old\n\n\n")
-            .run()
-            .expect(0);
+        it.tool("txn").stdin("\nput new 1\ndel old\n\n\n").run().expect(0);
         it.wait_until_saved(3);
         follower.signal(Signal::TERM);
         it.run("compaction 3 --physical --yes").expect(0);
@@ -205,10 +157,7 @@ fn compacted_transaction_is_no_restore() {
         it.write("put later 1");
         log += &it.follow("").signal(Signal::TERM).2;
         log += it.run("history new --backups b").expect(0).stderr_text();
-        assert!(
-            !log.contains("restore") && !log.contains("reading history"),
-            "{version}: {log}"
-        );
+        assert!(!log.contains("restore") && !log.contains("reading history"), "{version}: {log}");
     }
 }
 
@@ -216,22 +165,12 @@ fn compacted_transaction_is_no_restore() {
 fn follower_refuses_a_proxy_with_a_namespace() {
     let (mut server, folder) = (Cluster::start(&newest(), 1, &[]), Folder::new());
     let proxy = server.start_proxy(&newest(), &["--namespace=shop/"]);
-    let follow = tool(
-        &server,
-        words(&format!("backup follow . --endpoints {proxy}")),
-    );
-    assert_ends(
-        follow.in_folder(&folder.path("")).run(),
-        2,
-        &["--namespace"],
-    );
+    let follow = tool(&server, words(&format!("backup follow . --endpoints {proxy}")));
+    assert_ends(follow.in_folder(&folder.path("")).run(), 2, &["--namespace"]);
     assert!(folder.names().is_empty());
 
     let proxy = server.start_proxy(&newest(), &[]);
-    let follow = tool(
-        &server,
-        words(&format!("backup follow . --endpoints {proxy}")),
-    );
+    let follow = tool(&server, words(&format!("backup follow . --endpoints {proxy}")));
     Running::start(follow.in_folder(&folder.path(""))).wait_for_stderr("saved etcd-");
 }
 
@@ -253,10 +192,7 @@ fn way_back_to_compacted_data_keeps_the_backup_of_the_abandoned_history() {
         it.member.exchange_data(&old);
         let created = it.run(&format!("backup create b --keep-last 1 {flags}"));
         assert_ends(created, 0, &["has other keys at revision"]);
-        assert_eq!(
-            it.value(&format!("order --at {needed} --backups b")),
-            "paid"
-        );
+        assert_eq!(it.value(&format!("order --at {needed} --backups b")), "paid");
     }
 }
 
@@ -278,8 +214,7 @@ fn restored_cluster_that_overtakes_the_old_one_is_restored_only_once() {
     it.member.end(Signal::TERM);
     it.member.restart();
     it.member.wait_until_ready();
-    it.run(&format!("compact {} --yes", it.write("del order")))
-        .expect(0);
+    it.run(&format!("compact {} --yes", it.write("del order"))).expect(0);
     add_entries(&it, 10);
     it.back_up("");
     let history = it.run("history order --backups b").expect(0);
@@ -332,9 +267,7 @@ fn follower_begins_a_new_chain_after_a_rollback_to_compacted_data() {
     it.member.exchange_data(&old);
     let follower = it.follow("");
     it.write("put config abandoned");
-    wait_for("the file", || {
-        it.files().last().is_some_and(|it| it.last == 2)
-    });
+    wait_for("the file", || it.files().last().is_some_and(|it| it.last == 2));
     follower.signal(Signal::TERM);
     it.member.exchange_data(&old);
     let log = follow(&it, &["later"]);

@@ -15,13 +15,8 @@ fn state_of_a_time_lists_only_its_hours() {
         follower.wait_for_stderr("saved etcd-");
         put(&server, "k", "saved");
         let get = format!("get k --at @{} --backups", time::now() + 2);
-        let has_changes = || {
-            store
-                .serve(program(&get))
-                .run()
-                .stderr_text()
-                .contains("1 revision after it")
-        };
+        let has_changes =
+            || store.serve(program(&get)).run().stderr_text().contains("1 revision after it");
         wait_for("the second", has_changes);
         follower.signal(Signal::TERM);
 

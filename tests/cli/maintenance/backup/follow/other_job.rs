@@ -58,10 +58,7 @@ fn check_of_changes_begins_again_after_a_removal() {
     let it = Followed::start();
     let file = it.path_of(it.save_many_files());
     let (code, _, stderr) = it.prune_while_reading(&file, "backup check b --all");
-    assert!(
-        code == 0 && stderr.contains("checking the changes again"),
-        "{stderr}"
-    );
+    assert!(code == 0 && stderr.contains("checking the changes again"), "{stderr}");
 }
 
 #[test]

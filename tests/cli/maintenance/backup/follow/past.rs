@@ -20,10 +20,7 @@ fn put_object(value: &str) -> String {
 
 fn assert_shows(finished: Finished, text: &str, lacking: &str) -> Finished {
     let shown = finished.stdout_text();
-    assert!(
-        shown.contains(text) && !shown.contains(lacking),
-        "{finished}"
-    );
+    assert!(shown.contains(text) && !shown.contains(lacking), "{finished}");
     finished.expect(0)
 }
 
@@ -56,11 +53,7 @@ fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
     follower.signal(Signal::KILL);
 
     let history = it.without_cluster(&format!("history {KEY}"));
-    assert_ends(
-        assert_shows(history, "third", "other"),
-        0,
-        &["only the changes in the backups"],
-    );
+    assert_ends(assert_shows(history, "third", "other"), 0, &["only the changes in the backups"]);
     for objects in ["cm/a", "cm"] {
         let log = it.without_cluster(&format!("kube log {objects} -n shop"));
         let log = assert_shows(log, "second -> third", "other");
@@ -80,8 +73,7 @@ fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
         let read = it.run(&format!("{line} --backups b"));
         assert!(read.stdout_text().contains("second"), "{read}");
     }
-    it.run(&format!("du --since-rev {second} --backups b"))
-        .expect(0);
+    it.run(&format!("du --since-rev {second} --backups b")).expect(0);
 
     // The same ID, and the same revisions with other values.
     it.member.restart_empty();
@@ -89,32 +81,19 @@ fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
     it.write(&put_object("other2"));
     let present = assert_shows(it.run(&format!("{get} --backups b")), "other2", "second");
     let flag = named_flag(&present, "--last-file");
-    assert_shows(
-        it.run(&format!("{get} --backups b {flag}")),
-        "second",
-        "other",
-    );
+    assert_shows(it.run(&format!("{get} --backups b {flag}")), "second", "other");
     let lost = format!("get {KEY} --rev {} --backups b", revisions[2]);
-    let flag = named_flag(
-        &assert_ends(it.run(&lost), 4, &["before a restore"]),
-        "--last-file",
-    );
+    let flag = named_flag(&assert_ends(it.run(&lost), 4, &["before a restore"]), "--last-file");
     assert_shows(it.run(&format!("{lost} {flag}")), "third", "other");
     for line in [format!("history {KEY}"), "kube log cm/a -n shop".to_owned()] {
         let present = assert_shows(it.run(&format!("{line} --backups b")), "other2", "second");
         let flag = named_flag(&present, "--last-file");
-        assert_shows(
-            it.run(&format!("{line} --backups b {flag}")),
-            "third",
-            "other",
-        );
+        assert_shows(it.run(&format!("{line} --backups b {flag}")), "third", "other");
     }
 
     // Neither the snapshot nor earlier files are read.
     fs::write(it.path_of(revisions[0]), "damage").unwrap();
-    let snapshot = it
-        .folder
-        .path(&format!("b/{}.db", it.newest_snapshot().unwrap()));
+    let snapshot = it.folder.path(&format!("b/{}.db", it.newest_snapshot().unwrap()));
     let mut bytes = fs::read(&snapshot).unwrap();
     bytes[9000] ^= 1;
     fs::write(snapshot, bytes).unwrap();
@@ -187,25 +166,15 @@ fn time_without_a_zone_is_confirmed_where_the_machine_has_another() {
         let shown = terminal.wait_for("[y/N] ");
         terminal.type_line("n");
         let (_, code) = terminal.end();
-        assert!(
-            code != 0 && shown.contains(&utc) && shown.contains(&local),
-            "{shown}"
-        );
+        assert!(code != 0 && shown.contains(&utc) && shown.contains(&local), "{shown}");
     }
     assert_shows(it.run("get k"), "current", "saved");
-    assert_ends(
-        in_zone(&format!("{revert} --quiet")).run(),
-        0,
-        &[&utc, &local],
-    );
+    assert_ends(in_zone(&format!("{revert} --quiet")).run(), 0, &[&utc, &local]);
     assert_shows(it.run("get k"), "saved", "current");
     let read = in_zone(&format!("get k --backups b --at {day}T14:02local")).run();
     let read = assert_ends(read, 0, &[&format!("{day}T13:02:00Z")]);
     let warnings = read.stderr_text();
-    assert!(
-        warnings.contains("is in the future") && !warnings.contains("in UTC"),
-        "{read}"
-    );
+    assert!(warnings.contains("is in the future") && !warnings.contains("in UTC"), "{read}");
 }
 
 #[test]
@@ -213,10 +182,7 @@ fn zone_without_rules_gives_a_warning_and_no_local_time() {
     let it = Copied::new();
     let run = |time: &str| {
         let program = offline_line(&format!("backup restore b --at 2026-12-25T14:02{time}"));
-        program
-            .env("TZ", "Nowhere/Town")
-            .in_folder(&it.0.path(""))
-            .run()
+        program.env("TZ", "Nowhere/Town").in_folder(&it.0.path("")).run()
     };
     assert_ends(run(""), 4, &["rules are missing"]);
     assert_ends(run("local"), 2, &["specify an offset"]);

@@ -51,10 +51,7 @@ async fn retried<T>(mut call: impl AsyncFnMut() -> Result<T, etcd_client::Error>
 /// Returns once the records are removed, which the hash depends on.
 async fn compact(client: &mut Client, revision: i64) {
     retried(async || {
-        match client
-            .compact(revision, Some(CompactionOptions::new().with_physical()))
-            .await
-        {
+        match client.compact(revision, Some(CompactionOptions::new().with_physical())).await {
             Err(error) if !error.to_string().contains("compacted") => Err(error),
             _ => Ok(()),
         }
@@ -74,18 +71,9 @@ impl Workload {
         let last = retried(async || client.put("last", "", None).await).await;
         let last = last.header().unwrap().revision();
         for revision in self.known.keys().last().map_or(2, |it| it + 1)..=last {
-            let hash = retried(async || client.hash_kv(revision).await)
-                .await
-                .hash();
+            let hash = retried(async || client.hash_kv(revision).await).await.hash();
             let (compacted, made) = (self.compacted, (self.read, time::now() + 1));
-            self.known.insert(
-                revision,
-                Known {
-                    hash,
-                    compacted,
-                    made,
-                },
-            );
+            self.known.insert(revision, Known { hash, compacted, made });
         }
         self.read = read;
         last
@@ -99,10 +87,7 @@ impl Workload {
             1 => _ = client.lease_revoke(lease).await?,
             2 => drop(
                 client
-                    .delete(
-                        random.u8(0..4).to_string(),
-                        Some(DeleteOptions::new().with_prefix()),
-                    )
+                    .delete(random.u8(0..4).to_string(), Some(DeleteOptions::new().with_prefix()))
                     .await?,
             ),
             _ => {
@@ -114,9 +99,7 @@ impl Workload {
                         _ => TxnOp::put(key, vec![random.u8(..); random.usize(..6000)], None),
                     }
                 });
-                client
-                    .txn(Txn::new().and_then(Vec::from_iter(operations)))
-                    .await?;
+                client.txn(Txn::new().and_then(Vec::from_iter(operations))).await?;
             }
         }
         Ok(())
@@ -148,11 +131,8 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
     let seed = std::env::var("FOLLOW_SEED").map_or(1, |seed| seed.parse().unwrap());
     let (minio, key, is_away) = (Store::minio(), Key::new(), Arc::new(AtomicBool::new(false)));
     let seen_by_relay = Arc::clone(&is_away);
-    let relay = minio.relay(move |_| {
-        seen_by_relay
-            .load(Ordering::Relaxed)
-            .then_some(Reply::Disconnect)
-    });
+    let relay =
+        minio.relay(move |_| seen_by_relay.load(Ordering::Relaxed).then_some(Reply::Disconnect));
     let mut members = Members::start(&newest(), 3, &[]);
     let line = format!(
         "backup follow {LOCATION} --interval 200ms --snapshot-interval 4s --compress {}",
@@ -160,40 +140,23 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
     );
     let follow =
         |members: &Members| Running::start(minio.serve_through(&relay, members.tool(words(&line))));
-    let read = |line: &str| {
-        minio
-            .serve(offline_line(&format!("{line} {}", key.identity())))
-            .run()
-    };
+    let read = |line: &str| minio.serve(offline_line(&format!("{line} {}", key.identity()))).run();
     let periods = || {
         let status = read(&format!("backup status {LOCATION} -o json")).json();
-        status["clusters"][0]["changes"]["periods"]
-            .as_array()
-            .cloned()
-            .unwrap_or_default()
+        status["clusters"][0]["changes"]["periods"].as_array().cloned().unwrap_or_default()
     };
     let wait_until_saved = |revision: i64| {
         wait_for("the follower", || {
-            periods()
-                .iter()
-                .any(|it| it["last_revision"].as_i64() >= Some(revision))
+            periods().iter().any(|it| it["last_revision"].as_i64() >= Some(revision))
         });
     };
 
     let (mut lost, start) = (0, time::now());
     let (known, mut random) = block_on(async {
-        let client = Client::connect([&members.client_urls[0]], None)
-            .await
-            .unwrap();
+        let client = Client::connect([&members.client_urls[0]], None).await.unwrap();
         let (random, known) = (Rng::with_seed(seed), BTreeMap::new());
-        let mut work = Workload {
-            random,
-            client,
-            leases: vec![0],
-            compacted: 0,
-            known,
-            read: start,
-        };
+        let mut work =
+            Workload { random, client, leases: vec![0], compacted: 0, known, read: start };
         let mut follower = follow(&members);
         wait_until_saved(1);
         let mut faults = [0, 1, 2, 3, 4, 5];
@@ -236,10 +199,8 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
     drop(members);
 
     let (last, periods) = (*known.keys().last().unwrap(), periods());
-    let mut targets = vec![
-        (String::new(), Some(last), None),
-        (format!("--rev {lost}"), Some(lost), None),
-    ];
+    let mut targets =
+        vec![(String::new(), Some(last), None), (format!("--rev {lost}"), Some(lost), None)];
     let end = time::now();
     for _ in 0..3 {
         let (revision, at) = (random.i64(2..=last), random.i64(start + 2..=end));
@@ -265,35 +226,23 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
         assert!(wanted != Some(lost) || !is_in_period, "{periods:?}");
         if restored.code == 4 && !is_in_period {
             let texts = ["is in a gap", "has no good backup from before"];
-            assert!(
-                texts.iter().any(|it| restored.stderr_text().contains(it)),
-                "{restored}"
-            );
+            assert!(texts.iter().any(|it| restored.stderr_text().contains(it)), "{restored}");
             continue;
         }
         let restored = restored.expect(0);
         let revision = restored.json()["revision"].as_i64().unwrap();
         assert!(wanted.is_none_or(|it| it == revision), "{restored}");
         if let Some(at) = at.filter(|_| is_in_period) {
-            assert!(
-                known.get(&revision).is_none_or(|it| it.made.0 <= at),
-                "{restored}"
-            );
+            assert!(known.get(&revision).is_none_or(|it| it.made.0 <= at), "{restored}");
             let is_late = restored.stderr_text().contains("upper bounds");
-            let is_latest = known
-                .get(&(revision + 1))
-                .is_none_or(|it| it.made.1 + 3 >= at);
+            let is_latest = known.get(&(revision + 1)).is_none_or(|it| it.made.1 + 3 >= at);
             assert!(is_latest || is_late, "{restored}");
         }
         // The first revision has no keys.
         let Some(original) = known.get(&revision) else {
             continue;
         };
-        new.start_one(
-            0,
-            &newest(),
-            &["--heartbeat-interval=20", "--election-timeout=200"],
-        );
+        new.start_one(0, &newest(), &["--heartbeat-interval=20", "--election-timeout=200"]);
         block_on(async {
             let url = &new.client_urls[0];
             let mut client = retried(async || Client::connect([url], None).await).await;
@@ -306,9 +255,7 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
             if original.compacted > 0 {
                 compact(&mut client, original.compacted).await;
             }
-            let hash = retried(async || client.hash_kv(revision).await)
-                .await
-                .hash();
+            let hash = retried(async || client.hash_kv(revision).await).await.hash();
             assert_eq!(hash, original.hash, "{restored}");
         });
     }

@@ -76,9 +76,7 @@ fn stopped_follower_fails_the_status_until_snapshots_take_over() {
 fn status_knows_the_damage_that_a_check_has_found() {
     let it = Copied::new();
     let status = "backup status b --max-age 1000000h --max-lag 1000000h";
-    let last = files_in(&it.0.path("b"))
-        .into_iter()
-        .rfind(|file| file.last > file.after);
+    let last = files_in(&it.0.path("b")).into_iter().rfind(|file| file.last > file.after);
     let path = it.0.path(&format!("b/changes/{}", last.unwrap()));
     let bytes = fs::read(&path).unwrap();
     fs::write(&path, "damage").unwrap();
@@ -88,11 +86,7 @@ fn status_knows_the_damage_that_a_check_has_found() {
         assert_ends(it.run("backup check b"), 6, &["the checksum is wrong"]);
         assert_ends(it.run(status), 6, &["cannot be restored"]);
     }
-    assert_ends(
-        it.run("backup restore b"),
-        0,
-        &["(revision 6) cannot be restored"],
-    );
+    assert_ends(it.run("backup restore b"), 0, &["(revision 6) cannot be restored"]);
 
     fs::write(&path, bytes).unwrap();
     it.run("backup check b").expect(0);

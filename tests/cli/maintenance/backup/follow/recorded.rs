@@ -9,12 +9,10 @@ use crate::support::Transcript;
 
 /// Replaces each match of the patterns with its label.
 fn masked(text: &str, patterns: &[(&str, &str)]) -> String {
-    patterns
-        .iter()
-        .fold(text.to_owned(), |text, (pattern, label)| {
-            let pattern = Regex::new(pattern).unwrap();
-            pattern.replace_all(&text, *label).into_owned()
-        })
+    patterns.iter().fold(text.to_owned(), |text, (pattern, label)| {
+        let pattern = Regex::new(pattern).unwrap();
+        pattern.replace_all(&text, *label).into_owned()
+    })
 }
 
 #[test]
@@ -68,17 +66,12 @@ fn follower_reports_its_start_its_gaps_and_its_removals() {
         let mut follower = followed.follow(flags);
         let mut lines = Vec::new();
         let last = if flags.is_empty() { "saved" } else { "removed" };
-        while lines
-            .last()
-            .is_none_or(|line: &String| !line.starts_with(last))
-        {
+        while lines.last().is_none_or(|line: &String| !line.starts_with(last)) {
             lines.push(follower.stderr_line().trim_end().to_owned());
         }
         let (code, stdout, _) = follower.signal(Signal::TERM);
-        let output = format!(
-            "code: {code}\n--- stdout\n{stdout}--- stderr\n{}\n",
-            lines.join("\n")
-        );
+        let output =
+            format!("code: {code}\n--- stdout\n{stdout}--- stderr\n{}\n", lines.join("\n"));
         let output = masked(&output, &[(r"20[0-9-]+T[0-9:]+Z", "[time]")]);
         transcript.record_text(format!("backup follow b {flags}").trim_end(), &output);
     };

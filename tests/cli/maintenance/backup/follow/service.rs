@@ -18,31 +18,20 @@ fn follower_mends_a_broken_chain_and_shows_that_in_its_metrics() {
     };
     assert!(http_request(address, "GET /livez").0.contains("200 OK"));
     let revision = followed.write("put k 1");
-    wait_for("the revision", || {
-        metric("saved_revision") == revision as f64
-    });
-    assert_eq!(
-        ["restorable", "snapshots_total", "gaps_total"].map(metric),
-        [1.0, 1.0, 0.0]
-    );
+    wait_for("the revision", || metric("saved_revision") == revision as f64);
+    assert_eq!(["restorable", "snapshots_total", "gaps_total"].map(metric), [1.0, 1.0, 0.0]);
 
     std::fs::remove_file(followed.path_of(revision)).unwrap();
     follower.wait_for_stderr("a new snapshot follows");
-    wait_for("a snapshot", || {
-        metric("gaps_total") == 1.0 && metric("restorable") == 1.0
-    });
+    wait_for("a snapshot", || metric("gaps_total") == 1.0 && metric("restorable") == 1.0);
     assert_eq!(metric("snapshots_total"), 2.0);
     assert_eq!(followed.restored("k", ""), "1");
 
     // A restart would lose the files that wait for the store.
     let (location, away) = (followed.folder.path("b"), followed.folder.path("away"));
     std::fs::rename(&location, &away).unwrap();
-    wait_for("the lag", || {
-        metric("lag_seconds") > 1.0 && metric("waiting_files") > 1.0
-    });
-    wait_for("a failure", || {
-        metric("failures_total{work=\"changes\"}") > 0.0
-    });
+    wait_for("the lag", || metric("lag_seconds") > 1.0 && metric("waiting_files") > 1.0);
+    wait_for("a failure", || metric("failures_total{work=\"changes\"}") > 0.0);
     assert!(http_request(address, "GET /livez").0.contains("200 OK"));
 }
 
@@ -50,13 +39,9 @@ fn follower_mends_a_broken_chain_and_shows_that_in_its_metrics() {
 #[ignore = "slow: MinIO"]
 fn documented_unit_and_deployment_follow() {
     let page = ["etcd-follow.service", "follow-deployment.yaml"];
-    let page = page
-        .map(|name| crate::manual::file(&format!("examples/{name}")))
-        .concat();
+    let page = page.map(|name| crate::manual::file(&format!("examples/{name}"))).concat();
     let (it, key, minio) = (Followed::start(), Key::new(), Store::minio());
-    let unit = page
-        .lines()
-        .find_map(|it| it.strip_prefix("ExecStart=/usr/bin/etcdtool "));
+    let unit = page.lines().find_map(|it| it.strip_prefix("ExecStart=/usr/bin/etcdtool "));
     let arguments = page.split_once("args:\n").unwrap().1.lines();
     let arguments =
         Vec::from_iter(arguments.map_while(|it| it.trim().strip_prefix("- "))).join(" ");

@@ -36,45 +36,23 @@ fn snapshot_has_the_writes_that_its_member_lacked() {
     let [leader, slow] = [0, 1].map(|place| &lab.members.client_urls[place]);
     let write = |value: &str| run(&format!("put k {value} --endpoints {leader}")).expect(0);
     let saved = |file: &str| {
-        run(&format!("get k --from {file} --print-value-only"))
-            .expect(0)
-            .stdout_text()
-            .to_owned()
+        run(&format!("get k --from {file} --print-value-only")).expect(0).stdout_text().to_owned()
     };
 
     lab.set_network(|from, to| {
-        if from == 1 || to == 1 {
-            Link::Delayed(Duration::from_millis(300))
-        } else {
-            Link::Good
-        }
+        if from == 1 || to == 1 { Link::Delayed(Duration::from_millis(300)) } else { Link::Good }
     });
     write("late");
-    let created = run(&format!(
-        "backup create . -o json --command-timeout 30s --endpoints {slow}"
-    ))
-    .expect(0);
-    assert_eq!(
-        saved(&format!("{}.db", created.json()["name"].as_str().unwrap())),
-        "late\n"
-    );
+    let created =
+        run(&format!("backup create . -o json --command-timeout 30s --endpoints {slow}")).expect(0);
+    assert_eq!(saved(&format!("{}.db", created.json()["name"].as_str().unwrap())), "late\n");
 
     // The member still believes in its leader, until the election timeout is over.
-    lab.set_network(|from, to| {
-        if from == 1 || to == 1 {
-            Link::Cut
-        } else {
-            Link::Good
-        }
-    });
+    lab.set_network(|from, to| if from == 1 || to == 1 { Link::Cut } else { Link::Good });
     write("cut");
-    let alone = run(&format!(
-        "snapshot save old.db --command-timeout 500ms --endpoints {slow}"
-    ));
+    let alone = run(&format!("snapshot save old.db --command-timeout 500ms --endpoints {slow}"));
     assert_ends(alone, 0, &["warning: "]);
-    run(&format!(
-        "snapshot save new.db --command-timeout 1s --endpoints {slow},{leader}"
-    ))
-    .expect(0);
+    run(&format!("snapshot save new.db --command-timeout 1s --endpoints {slow},{leader}"))
+        .expect(0);
     assert_eq!(saved("new.db"), "cut\n");
 }

@@ -46,10 +46,7 @@ fn revision_that_is_compacted_while_the_watch_is_behind_is_in_a_gap() {
             std::thread::sleep(std::time::Duration::from_millis(500));
             block_on(async {
                 let mut client = Client::connect([&url], None).await.unwrap();
-                client
-                    .compact(doubtful, Some(CompactionOptions::new()))
-                    .await
-                    .unwrap();
+                client.compact(doubtful, Some(CompactionOptions::new())).await.unwrap();
             });
         }
         Action::Forward
@@ -116,14 +113,10 @@ fn retention_keeps_the_snapshot_of_changed_users() {
 
     // As if no snapshot could be saved after the change.
     let files = it.files();
-    let named = files.iter().position(|file| {
-        file.snapshot
-            .is_some_and(|name| name.to_string() == changed)
-    });
+    let named =
+        files.iter().position(|file| file.snapshot.is_some_and(|name| name.to_string() == changed));
     let before = files[named.unwrap() - 1].id;
-    let restored = it.run(&format!(
-        "backup restore b --last-file {before:x} --data-dir early"
-    ));
+    let restored = it.run(&format!("backup restore b --last-file {before:x} --data-dir early"));
     assert_ends(restored, 0, &["have changed since"]);
 }
 
@@ -165,10 +158,7 @@ fn lease_that_is_granted_again_has_its_new_time_to_live() {
     it.restored("k", "");
     let file = MappedFile::open(it.folder.path("r/member/snap/db")).unwrap();
     let backend = Backend::parse(&file).unwrap();
-    assert_eq!(
-        Vec::from_iter(backend.leases().map(|it| it.unwrap().ttl)),
-        [9000]
-    );
+    assert_eq!(Vec::from_iter(backend.leases().map(|it| it.unwrap().ttl)), [9000]);
 }
 
 #[test]

@@ -69,16 +69,10 @@ fn stall_of_a_disk_is_found_afterwards() {
     let lab = Lab::start(&newest(), 3, syncs(&newest()));
     let disk = lab.slow_disk(2, "1100ms");
     for _ in 0..2 {
-        lab.tool_at(2, "put other v --command-timeout 1m")
-            .run()
-            .expect(0);
+        lab.tool_at(2, "put other v --command-timeout 1m").run().expect(0);
     }
     drop(disk);
-    expect_first(
-        &lab.diagnose("disk-stalled"),
-        "disk-stalled m3",
-        "more than a second",
-    );
+    expect_first(&lab.diagnose("disk-stalled"), "disk-stalled m3", "more than a second");
 }
 
 #[test]
@@ -102,13 +96,7 @@ fn cpu_limit_is_found_at_a_follower_and_at_the_leader() {
 #[ignore = "timed: incident"]
 fn cut_link_is_bypassed_by_the_member_that_reaches_both() {
     let lab = Lab::start(&newest(), 3, &[]);
-    lab.set_network(|from, to| {
-        if from != 1 && to != 1 {
-            Link::Cut
-        } else {
-            Link::Good
-        }
-    });
+    lab.set_network(|from, to| if from != 1 && to != 1 { Link::Cut } else { Link::Good });
     lab.wait_for_metric(2, "etcd_server_has_leader", |it| it == 0.0);
     // m2 shows that it reaches m3 by a request for votes, which comes after 5 s at the latest in this cluster.
     let found = lab.diagnose_with("link-cut", "--sample 6s");
@@ -133,25 +121,9 @@ fn blocked_peer_port_is_named() {
 #[ignore = "timed: incident"]
 fn slow_link_is_found_at_a_follower_and_at_the_leader() {
     let lab = Lab::start(&newest(), 3, &[]);
-    lab.set_network(|from, to| {
-        if from == 2 || to == 2 {
-            DELAY
-        } else {
-            Link::Good
-        }
-    });
-    expect_first(
-        &lab.diagnose("peer-delay-follower"),
-        "peer-delay m3",
-        "round trip to the leader",
-    );
-    lab.set_network(|from, to| {
-        if from == 0 || to == 0 {
-            DELAY
-        } else {
-            Link::Good
-        }
-    });
+    lab.set_network(|from, to| if from == 2 || to == 2 { DELAY } else { Link::Good });
+    expect_first(&lab.diagnose("peer-delay-follower"), "peer-delay m3", "round trip to the leader");
+    lab.set_network(|from, to| if from == 0 || to == 0 { DELAY } else { Link::Good });
     let found = lab.diagnose("peer-delay-leader");
     expect_first(&found, "peer-delay m1", "move-leader");
     lab.remedy(&found, ());
@@ -161,22 +133,10 @@ fn slow_link_is_found_at_a_follower_and_at_the_leader() {
 #[ignore = "timed: incident"]
 fn lossy_link_is_found_at_a_follower_and_at_the_leader() {
     let lab = Lab::start(&newest(), 3, &[]);
-    lab.set_network(|from, to| {
-        if from == 2 || to == 2 {
-            lossy()
-        } else {
-            Link::Good
-        }
-    });
+    lab.set_network(|from, to| if from == 2 || to == 2 { lossy() } else { Link::Good });
     let found = lab.diagnose_with("peer-loss-follower", "--sample 6s");
     expect_first(&found, "peer-loss m3", "reads through m3");
-    lab.set_network(|from, to| {
-        if from == 0 || to == 0 {
-            lossy()
-        } else {
-            Link::Good
-        }
-    });
+    lab.set_network(|from, to| if from == 0 || to == 0 { lossy() } else { Link::Good });
     let found = lab.diagnose_with("peer-loss-leader", "--sample 6s");
     expect_first(&found, "peer-loss m1", "move-leader");
     lab.remedy(&found, ());
@@ -196,11 +156,7 @@ fn clock_that_differs_from_the_majority_is_named() {
         Action::Forward
     });
     let flags = format!("--metrics-url {},{},{}", urls[0], urls[1], shifted.url());
-    expect_first(
-        &lab.diagnose_with("clock-drift", &flags),
-        "clock-drift m3",
-        "NTP",
-    );
+    expect_first(&lab.diagnose_with("clock-drift", &flags), "clock-drift m3", "NTP");
 }
 
 #[test]
@@ -211,11 +167,7 @@ fn defragmentation_is_told_from_a_dead_member() {
     let _disk = SlowDisk::of_calls(lab.members.pid(2), "/^rename", "3600s");
     let _defragmentation = Running::start(lab.tool_at(2, "defrag --command-timeout 1h"));
     lab.wait_for_metric(2, "etcd_disk_defrag_inflight", |it| it == 1.0);
-    expect_first(
-        &lab.diagnose("defragmentation"),
-        "defragmentation m3",
-        "wait until",
-    );
+    expect_first(&lab.diagnose("defragmentation"), "defragmentation m3", "wait until");
 }
 
 #[test]
@@ -224,13 +176,7 @@ fn three_faults_among_five_members_are_three_causes() {
     let lab = Lab::start(&newest(), 5, syncs(&newest()));
     let _disk = lab.slow_disk(1, "250ms");
     let _limit = lab.limit_cpu(2);
-    lab.set_network(|from, to| {
-        if from == 4 || to == 4 {
-            DELAY
-        } else {
-            Link::Good
-        }
-    });
+    lab.set_network(|from, to| if from == 4 || to == 4 { DELAY } else { Link::Good });
     let found = lab.diagnose("three-faults");
     let expected = ["disk-slow m2", "cpu-shortage m3", "peer-delay m5"];
     assert_eq!(causes(&found), expected, "{found}");
@@ -243,11 +189,7 @@ fn dead_member_does_not_hide_a_slow_disk() {
     lab.members.kill(2);
     let _disk = lab.slow_disk(0, "120ms");
     let found = lab.diagnose("dead-member-and-slow-disk");
-    assert_eq!(
-        causes(&found),
-        ["member-down m3", "disk-slow m1"],
-        "{found}"
-    );
+    assert_eq!(causes(&found), ["member-down m3", "disk-slow m1"], "{found}");
 }
 
 #[test]
@@ -257,19 +199,10 @@ fn metrics_at_another_port_are_used_with_tls() {
     let metrics = [(); 3].map(|()| free_url());
     for (place, url) in metrics.iter().enumerate() {
         members.client_urls[place] = members.client_urls[place].replace("http:", "https:");
-        let flags = [
-            "--auto-tls",
-            "--listen-metrics-urls",
-            url,
-            "--unsafe-no-fsync=false",
-        ];
+        let flags = ["--auto-tls", "--listen-metrics-urls", url, "--unsafe-no-fsync=false"];
         members.start_one(place, &newest(), &flags);
     }
-    let run = |line: &str| {
-        members
-            .tool(words(&format!("{line} --insecure-skip-tls-verify")))
-            .run()
-    };
+    let run = |line: &str| members.tool(words(&format!("{line} --insecure-skip-tls-verify"))).run();
     wait_for("the members", || run("endpoint health").code == 0);
     let _disk = SlowDisk::of(members.pid(1), "120ms");
     let flags = format!("--metrics-url {}", metrics.join(","));

@@ -17,14 +17,11 @@ fn healthy_cluster_has_no_cause_idle_or_under_ordinary_load() {
         let before = revision();
         expect_nothing_found(&lab, "healthy-idle");
         assert_eq!(revision(), before);
-        let _load = [
-            "watch --watchers 10 --rate 100",
-            "range --rate 50 --keys 200 --prefix /read/",
-        ]
-        .map(|load| Running::start(lab.tool(&format!("bench {load} --duration 10m --yes"))));
-        wait_for("the load", || {
-            revision().as_i64() > before.as_i64().map(|it| it + 20)
-        });
+        let _load =
+            ["watch --watchers 10 --rate 100", "range --rate 50 --keys 200 --prefix /read/"].map(
+                |load| Running::start(lab.tool(&format!("bench {load} --duration 10m --yes"))),
+            );
+        wait_for("the load", || revision().as_i64() > before.as_i64().map(|it| it + 20));
         expect_nothing_found(&lab, &format!("healthy-3.{minor}"));
     }
 }

@@ -15,11 +15,7 @@ use crate::support::{
 
 /// Makes the members sync their disks, which those of other tests do not. etcd 3.4 always does.
 pub(crate) fn syncs(version: &Version) -> &'static [&'static str] {
-    if version.at_least(&[3, 5]) {
-        &["--unsafe-no-fsync=false"]
-    } else {
-        &[]
-    }
+    if version.at_least(&[3, 5]) { &["--unsafe-no-fsync=false"] } else { &[] }
 }
 
 /// Each cause as `ID MEMBER`.
@@ -27,11 +23,8 @@ pub(crate) fn causes(diagnosed: &Finished) -> Vec<String> {
     let document = diagnosed.json();
     check("diagnose", &document);
     let causes = document["causes"].as_array().unwrap().iter();
-    let named = causes.map(|it| {
-        [&it["cause"], &it["member"]]
-            .map(|it| it.as_str().unwrap_or(""))
-            .join(" ")
-    });
+    let named = causes
+        .map(|it| [&it["cause"], &it["member"]].map(|it| it.as_str().unwrap_or("")).join(" "));
     named.collect()
 }
 
@@ -95,12 +88,7 @@ impl Lab {
         urls.write().unwrap().clone_from(&members.peer_urls);
         for (place, url) in listening.iter().enumerate() {
             // The leader stays the same on a busy machine.
-            let own = [
-                "--listen-peer-urls",
-                url,
-                "--pre-vote",
-                "--election-timeout=2500",
-            ];
+            let own = ["--listen-peer-urls", url, "--pre-vote", "--election-timeout=2500"];
             members.start_one(place, version, &[&own, flags].concat());
         }
         let lab = Self { members, network };
@@ -120,8 +108,7 @@ impl Lab {
 
     /// Our program, pointed at one member.
     pub(crate) fn tool_at(&self, place: usize, line: &str) -> Program {
-        self.tool(line)
-            .env("ETCDTOOL_ENDPOINTS", &self.members.client_urls[place])
+        self.tool(line).env("ETCDTOOL_ENDPOINTS", &self.members.client_urls[place])
     }
 
     /// Repeats a command until it succeeds.
@@ -139,9 +126,7 @@ impl Lab {
 
     /// Waits until a metric of the member meets the condition.
     pub(crate) fn wait_for_metric(&self, place: usize, name: &str, condition: fn(f64) -> bool) {
-        wait_for(name, || {
-            condition(metric(&self.members.client_urls[place], name))
-        });
+        wait_for(name, || condition(metric(&self.members.client_urls[place], name)));
     }
 
     /// Waits until a counter of the member has grown by this amount within a second.
@@ -165,13 +150,7 @@ impl Lab {
     pub(crate) fn remedy<T>(&self, diagnosed: &Finished, fault: T) {
         let step = &diagnosed.json()["causes"][0]["remedy"]["now"][0];
         assert_eq!(step["is_command"], true, "{diagnosed}");
-        self.succeed(
-            step["text"]
-                .as_str()
-                .unwrap()
-                .strip_prefix("etcdtool ")
-                .unwrap(),
-        );
+        self.succeed(step["text"].as_str().unwrap().strip_prefix("etcdtool ").unwrap());
         wait_for("m1 to follow", || {
             let health = self.tool("health --sample 0 -o table").run();
             let text = health.stdout_text();
@@ -181,10 +160,7 @@ impl Lab {
         self.set_network(|_, _| Link::Good);
         self.succeed("endpoint health");
         self.succeed("health --sample 0 --deep --fail-on critical");
-        assert_eq!(
-            self.tool("get k --print-value-only").run().stdout_text(),
-            "v\n"
-        );
+        assert_eq!(self.tool("get k --print-value-only").run().stdout_text(), "v\n");
     }
 
     pub(crate) fn slow_disk(&self, place: usize, delay: &str) -> SlowDisk {
@@ -235,8 +211,6 @@ impl Repeated {
 impl Drop for Repeated {
     fn drop(&mut self) {
         self.is_over.store(true, Ordering::SeqCst);
-        self.threads
-            .drain(..)
-            .for_each(|thread| drop(thread.join()));
+        self.threads.drain(..).for_each(|thread| drop(thread.join()));
     }
 }

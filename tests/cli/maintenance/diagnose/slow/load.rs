@@ -31,11 +31,7 @@ fn flood_of_writes_is_named_with_its_prefix() {
     let line = format!("check perf --load xl --prefix /jobs/queue/ --endpoints {url}");
     let _load = Running::start(offline_etcdctl(&newest(), words(&line)));
     lab.wait_for_rate(1, "etcd_mvcc_put_total", 1000.0);
-    expect_first(
-        &lab.diagnose("write-flood"),
-        "write-flood m2",
-        "the prefix /jobs/queue/",
-    );
+    expect_first(&lab.diagnose("write-flood"), "write-flood m2", "the prefix /jobs/queue/");
 }
 
 #[test]
@@ -47,12 +43,7 @@ fn writes_that_wait_for_a_slow_disk_are_no_flood() {
     lab.wait_for_rate(1, "etcd_mvcc_put_total", 500.0);
     let found = lab.diagnose("disk-slow-under-load");
     expect_first(&found, "disk-slow m1", "");
-    assert!(
-        !causes(&found)
-            .iter()
-            .any(|it| it.starts_with("write-flood")),
-        "{found}"
-    );
+    assert!(!causes(&found).iter().any(|it| it.starts_with("write-flood")), "{found}");
 }
 
 #[test]
@@ -65,11 +56,7 @@ fn many_watchers_are_named_with_their_prefix() {
         "watch --watchers 2000 --streams 4 --rate 10 --value-size 8 --prefix /config/all/",
     );
     lab.wait_for_rate(1, "etcd_debugging_mvcc_events_total", 15_000.0);
-    expect_first(
-        &lab.diagnose("many-watchers"),
-        "many-watchers m2",
-        "the prefix /config/all/",
-    );
+    expect_first(&lab.diagnose("many-watchers"), "many-watchers m2", "the prefix /config/all/");
 }
 
 #[test]
@@ -96,18 +83,12 @@ fn large_ranges_are_named() {
 #[ignore = "timed: incident"]
 fn storm_of_logins_is_named() {
     let lab = Lab::start(&newest(), 3, &[]);
-    for line in [
-        "user add root:secret",
-        "role add root",
-        "user grant-role root root",
-        "auth enable",
-    ] {
+    for line in
+        ["user add root:secret", "role add root", "user grant-role root root", "auth enable"]
+    {
         lab.succeed(line);
     }
-    let line = format!(
-        "get k --user root:secret --endpoints {}",
-        lab.members.client_urls[1]
-    );
+    let line = format!("get k --user root:secret --endpoints {}", lab.members.client_urls[1]);
     let _load = Repeated::start(8, move || drop(offline_line(&line).run()));
     let log_ins = r#"grpc_server_started_total{grpc_method="Authenticate",grpc_service="etcdserverpb.Auth",grpc_type="unary"}"#;
     lab.wait_for_rate(1, log_ins, 6.0);
@@ -128,11 +109,7 @@ fn flood_of_leases_is_named() {
         std::thread::sleep(std::time::Duration::from_millis(200));
     });
     lab.wait_for_rate(0, "etcd_debugging_server_lease_expired_total", 100.0);
-    expect_first(
-        &lab.diagnose("lease-flood"),
-        "lease-flood m1",
-        "leases expire per second",
-    );
+    expect_first(&lab.diagnose("lease-flood"), "lease-flood m1", "leases expire per second");
 }
 
 #[test]
@@ -145,11 +122,7 @@ fn watcher_that_does_not_read_is_named() {
     // More than the buffers between the member and the client hold.
     lab.succeed("bench put --prefix k/ --total 2000 --value-size 20000 --yes");
     lab.wait_for_metric(1, "etcd_debugging_mvcc_slow_watcher_total", |it| it > 0.0);
-    expect_first(
-        &lab.diagnose("slow-watcher"),
-        "slow-watcher m2",
-        "1 watcher is behind",
-    );
+    expect_first(&lab.diagnose("slow-watcher"), "slow-watcher m2", "1 watcher is behind");
 }
 
 #[test]
@@ -171,9 +144,5 @@ fn long_compaction_is_named() {
     lab.tool(&format!("compaction {revision}")).run().expect(0);
     let pauses = "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds_sum";
     lab.wait_for_metric(0, pauses, |it| it > 0.0);
-    expect_first(
-        &lab.diagnose("compaction"),
-        "compaction m1",
-        "has locked its database",
-    );
+    expect_first(&lab.diagnose("compaction"), "compaction m1", "has locked its database");
 }

@@ -13,9 +13,7 @@ const SLOW: &str = "--election-timeout=5000";
 
 impl Incident {
     fn first_wal(&self) -> File {
-        let path = self
-            .data_dir()
-            .join("member/wal/0000000000000000-0000000000000000.wal");
+        let path = self.data_dir().join("member/wal/0000000000000000-0000000000000000.wal");
         File::options().read(true).write(true).open(path).unwrap()
     }
 
@@ -29,11 +27,7 @@ impl Incident {
     }
 
     pub(super) fn damage_wal(&self) {
-        let place = self
-            .records()
-            .windows(6)
-            .position(|it| it == b"/app/9")
-            .unwrap();
+        let place = self.records().windows(6).position(|it| it == b"/app/9").unwrap();
         self.first_wal().write_at(b"X", place as u64).unwrap();
     }
 
@@ -50,12 +44,7 @@ impl Incident {
         self.fail(&[]);
         self.record(cause);
         let found = self.log_shows(in_log);
-        assert!(
-            found["remedy"]
-                .to_string()
-                .contains("etcdtool help lost-majority"),
-            "{found}"
-        );
+        assert!(found["remedy"].to_string().contains("etcdtool help lost-majority"), "{found}");
         self.files_show(cause);
         self.carry_out(&self.all_show(cause));
     }
@@ -68,11 +57,9 @@ fn a_damaged_log_is_replaced_only_while_the_others_have_a_quorum() {
     it.write(KEYS);
     it.members.stop(M3);
     // Healthy members: at their first start, running and stopped.
-    for sources in [
-        ["--log", &it.log(0)],
-        ["--log", &it.log(M3)],
-        ["--data-dir", &text(&it.data_dir())],
-    ] {
+    for sources in
+        [["--log", &it.log(0)], ["--log", &it.log(M3)], ["--data-dir", &text(&it.data_dir())]]
+    {
         assert_only_stalls(&diagnose(sources).run());
     }
     it.damage_wal();
@@ -108,10 +95,8 @@ fn a_log_that_ends_before_the_database_is_damaged() {
     let mut it = Incident::start(Members::planned(3), &newest(), &[]);
     it.write(KEYS);
     it.members.stop(M3);
-    let (half, zeros) = (
-        (it.records().len() / 2).next_multiple_of(512),
-        vec![0; it.records().len()],
-    );
+    let (half, zeros) =
+        ((it.records().len() / 2).next_multiple_of(512), vec![0; it.records().len()]);
     it.first_wal().write_at(&zeros, half as u64).unwrap();
     it.files_show("wal-corrupt");
 }
@@ -129,19 +114,10 @@ fn wal_corrupt() {
 #[ignore = "slow: incident"]
 fn wal_torn() {
     each(|it| {
-        let half = [
-            &4096_u64.to_le_bytes()[..],
-            &[0x08, 0x02, 0x10, 0x01, 0x1a, 0xf0, 0x1f, 7],
-        ]
-        .concat();
-        it.first_wal()
-            .write_at(&half, it.records().len() as u64)
-            .unwrap();
-        assert_no_cause(
-            &diagnose(["--data-dir", &text(&it.data_dir())])
-                .run()
-                .expect(0),
-        );
+        let half =
+            [&4096_u64.to_le_bytes()[..], &[0x08, 0x02, 0x10, 0x01, 0x1a, 0xf0, 0x1f, 7]].concat();
+        it.first_wal().write_at(&half, it.records().len() as u64).unwrap();
+        assert_no_cause(&diagnose(["--data-dir", &text(&it.data_dir())]).run().expect(0));
         it.start_one(M3, &[]);
         it.wait_until_healthy();
         it.record("wal-torn");
@@ -167,9 +143,7 @@ fn data_wiped() {
         it.record("data-wiped");
         it.log_shows("data-wiped");
         // A new member has no data, either.
-        let alone = diagnose(["--data-dir", &text(&it.data_dir())])
-            .run()
-            .expect(6);
+        let alone = diagnose(["--data-dir", &text(&it.data_dir())]).run().expect(6);
         assert_eq!(alone.json()["result"], "unknown");
         it.cluster_shows("--data-dir m3", "data-wiped");
         it.carry_out(&it.all_show("data-wiped"));
@@ -223,11 +197,7 @@ fn snap_missing() {
         it.members.stop(M3);
         it.run("rm -f m3/member/snap/*.snap m3/member/wal/0000000000000000-*.wal");
         if it.version.at_least(&[3, 7]) {
-            assert_no_cause(
-                &diagnose(["--data-dir", &text(&it.data_dir())])
-                    .run()
-                    .expect(0),
-            );
+            assert_no_cause(&diagnose(["--data-dir", &text(&it.data_dir())]).run().expect(0));
             it.start_one(M3, &[]);
             it.assert_recovered();
         } else {
@@ -303,13 +273,7 @@ fn added_with_old_data() {
 fn cluster_id_mismatch() {
     each(|it| {
         it.run("rm -r m3");
-        it.start_one(
-            M3,
-            &[&format!(
-                "--initial-cluster=m3={}",
-                it.members.peer_urls[M3]
-            )],
-        );
+        it.start_one(M3, &[&format!("--initial-cluster=m3={}", it.members.peer_urls[M3])]);
         it.wait_for_log(M3, 2, &["ready to serve client requests"]);
         it.wait_for_log(M3, 1, &["request cluster ID mismatch"]);
         it.wait_for_log(0, 1, &["request sent was ignored"]);

@@ -17,12 +17,7 @@ fn only_the_last_start_counts() {
         members.wait_for_end(0);
         let found = cause("unknown-flag");
         assert_eq!(found["member"], "m1");
-        assert!(
-            found["summary"]
-                .as_str()
-                .unwrap()
-                .contains("--no-such-flag")
-        );
+        assert!(found["summary"].as_str().unwrap().contains("--no-such-flag"));
 
         let port = TcpListener::bind(members.client_urls[0].trim_start_matches("http://"));
         members.start_one(0, &version, &[]);
@@ -30,19 +25,12 @@ fn only_the_last_start_counts() {
         assert_eq!(cause("port-in-use")["member"], "m1");
         drop(port);
 
-        members.start_one(
-            0,
-            &version,
-            &["--log-outputs=stderr", "--heartbeat-interval=900"],
-        );
+        members.start_one(0, &version, &["--log-outputs=stderr", "--heartbeat-interval=900"]);
         members.wait_for_end(0);
         cause("wrong-flags");
 
         members.start_one(0, &version, &[]);
-        members
-            .tool(["get", "k", "--wait-for-server", "100s"])
-            .run()
-            .expect(0);
+        members.tool(["get", "k", "--wait-for-server", "100s"]).run().expect(0);
         super::assert_only_stalls(&diagnose(["--log", &log]).run());
     }
 }
@@ -52,17 +40,12 @@ fn a_log_in_a_directory_of_its_own_is_not_missing() {
     let mut members = Members::planned(1);
     let [data, wal] = ["m1", "wal"].map(|name| text(&members.folder().join(name)));
     members.start_one(0, &crate::support::newest(), &["--wal-dir", &wal]);
-    members
-        .tool(["put", "k", "v", "--wait-for-server", "100s"])
-        .run()
-        .expect(0);
+    members.tool(["put", "k", "v", "--wait-for-server", "100s"]).run().expect(0);
     members.stop(0);
     let without = diagnose(["--data-dir", &data]).run().expect(6);
     assert_no_cause(&without);
     assert!(without.stdout_text().contains("add --wal-dir"), "{without}");
-    diagnose(["--data-dir", &data, "--wal-dir", &wal])
-        .run()
-        .expect(0);
+    diagnose(["--data-dir", &data, "--wal-dir", &wal]).run().expect(0);
 }
 
 #[test]
@@ -89,15 +72,9 @@ fn join_wrong_list() {
     each(|it| {
         let urls = it.members.peer_urls.clone();
         it.repeat("etcdtool member remove m3 --yes");
-        it.repeat(&format!(
-            "etcdtool member add m3 --yes --peer-urls {}",
-            urls[M3]
-        ));
+        it.repeat(&format!("etcdtool member add m3 --yes --peer-urls {}", urls[M3]));
         it.run("rm -r m3");
-        it.fail(&[
-            EXISTING,
-            &format!("--initial-cluster=m1={},m3={}", urls[0], urls[M3]),
-        ]);
+        it.fail(&[EXISTING, &format!("--initial-cluster=m1={},m3={}", urls[0], urls[M3])]);
         it.record("join-wrong-list");
         it.all_show("join-wrong-list");
         it.carry_out(&it.log_shows("join-wrong-list"));
@@ -109,11 +86,7 @@ fn join_wrong_list() {
 fn data_of_newer_version() {
     for minor in [4, 5, 6] {
         let mut it = Incident::start(Members::planned(3), &installed(&[3, minor + 1]), &[]);
-        it.wait_for_log(
-            M3,
-            1,
-            &[&format!("\"cluster-version\":\"3.{}\"", minor + 1)],
-        );
+        it.wait_for_log(M3, 1, &[&format!("\"cluster-version\":\"3.{}\"", minor + 1)]);
         it.write(super::KEYS);
         it.members.stop(M3);
         let newer = std::mem::replace(&mut it.version, installed(&[3, minor]));
@@ -127,23 +100,14 @@ fn data_of_newer_version() {
 
 /// Whether this machine can run a program through these words.
 fn can_run(words: &[&str], command: &[&str]) -> bool {
-    let all = ["-c", "exec \"$@\"", "sh"]
-        .iter()
-        .chain(words)
-        .chain(command);
+    let all = ["-c", "exec \"$@\"", "sh"].iter().chain(words).chain(command);
     Program::new("sh", all).run().code == 0
 }
 
 #[test]
 #[ignore = "slow: incident"]
 fn wrong_permissions() {
-    let user = [
-        "setpriv",
-        "--reuid=65534",
-        "--regid=65534",
-        "--clear-groups",
-        "--pdeathsig=keep",
-    ];
+    let user = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--pdeathsig=keep"];
     each(|it| {
         it.run("chmod a+x .");
         let (etcd, folder) = (text(&it.version.program("etcd")), text(it.members.folder()));
@@ -179,10 +143,7 @@ fn disk_full() {
         it.members.wait_for_end(M3);
         it.record("disk-full");
         it.log_shows("disk-full");
-        only_cause(
-            diagnose(["--data-dir", &data]).started_by(&small).run(),
-            "disk-full",
-        );
+        only_cause(diagnose(["--data-dir", &data]).started_by(&small).run(), "disk-full");
         it.carry_out(&it.all_show("disk-full"));
     });
 }

@@ -30,12 +30,7 @@ fn prefixes_of_collectors_are_skipped() {
             let own = format!("time=\"now\" level=info msg={}", json!(line));
             format!("Jan 31 12:00:00 host k0s[812]: {own} component=etcd stream=stderr\n")
         },
-        |line| {
-            format!(
-                "{}\n",
-                json!({"log": format!("{line}\n"), "stream": "stderr"})
-            )
-        },
+        |line| format!("{}\n", json!({"log": format!("{line}\n"), "stream": "stderr"})),
         |line| format!("{}\n", json!({"_PID": "812", "MESSAGE": line})),
         |line| format!("time=\"now\" level=info msg=\"Waiting for API server\"\n{line}\n"),
     ];
@@ -57,10 +52,7 @@ fn etcd_3_4_writes_no_levels_to_the_journal() {
                Jan 31 12:00:00 host etcd[812]: name = m3\n\
                Jan 31 12:00:00 host etcd[812]: member a0153cc00de95ea0 has already been bootstrapped\n";
     let finished = of_log(log);
-    assert!(
-        finished.stdout_text().contains("add --data-dir"),
-        "{finished}"
-    );
+    assert!(finished.stdout_text().contains("add --data-dir"), "{finished}");
     assert_eq!(only_cause(finished, "data-wiped")["member"], "m3");
 }
 
@@ -72,22 +64,15 @@ fn logs_can_be_compressed_or_utf_16_or_cut_off() {
     }
     let wide = format!("\u{feff}{log}");
     only_cause(
-        of_log(Vec::from_iter(
-            wide.encode_utf16().flat_map(u16::to_le_bytes),
-        )),
+        of_log(Vec::from_iter(wide.encode_utf16().flat_map(u16::to_le_bytes))),
         "wal-corrupt",
     );
-    only_cause(
-        of_log(&log[40..log.rfind("computed").unwrap()]),
-        "wal-corrupt",
-    );
+    only_cause(of_log(&log[40..log.rfind("computed").unwrap()]), "wal-corrupt");
 
     // Neither shows how the last start has ended.
     let [(_, gzip), ..] = compressed("etcd.log", recorded("3.7-healthy").as_bytes());
-    for cut in [
-        &gzip[..gzip.len() - 12],
-        &log.as_bytes()[..log.find("bootstrap failed").unwrap()],
-    ] {
+    for cut in [&gzip[..gzip.len() - 12], &log.as_bytes()[..log.find("bootstrap failed").unwrap()]]
+    {
         assert_eq!(of_log(cut).expect(6).json()["result"], "unknown");
     }
 }
@@ -118,28 +103,18 @@ fn the_later_log_of_a_member_counts() {
     let healthy = recorded("3.7-healthy").replace("\"ts\":\"2", "\"ts\":\"3");
     let [failed_file, healthy_file] = [("failed.log", &failed), ("healthy.log", &healthy)]
         .map(|(name, log)| text(&file(name, log)));
-    diagnose(["--log", &healthy_file, "--log", &failed_file])
-        .run()
-        .expect(0);
+    diagnose(["--log", &healthy_file, "--log", &failed_file]).run().expect(0);
     // With `--log-level warn`, no line marks the start.
     let all = failed + &healthy;
-    let warnings = all
-        .split_inclusive('\n')
-        .filter(|line| !line.contains("\"level\":\"info\""));
+    let warnings = all.split_inclusive('\n').filter(|line| !line.contains("\"level\":\"info\""));
     of_log(warnings.collect::<String>()).expect(0);
 }
 
 #[test]
 fn text_of_a_log_is_escaped() {
     let log = r#"{"level":"fatal","caller":"a.go:1","msg":"odd","error":"\u001b[2J\u202e"}"#;
-    let finished = offline(["diagnose", "--log", "-", "-o", "plain"])
-        .stdin(log)
-        .run()
-        .expect(6);
-    assert!(
-        finished.stdout_text().contains(r"odd: \x1b[2J\u202e"),
-        "{finished}"
-    );
+    let finished = offline(["diagnose", "--log", "-", "-o", "plain"]).stdin(log).run().expect(6);
+    assert!(finished.stdout_text().contains(r"odd: \x1b[2J\u202e"), "{finished}");
 }
 
 #[test]
@@ -159,18 +134,13 @@ fn memory_does_not_grow_with_the_log() {
 
 #[test]
 fn wrong_paths_are_refused() {
-    let (folder, manifest) = (
-        env!("CARGO_MANIFEST_DIR"),
-        concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml"),
-    );
+    let (folder, manifest) =
+        (env!("CARGO_MANIFEST_DIR"), concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml"));
     for (sources, error) in [
         (&["--log", "no-such-path"][..], "cannot read no-such-path"),
         (&["--log", folder][..], "is a directory"),
         (&["--log", "-", "-"][..], "only one"),
-        (
-            &["--data-dir", "no-such-path"][..],
-            "cannot open the directory",
-        ),
+        (&["--data-dir", "no-such-path"][..], "cannot open the directory"),
         (&["--data-dir", manifest][..], "not a directory"),
     ] {
         let stderr = stderr_of(diagnose(sources.iter().copied()), 2);
@@ -233,10 +203,7 @@ fn failed_start_counts_until_the_next_one_has_a_result() {
     let failed = recorded("3.7-wal-corrupt");
     let next = failed.lines().find(|it| it.contains("Running: ")).unwrap();
     let finished = of_log(format!("{failed}{next}"));
-    assert!(
-        finished.stdout_text().contains("start before"),
-        "{finished}"
-    );
+    assert!(finished.stdout_text().contains("start before"), "{finished}");
     only_cause(finished, "wal-corrupt");
 }
 
@@ -248,15 +215,9 @@ fn messages_without_a_rule_are_quoted() {
     };
     let error = with("error", 1).expect(6);
     assert_eq!(error.json()["result"], "unknown");
-    for (finished, count) in [
-        (error, "1 error"),
-        (with("warn", 4).expect(0), "4 warnings"),
-    ] {
+    for (finished, count) in [(error, "1 error"), (with("warn", 4).expect(0), "4 warnings")] {
         let subject = finished.json()["not_checked"][0]["subject"].to_string();
-        assert!(
-            subject.contains(count) && subject.contains("odd event"),
-            "{finished}"
-        );
+        assert!(subject.contains(count) && subject.contains("odd event"), "{finished}");
     }
     assert!(!with("warn", 1).expect(0).stdout_text().contains("odd"));
 }
@@ -275,12 +236,7 @@ fn timeouts_are_unknown_and_short_delays_are_no_cause() {
             "failed to send out heartbeat on time (exceeded the 100ms timeout for {by})"
         )))
     };
-    assert!(
-        late("20ms")
-            .expect(0)
-            .stdout_text()
-            .contains("3 short delays")
-    );
+    assert!(late("20ms").expect(0).stdout_text().contains("3 short delays"));
     let evidence = only_cause(late("700ms"), "disk-slow")["evidence"].to_string();
     assert!(evidence.contains("700ms"), "{evidence}");
 }
@@ -315,10 +271,7 @@ fn fatal_line_at_the_end_is_never_nothing_found() {
     let stopped = recorded("3.7-healthy");
     let running = &stopped[..stopped.find("signal").unwrap()];
     let fatal = r#"{"level":"fatal","caller":"embed/a.go:1","msg":"odd event"}"#;
-    for log in [
-        format!("{stopped}\n{fatal}\n"),
-        format!("{running}\npanic: odd event\n"),
-    ] {
+    for log in [format!("{stopped}\n{fatal}\n"), format!("{running}\npanic: odd event\n")] {
         let finished = of_log(log).expect(6);
         assert!(finished.stdout_text().contains("odd event"), "{finished}");
     }
@@ -326,10 +279,8 @@ fn fatal_line_at_the_end_is_never_nothing_found() {
 
 #[test]
 fn crash_has_the_time_of_the_line_before_it() {
-    let start = timed(&[
-        (1, "I | etcdmain: etcd Version: 3.4.23"),
-        (9, "I | mvcc: restore compact to 7"),
-    ]);
+    let start =
+        timed(&[(1, "I | etcdmain: etcd Version: 3.4.23"), (9, "I | mvcc: restore compact to 7")]);
     let crash = "panic: runtime error: index out of range\n\ngoroutine 1 [running]:\n\
         go.etcd.io/bbolt.(*Bucket).pageNode(0x1)\n";
     only_cause(of_log(start + crash), "db-corrupt");
@@ -356,14 +307,8 @@ fn timed(lines: &[(u8, &str)]) -> String {
 fn requests_that_wait_for_a_defragmentation_are_no_slow_disk() {
     let slow = r#"W | etcdserver: read-only range request "key:\"k\" " with result "size:4" took too long (2s) to execute"#;
     let defragmentation = timed(&[
-        (
-            1,
-            "N | etcdserver/api/v3rpc: starting to defragment the storage backend...",
-        ),
-        (
-            3,
-            "N | etcdserver/api/v3rpc: finished defragmenting the storage backend",
-        ),
+        (1, "N | etcdserver/api/v3rpc: starting to defragment the storage backend..."),
+        (3, "N | etcdserver/api/v3rpc: finished defragmenting the storage backend"),
     ]);
     for (second, cause) in [(4, "defragmentation"), (30, "disk-slow")] {
         let log = defragmentation.clone() + &timed(&[(second, slow); 5]);
@@ -387,16 +332,9 @@ fn replacement_ends_the_question_about_an_empty_start() {
     let previous = folder.path().join("previous.log");
     std::fs::write(&previous, run(1, "restarting", "aaaaaaaaaaaa")).unwrap();
     let in_two_files = diagnose(["--log", "-", "--log", previous.to_str().unwrap()]);
-    only_cause(
-        in_two_files
-            .stdin(run(10, "starting", "aaaaaaaaaaaa"))
-            .run(),
-        "empty-start",
-    );
+    only_cause(in_two_files.stdin(run(10, "starting", "aaaaaaaaaaaa")).run(), "empty-start");
     let after_previous = |log: String| {
-        diagnose(["--log", "-", "--log", previous.to_str().unwrap()])
-            .stdin(log)
-            .run()
+        diagnose(["--log", "-", "--log", previous.to_str().unwrap()]).stdin(log).run()
     };
     let new = run(10, "starting", "aaaaaaaaaaaa");
     let restarted = new.clone() + &run(20, "restarting", "aaaaaaaaaaaa");
@@ -409,10 +347,8 @@ fn replacement_ends_the_question_about_an_empty_start() {
 
 #[test]
 fn removal_ends_with_the_next_start_in_a_log_of_warnings() {
-    let removal = timed(&[(
-        1,
-        "E | etcdserver: the member has been permanently removed from the cluster",
-    )]);
+    let removal =
+        timed(&[(1, "E | etcdserver: the member has been permanently removed from the cluster")]);
     let start = timed(&[(5, "W | auth: simple token is not cryptographically signed")]);
     only_cause(of_log(format!("{start}{removal}")), "member-removed");
     of_log(removal + &start).expect(0);
@@ -425,10 +361,7 @@ fn excerpts_without_a_start_show_their_symptoms() {
             "W | rafthttp: health check for peer a0153cc00de95ea0 could not connect: dial tcp 10.0.0.2:2380: socket: too many open files",
             "too-many-files",
         ),
-        (
-            "C | mvcc: cannot open database at db (open db: no locks available)",
-            "disk-error",
-        ),
+        ("C | mvcc: cannot open database at db (open db: no locks available)", "disk-error"),
         (
             "E | embed: creating peer listener failed: listen tcp 10.0.0.1:2380: bind: cannot assign requested address",
             "listen-address-missing",
@@ -441,10 +374,7 @@ fn excerpts_without_a_start_show_their_symptoms() {
             "E | discovery: cluster status check: error connecting to https://discovery.example, retrying in 2s",
             "discovery-failed",
         ),
-        (
-            "E | etcdserver: publish error: etcdserver: request timed out",
-            "no-quorum",
-        ),
+        ("E | etcdserver: publish error: etcdserver: request timed out", "no-quorum"),
         (
             "W | rafthttp: dropped internal raft message to a0153cc00de95ea0 since streamMsg's sending buffer is full (bad/overloaded network)",
             "peer-delay",

@@ -35,16 +35,10 @@ fn wrong_settings_are_named() {
         let mut cases = vec![
             ("wrong-flags", "--name=other".to_owned()),
             ("wrong-flags", format!("--listen-client-urls={url}")),
-            (
-                "listen-address-missing",
-                "--listen-peer-urls=http://192.0.2.1:1".to_owned(),
-            ),
+            ("listen-address-missing", "--listen-peer-urls=http://192.0.2.1:1".to_owned()),
             ("file-missing", tls("missing.pem", &pair.key)),
             ("key-pair-unusable", tls(&text(&pair.cert), &other.key)),
-            (
-                "join-unanswered",
-                "--initial-cluster-state=existing".to_owned(),
-            ),
+            ("join-unanswered", "--initial-cluster-state=existing".to_owned()),
         ];
         if version.at_least(&[3, 6]) {
             let flags = "--log-format=console --name=other";
@@ -150,9 +144,7 @@ fn restart_loop_is_named_with_its_signal() {
 fn exceeded_quota_is_in_the_log_and_in_the_database() {
     for version in versions() {
         let mut members = Members::start(&version, 1, &["--quota-backend-bytes=100000"]);
-        let put = members
-            .tool(["put", "k", "--command-timeout=60s"])
-            .stdin("x".repeat(200_000));
+        let put = members.tool(["put", "k", "--command-timeout=60s"]).stdin("x".repeat(200_000));
         assert_ne!(put.run().code, 0);
         // Newer versions log the alarm only for a probe.
         let address = members.client_urls[0].trim_start_matches("http://");
@@ -166,10 +158,7 @@ fn exceeded_quota_is_in_the_log_and_in_the_database() {
         for path in [members.log(0), members.folder().join("m1")] {
             let found = find(&[&text(&path)], "alarm").to_string();
             // A shell runs the command between the backticks of a pasted line.
-            assert!(
-                found.contains("quota") && found.contains("reclaim --dry-run`"),
-                "{found}"
-            );
+            assert!(found.contains("quota") && found.contains("reclaim --dry-run`"), "{found}");
         }
     }
 }
@@ -213,10 +202,7 @@ fn scanner_is_no_cause_unless_it_keeps_trying() {
         members.wait_for_log(0, count, "look like a TLS");
     }
     let log = fs::read_to_string(members.log(0)).unwrap();
-    let line = log
-        .lines()
-        .find(|it| it.contains("look like a TLS"))
-        .unwrap();
+    let line = log.lines().find(|it| it.contains("look like a TLS")).unwrap();
     let (start, _) = log.split_once(line).unwrap();
     let at = |seconds: [i64; 3]| {
         let mut line: Value = serde_json::from_str(line).unwrap();
@@ -224,15 +210,10 @@ fn scanner_is_no_cause_unless_it_keeps_trying() {
             line["ts"] = (4_000_000_000 + it).into();
             format!("{line}\n")
         });
-        diagnose(["-"])
-            .stdin(start.to_owned() + &lines.concat())
-            .run()
+        diagnose(["-"]).stdin(start.to_owned() + &lines.concat()).run()
     };
     let scan = at([0, 1, 2]).expect(0);
-    assert!(
-        scan.stdout_text().contains("3 refused connections"),
-        "{scan}"
-    );
+    assert!(scan.stdout_text().contains("3 refused connections"), "{scan}");
     only_cause(at([0, 40, 80]), "tls-mismatch");
 }
 
@@ -261,11 +242,7 @@ fn peer_whose_certificate_lacks_its_address_is_named() {
 #[test]
 fn name_that_does_not_resolve_is_named() {
     let mut members = Members::planned(1);
-    members.start_one(
-        0,
-        &newest(),
-        &["--initial-cluster=m1=http://etcd.invalid:1"],
-    );
+    members.start_one(0, &newest(), &["--initial-cluster=m1=http://etcd.invalid:1"]);
     members.wait_for_log(0, 1, "failed to resolve");
     find(&[&text(&members.log(0))], "name-not-resolved");
 }
@@ -286,10 +263,7 @@ fn files_of_a_running_member_are_named_and_it_keeps_running() {
     let mut members = Members::planned(2);
     members.start_one(0, &newest(), &[JSON_LOG]);
     members.wait_for_log(0, 1, "starting local member");
-    let wal = format!(
-        "--wal-dir={}",
-        text(&members.folder().join("m1/member/wal"))
-    );
+    let wal = format!("--wal-dir={}", text(&members.folder().join("m1/member/wal")));
     members.start_one(1, &newest(), &[&wal]);
     members.wait_for_end(1);
     let found = only_cause(diagnose([&*text(&members.log(1))]).run(), "data-in-use");
@@ -307,28 +281,18 @@ fn elections_without_a_leader_are_no_quorum() {
     members.wait_for_log(0, 4, "is starting a new election");
     // The later probes of the peers would show more.
     let log = fs::read_to_string(members.log(0)).unwrap();
-    let lines = log
-        .split_inclusive('\n')
-        .filter(|it| it.contains("\"raft\"") || it.contains("\"raft/"));
-    only_cause(
-        diagnose(["-"]).stdin(String::from_iter(lines)).run(),
-        "no-quorum",
-    );
+    let lines =
+        log.split_inclusive('\n').filter(|it| it.contains("\"raft\"") || it.contains("\"raft/"));
+    only_cause(diagnose(["-"]).stdin(String::from_iter(lines)).run(), "no-quorum");
 }
 
 #[test]
 fn signal_to_a_pod_is_a_cause_only_soon_after_its_start() {
     let mut members = Members::planned(1);
-    let data = format!(
-        "--data-dir={}",
-        text(&members.folder().join("bitnami/etcd"))
-    );
+    let data = format!("--data-dir={}", text(&members.folder().join("bitnami/etcd")));
     members.start_one(0, &newest(), &[&data, JSON_LOG, "--enable-pprof"]);
     members.wait_for_log(0, 1, "serving client traffic");
-    members
-        .tool(["get", "k", "--wait-for-server", "100s"])
-        .run()
-        .expect(0);
+    members.tool(["get", "k", "--wait-for-server", "100s"]).run().expect(0);
     // etcd logs a signal only once this goroutine runs. etcd 3.4 has no log line for that moment.
     let url = format!("{}/debug/pprof/goroutine?debug=1", members.client_urls[0]);
     wait_for("the signal handler", || {
@@ -342,13 +306,8 @@ fn signal_to_a_pod_is_a_cause_only_soon_after_its_start() {
     let later = stop.replace("\"ts\":\"2", "\"ts\":\"3");
     assert_only_stalls(&diagnose(["-"]).stdin(format!("{run}{later}")).run());
     // A stalled disk would be the cause.
-    let lines = log
-        .split_inclusive('\n')
-        .filter(|it| !it.contains("\"warn\""));
-    only_cause(
-        diagnose(["-"]).stdin(String::from_iter(lines)).run(),
-        "stopped-by-signal",
-    );
+    let lines = log.split_inclusive('\n').filter(|it| !it.contains("\"warn\""));
+    only_cause(diagnose(["-"]).stdin(String::from_iter(lines)).run(), "stopped-by-signal");
 }
 
 #[test]
@@ -360,19 +319,10 @@ fn stall_of_last_night_is_mentioned_beside_nothing_found() {
     };
     let log =
         line("02:10", r#""slow fdatasync","took":"12s""#) + &line("08:00", r#""skipped a step""#);
-    let plain = offline(["diagnose", "-"])
-        .stdin(log.clone())
-        .run()
-        .expect(0);
-    assert!(
-        plain.stdout_text().starts_with("nothing found\n"),
-        "{plain}"
-    );
+    let plain = offline(["diagnose", "-"]).stdin(log.clone()).run().expect(0);
+    assert!(plain.stdout_text().starts_with("nothing found\n"), "{plain}");
     let note = "slow disk syncs at 2026-01-31 02:10:00 (1 line, up to 12s)";
-    assert!(
-        plain.stderr_text().contains(note) && !plain.stdout_text().contains("sync"),
-        "{plain}"
-    );
+    assert!(plain.stderr_text().contains(note) && !plain.stdout_text().contains("sync"), "{plain}");
     let json = diagnose(["-"]).stdin(log).run().expect(0).json();
     assert_eq!(json["log_notes"][0]["last"], "2026-01-31T02:10:00Z");
 }
@@ -384,17 +334,10 @@ fn members_that_were_restored_apart_are_named_by_their_endpoints_and_by_their_lo
     require_etcd(&[3, 5]);
     let mut members = Members::planned(2);
     let is_up = |members: &Members, place: usize| {
-        offline(["get", "k", "--endpoints", &members.client_urls[place]])
-            .run()
-            .code
-            == 0
+        offline(["get", "k", "--endpoints", &members.client_urls[place]]).run().code == 0
     };
     for place in 0..2 {
-        let alone = format!(
-            "--initial-cluster=m{}={}",
-            place + 1,
-            members.peer_urls[place]
-        );
+        let alone = format!("--initial-cluster=m{}={}", place + 1, members.peer_urls[place]);
         members.start_one(place, &newest(), &[&alone]);
         wait_for("a cluster of its own", || is_up(&members, place));
     }
@@ -407,17 +350,8 @@ fn members_that_were_restored_apart_are_named_by_their_endpoints_and_by_their_lo
         members.start_one(place, &newest(), &[]);
         wait_for("the restart", || is_up(&members, place));
     }
-    assert!(
-        of_logs()
-            .expect(6)
-            .stdout_text()
-            .contains("separate-clusters")
-    );
-    assert!(
-        of_logs()
-            .stdout_text()
-            .contains("export --endpoints STRAY-MEMBER")
-    );
+    assert!(of_logs().expect(6).stdout_text().contains("separate-clusters"));
+    assert!(of_logs().stdout_text().contains("export --endpoints STRAY-MEMBER"));
     let endpoints = members.client_urls.join(",");
     find(&["--endpoints", &endpoints], "separate-clusters");
 }

@@ -100,13 +100,8 @@ impl Incident {
         if place == M3 {
             self.earlier_log = self.members.log(M3).metadata().map_or(0, |it| it.len());
         }
-        let all = self
-            .flags
-            .iter()
-            .map(String::as_str)
-            .chain(flags.iter().copied());
-        self.members
-            .start_by(words, place, &self.version, &Vec::from_iter(all));
+        let all = self.flags.iter().map(String::as_str).chain(flags.iter().copied());
+        self.members.start_by(words, place, &self.version, &Vec::from_iter(all));
     }
 
     /// Starts m3, and waits for its end.
@@ -127,10 +122,7 @@ impl Incident {
     fn wait_for_log(&self, place: usize, count: usize, texts: &[&str]) {
         wait_for(texts[0], || {
             let log = std::fs::read_to_string(self.members.log(place)).unwrap();
-            log.lines()
-                .filter(|line| texts.iter().any(|it| line.contains(it)))
-                .count()
-                >= count
+            log.lines().filter(|line| texts.iter().any(|it| line.contains(it))).count() >= count
         });
     }
 
@@ -141,10 +133,7 @@ impl Incident {
         Program::new("sh", ["-ec", command])
             .in_folder(self.members.folder())
             .env("PATH", path)
-            .env(
-                "ETCDTOOL_ENDPOINTS",
-                self.members.client_urls[..M3].join(","),
-            )
+            .env("ETCDTOOL_ENDPOINTS", self.members.client_urls[..M3].join(","))
             .env("ETCDTOOL_COMMAND_TIMEOUT", "30s")
     }
 
@@ -184,30 +173,14 @@ impl Incident {
     fn wait_until_healthy(&self) {
         for url in &self.members.client_urls {
             wait_for("a member with all keys", || {
-                let count = [
-                    "get",
-                    "/app/",
-                    "--prefix",
-                    "--count-only",
-                    "-o",
-                    "json",
-                    "--endpoints",
-                    url,
-                ];
+                let count =
+                    ["get", "/app/", "--prefix", "--count-only", "-o", "json", "--endpoints", url];
                 let count = offline(count).run();
                 count.code == 0 && count.json()["count"] == self.keys
             });
         }
-        let list = self
-            .shell("etcdtool member list -o json")
-            .run()
-            .expect(0)
-            .json();
-        let voters = list["members"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .map(|it| it["is_learner"] == false);
+        let list = self.shell("etcdtool member list -o json").run().expect(0).json();
+        let voters = list["members"].as_array().unwrap().iter().map(|it| it["is_learner"] == false);
         assert_eq!(Vec::from_iter(voters), [true; 3]);
     }
 
@@ -247,10 +220,7 @@ impl Incident {
     }
 
     fn files_show(&self, cause: &str) {
-        let found = only_cause(
-            diagnose(["--data-dir", &text(&self.data_dir())]).run(),
-            cause,
-        );
+        let found = only_cause(diagnose(["--data-dir", &text(&self.data_dir())]).run(), cause);
         assert_keeps_data(&found);
     }
 
@@ -261,19 +231,11 @@ impl Incident {
         let finished = self.shell(&command).run().expect(6);
         let causes = finished.json()["causes"].as_array().unwrap().clone();
         assert!(
-            causes
-                .first()
-                .is_some_and(|it| it["cause"] == cause && it["member"] == "m3"),
+            causes.first().is_some_and(|it| it["cause"] == cause && it["member"] == "m3"),
             "expected {cause}: {finished}"
         );
-        assert!(
-            causes.iter().all(|it| it["cause"] != "member-down"),
-            "{finished}"
-        );
-        assert!(
-            !finished.stdout_text().contains("why m3 is down"),
-            "{finished}"
-        );
+        assert!(causes.iter().all(|it| it["cause"] != "member-down"), "{finished}");
+        assert!(!finished.stdout_text().contains("why m3 is down"), "{finished}");
         causes[0].clone()
     }
 
@@ -285,16 +247,13 @@ impl Incident {
     fn carry_out(&mut self, cause: &Value) {
         let mut last_command = "";
         // etcd 3.4 does not log whether it would join, so that the steps come later, and in words.
-        let is_deferred = cause["remedy"]["now"]
-            .to_string()
-            .contains("not shown to join");
+        let is_deferred = cause["remedy"]["now"].to_string().contains("not shown to join");
         assert!(!is_deferred || !self.version.at_least(&[3, 5]), "{cause}");
         let steps = &cause["remedy"][if is_deferred { "then" } else { "now" }];
         for step in steps.as_array().unwrap() {
             let step_text = step["text"].as_str().unwrap();
-            let in_words = step_text
-                .strip_prefix("run ")
-                .filter(|rest| rest.starts_with("etcdtool "));
+            let in_words =
+                step_text.strip_prefix("run ").filter(|rest| rest.starts_with("etcdtool "));
             let step_text = in_words.unwrap_or(step_text);
             if step_text.contains("member replace") {
                 let mut replace = Running::start(self.shell(&format!("exec {step_text}")));
@@ -324,13 +283,8 @@ impl Incident {
 
     fn assert_recovered(&self) {
         self.wait_until_healthy();
-        let finished = diagnose([
-            "--log",
-            &self.log(M3),
-            "--data-dir",
-            &text(&self.data_dir()),
-        ])
-        .run();
+        let finished =
+            diagnose(["--log", &self.log(M3), "--data-dir", &text(&self.data_dir())]).run();
         assert_only_stalls(&finished);
     }
 }
@@ -349,13 +303,7 @@ fn assert_only_stalls(finished: &Finished) {
 /// No command of the remedy moves data or changes a member.
 fn assert_keeps_data(cause: &Value) {
     let steps = ["now", "then"].map(|it| cause["remedy"][it].as_array().unwrap());
-    let mut commands = steps
-        .into_iter()
-        .flatten()
-        .filter(|it| it["is_command"] == true);
+    let mut commands = steps.into_iter().flatten().filter(|it| it["is_command"] == true);
     let changes = |text: &str| text.contains("mv ") || text.contains(" member ");
-    assert!(
-        !commands.any(|it| changes(it["text"].as_str().unwrap())),
-        "{cause}"
-    );
+    assert!(!commands.any(|it| changes(it["text"].as_str().unwrap())), "{cause}");
 }

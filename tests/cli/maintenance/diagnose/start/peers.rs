@@ -62,10 +62,7 @@ fn peer_url_changed() {
 fn with_wrong_certificate(cause: &str, refusal: &str, wrong: &rcgen::CertificateParams) {
     for version in versions() {
         let mut members = Members::planned(3);
-        members
-            .peer_urls
-            .iter_mut()
-            .for_each(|url| *url = url.replace("http:", "https:"));
+        members.peer_urls.iter_mut().for_each(|url| *url = url.replace("http:", "https:"));
         let authority = Authority::new(&members.folder().join("tls"), "ca");
         let good = certificate(NAMES, "peer");
         let flags = |pair: crate::support::Pair| {
@@ -76,11 +73,8 @@ fn with_wrong_certificate(cause: &str, refusal: &str, wrong: &rcgen::Certificate
         };
         let [cert, key] = flags(authority.sign("peer", &good));
         let trusted = format!("--peer-trusted-ca-file={}", text(&authority.file("ca.pem")));
-        let mut it = Incident::start(
-            members,
-            &version,
-            &[&cert, &key, &trusted, "--peer-client-cert-auth"],
-        );
+        let mut it =
+            Incident::start(members, &version, &[&cert, &key, &trusted, "--peer-client-cert-auth"]);
         it.members.stop(M3);
         it.clear_logs();
         let [cert, key] = flags(authority.sign("m3", wrong));
@@ -89,22 +83,14 @@ fn with_wrong_certificate(cause: &str, refusal: &str, wrong: &rcgen::Certificate
         // Two probes also fail during an ordinary restart, so they are no cause yet.
         wait_for("four refused probes", || {
             let log = std::fs::read_to_string(it.log(0)).unwrap();
-            let probes = log
-                .lines()
-                .filter(|line| PROBES.iter().any(|it| line.contains(it)));
+            let probes = log.lines().filter(|line| PROBES.iter().any(|it| line.contains(it)));
             probes.filter(|line| line.contains(refusal)).count() >= 4
         });
         it.record(cause);
         let of_peer = diagnose(["--log", &it.log(0)]).run();
         assert_eq!(of_peer.json()["causes"][0]["cause"], cause, "{of_peer}");
         let own = diagnose(["--log", &it.log(M3)]).run().expect(6).json();
-        assert!(
-            own["causes"][0]["cause"]
-                .as_str()
-                .unwrap()
-                .starts_with("peer-cert-"),
-            "{own}"
-        );
+        assert!(own["causes"][0]["cause"].as_str().unwrap().starts_with("peer-cert-"), "{own}");
         assert_eq!(own["causes"][0]["member"], "m3");
         it.cluster_shows("--log m1.log", cause);
         it.cluster_shows("--log m1.log m3.log --data-dir m3", cause);
@@ -138,10 +124,7 @@ fn serve_old_time(url: &str) {
         for mut stream in listener.incoming().flatten() {
             let head = BufReader::new(&stream).lines().map_while(Result::ok);
             let head = Vec::from_iter(head.take_while(|line| !line.is_empty()));
-            if head
-                .first()
-                .is_some_and(|line| line.contains("/raft/probing"))
-            {
+            if head.first().is_some_and(|line| line.contains("/raft/probing")) {
                 let body = r#"{"OK":true,"Now":"2020-01-01T00:00:00Z"}"#;
                 let _ = write!(stream, "HTTP/1.0 200 OK\r\n\r\n{body}");
             }
@@ -157,15 +140,9 @@ fn a_log_shows_the_peer_whose_clock_is_behind() {
         it.members.stop(0);
         it.start_one(0, &[]);
         it.wait_for_log(0, 1, &["high clock drift", "clock difference against"]);
-        let found = diagnose(["--log", &it.log(0), &it.log(M3)])
-            .run()
-            .expect(6)
-            .json();
+        let found = diagnose(["--log", &it.log(0), &it.log(M3)]).run().expect(6).json();
         let mut causes = found["causes"].as_array().unwrap().iter();
-        assert!(
-            causes.any(|it| it["cause"] == "clock-drift" && it["member"] == "m3"),
-            "{found}"
-        );
+        assert!(causes.any(|it| it["cause"] == "clock-drift" && it["member"] == "m3"), "{found}");
     });
 }
 
@@ -175,10 +152,7 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
     for version in versions() {
         // So the reads are logged also on a fast machine.
         let flags: &[_] = if version.at_least(&[3, 6]) {
-            &[
-                "--warning-apply-duration=1ms",
-                "--warning-unary-request-duration=1ms",
-            ]
+            &["--warning-apply-duration=1ms", "--warning-unary-request-duration=1ms"]
         } else {
             &["--experimental-warning-apply-duration=1ms"]
         };
@@ -213,10 +187,7 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
         assert!(has_client || !version.at_least(&[3, 6]), "{found}");
 
         // The prefix is further evidence for what the cluster shows.
-        let found = members
-            .tool(["diagnose", "-o", "json", "--log", &log])
-            .run()
-            .json();
+        let found = members.tool(["diagnose", "-o", "json", "--log", &log]).run().json();
         let causes = found["causes"].as_array().unwrap().iter();
         let causes = Vec::from_iter(causes.filter(|it| it["cause"] == "large-ranges"));
         assert_eq!(causes.len(), 1, "{found}");

@@ -82,11 +82,7 @@ fn remedy_that_is_pasted_on_another_machine_changes_nothing() {
     // The keys are compared without their history, too.
     it.run("etcdtool put /app/30 new; etcdtool compaction 33 --physical");
     let found = it.all_show("wal-corrupt");
-    assert_has(
-        &found,
-        "now",
-        &format!("member set-aside {m3} --data-dir /"),
-    );
+    assert_has(&found, "now", &format!("member set-aside {m3} --data-dir /"));
     assert_has(&found, "now", &format!("member replace {m3} "));
 
     it.members.stop(0);
@@ -154,10 +150,7 @@ fn copy_of_another_member_is_named() {
     it.wait_for_log(M3, 2, &["starting local member"]);
     it.members.kill(M3);
     it.start_one(1, &[]);
-    it.repeat(&format!(
-        "etcdtool get k --endpoints {}",
-        it.members.client_urls[1]
-    ));
+    it.repeat(&format!("etcdtool get k --endpoints {}", it.members.client_urls[1]));
     let found = it.all_show("data-of-other-member");
     assert_keeps_data(&found);
 }
@@ -190,9 +183,7 @@ fn slow_start_is_not_restarted() {
     members.start_one(0, &newest(), &[JSON_LOG]);
     let (log, data) = (text(&members.log(0)), text(&members.folder().join("m1")));
     crate::support::wait_for("the message of a slow start", || {
-        fs::read_to_string(&log)
-            .unwrap()
-            .contains("taking too long")
+        fs::read_to_string(&log).unwrap().contains("taking too long")
     });
     let sources = ["--log", &log, "--data-dir", &data];
     let found = only_cause(diagnose(sources).run(), "slow-start");
@@ -216,11 +207,7 @@ fn pages_of_a_list_count_once() {
         });
         format!("{line}\n")
     });
-    let of_lists = |count| {
-        diagnose(["--log", "-"])
-            .stdin(list.concat().repeat(count))
-            .run()
-    };
+    let of_lists = |count| diagnose(["--log", "-"]).stdin(list.concat().repeat(count)).run();
     assert_no_cause(&of_lists(2));
     let found = only_cause(of_lists(3), "large-ranges");
     assert_has(&found, "now", "API server, leave that running");

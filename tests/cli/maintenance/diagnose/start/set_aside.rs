@@ -77,13 +77,9 @@ fn each_write_of_the_files_is_compared_with_the_cluster() {
     each(|it| {
         let m3 = it.id("m3");
         let verdict = |it: &Incident, directory: &str, code, expected: &str| {
-            let finished = it
-                .set_aside(&m3, &format!("{directory} --dry-run"))
-                .expect(code);
+            let finished = it.set_aside(&m3, &format!("{directory} --dry-run")).expect(code);
             let stderr = finished.stderr_text();
-            let doubts = stderr
-                .lines()
-                .filter(|line| !line.contains("empty cluster"));
+            let doubts = stderr.lines().filter(|line| !line.contains("empty cluster"));
             let doubts = String::from_iter(doubts);
             let is_right = doubts.contains(expected) && doubts.is_empty() == expected.is_empty();
             assert!(is_right, "expected {expected:?}: {finished}");
@@ -127,12 +123,7 @@ fn each_write_of_the_files_is_compared_with_the_cluster() {
         copy(it, "deletion");
         verdict(it, "put", 5, "lacks its last write of the key order");
         // The log does not show whether a deletion has made a revision, so the revision of the put is not exact.
-        verdict(
-            it,
-            "put-log",
-            0,
-            "seems to lack its last write of the key order",
-        );
+        verdict(it, "put-log", 0, "seems to lack its last write of the key order");
         for directory in ["deletion", "deletion-log"] {
             verdict(it, directory, 5, "lacks its deletion of the key /app/5");
         }

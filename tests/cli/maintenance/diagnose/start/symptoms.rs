@@ -55,10 +55,7 @@ fn log_that_is_full_of_refused_tokens_or_slow_requests_is_unknown() {
     for (message, name) in [
         (r#""invalid auth token","token":"hidden.7""#, "refused auth"),
         (r#""invalid auth token: hidden.7""#, "refused auth"),
-        (
-            r#""failed to parse a JWT token","token":"hidden""#,
-            "refused auth",
-        ),
+        (r#""failed to parse a JWT token","token":"hidden""#, "refused auth"),
         (
             r#""apply request took too long","took":"2s","request":"key:\"hidden\"","error":"context canceled""#,
             "slow requests",

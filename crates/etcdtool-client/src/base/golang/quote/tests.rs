@@ -14,15 +14,9 @@ fn strings_are_quoted_as_in_go() {
             "\u{a0}\u{ad}\u{200b}\u{2028}\u{3000}\u{feff}\u{e000}".as_bytes(),
             r#""\u00a0\u00ad\u200b\u2028\u3000\ufeff\ue000""#,
         ),
-        (
-            b"\xff\xe4\xb8 \xed\xa0\x80",
-            r#""\xff\xe4\xb8 \xed\xa0\x80""#,
-        ),
+        (b"\xff\xe4\xb8 \xed\xa0\x80", r#""\xff\xe4\xb8 \xed\xa0\x80""#),
         ("\u{fffd}".as_bytes(), "\"\u{fffd}\""),
-        (
-            "\u{1fae9}\u{e0100}\u{10ffff}".as_bytes(),
-            "\"\\U0001fae9\u{e0100}\\U0010ffff\"",
-        ),
+        ("\u{1fae9}\u{e0100}\u{10ffff}".as_bytes(), "\"\\U0001fae9\u{e0100}\\U0010ffff\""),
         ("\u{301}x".as_bytes(), "\"\u{301}x\""),
         ("\u{378}".as_bytes(), r#""\u0378""#),
     ];

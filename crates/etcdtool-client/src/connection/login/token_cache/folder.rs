@@ -55,10 +55,7 @@ fn metadata_of(path: &Path) -> Result<Option<Metadata>, Unusable> {
 fn blocked_by(path: &Path, what: &str) -> Unusable {
     let remove = if cfg!(windows) { "del" } else { "rm" };
     let path = path.display();
-    Unusable {
-        reason: format!("{path} {what}"),
-        remedy: format!("{remove} {path}"),
-    }
+    Unusable { reason: format!("{path} {what}"), remedy: format!("{remove} {path}") }
 }
 
 #[cfg(unix)]

@@ -67,11 +67,7 @@ impl TokenCache {
     /// The cache file for `purpose`. Its token can only be decrypted with the password that it was written with.
     pub fn file(&self, purpose: &Purpose<'_>, password: SecretString) -> TokenFile {
         let path = self.folder.join(purpose.name()).with_extension(EXTENSION);
-        TokenFile {
-            cache: self.clone(),
-            path,
-            password,
-        }
+        TokenFile { cache: self.clone(), path, password }
     }
 
     /// Removes all tokens; returns their number.
@@ -79,8 +75,7 @@ impl TokenCache {
         if !folder::is_there(&self.folder)? {
             return Ok(0);
         }
-        self.forget_older_than(Duration::ZERO)
-            .map_err(|error| Unusable::io(&self.folder, &error))
+        self.forget_older_than(Duration::ZERO).map_err(|error| Unusable::io(&self.folder, &error))
     }
 
     fn forget_older_than(&self, age: Duration) -> io::Result<usize> {
@@ -145,8 +140,7 @@ impl TokenFile {
             .tempfile_in(folder)
             .map_err(failed)?;
         file.write_all(&sealed).map_err(failed)?;
-        file.persist(&self.path)
-            .map_err(|error| failed(error.error))?;
+        file.persist(&self.path).map_err(|error| failed(error.error))?;
         self.cache.forget_older_than(MAX_AGE).map_err(failed)?;
         Ok(())
     }

@@ -56,10 +56,7 @@ pub(super) fn open(bytes: &[u8], context: &[u8], password: &SecretString) -> Opt
     let token = key.open_in_place(only_nonce(), bound, &mut text).ok()?;
     let token = std::str::from_utf8(token).ok()?.into();
     let written = Duration::from_secs(u64::from_be_bytes(*seconds));
-    Some(Opened {
-        token,
-        written: SystemTime::UNIX_EPOCH.checked_add(written)?,
-    })
+    Some(Opened { token, written: SystemTime::UNIX_EPOCH.checked_add(written)? })
 }
 
 fn key(password: &SecretString, salt: &Salt) -> Result<LessSafeKey, ring::error::Unspecified> {

@@ -1,11 +1,7 @@
 use super::*;
 
 fn purpose() -> Purpose<'static> {
-    Purpose {
-        user: "root",
-        endpoints: vec!["a:1", "b:2"],
-        tls: Vec::new(),
-    }
+    Purpose { user: "root", endpoints: vec!["a:1", "b:2"], tls: Vec::new() }
 }
 
 fn cache() -> (tempfile::TempDir, TokenCache) {
@@ -24,32 +20,14 @@ fn read(file: &TokenFile) -> Option<String> {
 fn each_purpose_has_its_own_token() {
     let (_folder, cache) = cache();
     let name = |purpose: Purpose<'_>| cache.file(&purpose, "p".into()).path;
-    let same = Purpose {
-        endpoints: vec!["b:2", "a:1"],
-        ..purpose()
-    };
+    let same = Purpose { endpoints: vec!["b:2", "a:1"], ..purpose() };
     assert_eq!(name(same), name(purpose()));
     let others = [
-        Purpose {
-            user: "guest",
-            ..purpose()
-        },
-        Purpose {
-            endpoints: vec!["a:1"],
-            ..purpose()
-        },
-        Purpose {
-            endpoints: vec!["a:1b:2"],
-            ..purpose()
-        },
-        Purpose {
-            tls: vec!["ca.pem".to_owned()],
-            ..purpose()
-        },
-        Purpose {
-            tls: vec![String::new()],
-            ..purpose()
-        },
+        Purpose { user: "guest", ..purpose() },
+        Purpose { endpoints: vec!["a:1"], ..purpose() },
+        Purpose { endpoints: vec!["a:1b:2"], ..purpose() },
+        Purpose { tls: vec!["ca.pem".to_owned()], ..purpose() },
+        Purpose { tls: vec![String::new()], ..purpose() },
     ];
     for other in others {
         assert_ne!(name(other), name(purpose()));
@@ -63,10 +41,7 @@ fn renamed_or_changed_files_are_ignored() {
     file.write(&"a.1".into()).unwrap();
     let good = fs::read(&file.path).unwrap();
     assert!(!good.windows(3).any(|part| part == b"a.1"));
-    let other = Purpose {
-        user: "guest",
-        ..purpose()
-    };
+    let other = Purpose { user: "guest", ..purpose() };
     let other = cache.file(&other, "p".into());
     fs::copy(&file.path, &other.path).unwrap();
     assert_eq!(read(&other), None);

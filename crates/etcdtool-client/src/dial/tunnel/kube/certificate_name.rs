@@ -32,9 +32,7 @@ impl Kube {
             let (port, _) = self.forward(&pod.name, pod.port).ready().await.ok()?;
             let socket = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.ok()?;
             // Use an IP address, so that the handshake sends no server name.
-            let chain = tls
-                .presented_by(Box::new(socket), tls::server_name("127.0.0.1")?)
-                .await;
+            let chain = tls.presented_by(Box::new(socket), tls::server_name("127.0.0.1")?).await;
             let names = &chain.first()?.contents.as_ref().ok()?.names;
             Some(pod.name_among(names))
         });

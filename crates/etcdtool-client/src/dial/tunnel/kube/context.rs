@@ -57,13 +57,8 @@ pub async fn current_context() -> Option<String> {
 
 pub async fn api_server(context: &str) -> ApiServer {
     // The JSONPath selects only the cluster, so that the user's keys are not printed.
-    let words = [
-        "config",
-        "view",
-        "--minify",
-        "--flatten",
-        "--output=jsonpath={.clusters[0].cluster}",
-    ];
+    let words =
+        ["config", "view", "--minify", "--flatten", "--output=jsonpath={.clusters[0].cluster}"];
     let command = kubectl(&[format!("--context={context}")], &words);
     let cluster = match program::output(KUBECTL, command, None).await {
         Ok(output) => serde_json::from_slice::<Value>(&output).unwrap_or_default(),
@@ -73,16 +68,10 @@ pub async fn api_server(context: &str) -> ApiServer {
         Err(_) => return ApiServer::Unknown,
     };
     let text = |name| cluster.get(name).and_then(Value::as_str);
-    let authority = text("certificate-authority-data").map(|data| {
-        format!(
-            "ca:{:.16}",
-            to_hex(digest(&SHA256, data.as_bytes()).as_ref())
-        )
-    });
+    let authority = text("certificate-authority-data")
+        .map(|data| format!("ca:{:.16}", to_hex(digest(&SHA256, data.as_bytes()).as_ref())));
     let is_local = |url: &&str| {
-        ["//127.0.0.1", "//localhost", "//[::1]", "//0.0.0.0"]
-            .iter()
-            .any(|host| url.contains(host))
+        ["//127.0.0.1", "//localhost", "//[::1]", "//0.0.0.0"].iter().any(|host| url.contains(host))
     };
     let address = text("server").filter(|url| authority.is_none() || !is_local(url));
     let parts = Vec::from_iter(authority.as_deref().into_iter().chain(address));
@@ -121,11 +110,7 @@ impl KubeRecord {
             let bind = Suggestion::on_config("config set").arg(owner).words("kube-context=NAME");
             message!("the context {owner} follows kubectl, whose context is now {current}; `{}` binds it to one, and follow-kubectl=true ends this warning", bind)
         });
-        Choice {
-            context,
-            warning,
-            is_doubtful: false,
-        }
+        Choice { context, warning, is_doubtful: false }
     }
 
     fn accepts(&self, found: &ApiServer) -> bool {
@@ -142,10 +127,7 @@ impl KubeRecord {
         found: &ApiServer,
         current: Option<(String, ApiServer)>,
     ) -> Choice {
-        let certain = |name: &str| Choice {
-            context: Some(name.to_owned()),
-            ..Choice::default()
-        };
+        let certain = |name: &str| Choice { context: Some(name.to_owned()), ..Choice::default() };
         let (context, reason) = match (found, current) {
             _ if self.accepts(found) => return certain(recorded),
             // The context was renamed.
@@ -174,11 +156,7 @@ impl KubeRecord {
         let owner = self.owner.as_deref().unwrap_or_default();
         let warning =
             format!("the context {owner} may lead to another cluster: {reason}; check KUBECONFIG");
-        Choice {
-            context,
-            warning: Some(warning.into()),
-            is_doubtful: true,
-        }
+        Choice { context, warning: Some(warning.into()), is_doubtful: true }
     }
 }
 
@@ -189,10 +167,7 @@ mod tests {
     #[test]
     fn only_the_recorded_api_server_is_certain() {
         let known = |name: &str| ApiServer::Known(name.to_owned());
-        let record = KubeRecord {
-            server: Some("ours".to_owned()),
-            ..KubeRecord::default()
-        };
+        let record = KubeRecord { server: Some("ours".to_owned()), ..KubeRecord::default() };
         for (found, current, context, is_doubtful) in [
             (known("ours"), known("other"), "recorded", false),
             (known("other"), known("other"), "recorded", true),

@@ -27,18 +27,11 @@ impl Kube {
         reporter: Option<&Reporter>,
     ) -> Result<Value, DialError> {
         let command = kubectl(&self.flags(), &["get", kind, argument, "--output=json"]);
-        let output = program::output(KUBECTL, command, reporter)
-            .await
-            .map_err(|mut error| {
-                let check = || {
-                    format!(
-                        "check that `kubectl get {kind} {}` works",
-                        self.flag_words()
-                    )
-                };
-                error.hint.get_or_insert_with(check);
-                error
-            })?;
+        let output = program::output(KUBECTL, command, reporter).await.map_err(|mut error| {
+            let check = || format!("check that `kubectl get {kind} {}` works", self.flag_words());
+            error.hint.get_or_insert_with(check);
+            error
+        })?;
         serde_json::from_slice(&output).map_err(|error| {
             program::failure(KUBECTL, [format!("its output is not JSON: {error}")])
         })
@@ -50,9 +43,7 @@ impl Kube {
         reporter: Option<&Reporter>,
     ) -> Result<Vec<Pod>, DialError> {
         let object = &self.object;
-        let KubeObject {
-            namespace, name, ..
-        } = object;
+        let KubeObject { namespace, name, .. } = object;
         let failed = |problem: &str| {
             let kind = if object.is_pod { "pod" } else { "service" };
             DialError::new(Stage::Connect, format!("the {kind} {name} {problem}"))
@@ -69,17 +60,12 @@ impl Kube {
         let service = self.get("service", name, reporter).await?;
         let selector = pods::selector(&service).ok_or_else(|| failed("has no selector"))?;
         let target = pods::target_port(&service, object.port).ok_or_else(|| {
-            failed("has several ports").hint(&format!(
-                "name the port for clients: kube://{namespace}/{name}:PORT"
-            ))
+            failed("has several ports")
+                .hint(&format!("name the port for clients: kube://{namespace}/{name}:PORT"))
         })?;
-        let list = self
-            .get("pods", &format!("--selector={selector}"), reporter)
-            .await?;
+        let list = self.get("pods", &format!("--selector={selector}"), reporter).await?;
         let pods = pods::items(&list, "/items").iter();
-        let pods: Vec<_> = pods
-            .filter_map(|pod| Pod::parse(pod, Some(&target), object))
-            .collect();
+        let pods: Vec<_> = pods.filter_map(|pod| Pod::parse(pod, Some(&target), object)).collect();
         match pods.len() {
             0 => Err(failed("has no pods")),
             1..=MAX_PODS => Ok(pods),

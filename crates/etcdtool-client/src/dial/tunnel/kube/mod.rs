@@ -85,18 +85,14 @@ impl Kube {
     pub(super) async fn open(&self, needs_one: bool, reporter: &Reporter) -> Result<(), DialError> {
         if self.choice.get().is_none() {
             let choice = self.record.choose().await;
-            choice
-                .warning
-                .iter()
-                .for_each(|warning| reporter.warn_always(warning));
+            choice.warning.iter().for_each(|warning| reporter.warn_always(warning));
             let _ = self.choice.set(choice);
         }
         self.list(Some(reporter)).await?;
-        let forwards = self.pods().into_iter().map(async |pod| {
-            self.forward(&pod.name, pod.port)
-                .ready_with(Some(reporter))
-                .await
-        });
+        let forwards = self
+            .pods()
+            .into_iter()
+            .map(async |pod| self.forward(&pod.name, pod.port).ready_with(Some(reporter)).await);
         let (mut starting, mut limit) = (FuturesUnordered::from_iter(forwards), Deadline::never());
         let (mut has_one, mut failure) = (false, None);
         while let Some(Some(ready)) = limit.limit(starting.next()).await {
@@ -107,19 +103,14 @@ impl Kube {
             }
             failure = ready.err().or(failure);
         }
-        failure
-            .filter(|_| needs_one && !has_one)
-            .map_or(Ok(()), Err)
+        failure.filter(|_| needs_one && !has_one).map_or(Ok(()), Err)
     }
 
     /// kubectl's context, and the recorded API server. The server is `None` if the context may lead elsewhere.
     pub(super) fn identity(&self) -> (Option<&str>, Option<&str>) {
         let choice = self.choice.get();
-        let server = self
-            .record
-            .server
-            .as_deref()
-            .filter(|_| choice.is_some_and(|it| !it.is_doubtful));
+        let server =
+            self.record.server.as_deref().filter(|_| choice.is_some_and(|it| !it.is_doubtful));
         (choice.and_then(|choice| choice.context.as_deref()), server)
     }
 
@@ -140,27 +131,18 @@ impl Kube {
             // Wait for any other refresh that is in progress.
             drop(self.refreshing.lock().await);
         };
-        limit
-            .limit(listed)
-            .await
-            .ok_or_else(|| program::still_starting(KUBECTL, limit))?;
+        limit.limit(listed).await.ok_or_else(|| program::still_starting(KUBECTL, limit))?;
         self.state().failure.clone().map_or(Ok(()), Err)
     }
 
     fn pods(&self) -> Vec<Pod> {
-        self.state()
-            .slots
-            .iter()
-            .map(|slot| slot.pod.clone())
-            .collect()
+        self.state().slots.iter().map(|slot| slot.pod.clone()).collect()
     }
 
     fn flags(&self) -> Vec<String> {
         let context = self.identity().0.into_iter();
         let context = context.map(|name| format!("--context={name}"));
-        context
-            .chain([format!("--namespace={}", self.object.namespace)])
-            .collect()
+        context.chain([format!("--namespace={}", self.object.namespace)]).collect()
     }
 
     /// Updates the pods, unless they were listed a short time ago.
@@ -168,9 +150,7 @@ impl Kube {
         if is_due(&mut self.state().listed) {
             let found = self.find_pods(reporter).await;
             let state = &mut *self.state();
-            state.failure = found
-                .map(|pods| pods::update(&mut state.slots, &pods))
-                .err();
+            state.failure = found.map(|pods| pods::update(&mut state.slots, &pods)).err();
             state
                 .forwards
                 .retain(|(pod, _), _| state.slots.iter().any(|slot| slot.pod.name == *pod));
@@ -209,9 +189,7 @@ impl Kube {
         if given.iter().any(Endpoint::is_tls) {
             self.state().certificate_name = Some(0);
             *self.unnamed() = Some(tls.clone());
-            Deadline::after(self.dial_timeout)
-                .limit(self.name_certificates())
-                .await;
+            Deadline::after(self.dial_timeout).limit(self.name_certificates()).await;
         }
         let state = self.state();
         let of_pods = state.slots.iter().filter_map(|slot| state.endpoint(slot));
@@ -219,10 +197,7 @@ impl Kube {
             return of_pods.collect();
         }
         let with_name = |given: &Endpoint| {
-            of_pods
-                .clone()
-                .find(|pod| pod.is_same_address(given))
-                .unwrap_or_else(|| given.clone())
+            of_pods.clone().find(|pod| pod.is_same_address(given)).unwrap_or_else(|| given.clone())
         };
         given.iter().map(with_name).collect()
     }
@@ -237,33 +212,19 @@ impl Kube {
         let is_needed = {
             let state = &mut *self.state();
             state.advertised = advertised(list);
-            let lacks_pod = |url: &Advertised| {
-                state
-                    .slots
-                    .iter()
-                    .all(|slot| slot.member != Some(url.member))
-            };
+            let lacks_pod =
+                |url: &Advertised| state.slots.iter().all(|slot| slot.member != Some(url.member));
             state.advertised.iter().any(lacks_pod) && is_due(&mut state.searched)
         };
         if !is_needed {
             return Vec::new();
         }
         // Ignore a failure, and continue with the known pods.
-        let _ = Deadline::after(self.dial_timeout)
-            .limit(self.refresh())
-            .await;
+        let _ = Deadline::after(self.dial_timeout).limit(self.refresh()).await;
         let state = self.state();
-        let is_unmatched = |slot: &&Slot| {
-            list.members
-                .iter()
-                .all(|member| slot.member != Some(member.id))
-        };
-        state
-            .slots
-            .iter()
-            .filter(is_unmatched)
-            .filter_map(|slot| state.endpoint(slot))
-            .collect()
+        let is_unmatched =
+            |slot: &&Slot| list.members.iter().all(|member| slot.member != Some(member.id));
+        state.slots.iter().filter(is_unmatched).filter_map(|slot| state.endpoint(slot)).collect()
     }
 
     pub(super) fn set_member(&self, pod: &Endpoint, member: u64) {
@@ -346,9 +307,7 @@ fn advertised(list: &PbMemberListResponse) -> Vec<Advertised> {
     let mut all = Vec::new();
     for member in &list.members {
         for (urls, is_for_peers) in [(&member.client_ur_ls, false), (&member.peer_ur_ls, true)] {
-            let endpoints = urls
-                .iter()
-                .filter_map(|url| Endpoint::parse(url, false).ok());
+            let endpoints = urls.iter().filter_map(|url| Endpoint::parse(url, false).ok());
             all.extend(endpoints.map(|endpoint| Advertised {
                 address: endpoint.address().clone(),
                 member: member.id,

@@ -41,10 +41,7 @@ fn text<'a>(value: &'a Value, path: &str) -> Option<&'a str> {
 }
 
 pub(super) fn items<'a>(value: &'a Value, path: &str) -> &'a [Value] {
-    value
-        .pointer(path)
-        .and_then(Value::as_array)
-        .map_or(&[], Vec::as_slice)
+    value.pointer(path).and_then(Value::as_array).map_or(&[], Vec::as_slice)
 }
 
 fn number(value: &Value) -> Option<u16> {
@@ -62,30 +59,23 @@ pub(super) fn selector(service: &Value) -> Option<String> {
 fn client_port<'a>(ports: &[&'a Value], key: &str) -> Option<&'a Value> {
     let is_usual = |port: &&&Value| port.get(key).and_then(number) == Some(CLIENT_PORT);
     let is_named = |port: &&&Value| text(port, "/name").is_some_and(|name| name.contains("client"));
-    ports
-        .iter()
-        .find(is_usual)
-        .or_else(|| ports.iter().find(is_named))
-        .copied()
+    ports.iter().find(is_usual).or_else(|| ports.iter().find(is_named)).copied()
 }
 
 /// The number or the name of the port in the pods of a service.
 pub(super) fn target_port(service: &Value, wanted: Option<u16>) -> Option<Value> {
     let ports: Vec<_> = items(service, "/spec/ports").iter().collect();
     let port = match (wanted, &ports[..]) {
-        (Some(_), _) => ports
-            .iter()
-            .copied()
-            .find(|port| port.get("port").and_then(number) == wanted),
+        (Some(_), _) => {
+            ports.iter().copied().find(|port| port.get("port").and_then(number) == wanted)
+        }
         (None, [only]) => Some(*only),
         (None, _) => client_port(&ports, "port"),
     };
     match port {
         Some(port) => port.get("targetPort").or(port.get("port")).cloned(),
         // A headless service need not list its ports.
-        None => wanted
-            .or(ports.is_empty().then_some(CLIENT_PORT))
-            .map(Value::from),
+        None => wanted.or(ports.is_empty().then_some(CLIENT_PORT)).map(Value::from),
     }
 }
 
@@ -96,20 +86,16 @@ impl Pod {
             return None;
         }
         let containers = items(pod, "/spec/containers").iter();
-        let ports: Vec<_> = containers
-            .flat_map(|container| items(container, "/ports"))
-            .collect();
+        let ports: Vec<_> = containers.flat_map(|container| items(container, "/ports")).collect();
         let of_container = |port: &Value| number(port.get("containerPort")?);
         let port = match target {
-            Some(Value::String(name)) => of_container(
-                ports
-                    .iter()
-                    .find(|port| text(port, "/name") == Some(name))?,
-            )?,
+            Some(Value::String(name)) => {
+                of_container(ports.iter().find(|port| text(port, "/name") == Some(name))?)?
+            }
             Some(port) => number(port)?,
-            None => client_port(&ports, "containerPort")
-                .and_then(of_container)
-                .unwrap_or(CLIENT_PORT),
+            None => {
+                client_port(&ports, "containerPort").and_then(of_container).unwrap_or(CLIENT_PORT)
+            }
         };
         let (name, ip) = (text(pod, "/metadata/name")?, text(pod, "/status/podIP"));
         let host = text(pod, "/spec/hostname").unwrap_or(name);
@@ -150,12 +136,8 @@ impl Pod {
     /// The position of the first of [`Pod::certificate_names`] that a certificate with these names covers.
     pub(super) fn name_among(&self, presented: &[String]) -> Option<usize> {
         self.certificate_names.iter().position(|name| {
-            let wildcard = name
-                .split_once('.')
-                .map(|(_, domain)| format!("*.{domain}"));
-            presented
-                .iter()
-                .any(|other| other == name || Some(other) == wildcard.as_ref())
+            let wildcard = name.split_once('.').map(|(_, domain)| format!("*.{domain}"));
+            presented.iter().any(|other| other == name || Some(other) == wildcard.as_ref())
         })
     }
 }
@@ -166,10 +148,7 @@ pub(super) fn update(slots: &mut Vec<Slot>, pods: &[Pod]) {
     let is_first_list = slots.is_empty();
     for pod in pods {
         let is_gone = |slot: &&mut Slot| {
-            !is_first_list
-                && pods
-                    .iter()
-                    .all(|pod| pod.name != slot.pod.name || pod.is_terminating)
+            !is_first_list && pods.iter().all(|pod| pod.name != slot.pod.name || pod.is_terminating)
         };
         if let Some(slot) = slots.iter_mut().find(|slot| slot.pod.name == pod.name) {
             slot.pod = pod.clone();
@@ -178,11 +157,7 @@ pub(super) fn update(slots: &mut Vec<Slot>, pods: &[Pod]) {
         } else if let Some(slot) = slots.iter_mut().find(is_gone) {
             (slot.pod, slot.member) = (pod.clone(), None);
         } else {
-            slots.push(Slot {
-                name: pod.name.clone(),
-                pod: pod.clone(),
-                member: None,
-            });
+            slots.push(Slot { name: pod.name.clone(), pod: pod.clone(), member: None });
         }
     }
 }
@@ -201,17 +176,8 @@ pub(super) fn route<'a>(
     let by_id = advertised.iter().find_map(|url| {
         let is_match =
             url.address == *endpoint.address() && wanted.is_none_or(|id| id == url.member);
-        let slot = slots
-            .iter()
-            .find(|slot| is_match && slot.member == Some(url.member))?;
-        Some((
-            &slot.pod,
-            if url.is_for_peers {
-                *port
-            } else {
-                slot.pod.port
-            },
-        ))
+        let slot = slots.iter().find(|slot| is_match && slot.member == Some(url.member))?;
+        Some((&slot.pod, if url.is_for_peers { *port } else { slot.pod.port }))
     });
     let find = |is_match: &dyn Fn(&Slot) -> bool| {
         Some((&slots.iter().find(|slot| is_match(slot))?.pod, *port))
@@ -238,12 +204,7 @@ mod tests {
         Pod::parse(
             &pod,
             target.as_ref(),
-            &KubeObject {
-                namespace,
-                name,
-                is_pod: false,
-                port: None,
-            },
+            &KubeObject { namespace, name, is_pod: false, port: None },
         )
     }
 
@@ -253,10 +214,7 @@ mod tests {
         let two = json!([{"port": 1, "targetPort": 2}, {"name": "tcp-client", "port": 3, "targetPort": "client"}]);
         assert_eq!(port(two.clone(), None), Some(json!("client")));
         assert_eq!(port(two, Some(1)), Some(json!(2)));
-        assert_eq!(
-            port(json!([{"port": 1}, {"port": 2379}]), None),
-            Some(json!(2379))
-        );
+        assert_eq!(port(json!([{"port": 1}, {"port": 2379}]), None), Some(json!(2379)));
         assert_eq!(port(json!([{"port": 1}, {"port": 2}]), None), None);
         assert_eq!(pod("a", Some(json!("client"))).unwrap().port, 4001);
         assert_eq!(pod("a", None).unwrap().port, 4001);

@@ -22,10 +22,8 @@ impl Daemon for PortForward {
 
     fn start(&self) -> io::Result<(BoundChild, Duration)> {
         let (pod, ports) = (format!("pod/{}", self.pod), format!(":{}", self.port));
-        let mut command = kubectl(
-            &self.flags,
-            &["port-forward", "--address=127.0.0.1", &pod, &ports],
-        );
+        let mut command =
+            kubectl(&self.flags, &["port-forward", "--address=127.0.0.1", &pod, &ports]);
         detach(&mut command);
         Ok((BoundChild::spawn(command, None)?, START_TIMEOUT))
     }
@@ -44,10 +42,7 @@ impl Daemon for PortForward {
 
     fn remedy(&self, _: &str) -> (String, Duration) {
         let (flags, Self { pod, port, .. }) = (shell_words(&self.flags), self);
-        (
-            format!("check that `kubectl port-forward {flags} pod/{pod} :{port}` works"),
-            RETRY_DELAY,
-        )
+        (format!("check that `kubectl port-forward {flags} pod/{pod} :{port}` works"), RETRY_DELAY)
     }
 }
 
@@ -55,10 +50,7 @@ impl Daemon for PortForward {
 fn is_loss(line: &str) -> bool {
     // Ignore case, because newer versions capitalize these messages.
     let line = line.to_ascii_lowercase();
-    let is_of_stream = [
-        "error creating error stream",
-        "error creating forwarding stream",
-    ];
+    let is_of_stream = ["error creating error stream", "error creating forwarding stream"];
     is_of_stream.iter().any(|pattern| line.contains(pattern))
         || line
             .split_once("an error occurred forwarding")
@@ -75,15 +67,11 @@ mod tests {
 
     #[test]
     fn only_errors_of_the_forwarding_count_as_a_loss() {
-        assert!(is_loss(
-            "portforward.go:347] error creating error stream for port 1 -> 2379: EOF"
-        ));
+        assert!(is_loss("portforward.go:347] error creating error stream for port 1 -> 2379: EOF"));
         assert!(is_loss(
             "an error occurred forwarding 1 -> 2379: failed to find sandbox \"ab\" in store"
         ));
-        assert!(!is_loss(
-            "an error occurred forwarding 1 -> 2379: connection refused"
-        ));
+        assert!(!is_loss("an error occurred forwarding 1 -> 2379: connection refused"));
         assert!(is_loss(
             r#"portforward.go:476] "Error creating error stream" err="Timeout occurred""#
         ));

@@ -13,9 +13,7 @@ pub(super) fn through(socket: Option<&Path>) -> Command {
     let mut command = without_prompts();
     match socket {
         // Disable direct connections, so that this process does not log in by itself if the master has just exited.
-        Some(socket) => command
-            .args(["-F/dev/null", "-oProxyCommand=false", "-S"])
-            .arg(socket),
+        Some(socket) => command.args(["-F/dev/null", "-oProxyCommand=false", "-S"]).arg(socket),
         None => command.arg("-oControlMaster=no"),
     };
     command
@@ -29,12 +27,8 @@ pub(super) fn shown_destination(host: &SshHost) -> String {
 /// The destination arguments that end every ssh command line.
 pub(super) fn destination(SshHost { user, host, port }: &SshHost) -> Vec<String> {
     let user = user.iter().flat_map(|user| ["-l".to_owned(), user.clone()]);
-    let port = port
-        .iter()
-        .flat_map(|port| ["-p".to_owned(), port.to_string()]);
-    user.chain(port)
-        .chain(["--".to_owned(), host.clone()])
-        .collect()
+    let port = port.iter().flat_map(|port| ["-p".to_owned(), port.to_string()]);
+    user.chain(port).chain(["--".to_owned(), host.clone()]).collect()
 }
 
 /// An ssh that can prompt on the terminal. It ignores Ctrl-C, because a command may still need it to release a lock.
@@ -48,9 +42,7 @@ pub(super) fn without_prompts() -> Command {
     let mut command = Command::new(SSH);
     command.arg("-oBatchMode=yes");
     // Also block prompts through the environment, because a jump host's ssh inherits variables but not `BatchMode`.
-    command
-        .env("SSH_ASKPASS", "false")
-        .env("SSH_ASKPASS_REQUIRE", "force");
+    command.env("SSH_ASKPASS", "false").env("SSH_ASKPASS_REQUIRE", "force");
     detach(&mut command);
     command
 }

@@ -41,11 +41,7 @@ pub(super) async fn forward(
             messages.push(line);
         } else if OPENED.iter().any(|text| line.contains(text)) {
             tokio::spawn(async move { while let Ok(Some(_)) = lines.next_segment().await {} });
-            let output = Output {
-                stdout,
-                _guard: guard,
-                _child: child,
-            };
+            let output = Output { stdout, _guard: guard, _child: child };
             return Ok(Box::new(ReadAhead::new(tokio::io::join(output, stdin))));
         }
     }

@@ -55,10 +55,7 @@ impl Daemon for Master {
         // These options do not reach a jump host: its master keeps running if the user's config sets `ControlPersist`.
         command.args(["-N", "-oControlMaster=yes", "-oControlPersist=no"]);
         command.args(["-oClearAllForwardings=yes", "-oLogLevel=INFO"]);
-        command
-            .args(&self.options)
-            .arg("-S")
-            .arg(folder.path().join(SOCKET));
+        command.args(&self.options).arg("-S").arg(folder.path().join(SOCKET));
         command.args(destination(&self.host));
         Ok((BoundChild::spawn(command, Some(folder))?, allowed))
     }
@@ -92,10 +89,7 @@ fn write_script(path: &Path, text: &str) -> io::Result<()> {
     let mut options = std::fs::File::options();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o700);
-    io::Write::write_all(
-        &mut options.write(true).create_new(true).open(path)?,
-        text.as_bytes(),
-    )
+    io::Write::write_all(&mut options.write(true).create_new(true).open(path)?, text.as_bytes())
 }
 
 /// Creates a private folder for the control socket. Uses /tmp if the temporary folder's path is long or contains `%`, `$` or
@@ -106,7 +100,5 @@ fn socket_folder() -> io::Result<tempfile::TempDir> {
     let mut builder = tempfile::Builder::new();
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-    builder
-        .prefix("etcdtool-ssh-")
-        .tempdir_in(parent.unwrap_or_else(|| "/tmp".into()))
+    builder.prefix("etcdtool-ssh-").tempdir_in(parent.unwrap_or_else(|| "/tmp".into()))
 }

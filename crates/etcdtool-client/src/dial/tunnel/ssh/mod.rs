@@ -90,9 +90,7 @@ impl Ssh {
     /// Stops using the user's master if it has ended. Otherwise each socket would log in, without a delay after a refusal.
     async fn check_shared(&self) {
         if self.is_shared.load(Ordering::Relaxed) {
-            let checked = Deadline::after(RETRY_DELAY)
-                .limit(ask(&self.host, &CHECK))
-                .await;
+            let checked = Deadline::after(RETRY_DELAY).limit(ask(&self.host, &CHECK)).await;
             if matches!(checked, Some(Err(_))) {
                 self.is_shared.store(false, Ordering::Relaxed);
             }
@@ -102,18 +100,11 @@ impl Ssh {
     /// Reads the user's ssh configuration, and prepares the master. A connect timeout is added only if none is configured.
     async fn configure(&self, can_prompt: bool) -> Result<Option<Supervisor<Master>>, DialError> {
         let config = ask(&self.host, &PRINT_CONFIG).await?;
-        let config: HashMap<_, _> = config
-            .lines()
-            .filter_map(|line| line.split_once(' '))
-            .collect();
-        let is_set = |key| {
-            config
-                .get(key)
-                .is_some_and(|value| !["none", "0", "no"].contains(value))
-        };
-        let _ = self
-            .user
-            .set(config.get("user").copied().unwrap_or("USER").to_owned());
+        let config: HashMap<_, _> =
+            config.lines().filter_map(|line| line.split_once(' ')).collect();
+        let is_set =
+            |key| config.get(key).is_some_and(|value| !["none", "0", "no"].contains(value));
+        let _ = self.user.set(config.get("user").copied().unwrap_or("USER").to_owned());
         if cfg!(windows) {
             return Ok(None);
         }
@@ -124,10 +115,7 @@ impl Ssh {
         let seconds = |time: Duration| time.as_millis().div_ceil(1000).min(3600);
         let mut options = Vec::new();
         // Keep the user's own timeout. Add none for a jump host or proxy command, because their prompts would count against it.
-        if !["connecttimeout", "proxyjump", "proxycommand"]
-            .into_iter()
-            .any(is_set)
-        {
+        if !["connecttimeout", "proxyjump", "proxycommand"].into_iter().any(is_set) {
             let timeout = self.dial_timeout.max(MIN_CONNECT_TIMEOUT);
             options.push(format!("-oConnectTimeout={}", seconds(timeout)));
         }
@@ -141,11 +129,7 @@ impl Ssh {
             options.push("-oForkAfterAuthentication=no".to_owned());
         }
         let host = self.host.clone();
-        Ok(Some(Supervisor::new(Master {
-            host,
-            options,
-            can_prompt: can_prompt.into(),
-        })))
+        Ok(Some(Supervisor::new(Master { host, options, can_prompt: can_prompt.into() })))
     }
 
     pub(super) fn end_prompts(&self) {
@@ -194,10 +178,8 @@ impl Ssh {
         let limit = Deadline::after(PROBE_TIMEOUT);
         let late = || program::still_starting(SSH, limit);
         let master = limit.limit(self.ready()).await.ok_or_else(late)??;
-        let probe = self.forwarding(
-            master.as_ref().map(|(socket, _)| socket.as_path()),
-            PROBE_ADDRESS,
-        );
+        let probe =
+            self.forwarding(master.as_ref().map(|(socket, _)| socket.as_path()), PROBE_ADDRESS);
         if !responds(probe).await {
             self.is_shared.store(false, Ordering::Relaxed);
             return Err(program::failure(SSH, [no_response_within(PROBE_TIMEOUT)]));
@@ -205,19 +187,15 @@ impl Ssh {
         // Check that the master is still the same, because the probe also returns when the master exits.
         let now = limit.limit(self.ready()).await.ok_or_else(late)??;
         let is_same = now.map(|(socket, _)| socket) == master.map(|(socket, _)| socket);
-        is_same
-            .then_some(())
-            .ok_or_else(|| program::failure(SSH, ["it has lost its connection"]))
+        is_same.then_some(()).ok_or_else(|| program::failure(SSH, ["it has lost its connection"]))
     }
 
     /// Probes the user's master in the background, and stops using it if it is silent, as after a network change. Only a slow
     /// dial starts the probe, so a silent master is noticed only after a request or a keepalive ping has timed out.
     fn test_shared(&self) {
         if self.is_shared.load(Ordering::Relaxed) {
-            let (probe, is_shared) = (
-                self.forwarding(None, PROBE_ADDRESS),
-                Arc::clone(&self.is_shared),
-            );
+            let (probe, is_shared) =
+                (self.forwarding(None, PROBE_ADDRESS), Arc::clone(&self.is_shared));
             tokio::spawn(
                 async move { is_shared.fetch_and(responds(probe).await, Ordering::Relaxed) },
             );
@@ -279,16 +257,11 @@ async fn ask(host: &SshHost, words: &[&str]) -> Result<String, DialError> {
 /// The name or address that the user's configuration gives to an alias.
 pub(super) async fn host_name(host: &SshHost) -> Option<String> {
     let config = ask(host, &PRINT_CONFIG).await.ok()?;
-    let name = config
-        .lines()
-        .find_map(|line| line.strip_prefix("hostname "));
+    let name = config.lines().find_map(|line| line.strip_prefix("hostname "));
     name.map(str::to_owned)
 }
 
 /// Whether the SSH host responds to the probe in time. A refusal counts as a response.
 async fn responds(probe: Command) -> bool {
-    Deadline::after(PROBE_TIMEOUT)
-        .limit(forward(probe, true))
-        .await
-        .is_some()
+    Deadline::after(PROBE_TIMEOUT).limit(forward(probe, true)).await.is_some()
 }

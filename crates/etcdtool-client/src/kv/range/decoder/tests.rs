@@ -51,10 +51,7 @@ fn decoded(wrapped: bool, bytes: &[u8], cuts: &[usize]) -> PbRangeResponse {
         decoder.take(data, &mut chunks).unwrap();
     }
     assert!(decoder.is_between_messages());
-    let wire: Vec<u8> = chunks
-        .iter()
-        .flat_map(|chunk| chunk.wire().to_vec())
-        .collect();
+    let wire: Vec<u8> = chunks.iter().flat_map(|chunk| chunk.wire().to_vec()).collect();
     let keys: usize = chunks.iter().map(Chunk::len).sum();
     let pairs = chunks.iter().flat_map(Chunk::pairs);
     let kvs: Vec<PbKeyValue> = pairs.map(|pair| pair.unwrap().into()).collect();
@@ -62,17 +59,8 @@ fn decoded(wrapped: bool, bytes: &[u8], cuts: &[usize]) -> PbRangeResponse {
     let last = chunks.back().and_then(Chunk::last_key);
     assert_eq!(last, kvs.last().map(|kv| &kv.key[..]));
     assert_eq!(keys, kvs.len());
-    let RangeSummary {
-        header,
-        more,
-        count,
-    } = decoder.summary().clone();
-    PbRangeResponse {
-        header,
-        kvs,
-        more,
-        count,
-    }
+    let RangeSummary { header, more, count } = decoder.summary().clone();
+    PbRangeResponse { header, kvs, more, count }
 }
 
 proptest! {
@@ -118,14 +106,8 @@ proptest! {
 /// As HTTP/2 brings it: in frames of 16 KiB.
 #[test]
 fn a_large_value_takes_its_own_room_and_no_more() {
-    let kv = PbKeyValue {
-        value: vec![1; 600_000],
-        ..PbKeyValue::default()
-    };
-    let sent = PbRangeResponse {
-        kvs: vec![kv.clone(), kv],
-        ..PbRangeResponse::default()
-    };
+    let kv = PbKeyValue { value: vec![1; 600_000], ..PbKeyValue::default() };
+    let sent = PbRangeResponse { kvs: vec![kv.clone(), kv], ..PbRangeResponse::default() };
     let mut decoder = Decoder::new(false, usize::MAX);
     let mut chunks = VecDeque::new();
     for part in framed(&sent).chunks(16 << 10) {
@@ -140,33 +122,19 @@ fn a_large_value_takes_its_own_room_and_no_more() {
 #[test]
 fn keys_that_arrive_whole_are_not_copied() {
     let sent = PbRangeResponse {
-        kvs: vec![
-            PbKeyValue {
-                key: b"k".to_vec(),
-                ..PbKeyValue::default()
-            };
-            3
-        ],
+        kvs: vec![PbKeyValue { key: b"k".to_vec(), ..PbKeyValue::default() }; 3],
         ..PbRangeResponse::default()
     };
     let data = Bytes::from(framed(&sent));
     let mut chunks = VecDeque::new();
-    Decoder::new(false, 99)
-        .take(data.clone(), &mut chunks)
-        .unwrap();
-    let [chunk] = chunks.make_contiguous() else {
-        panic!("{chunks:?}")
-    };
+    Decoder::new(false, 99).take(data.clone(), &mut chunks).unwrap();
+    let [chunk] = chunks.make_contiguous() else { panic!("{chunks:?}") };
     assert_eq!(chunk.wire().as_ptr(), data[FRAME..].as_ptr());
 }
 
 #[test]
 fn a_compressed_message_and_a_false_length_are_malformed() {
-    for bytes in [
-        &[1, 0, 0, 0, 0][..],
-        &[0, 0, 0, 0, 2, 0x12, 9],
-        &[0, 0, 0, 0, 1, 0x12],
-    ] {
+    for bytes in [&[1, 0, 0, 0, 0][..], &[0, 0, 0, 0, 2, 0x12, 9], &[0, 0, 0, 0, 1, 0x12]] {
         let mut decoder = Decoder::new(false, 99);
         let taken = decoder.take(Bytes::copy_from_slice(bytes), &mut VecDeque::new());
         assert!(matches!(taken, Err(DecodeFailure::Malformed)), "{bytes:?}");

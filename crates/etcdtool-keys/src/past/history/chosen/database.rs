@@ -11,15 +11,9 @@ use super::ChosenHistory;
 impl ChosenHistory {
     /// Returns a database with the revisions `first` to `last` and the state just before them. It may also have later revisions.
     pub(crate) fn database(&self, first: i64, last: i64, storage: &Storage) -> Result<Snapshot> {
-        let target = Target {
-            revision: Some(last),
-            since: Some(first - 1),
-            ..Target::default()
-        };
-        let ends = self.lineage.file_with(last).map(|file| Target {
-            file: Some(file.id),
-            ..target
-        });
+        let target = Target { revision: Some(last), since: Some(first - 1), ..Target::default() };
+        let ends =
+            self.lineage.file_with(last).map(|file| Target { file: Some(file.id), ..target });
         if let Some(Ok(Some(route))) = ends.map(|target| self.backups.changes.route(target)) {
             return route.open(u64::MAX, Damage::Report, storage);
         }

@@ -17,10 +17,7 @@ impl ChosenHistory {
         } else {
             match ask(access).await {
                 Err(error) if error.kind() == Kind::Unreachable && !all.spans.is_empty() => {
-                    Connected {
-                        failure: Some(error),
-                        ..Connected::default()
-                    }
+                    Connected { failure: Some(error), ..Connected::default() }
                 }
                 connected => connected?,
             }
@@ -31,13 +28,9 @@ impl ChosenHistory {
         }
         let chosen = Self::choose(own, backups.file, start, connected)?;
         if let Some(reason) = &chosen.why_alone {
-            reporter.warn_always(&format!(
-                "reading only the changes in the backups: {reason}"
-            ));
+            reporter.warn_always(&format!("reading only the changes in the backups: {reason}"));
         }
-        chosen
-            .lineage
-            .warn(chosen.after, chosen.route.is_some(), reporter);
+        chosen.lineage.warn(chosen.after, chosen.route.is_some(), reporter);
         all.name_histories(chosen.own_times().next_back(), Selection::File, reporter);
         Ok(chosen)
     }
@@ -49,10 +42,6 @@ async fn ask(access: &Access<'_>) -> Result<Connected> {
     match Position::ask(&access.connector.endless_connection()).await {
         Err(error) if error.kind() == Kind::Unreachable => Err(error),
         // Some etcd versions allow only root to read the status, so the position is optional.
-        position => Ok(Connected {
-            current,
-            position: position.ok(),
-            failure: None,
-        }),
+        position => Ok(Connected { current, position: position.ok(), failure: None }),
     }
 }

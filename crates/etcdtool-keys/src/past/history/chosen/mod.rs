@@ -99,13 +99,8 @@ fn end_after(
             last_file: own.changes.last_file_after(ended?.name),
         });
     };
-    let file = own
-        .changes
-        .last_before_restore(route, connected.position.as_ref())?;
-    Some(End {
-        second: last_backup.unwrap_or(0).max(file.until / 1000),
-        last_file: Some(file),
-    })
+    let file = own.changes.last_before_restore(route, connected.position.as_ref())?;
+    Some(End { second: last_backup.unwrap_or(0).max(file.until / 1000), last_file: Some(file) })
 }
 
 impl ChosenHistory {
@@ -116,28 +111,21 @@ impl ChosenHistory {
         start: Start,
         mut connected: Connected,
     ) -> Result<Self> {
-        let other = connected
-            .current
-            .and_then(|current| own.check_cluster(&current).err());
+        let other = connected.current.and_then(|current| own.check_cluster(&current).err());
         if other.is_some() {
             connected = Connected::default();
         }
         let (at, backup) = (start.at, own.named);
-        let target = Target {
-            at,
-            backup,
-            file,
-            ..Target::default()
-        };
+        let target = Target { at, backup, file, ..Target::default() };
         let route = match at.map(|_| own.changes.route(target)) {
             Some(route) if start.selects => route?,
             route => route.and_then(|route| route.ok()?),
         };
         let end = match file {
-            Some(id) => own.changes.file(id).map(|file| End {
-                second: file.until / 1000,
-                last_file: Some(file),
-            }),
+            Some(id) => own
+                .changes
+                .file(id)
+                .map(|file| End { second: file.until / 1000, last_file: Some(file) }),
             None => at
                 .filter(|_| start.selects)
                 .and_then(|at| end_after(at, &own, route.as_ref(), &connected)),

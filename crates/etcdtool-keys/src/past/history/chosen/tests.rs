@@ -9,11 +9,7 @@ use super::*;
 use crate::past::backups::Backups;
 
 const HOUR: i64 = 3600;
-const PRESENT: Start = Start {
-    at: None,
-    revision: 0,
-    selects: false,
-};
+const PRESENT: Start = Start { at: None, revision: 0, selects: false };
 /// The cluster was restored after 02:00.
 const RESTORED: &str = "01:a:10 02:a:20 03:a:5 04:a:8";
 
@@ -42,14 +38,8 @@ fn location(words: &str, cluster: Option<u64>) -> AllBackups {
 }
 
 fn connected(id: u64, revision: i64) -> Connected {
-    let position = Some(Position {
-        revision,
-        ..Position::default()
-    });
-    Connected {
-        current: Some(CurrentCluster { id, position }),
-        ..Connected::default()
-    }
+    let position = Some(Position { revision, ..Position::default() });
+    Connected { current: Some(CurrentCluster { id, position }), ..Connected::default() }
 }
 
 fn unreachable() -> Connected {
@@ -60,11 +50,7 @@ fn unreachable() -> Connected {
 }
 
 fn at(hour: i64) -> Start {
-    Start {
-        at: Some(hour * HOUR),
-        revision: 0,
-        selects: true,
-    }
+    Start { at: Some(hour * HOUR), revision: 0, selects: true }
 }
 
 fn choose(backups: &str, start: Start, connected: Connected) -> ChosenHistory {
@@ -96,10 +82,7 @@ fn time_before_a_restore_selects_the_history_that_has_ended() {
 
 #[test]
 fn time_that_only_limits_the_changes_stays_in_the_present_history() {
-    let since = Start {
-        selects: false,
-        ..at(1)
-    };
+    let since = Start { selects: false, ..at(1) };
     let chosen = choose(RESTORED, since, connected(0xa, 9));
     assert_eq!((revisions(&chosen), chosen.after), (vec![5, 8], 0));
     assert!(chosen.is_live);
@@ -114,10 +97,7 @@ fn cluster_behind_its_newest_backup_has_none_of_its_own() {
 
 #[test]
 fn backups_alone_are_read_without_their_cluster() {
-    for (connected, reason) in [
-        (unreachable(), "unreachable"),
-        (connected(0xb, 1), "this is b"),
-    ] {
+    for (connected, reason) in [(unreachable(), "unreachable"), (connected(0xb, 1), "this is b")] {
         let chosen = choose("01:a:10 02:a:20", at(1), connected);
         assert_eq!((chosen.is_live, revisions(&chosen)), (false, vec![10, 20]));
         assert!(chosen.why_alone.unwrap().contains(reason), "{reason}");
@@ -132,17 +112,8 @@ fn time_selects_the_cluster_that_had_the_location_then() {
         Some((own.cluster, names_others))
     };
     let (in_turn, shared) = ("01:a:10 02:a:20 03:b:5", "01:a:10 02:b:5 03:a:20");
-    assert_eq!(
-        cluster(in_turn, None, at(2), connected(0xb, 9)),
-        Some((0xa, true))
-    );
-    assert_eq!(
-        cluster(in_turn, None, at(3), connected(0xb, 9)),
-        Some((0xb, false))
-    );
+    assert_eq!(cluster(in_turn, None, at(2), connected(0xb, 9)), Some((0xa, true)));
+    assert_eq!(cluster(in_turn, None, at(3), connected(0xb, 9)), Some((0xb, false)));
     assert_eq!(cluster(shared, None, at(3), unreachable()), None);
-    assert_eq!(
-        cluster(shared, Some(0xb), at(3), unreachable()),
-        Some((0xb, false))
-    );
+    assert_eq!(cluster(shared, Some(0xb), at(3), unreachable()), Some((0xb, false)));
 }

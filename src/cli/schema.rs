@@ -4,7 +4,9 @@ use etcdtool_backups::catalog::BackupRecord;
 use etcdtool_client::base::error::Report;
 use etcdtool_keys::mirror::Differences;
 use etcdtool_keys::txn::json::TxnInput;
+use schemars::transform::RecursiveTransform;
 use schemars::{JsonSchema, Schema};
+use serde_json::Value;
 
 use crate::commands::auth::access::output::{CanIOutput, WhoCanOutput};
 use crate::commands::auth::apply::output::AuthApplyOutput;
@@ -203,5 +205,23 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
 fn of<T: JsonSchema>() -> Schema {
     // Generate the schema for serialization, so that every field that is always written is marked as required.
     let settings = schemars::generate::SchemaSettings::draft2020_12().for_serialize();
+    let settings = settings.with_transform(RecursiveTransform(unwrap_description));
     settings.into_generator().into_root_schema_for::<T>()
+}
+
+/// Joins the lines of each paragraph, so that a description does not depend on how its comment is
+/// wrapped. Code blocks keep their lines.
+fn unwrap_description(schema: &mut Schema) {
+    let Some(Value::String(description)) = schema.get_mut("description") else {
+        return;
+    };
+    let mut paragraphs = Vec::new();
+    for paragraph in description.split("\n\n") {
+        if paragraph.starts_with("```") {
+            paragraphs.push(paragraph.to_owned());
+        } else {
+            paragraphs.push(paragraph.replace('\n', " "));
+        }
+    }
+    *description = paragraphs.join("\n\n");
 }

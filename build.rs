@@ -1,5 +1,5 @@
-//! Links the debug program at a fixed address. The tests start it more than 10,000 times, and without that, each start relocates
-//! 290,000 addresses. Optimised programs are left alone.
+//! Links the debug program at a fixed address. The tests start it more than 10,000 times, and
+//! without that, each start relocates 290,000 addresses. Optimised programs are left alone.
 
 use std::env;
 

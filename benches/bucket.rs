@@ -1,5 +1,5 @@
-//! `backup create` of 400 MB into MinIO on this machine, compared with `snapshot save` into a file. `BENCH_MEGABYTES=N` changes
-//! the size.
+//! `backup create` of 400 MB into MinIO on this machine, compared with `snapshot save` into a file.
+//! `BENCH_MEGABYTES=N` changes the size.
 
 use crate::measure::side_by_side;
 use crate::support::{Cluster, Store, newest, tool, words, write_keys};

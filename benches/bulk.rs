@@ -1,5 +1,6 @@
-//! Bulk work on a million keys with 200 random hex digits each, for each build. The baselines are etcd's own tools, and the work
-//! that no program can avoid. `BENCH_KEYS=N` changes the number of keys.
+//! Bulk work on a million keys with 200 random hex digits each, for each build. The baselines are
+//! etcd's own tools, and the work that no program can avoid. `BENCH_KEYS=N` changes the number of
+//! keys.
 
 use std::cell::RefCell;
 use std::fs::{self, File};

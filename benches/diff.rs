@@ -1,5 +1,5 @@
-//! `diff` of two clusters with the same million keys of 200 bytes, beside `etcdctl get` of both and the system's diff.
-//! `BENCH_KEYS=N` has fewer keys.
+//! `diff` of two clusters with the same million keys of 200 bytes, beside `etcdctl get` of both and
+//! the system's diff. `BENCH_KEYS=N` has fewer keys.
 
 use std::path::Path;
 

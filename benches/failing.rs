@@ -1,5 +1,5 @@
-//! The latency of a thousand commands while one of three endpoints is stopped, drops packets or is frozen. All must succeed,
-//! with a 99th percentile close to that of a healthy cluster.
+//! The latency of a thousand commands while one of three endpoints is stopped, drops packets or is
+//! frozen. All must succeed, with a 99th percentile close to that of a healthy cluster.
 
 use crate::faults::{latencies, one_of_three};
 

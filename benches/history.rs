@@ -1,4 +1,5 @@
-//! `undelete` of many keys of 200 bytes beside the same with `--rev`, and their `history` beside `get`.
+//! `undelete` of many keys of 200 bytes beside the same with `--rev`, and their `history` beside
+//! `get`.
 
 use crate::load::load;
 use crate::measure::{side_by_side, sizes};

@@ -1,5 +1,5 @@
-//! Reads a million keys of 200 bytes, compared with the newest installed etcdctl, and exports and imports them.
-//! `BENCH_KEYS=N` changes their number.
+//! Reads a million keys of 200 bytes, compared with the newest installed etcdctl, and exports and
+//! imports them. `BENCH_KEYS=N` changes their number.
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;

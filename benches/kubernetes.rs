@@ -1,5 +1,5 @@
-//! `kube` on a snapshot with 150,000 pods of 10 kB, which is the published limit of Kubernetes, and with a tenth of them, for each
-//! build. `BENCH_PODS=N` changes the larger number.
+//! `kube` on a snapshot with 150,000 pods of 10 kB, which is the published limit of Kubernetes, and
+//! with a tenth of them, for each build. `BENCH_PODS=N` changes the larger number.
 
 use etcd_files::{Checksum, MappedFile};
 use prost::encoding::{WireType, bytes, decode_key, decode_varint};

@@ -1,4 +1,5 @@
-//! `lease list` with many leases, compared with the newest installed etcdctl, which prints only their IDs.
+//! `lease list` with many leases, compared with the newest installed etcdctl, which prints only
+//! their IDs.
 
 use std::process::Stdio;
 use std::time::Instant;

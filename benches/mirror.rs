@@ -1,5 +1,5 @@
-//! The throughput of `mirror`, compared with `make-mirror` of the newest installed etcdctl. `BENCH_KEYS=N` changes the
-//! number of keys.
+//! The throughput of `mirror`, compared with `make-mirror` of the newest installed etcdctl.
+//! `BENCH_KEYS=N` changes the number of keys.
 
 use std::process::{Child, Stdio};
 use std::thread::sleep;
@@ -99,9 +99,10 @@ fn rate(
     rate
 }
 
-/// The number of changes per second that arrive at the destination. The mirror is paused while they are written, because the
-/// writer is hardly faster. All of them must fit into the buffers of the connection: to a watch that has fallen behind, etcd
-/// sends at most 1,000 revisions ten times per second.
+/// The number of changes per second that arrive at the destination. The mirror is paused while they
+/// are written, because the writer is hardly faster. All of them must fit into the buffers of the
+/// connection: to a watch that has fallen behind, etcd sends at most 1,000 revisions ten times per
+/// second.
 fn live(source: &Cluster, changes: &Changes, program: impl Fn(&str, &str) -> Program) -> f64 {
     let destination = cluster();
     let prefix = format!("live/{:x}/", fastrand::u64(..));

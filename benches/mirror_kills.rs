@@ -1,5 +1,6 @@
-//! Kills a mirror, its source and its destination repeatedly during writes, then compares the histories of both clusters. No
-//! change may be lost. Only with the checkpoint in a file can changes be applied twice. `BENCH_KILLS=N` changes the number.
+//! Kills a mirror, its source and its destination repeatedly during writes, then compares the
+//! histories of both clusters. No change may be lost. Only with the checkpoint in a file can
+//! changes be applied twice. `BENCH_KILLS=N` changes the number.
 
 use std::collections::BTreeMap;
 use std::process::{Child, Stdio};

@@ -1,4 +1,5 @@
-//! `snapshot status` and `snapshot restore` of backups of several sizes, compared with the newest installed etcdutl.
+//! `snapshot status` and `snapshot restore` of backups of several sizes, compared with the newest
+//! installed etcdutl.
 
 use std::path::Path;
 

@@ -1,4 +1,5 @@
-//! Commands that read, compared with the newest installed etcdctl. `startup` has the most common commands.
+//! Commands that read, compared with the newest installed etcdctl. `startup` has the most common
+//! commands.
 
 use crate::measure::side_by_side;
 use crate::support::{Cluster, Program, etcdctl, newest, tool};

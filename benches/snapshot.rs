@@ -1,5 +1,5 @@
-//! `snapshot save` of 400 MB from a near and a distant member, compared with the newest installed etcdctl.
-//! `BENCH_MEGABYTES=N` changes the size.
+//! `snapshot save` of 400 MB from a near and a distant member, compared with the newest installed
+//! etcdctl. `BENCH_MEGABYTES=N` changes the size.
 
 use std::path::Path;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Reading 100,000 keys with `--via ssh://`, beside the same through `ssh -L`. `BENCH_KEYS=N` has another number of keys.
+//! Reading 100,000 keys with `--via ssh://`, beside the same through `ssh -L`. `BENCH_KEYS=N` has
+//! another number of keys.
 
 use std::net::TcpStream;
 

@@ -1,4 +1,5 @@
-//! The CPU time of `watch` per event, at 10,000 events per second, compared with the newest installed etcdctl.
+//! The CPU time of `watch` per event, at 10,000 events per second, compared with the newest
+//! installed etcdctl.
 
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;

@@ -1,4 +1,5 @@
-//! What the tests, the benchmarks and the fuzz targets of this repository use of this crate, by folder. None of it is stable.
+//! What the tests, the benchmarks and the fuzz targets of this repository use of this crate, by
+//! folder. None of it is stable.
 //!
 //! The other modules are private, so that the compiler reports unused items.
 

@@ -1,5 +1,5 @@
-//! A week of `backup follow` in MinIO: a snapshot each hour, and a file with one change every 10 seconds. The snapshots are real.
-//! The files are written here, as docs/formats.md describes them.
+//! A week of `backup follow` in MinIO: a snapshot each hour, and a file with one change every 10
+//! seconds. The snapshots are real. The files are written here, as docs/formats.md describes them.
 
 use std::time::Instant;
 

@@ -28,7 +28,8 @@ impl Builds {
         self.0.iter().map(move |path| Program::new(path, words(&line)))
     }
 
-    /// Runs the command with each build, and then `baseline`, several times. `prepare` comes just before each run.
+    /// Runs the command with each build, and then `baseline`, several times. `prepare` comes just
+    /// before each run.
     pub(crate) fn in_turns(
         &self,
         repetitions: usize,

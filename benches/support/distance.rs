@@ -6,7 +6,8 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Forwards data to `endpoint` and back, with half a `round_trip` of delay each way; returns the address of the proxy.
+/// Forwards data to `endpoint` and back, with half a `round_trip` of delay each way; returns the
+/// address of the proxy.
 pub(crate) fn distant(endpoint: &str, round_trip: Duration) -> String {
     let target = endpoint.trim_start_matches("http://").to_owned();
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();

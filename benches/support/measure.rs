@@ -101,7 +101,8 @@ impl Runs {
         assert!(status.success(), "{command:?}: {status}\n{errors}");
     }
 
-    /// Measures the wall time, and the peak memory without mapped files, whose pages the system can take back.
+    /// Measures the wall time, and the peak memory without mapped files, whose pages the system can
+    /// take back.
     pub(crate) fn measure_time_and_own_memory(&mut self, program: Program) {
         let (mut command, start) = (program.command(), Instant::now());
         let mut child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();

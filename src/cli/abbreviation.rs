@@ -1,4 +1,5 @@
-//! Guards against running a modifying command by an abbreviation: `rev KEY` runs `revert`, but looks like a revision query.
+//! Guards against running a modifying command by an abbreviation: `rev KEY` runs `revert`, but
+//! looks like a revision query.
 
 use std::ffi::OsString;
 
@@ -8,8 +9,8 @@ use etcdtool_client::base::error::Result;
 use crate::commands::shared::likely_mistake;
 use crate::settings::context::Context;
 
-/// Commands that are read-only by default, so their abbreviations need no confirmation. All others, including new ones, are
-/// guarded.
+/// Commands that are read-only by default, so their abbreviations need no confirmation. All others,
+/// including new ones, are guarded.
 #[rustfmt::skip]
 pub(super) const READING: &[&str] = &[
     "get", "ls", "tree", "browse", "count", "du", "history", "export", "diff", "watch", "wait",
@@ -31,8 +32,8 @@ pub(super) struct Abbreviation {
 }
 
 impl Abbreviation {
-    /// Detects an abbreviated modifying command. Returns `None` with `--yes` or `--dry-run`, which show that a change is
-    /// intended.
+    /// Detects an abbreviated modifying command. Returns `None` with `--yes` or `--dry-run`, which
+    /// show that a change is intended.
     pub(super) fn find(root: &Grammar, line: &ArgMatches, words: &[OsString]) -> Option<Self> {
         let (mut command, mut matches, mut path) = (root, line, Vec::new());
         while let Some((name, below)) = matches.subcommand() {
@@ -57,7 +58,8 @@ impl Abbreviation {
     }
 }
 
-/// Whether one of the words is the command's full name or an alias. A hidden alias that is a prefix of the name does not count.
+/// Whether one of the words is the command's full name or an alias. A hidden alias that is a prefix
+/// of the name does not count.
 fn is_in_full(command: &Grammar, words: &[OsString]) -> bool {
     let name = command.get_name();
     let hidden = command.get_aliases().filter(|it| !name.starts_with(it));

@@ -1,5 +1,5 @@
-//! Command aliases known from docker, gh and shells. They are kept out of the grammar, so that they neither make an abbreviation
-//! ambiguous nor appear in the help.
+//! Command aliases known from docker, gh and shells. They are kept out of the grammar, so that they
+//! neither make an abbreviation ambiguous nor appear in the help.
 
 use std::ffi::OsString;
 

@@ -125,7 +125,8 @@ impl Command {
         !self.is_local() && is_ours
     }
 
-    /// Whether the command never connects to the user's cluster, so that connection variables are ignored.
+    /// Whether the command never connects to the user's cluster, so that connection variables are
+    /// ignored.
     pub fn is_local(&self) -> bool {
         match self {
             Self::Config(command) => command.is_local(),
@@ -191,8 +192,8 @@ impl Command {
         }
     }
 
-    /// Starts the command. Each command's future is boxed separately, so that the other commands cost neither stack space nor
-    /// time.
+    /// Starts the command. Each command's future is boxed separately, so that the other commands
+    /// cost neither stack space nor time.
     pub fn run<'a>(&'a self, cx: &'a Context, printer: &'a mut Printer) -> Running<'a> {
         match self {
             Self::Get(args) => Box::pin(get::run(args, cx, printer)),

@@ -22,7 +22,8 @@ use crate::etcdctl::{
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-/// Runs the command as etcdctl does. Commands that are not listed here use the native implementation.
+/// Runs the command as etcdctl does. Commands that are not listed here use the native
+/// implementation.
 pub(super) fn run<'a>(
     command: &'a Command,
     cx: &'a Context,

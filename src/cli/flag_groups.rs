@@ -1,5 +1,6 @@
-//! Chooses the flags for `-h`, and the headings for `--help`. They are in a table and not in attributes, because commands
-//! share structs of flags but need different headings, and because the drop-in's help has none.
+//! Chooses the flags for `-h`, and the headings for `--help`. They are in a table and not in
+//! attributes, because commands share structs of flags but need different headings, and because the
+//! drop-in's help has none.
 
 use clap::Arg;
 

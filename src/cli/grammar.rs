@@ -1,5 +1,5 @@
-//! Builds the clap grammar. Usually it contains only the command being run, because building all commands takes longer than
-//! running a short one.
+//! Builds the clap grammar. Usually it contains only the command being run, because building all
+//! commands takes longer than running a short one.
 
 use std::ffi::OsString;
 
@@ -29,8 +29,9 @@ pub(super) fn grammar_for(words: &[OsString], mode: Mode) -> Grammar {
     }
 }
 
-/// The smallest grammar that can parse a valid line: its command, and only the settings and subcommands that the line may name.
-/// clap copies every setting's flag into each subcommand, which takes longer than running a short command.
+/// The smallest grammar that can parse a valid line: its command, and only the settings and
+/// subcommands that the line may name. clap copies every setting's flag into each subcommand, which
+/// takes longer than running a short command.
 pub(super) fn shortest_for(words: &[OsString], mode: Mode) -> Option<Grammar> {
     let root = root_with(|setting| setting.may_be_in(words), mode);
     let entry = command_in(words, &root, mode)?;
@@ -97,7 +98,8 @@ pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
     if mode.is_native() {
         return command;
     }
-    // clap cannot remove a subcommand, so give it a name that cannot be typed. Abbreviations of the others then stay unambiguous.
+    // clap cannot remove a subcommand, so give it a name that cannot be typed. Abbreviations of the
+    // others then stay unambiguous.
     let remove = |command: Grammar, ours: &str| {
         command.mut_subcommand(ours, |it| it.name(format!("\0{ours}")).hide(true))
     };
@@ -110,7 +112,8 @@ fn command_in(words: &[OsString], root: &Grammar, mode: Mode) -> Option<&'static
     let words = words.get(1..)?;
     let index = first_argument(words, |flag| find(root, flag).map(takes_value))?;
     let (before, rest) = words.split_at_checked(index)?;
-    // Give up on an empty word, because clap would treat it as an abbreviation of the only command in the grammar.
+    // Give up on an empty word, because clap would treat it as an abbreviation of the only command
+    // in the grammar.
     if before.iter().any(|word| word.is_empty()) {
         return None;
     }

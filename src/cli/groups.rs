@@ -38,10 +38,12 @@ pub(super) enum Origin {
     Tolerated,
 }
 
-/// The name of a command, its origin, and the function that adds its arguments, its subcommands and its help.
+/// The name of a command, its origin, and the function that adds its arguments, its subcommands and
+/// its help.
 pub(super) type Entry = (&'static str, Origin, fn(clap::Command) -> clap::Command);
 
-/// The groups of the help. Each is a folder of `commands/`. Commands for the same task stand together.
+/// The groups of the help. Each is a folder of `commands/`. Commands for the same task stand
+/// together.
 #[rustfmt::skip]
 pub(super) const GROUPS: &[(&str, &[Entry])] = &[
     ("Keys", &[

@@ -16,7 +16,8 @@ use crate::output::wrap;
 
 /// The options in the drop-in's `-h`. Like etcdctl's, its `--help` shows all options.
 const MOST_USED: &[&str] = &["endpoints", "output", "version"];
-/// The help for `etcdtool` without arguments and for `-h`. It fits 24 lines, including the shell prompts before and after it.
+/// The help for `etcdtool` without arguments and for `-h`. It fits 24 lines, including the shell
+/// prompts before and after it.
 const FIRST_SCREEN: &str = "\
 One tool for etcd: keys, watches, leases, members, users, maintenance
 
@@ -48,8 +49,8 @@ const COLUMN: usize = 28;
 /// The minimum width of the names in a list of commands.
 const NAME_WIDTH: usize = 12;
 
-/// The grammar for completion scripts. Scripts also offer hidden flags and commands, so remove those for the drop-in, which would
-/// refuse them.
+/// The grammar for completion scripts. Scripts also offer hidden flags and commands, so remove
+/// those for the drop-in, which would refuse them.
 pub fn completed(mode: Mode) -> Command {
     if mode.is_drop_in() { without_hidden(&whole(mode)) } else { whole(mode) }
 }
@@ -74,7 +75,8 @@ pub(super) fn version(mode: Mode) -> String {
     version_of_original(mode.program())
 }
 
-/// The help for a line with `-h` or `--help`: the help of the line's command, or the program's help if it names none.
+/// The help for a line with `-h` or `--help`: the help of the line's command, or the program's help
+/// if it names none.
 pub(super) fn help_for(line: &[OsString], mode: Mode, color: bool) -> String {
     let is_long = line.iter().any(|word| word == "--help");
     let text = help_of_command(line, mode, is_long).unwrap_or_else(|| match mode {
@@ -84,7 +86,8 @@ pub(super) fn help_for(line: &[OsString], mode: Mode, color: bool) -> String {
     shown(&text, color)
 }
 
-/// The help of the command that the words name; words after its name are ignored. None if there is no such command.
+/// The help of the command that the words name; words after its name are ignored. None if there is
+/// no such command.
 pub fn help_of(words: &[String], mode: Mode, color: bool) -> Option<String> {
     let words = words.iter().map(OsString::from);
     let line: Vec<_> = [mode.program().into()].into_iter().chain(words).collect();
@@ -95,8 +98,8 @@ pub fn help_of(words: &[String], mode: Mode, color: bool) -> Option<String> {
     }
 }
 
-/// The help of a command, with its own options and examples. The native `-h` shows only the common options, on one screen; the
-/// drop-in's `-h` omits only the details below the summary.
+/// The help of a command, with its own options and examples. The native `-h` shows only the common
+/// options, on one screen; the drop-in's `-h` omits only the details below the summary.
 fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<StyledStr> {
     let mut names = line.iter().skip(1);
     let is_flag = |word: &OsString| word.as_encoded_bytes().starts_with(b"-");
@@ -134,7 +137,8 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         text += "\n";
     }
     let styles = command.get_styles();
-    // Keep global flags without a heading: `endpoint` has one for its subcommands, and `options` does not show it.
+    // Keep global flags without a heading: `endpoint` has one for its subcommands, and `options`
+    // does not show it.
     let is_of_program = |flag: &Arg| flag.is_global_set() && flag.get_help_heading().is_some();
     let own = command.get_arguments().filter(|it| !is_of_program(it));
     let mut own = Vec::from_iter(own.filter(|it| it.get_id() != "help").cloned());
@@ -185,7 +189,8 @@ fn short_help(command: &Command, path: &str, lists: &str) -> StyledStr {
     render(&chosen)
 }
 
-/// The two last lines of `-h`. Tips share these lines, because the help of the most used commands already fills the screen.
+/// The two last lines of `-h`. Tips share these lines, because the help of the most used commands
+/// already fills the screen.
 fn footer(path: &str) -> String {
     let related = match path {
         "watch" => "To wait until a key exists or has a value: etcdtool wait -h",
@@ -247,7 +252,8 @@ fn with_text(command: Command, text: String) -> Command {
         .after_help(text)
 }
 
-/// Each command's name and summary, generated from the help. Building all commands just to list them would be too slow.
+/// Each command's name and summary, generated from the help. Building all commands just to list
+/// them would be too slow.
 const SUMMARIES: &str = include_str!("summaries.txt");
 
 fn summary(name: &str) -> &'static str {
@@ -283,7 +289,8 @@ fn help_flag() -> Arg {
     help.action(ArgAction::HelpShort).num_args(0)
 }
 
-/// Lists arguments and options under their headings. Unlike in clap's layout, most take only one line.
+/// Lists arguments and options under their headings. Unlike in clap's layout, most take only one
+/// line.
 fn arguments(listed: impl IntoIterator<Item = Arg>, styles: &Styles) -> String {
     let (heading, literal) = (styles.get_header(), styles.get_literal());
     let mut sections: Vec<(String, String)> = Vec::new();
@@ -338,7 +345,8 @@ fn explanation(option: &Arg) -> Vec<String> {
     lines
 }
 
-/// Returns the examples and the text below them. A command without its own gets the first example of each subcommand.
+/// Returns the examples and the text below them. A command without its own gets the first example
+/// of each subcommand.
 pub(super) fn examples(command: &Command) -> String {
     let Some(text) = command.get_after_help().map(ToString::to_string) else {
         let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());

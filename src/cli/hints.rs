@@ -9,8 +9,8 @@ use etcdtool_client::base::error::{Error, Kind, ServerError};
 use super::{Cli, Command};
 use crate::commands::auth::user::UserCommand;
 
-/// Adds a hint that depends on the failed command, usually a flag that avoids the failure. `has_user` is whether any
-/// setting names a user who logs in.
+/// Adds a hint that depends on the failed command, usually a flag that avoids the failure.
+/// `has_user` is whether any setting names a user who logs in.
 pub(super) fn for_failure(cli: &Cli, error: Error, has_user: bool) -> Error {
     let command = &cli.command;
     if error.kind() == Kind::Usage
@@ -42,7 +42,8 @@ pub(super) fn for_wrong_setting(cli: &Cli, error: &Error) -> Option<&'static str
     for_output_file(cli).or_else(|| for_raw_value(cli))
 }
 
-/// The hint for `user add --password-file`: that flag gives the caller's own password, not the new user's.
+/// The hint for `user add --password-file`: that flag gives the caller's own password, not the new
+/// user's.
 fn for_new_password(cli: &Cli) -> Option<&'static str> {
     let Command::User(UserCommand::Add(_) | UserCommand::Passwd(_)) = &cli.command else {
         return None;

@@ -1,5 +1,5 @@
-//! Warns if `lock` consumes flags that were meant for its COMMAND: `lock deploy ./job --context staging` runs `./job` without
-//! them.
+//! Warns if `lock` consumes flags that were meant for its COMMAND:
+//! `lock deploy ./job --context staging` runs `./job` without them.
 
 use std::ffi::OsString;
 
@@ -25,7 +25,8 @@ pub(super) fn warning(command: &Command, words: &[OsString], mode: Mode) -> Opti
     })
 }
 
-/// The warning for a line that shows the help of `lock` instead of running COMMAND, as `lock backup pg_dump -h db` does.
+/// The warning for a line that shows the help of `lock` instead of running COMMAND, as
+/// `lock backup pg_dump -h db` does.
 pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String> {
     let help = words.iter().position(|it| it == "-h" || it == "--help")?;
     let (before, rest) = words.split_at_checked(help)?;
@@ -44,7 +45,8 @@ pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String>
 struct Line {
     before: Vec<String>,
     program: String,
-    /// The flags after the program, including `--`, that `lock` consumes, so that the program does not receive them.
+    /// The flags after the program, including `--`, that `lock` consumes, so that the program does
+    /// not receive them.
     taken_flags: Vec<String>,
 }
 
@@ -60,7 +62,8 @@ impl Line {
         for (index, word) in words.iter().enumerate().skip(start + 1) {
             let is_first = left.len() == passed.len();
             let is_passed = left.next_if_eq(&word).is_some();
-            // A `--` before the first argument or before a flag was meant for lock, not for the program.
+            // A `--` before the first argument or before a flag was meant for lock, not for the
+            // program.
             let is_separator =
                 word == "--" && (is_first || words.get(index + 1).is_some_and(is_flag));
             // The value of a setting such as --password can begin with a dash, too.
@@ -72,8 +75,9 @@ impl Line {
         Some(Self { before, program, taken_flags })
     }
 
-    /// The corrected line, with `--` before COMMAND. The warning can end up in a log, and any argument can be a secret, so a
-    /// placeholder replaces them all. The placeholder is a shell error, so a pasted line cannot run with arguments missing.
+    /// The corrected line, with `--` before COMMAND. The warning can end up in a log, and any
+    /// argument can be a secret, so a placeholder replaces them all. The placeholder is a shell
+    /// error, so a pasted line cannot run with arguments missing.
     fn with_separator(&self) -> String {
         let before = self.before.join(" ");
         format!("`{before} -- {} <…>`, with the arguments in place of <…>", self.program)
@@ -97,8 +101,8 @@ fn job_of(command: &Command) -> Option<&[OsString]> {
     }
 }
 
-/// The index of COMMAND's first word, or `None` if `--` precedes it. The lock name or a flag value can be the same word, so each
-/// match is checked with the parser.
+/// The index of COMMAND's first word, or `None` if `--` precedes it. The lock name or a flag value
+/// can be the same word, so each match is checked with the parser.
 fn start_of(program: &OsString, words: &[OsString], mode: Mode) -> Option<usize> {
     let ends_with_job = |index: usize| {
         let line = words.iter().take(index + 1).cloned().collect();

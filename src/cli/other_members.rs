@@ -1,4 +1,5 @@
-//! Suggests how to reach the other members when a context's only endpoint, the member on its SSH host, is down.
+//! Suggests how to reach the other members when a context's only endpoint, the member on its SSH
+//! host, is down.
 
 use std::path::Path;
 use std::time::Duration;
@@ -23,7 +24,8 @@ pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
     let (Some(tunnel), [own]) = (&connection.tunnel, connection.endpoints.as_slice()) else {
         return error;
     };
-    // No hint for commands that defragment: following it would block the very members that keep the quorum.
+    // No hint for commands that defragment: following it would block the very members that keep the
+    // quorum.
     let defragments = matches!(command, Command::Defrag(_) | Command::Space(_));
     let is_failure = matches!(error.kind(), Kind::Unreachable | Kind::Unhealthy);
     if defragments
@@ -41,7 +43,8 @@ pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
             error
         };
     }
-    // A check such as `health` has printed its verdict and returns no cause, so the member has to be asked again.
+    // A check such as `health` has printed its verdict and returns no cause, so the member has to
+    // be asked again.
     let deadline = Deadline::after(TIMEOUT);
     let is_down = deadline.limit(async {
         let connection = cx.connection().with_capped_timeout(TIMEOUT);
@@ -90,7 +93,8 @@ fn hint(tunnel: &Tunnel, own: &Endpoint, cx: &Context) -> Message {
     }
 }
 
-/// Derives the other members' client URLs from the node's etcd settings, assuming the same scheme and port as `own`.
+/// Derives the other members' client URLs from the node's etcd settings, assuming the same scheme
+/// and port as `own`.
 async fn find(tunnel: &Tunnel, cacert: Option<&Path>, own: &Endpoint) -> Option<String> {
     let file = settings_of_etcd(path_on_host(cacert?)?)?;
     let text = tunnel.read_on_host(file, &[]).await.ok()?;

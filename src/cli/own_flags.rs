@@ -1,15 +1,17 @@
-//! Finds flags that only etcdtool has. Under the name etcdctl, a line with such a flag runs the native command, so that every
-//! accepted flag takes effect.
+//! Finds flags that only etcdtool has. Under the name etcdctl, a line with such a flag runs the
+//! native command, so that every accepted flag takes effect.
 
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
 
 const ETCDCTL_FLAGS: &str = include_str!("etcdctl_flags.txt");
 
-/// Flags that only skip a safety check. etcdctl makes no such checks, so these flags do not switch to the native command.
+/// Flags that only skip a safety check. etcdctl makes no such checks, so these flags do not switch
+/// to the native command.
 const SKIP_CHECKS: [&str; 3] = ["all", "force", "yes"];
 
-/// Whether the line has a flag that etcdctl's command lacks. Global flags do not count, because they work in every mode.
+/// Whether the line has a flag that etcdctl's command lacks. Global flags do not count, because
+/// they work in every mode.
 pub(super) fn has_own_flag(root: &Command, line: &ArgMatches) -> bool {
     let (mut command, mut matches, mut path) = (root, line, Vec::new());
     while let Some((name, below)) = matches.subcommand()

@@ -45,7 +45,8 @@ pub fn parse(words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
         put.command = command.to_vec();
         return before;
     }
-    // This is not `put --keep-alive`: the word may be another flag's value, so parse the whole line.
+    // This is not `put --keep-alive`: the word may be another flag's value, so parse the whole
+    // line.
     let mut whole = parse_line(words, mode, color);
     let is_valid = matches!(whole, Parsed::Run(_)) && put_with_keep_alive(&mut whole).is_none();
     if is_valid || matches!(before, Parsed::Run(_)) { whole } else { before }
@@ -62,7 +63,8 @@ fn put_with_keep_alive(parsed: &mut Parsed) -> Option<&mut PutArgs> {
 }
 
 fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
-    // Answer these lines without clap, because starting the parser takes longer than printing the answer.
+    // Answer these lines without clap, because starting the parser takes longer than printing the
+    // answer.
     match words.get(1..) {
         None | Some([]) => return Parsed::Text(help_for(&words, mode, color)),
         Some([flag]) if flag == "-h" || flag == "--help" => {
@@ -92,7 +94,8 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
             Ok(cli) => return checked(cli, &words),
             Err(error) => error,
         };
-        // Move the command to the front only after a failure, because most lines already begin with it.
+        // Move the command to the front only after a failure, because most lines already begin with
+        // it.
         if !std::mem::replace(&mut is_sorted, true) {
             let sorted = command_first(&grammar_for(&words, mode), &words, mode);
             if sorted != words {
@@ -164,7 +167,8 @@ fn without_help(command: Grammar) -> Grammar {
     command.help_template("").mut_subcommands(without_help)
 }
 
-/// The index of an unknown subcommand below the root, which cobra answers with the help of its parent.
+/// The index of an unknown subcommand below the root, which cobra answers with the help of its
+/// parent.
 fn unknown_subcommand(error: &clap::Error, words: &[OsString], mode: Mode) -> Option<usize> {
     if !mode.is_drop_in() || error.kind() != ErrorKind::InvalidSubcommand {
         return None;
@@ -179,7 +183,8 @@ fn unknown_subcommand(error: &clap::Error, words: &[OsString], mode: Mode) -> Op
     words.get(1..index)?.iter().any(is_parent).then_some(index)
 }
 
-/// Checks the flags of a line with an unknown subcommand. An error in them is reported instead of the parent's help.
+/// Checks the flags of a line with an unknown subcommand. An error in them is reported instead of
+/// the parent's help.
 fn flag_error(words: &[OsString], mode: Mode) -> Option<clap::Error> {
     let childless = |parent: Grammar| {
         if !parent.has_subcommands() {
@@ -200,7 +205,8 @@ fn checked(cli: Cli, words: &[OsString]) -> Parsed {
     }
 }
 
-/// Rejects a `watch` line that ends in `--` without a command. clap would silently drop the trailing `--`.
+/// Rejects a `watch` line that ends in `--` without a command. clap would silently drop the
+/// trailing `--`.
 fn missing_command(cli: &Cli, words: &[OsString]) -> Option<Error> {
     let open = matches!(cli.command, Command::Watch(_)) && words.last()? == "--";
     open.then(nothing_after_separator)

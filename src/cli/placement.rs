@@ -7,8 +7,9 @@ use etcdtool_client::base::mode::Mode;
 
 use super::aliases::aliased;
 
-/// Reorders the line so that the command names come right after the program name, followed by all flags. As in cobra, a flag
-/// belongs to the subcommand wherever it appears. Aliases are replaced with the real names.
+/// Reorders the line so that the command names come right after the program name, followed by all
+/// flags. As in cobra, a flag belongs to the subcommand wherever it appears. Aliases are replaced
+/// with the real names.
 pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Vec<OsString> {
     let Some((program, rest)) = line.split_first() else {
         return Vec::new();
@@ -46,8 +47,9 @@ fn next_name_for_cobra(path: &[&Command], words: &[OsString]) -> Option<usize> {
     })
 }
 
-/// The index of the first word that names a subcommand and is preceded only by known flags and their values. A flag is known if
-/// a command in `path`, that subcommand, or one below it defines it.
+/// The index of the first word that names a subcommand and is preceded only by known flags and
+/// their values. A flag is known if a command in `path`, that subcommand, or one below it defines
+/// it.
 fn next_name(
     path: &[&Command],
     words: &[OsString],
@@ -67,7 +69,8 @@ fn next_name(
     commands.find(has_all_flags).map(|(index, _)| index)
 }
 
-/// The index of the first word that is neither a flag nor the value of a flag; `None` after an unknown flag.
+/// The index of the first word that is neither a flag nor the value of a flag; `None` after an
+/// unknown flag.
 pub(super) fn first_argument(
     words: &[OsString],
     takes_next_word: impl Fn(&str) -> Option<bool>,
@@ -81,14 +84,16 @@ pub(super) fn first_argument(
         if !word.starts_with('-') && !word.is_empty() {
             return Some(index);
         }
-        // Combined short flags are switches or include their value, so they never consume the next word.
+        // Combined short flags are switches or include their value, so they never consume the next
+        // word.
         let is_single = word.starts_with("--") || word.chars().count() == 2;
         let has_value = is_single && !word.contains('=') && takes_next_word(&word)?;
         index += if has_value { 2 } else { 1 };
     }
 }
 
-/// Whether this is a help flag. `find` cannot see those, because clap adds them only when it parses.
+/// Whether this is a help flag. `find` cannot see those, because clap adds them only when it
+/// parses.
 fn is_help(flag: &str) -> bool {
     matches!(flag, "--help" | "-h")
 }

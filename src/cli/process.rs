@@ -33,7 +33,8 @@ impl Process {
         };
         #[cfg(windows)]
         if terminals.stdout || terminals.stderr {
-            // Turn on ANSI support, because a Windows console otherwise prints colour codes literally.
+            // Turn on ANSI support, because a Windows console otherwise prints colour codes
+            // literally.
             crossterm::ansi_support::supports_ansi();
         }
         Self {
@@ -58,7 +59,8 @@ fn stdout() -> Box<dyn Write + Send> {
     }
 }
 
-/// Standard output without the line buffer, except on a console, where only the standard library can write Unicode.
+/// Standard output without the line buffer, except on a console, where only the standard library
+/// can write Unicode.
 #[cfg(windows)]
 fn stdout() -> Box<dyn Write + Send> {
     use std::os::windows::io::AsHandle;

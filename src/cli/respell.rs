@@ -1,5 +1,5 @@
-//! Rewrites a line that does not parse into the forms that may be meant, so that a flag can be spelled the same way in every
-//! command. A valid line is never changed.
+//! Rewrites a line that does not parse into the forms that may be meant, so that a flag can be
+//! spelled the same way in every command. A valid line is never changed.
 
 use std::ffi::OsString;
 
@@ -7,13 +7,15 @@ use etcdtool_client::base::golang::duration;
 
 type Line = Vec<OsString>;
 
-/// Rewrites a command line that failed to parse. Returns one candidate per matching rule, for the caller to parse again.
+/// Rewrites a command line that failed to parse. Returns one candidate per matching rule, for the
+/// caller to parse again.
 pub(super) fn readings(words: &[OsString]) -> impl Iterator<Item = Line> {
     let rules = [prefix_first, wait_joined, wal_as_switch, wal_with_value];
     rules.into_iter().filter_map(|rule| rule(words.to_vec()))
 }
 
-/// Accepts `export shop/ --prefix`. The slash is required: otherwise the word may be a file, and the prefix an unset variable.
+/// Accepts `export shop/ --prefix`. The slash is required: otherwise the word may be a file, and
+/// the prefix an unset variable.
 fn prefix_first(mut words: Line) -> Option<Line> {
     let flag = flag_index("--prefix", &words)?;
     let before = flag.checked_sub(1)?;
@@ -24,7 +26,8 @@ fn prefix_first(mut words: Line) -> Option<Line> {
     (is_prefix && lacks_value).then_some(words)
 }
 
-/// Accepts `member promote m4 --wait 2m`. The grammar needs `--wait=2m` there, because the member can also follow the flag.
+/// Accepts `member promote m4 --wait 2m`. The grammar needs `--wait=2m` there, because the member
+/// can also follow the flag.
 fn wait_joined(mut words: Line) -> Option<Line> {
     let flag = flag_index("--wait", &words)?;
     let limit = words.get(flag + 1)?.to_str()?;

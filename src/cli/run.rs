@@ -228,7 +228,8 @@ fn printer_of_etcdctl(printer: Printer, command: &Command, format_rank: Rank) ->
     }
 }
 
-/// Prints the warnings about the connection's settings, finds the endpoints and opens the tunnel, if the command can use a cluster.
+/// Prints the warnings about the connection's settings, finds the endpoints and opens the tunnel,
+/// if the command can use a cluster.
 fn reach_cluster(
     command: &Command,
     mode: Mode,
@@ -252,7 +253,8 @@ fn reach_cluster(
         && !matches!(command, Command::Config(_))
         && settings.connection.tunnel.is_some()
     {
-        // Do not fail if the tunnel cannot be opened, because `version` and `member recover` work without a server.
+        // Do not fail if the tunnel cannot be opened, because `version` and `member recover` work
+        // without a server.
         let opened = block_on(settings.connection.open_tunnel(Duration::ZERO, reporter));
         if let (Err(error), Command::Member(_)) = (opened, command) {
             reporter
@@ -278,7 +280,8 @@ fn discover(command: &Command, settings: &mut Settings, reporter: &Reporter) -> 
     let opened = block_on(connection.open_tunnel(timeout, reporter));
     let is_closed = opened.as_ref().is_err_and(|it| it.kind() == Kind::Unreachable);
     match command {
-        // Let `health` run and report the outage, because a monitor would otherwise keep showing the last verdict.
+        // Let `health` run and report the outage, because a monitor would otherwise keep showing
+        // the last verdict.
         Command::Health(args) if is_closed && !args.is_probe() => Ok(()),
         // The certificates are on the tunnel's host, so no command can connect without the tunnel.
         _ if !connection.tls.settings().paths_on_host().is_empty() => opened,
@@ -296,7 +299,8 @@ fn wait_for_server(cli: &Cli, context: &Context) -> Result<()> {
             // A probe does not wait, because a member without a leader still counts as live.
             Command::Health(args) if args.is_probe() => Ok(()),
             Command::Health(_) | Command::Diagnose(_) => {
-                // Ignore a failed wait, because these commands also report on a cluster that is down.
+                // Ignore a failed wait, because these commands also report on a cluster that is
+                // down.
                 let _ = block_on(context.wait_for_server());
                 Ok(())
             }
@@ -327,8 +331,8 @@ fn settings(cli: &Cli, mode: Mode, environment: &Environment) -> Result<Settings
     if !mode.is_drop_in() || cli.command.needs_cluster() {
         return Settings::resolve(&cli.options, environment, mode);
     }
-    // etcdctl validates most settings only when it connects. Until then, the only error is a flag value of the wrong type, and
-    // any text is a valid endpoint.
+    // etcdctl validates most settings only when it connects. Until then, the only error is a flag
+    // value of the wrong type, and any text is a valid endpoint.
     let nothing = Environment::new(mode, []);
     let mut options = cli.options.clone();
     options.settings.remove("endpoints");

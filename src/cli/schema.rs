@@ -203,7 +203,8 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
 }
 
 fn of<T: JsonSchema>() -> Schema {
-    // Generate the schema for serialization, so that every field that is always written is marked as required.
+    // Generate the schema for serialization, so that every field that is always written is marked
+    // as required.
     let settings = schemars::generate::SchemaSettings::draft2020_12().for_serialize();
     let settings = settings.with_transform(RecursiveTransform(unwrap_description));
     settings.into_generator().into_root_schema_for::<T>()

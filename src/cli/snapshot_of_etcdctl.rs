@@ -1,4 +1,5 @@
-//! `etcdctl snapshot status` and `restore`, which etcdctl had until 3.5. Scripts check and restore backups with them.
+//! `etcdctl snapshot status` and `restore`, which etcdctl had until 3.5. Scripts check and restore
+//! backups with them.
 
 use std::ffi::OsString;
 

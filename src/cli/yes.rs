@@ -1,10 +1,12 @@
-//! Adds `--yes` to every command. Most commands can prompt, if only because their name was abbreviated, and a script that runs on
-//! a terminal must be able to skip that. `Context` honours the flag in all its prompts.
+//! Adds `--yes` to every command. Most commands can prompt, if only because their name was
+//! abbreviated, and a script that runs on a terminal must be able to skip that. `Context` honours
+//! the flag in all its prompts.
 
 use clap::{Arg, ArgAction, ArgMatches, Command as Grammar};
 use etcdtool_client::base::mode::Mode;
 
-/// The commands that have a prompt, but no `--yes` among their own arguments. Their help shows the flag.
+/// The commands that have a prompt, but no `--yes` among their own arguments. Their help shows the
+/// flag.
 const WITH_PROMPT: &[&str] = &["put", "txn", "auth enable", "backup create"];
 
 /// Adds the flag to the command named `path`, or to its subcommands, where it is missing.

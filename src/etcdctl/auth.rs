@@ -22,7 +22,8 @@ pub async fn enable(cx: &Context) -> Result<DoneTextOutput> {
     Ok(DoneTextOutput(done))
 }
 
-/// Enables authentication, first granting the role root to the user root if etcd refuses for that reason.
+/// Enables authentication, first granting the role root to the user root if etcd refuses for that
+/// reason.
 async fn enable_with_root(auth: &mut AuthClient) -> Result<AuthEnableResponse> {
     loop {
         match auth.auth_enable().await.map_err(Error::from) {
@@ -88,7 +89,8 @@ pub async fn revoke_permission(args: &RevokePermissionArgs, cx: &Context) -> Res
     Ok(permission::revoke(&args, cx).await?)
 }
 
-/// Validates the range flags with etcdctl's messages. If the start key is empty, the range end is ignored.
+/// Validates the range flags with etcdctl's messages. If the start key is empty, the range end is
+/// ignored.
 fn checked(keys: &PermissionOptions) -> Result<PermissionOptions> {
     let has_end = keys.range_end.is_some() && !keys.key.is_empty();
     let message = if keys.prefix && has_end {

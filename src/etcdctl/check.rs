@@ -1,4 +1,5 @@
-//! `check` as in etcdctl: the load keeps waiting for an unresponsive cluster, and a failed cleanup does not fail the check.
+//! `check` as in etcdctl: the load keeps waiting for an unresponsive cluster, and a failed cleanup
+//! does not fail the check.
 
 use etcdtool_client::base::error::Error;
 use etcdtool_client::base::golang::quote::quote;

@@ -1,4 +1,5 @@
-//! `endpoint` and `defrag`: a line on stderr for each endpoint that failed, and no names of members.
+//! `endpoint` and `defrag`: a line on stderr for each endpoint that failed, and no names of
+//! members.
 
 use std::time::Instant;
 
@@ -122,7 +123,8 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     Ok(urls.map(|url| map.reach(url)).collect::<std::result::Result<_, _>>()?)
 }
 
-/// Prints a line for each endpoint that failed, and returns the last failure. A failed login aborts at once instead.
+/// Prints a line for each endpoint that failed, and returns the last failure. A failed login aborts
+/// at once instead.
 fn report_failures<T>(
     asked: &[(String, etcdtool_client::base::error::Result<T>)],
     subject: &str,

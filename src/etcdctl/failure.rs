@@ -35,7 +35,8 @@ impl Failure {
         Self { message: Some(message), ..self }
     }
 
-    /// Whether the login failed, so that etcdctl could not create its client and would exit at once.
+    /// Whether the login failed, so that etcdctl could not create its client and would exit at
+    /// once.
     pub fn has_no_client(&self) -> bool {
         self.code == exit::etcdctl::BAD_CONNECTION
     }

@@ -45,7 +45,8 @@ pub async fn timetolive(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTime
     Ok(LeaseTimetoliveOutput::new(lease, args.keys))
 }
 
-/// `lease keep-alive`. Losing the lease still exits with code 0, and a signal ends the program at once.
+/// `lease keep-alive`. Losing the lease still exits with code 0, and a signal ends the program at
+/// once.
 pub async fn keep_alive(args: &KeepAliveArgs, cx: &Context, printer: &mut Printer) -> Result {
     if args.once {
         let renewed = async { renew(args.lease_id, cx).await.map_err(bad_connection) };

@@ -1,4 +1,5 @@
-//! `lock` and `elect`: the command gets neither standard input nor signals, and it continues if the lock is lost.
+//! `lock` and `elect`: the command gets neither standard input nor signals, and it continues if the
+//! lock is lost.
 
 use std::ffi::{OsStr, OsString};
 use std::pin::pin;
@@ -135,7 +136,8 @@ impl Claim<'_> {
     }
 }
 
-/// The outcome after a signal. SIGHUP kills etcdctl, while it handles the other signals and exits successfully.
+/// The outcome after a signal. SIGHUP kills etcdctl, while it handles the other signals and exits
+/// successfully.
 fn after(signal: Signal) -> Outcome {
     match signal {
         Signal::Hangup => Outcome::exit_code(signal.exit_code()),

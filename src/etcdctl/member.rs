@@ -1,4 +1,5 @@
-//! `member` as in etcdctl: changes are made without checks or prompts, and members are given only by ID.
+//! `member` as in etcdctl: changes are made without checks or prompts, and members are given only
+//! by ID.
 
 use etcd_client::{ClusterClient, MemberAddOptions};
 use etcdtool_client::base::error::Error;

@@ -1,4 +1,5 @@
-//! Behaviour under the name `etcdctl`: the commands that differ from etcdtool's, and how failures are reported.
+//! Behaviour under the name `etcdctl`: the commands that differ from etcdtool's, and how failures
+//! are reported.
 
 pub mod auth;
 pub mod check;

@@ -1,4 +1,5 @@
-//! `txn`: reads standard input, with prompts on standard output, and a failed comparison is a success.
+//! `txn`: reads standard input, with prompts on standard output, and a failed comparison is a
+//! success.
 
 use etcdtool_client::base::exit;
 use etcdtool_client::base::mode::Mode;

@@ -1,4 +1,5 @@
-//! `watch` as in etcdctl: reports the end of a watch on stderr, and derives the range from the arguments in the same way.
+//! `watch` as in etcdctl: reports the end of a watch on stderr, and derives the range from the
+//! arguments in the same way.
 
 use std::ffi::OsString;
 
@@ -65,7 +66,8 @@ fn report(end: &End, watches: &mut Watches<'_>, cx: &Context) -> Result<()> {
     Ok(())
 }
 
-/// `watch -i`: starts a watch for each line on standard input. A watch runs only the command given on its own line.
+/// `watch -i`: starts a watch for each line on standard input. A watch runs only the command given
+/// on its own line.
 async fn run_lines(mut watches: Watches<'_>, cx: &Context) -> Result {
     let mut lines = cx.lines();
     loop {
@@ -152,7 +154,8 @@ fn read(line: &[u8], cx: &Context) -> std::result::Result<Line, Mistake> {
     let args = parse(words.collect())?;
     match range(&args, true, cx) {
         Ok(range) => Ok(Line::Watch(args.request(range), args.command)),
-        // etcdctl checks the argument count first unless there is a command, and that error is fatal.
+        // etcdctl checks the argument count first unless there is a command, and that error is
+        // fatal.
         Err(failure) if args.command.is_empty() && args.key.is_some() == has_variable => {
             Err(failure.into())
         }
@@ -173,10 +176,12 @@ fn parse(mut words: Vec<OsString>) -> Result<OneWatchArgs> {
     Ok(line.args)
 }
 
-/// The range, from the arguments and the environment. `is_line`: these are the arguments of a line of `watch -i`.
+/// The range, from the arguments and the environment. `is_line`: these are the arguments of a line
+/// of `watch -i`.
 ///
-/// etcdctl finds the start of the command by searching for its first word from the end of the line. So if that word occurs again
-/// in the command, the words before it also count as range arguments. With more than two, the first one is the key.
+/// etcdctl finds the start of the command by searching for its first word from the end of the line.
+/// So if that word occurs again in the command, the words before it also count as range arguments.
+/// With more than two, the first one is the key.
 fn range(args: &OneWatchArgs, is_line: bool, cx: &Context) -> Result<KeyRange> {
     let (variables, command) = (range::variables(cx), &args.command);
     let may_be_both = is_line && !command.is_empty();

@@ -11,7 +11,8 @@ use crate::output::Printer;
 
 #[derive(Debug, Subcommand)]
 pub(super) enum CheckCommand {
-    /// Search the data of a member with etcd 3.5 for keys of the v2 API, with which 3.6 does not start
+    /// Search the data of a member with etcd 3.5 for keys of the v2 API, with which 3.6 does not
+    /// start
     #[command(after_help = "Examples:\n  etcdutl check v2store --data-dir /var/lib/etcd")]
     V2store(V2StoreArgs),
 }

@@ -15,7 +15,8 @@ pub(super) struct FileArgs {
 }
 
 impl FileArgs {
-    /// Returns the only file. The count is checked here and not by clap, because etcdutl has its own exit code for it.
+    /// Returns the only file. The count is checked here and not by clap, because etcdutl has its
+    /// own exit code for it.
     pub(super) fn only(&self, command: &str) -> Result<&Path> {
         match self.files.as_slice() {
             [file] => Ok(file),

@@ -95,7 +95,8 @@ pub(super) enum Command {
     },
     /// Read buckets and pages of a database
     ///
-    /// The commands of bbolt that write are missing: use `etcdutl defrag` instead of `bbolt compact`.
+    /// The commands of bbolt that write are missing: use `etcdutl defrag` instead of
+    /// `bbolt compact`.
     #[command(
         infer_subcommands = true,
         after_help = "Examples:\n  etcdutl bbolt buckets backup.db\n  etcdutl bbolt keys backup.db meta"

@@ -1,4 +1,5 @@
-//! Log lines in etcdutl's format and wording: time, level, source, message and fields, separated by tabs.
+//! Log lines in etcdutl's format and wording: time, level, source, message and fields, separated by
+//! tabs.
 
 use std::io::{self, Write};
 

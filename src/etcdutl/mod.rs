@@ -166,7 +166,8 @@ fn check_exists(file: &Path) -> Result<()> {
     })
 }
 
-/// Replaces the usage exit code with the general one, because etcdutl does not treat a bad file as a usage error.
+/// Replaces the usage exit code with the general one, because etcdutl does not treat a bad file as
+/// a usage error.
 fn without_bad_args(error: Error) -> Error {
     match error.code_of_etcdctl() {
         etcdctl::BAD_ARGS => error.etcdctl_code(etcdctl::ERROR),
@@ -174,7 +175,8 @@ fn without_bad_args(error: Error) -> Error {
     }
 }
 
-/// Gives the silent error for a damaged file a message, because etcdutl's output does not contain the reason.
+/// Gives the silent error for a damaged file a message, because etcdutl's output does not contain
+/// the reason.
 fn with_reason(error: Error) -> Error {
     if error.is_silent() && error.kind() == Kind::Unhealthy {
         Error::failed("the checksum is wrong: the file is damaged or was changed")
@@ -186,7 +188,8 @@ fn with_reason(error: Error) -> Error {
 /// The time between two attempts to lock a file.
 const LOCK_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Waits until no other process has locked the file. The command itself reports if it is still locked.
+/// Waits until no other process has locked the file. The command itself reports if it is still
+/// locked.
 fn wait_until_unused(file: &Path, timeout: Duration) {
     let start = Instant::now();
     let is_locked = || {

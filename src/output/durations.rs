@@ -19,15 +19,16 @@ pub(crate) fn human_duration(seconds: i64) -> String {
     }
 }
 
-/// Rewrites Go durations such as `2h29m58s` in a sentence with [`human_duration`], except in commands and quoted keys. Pipes and
-/// JSON keep Go's format.
+/// Rewrites Go durations such as `2h29m58s` in a sentence with [`human_duration`], except in
+/// commands and quoted keys. Pipes and JSON keep Go's format.
 pub(crate) fn with_human_durations(sentence: &str) -> String {
     let parts = words(sentence).into_iter().map(|word| {
         let text = word.trim_end_matches([' ', ',', ':', ';', '.', ')']);
         let nanos = duration::parse(text).ok();
         let nanos = nanos.filter(|nanos| duration::format(*nanos) == text);
         match nanos.map(|nanos| nanos / 1_000_000_000) {
-            // Whole minutes are usually a limit that the user has typed, which must not be rounded to hours.
+            // Whole minutes are usually a limit that the user has typed, which must not be rounded
+            // to hours.
             Some(seconds @ 86_400..) if seconds % 60 == 0 && seconds % 3600 != 0 => word.to_owned(),
             Some(seconds @ 60..) => word.replacen(text, &human_duration(seconds), 1),
             _ => word.to_owned(),

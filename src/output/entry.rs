@@ -1,4 +1,5 @@
-//! A key on a terminal as a headline, with its whole value beside or below it. `get`, `watch` and `txn` share this form.
+//! A key on a terminal as a headline, with its whole value beside or below it. `get`, `watch` and
+//! `txn` share this form.
 
 use std::io::{self, Write};
 
@@ -18,7 +19,8 @@ pub(crate) fn is_one_line(kv: Pair<'_>) -> bool {
     !literal::is_binary(kv.value) && !text.contains(&b'\n')
 }
 
-/// Ends a headline that is `used` columns wide: with the value if it fits, and otherwise with the value on the following lines.
+/// Ends a headline that is `used` columns wide: with the value if it fits, and otherwise with the
+/// value on the following lines.
 pub(crate) fn write_value(out: &mut Text<'_>, used: usize, kv: Pair<'_>) -> io::Result<()> {
     if is_one_line(kv) {
         let value = literal::value(kv.value);
@@ -48,7 +50,8 @@ pub(crate) fn write_below(out: &mut Text<'_>, kv: Pair<'_>) -> io::Result<()> {
     write_block(out, INDENT, kv)
 }
 
-/// Writes a whole value with `indent` before each line: a Kubernetes object as YAML, and JSON with one field on each line.
+/// Writes a whole value with `indent` before each line: a Kubernetes object as YAML, and JSON with
+/// one field on each line.
 fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()> {
     if let Some(yaml) = object_as_yaml(kv.value, kv.mod_revision) {
         for line in yaml.lines() {
@@ -74,7 +77,8 @@ fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()>
     if is_one_line(kv) {
         return writeln!(out, "{indent}{}", literal::value(kv.value));
     }
-    // A final line break gives a last, empty line, so that the value differs from one without that break.
+    // A final line break gives a last, empty line, so that the value differs from one without that
+    // break.
     for line in text.split('\n') {
         match line {
             "" => writeln!(out, "{indent}{BAR}")?,

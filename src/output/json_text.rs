@@ -1,4 +1,5 @@
-//! JSON as text. Only the white space between tokens changes: the order of fields, duplicates, numbers and escapes stay.
+//! JSON as text. Only the white space between tokens changes: the order of fields, duplicates,
+//! numbers and escapes stay.
 
 use std::iter;
 
@@ -21,8 +22,8 @@ pub enum Token {
     Space,
 }
 
-/// Splits any text into tokens, which together are the text. Only white space spans lines in JSON, so each line can also be
-/// split on its own.
+/// Splits any text into tokens, which together are the text. Only white space spans lines in JSON,
+/// so each line can also be split on its own.
 pub fn tokens(text: &str) -> impl Iterator<Item = (Token, &str)> {
     let mut rest = text;
     iter::from_fn(move || {
@@ -48,7 +49,8 @@ fn is_punctuation(character: char) -> bool {
     matches!(character, '{' | '}' | '[' | ']' | ',' | ':')
 }
 
-/// The length of the string at the start of the text, with its quotes. An open string ends with the text.
+/// The length of the string at the start of the text, with its quotes. An open string ends with the
+/// text.
 fn string_length(text: &str) -> usize {
     let mut bytes = text.bytes().enumerate().skip(1);
     while let Some((index, byte)) = bytes.next() {
@@ -68,8 +70,8 @@ fn document(text: &str) -> Option<impl Iterator<Item = &str>> {
     is_valid.then(|| tokens.map(|(_, text)| text))
 }
 
-/// Pretty-prints an object or array, without a final line break. Returns `None` for other text, and for JSON that is nested too
-/// deeply.
+/// Pretty-prints an object or array, without a final line break. Returns `None` for other text, and
+/// for JSON that is nested too deeply.
 pub fn indented(text: &str) -> Option<String> {
     let mut out = String::new();
     let (mut depth, mut previous) = (0_usize, "");

@@ -22,8 +22,9 @@ pub fn object_as_yaml(value: &[u8], revision: i64) -> Option<String> {
     Some(kube_objects::to_yaml(&object.json))
 }
 
-/// A key, its value and its metadata. Key and value are text if they are UTF-8, else base64: exactly one field of each pair
-/// is present. With `--keys-only` neither `value` nor `value_base64` is.
+/// A key, its value and its metadata. Key and value are text if they are UTF-8, else base64:
+/// exactly one field of each pair is present. With `--keys-only` neither `value` nor `value_base64`
+/// is.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct KeyValue<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -205,7 +206,8 @@ pub(super) fn write_json(out: &mut Text<'_>, json: &str) -> io::Result<()> {
 pub struct LeaseTimes(pub HashMap<i64, i64>);
 
 impl LeaseTimes {
-    /// The cell for a key's lease: its remaining time, or else its ID. Empty for a key without a lease.
+    /// The cell for a key's lease: its remaining time, or else its ID. Empty for a key without a
+    /// lease.
     pub(crate) fn cell(&self, lease: i64) -> Cell {
         match self.0.get(&lease) {
             Some(seconds @ 0..) => human_duration(*seconds).into(),

@@ -1,4 +1,5 @@
-//! Keys and values on one line of a terminal, written so that none can be mistaken for another, or for a label.
+//! Keys and values on one line of a terminal, written so that none can be mistaken for another, or
+//! for a label.
 
 use std::borrow::Cow;
 
@@ -7,7 +8,8 @@ use etcdtool_client::base::printable;
 
 use super::readable_size;
 
-/// The key, quoted if it has escapes, or spaces that would be invisible or look like the gap before a value.
+/// The key, quoted if it has escapes, or spaces that would be invisible or look like the gap before
+/// a value.
 pub(crate) fn key(key: &[u8]) -> Cow<'_, str> {
     match printable(key) {
         Cow::Borrowed(text) if !is_ambiguous_key(text) => text.into(),
@@ -19,7 +21,8 @@ fn is_ambiguous_key(text: &str) -> bool {
     text.starts_with([' ', '"']) || text.ends_with(' ') || text.contains("  ")
 }
 
-/// The value: `(empty)`, its plain text, or its text in quotes with escapes. Borrows the value if it needs no change.
+/// The value: `(empty)`, its plain text, or its text in quotes with escapes. Borrows the value if
+/// it needs no change.
 pub(crate) fn value(value: &[u8]) -> Cow<'_, str> {
     if value.is_empty() {
         return Cow::Owned("(empty)".to_owned());
@@ -30,7 +33,8 @@ pub(crate) fn value(value: &[u8]) -> Cow<'_, str> {
     }
 }
 
-/// Whether the text has outer spaces, or looks like a quoted value, a label, an empty cell, a line of a block or a cut value.
+/// Whether the text has outer spaces, or looks like a quoted value, a label, an empty cell, a line
+/// of a block or a cut value.
 fn is_ambiguous(text: &str) -> bool {
     text.starts_with([' ', '"', '(', '│']) || text.ends_with([' ', '…']) || text == "-"
 }

@@ -1,4 +1,5 @@
-//! What the outputs of commands have in common: the formats, headers, IDs, keys and values, and differences.
+//! What the outputs of commands have in common: the formats, headers, IDs, keys and values, and
+//! differences.
 
 #![allow(refining_impl_trait, reason = "an output's own methods use the fields of its document")]
 

@@ -19,7 +19,8 @@ pub(crate) fn heading(third: Option<&str>) -> String {
     columns(["KEYS", "SIZE"].into_iter().chain(third)) + "PREFIX"
 }
 
-/// Writes a row without its line break. `note` labels a row that is not a directory, such as the total.
+/// Writes a row without its line break. `note` labels a row that is not a directory, such as the
+/// total.
 pub(crate) fn write_row(
     out: &mut Text<'_>,
     cells: impl IntoIterator<Item = String>,
@@ -47,7 +48,8 @@ pub(crate) fn note_cell(note: &str) -> Cell {
     if note.is_empty() { Cell::blank() } else { note.into() }
 }
 
-/// Writes the table of the largest prefixes on a terminal. With a total, the other keys get a row, too.
+/// Writes the table of the largest prefixes on a terminal. With a total, the other keys get a row,
+/// too.
 pub(crate) fn write_table(
     out: &mut Text<'_>,
     prefixes: &[Prefix],

@@ -20,7 +20,8 @@ pub struct UndecidedKey {
     candidates: Vec<CandidateView>,
 }
 
-/// A state that a key may have had. The value is text if it is UTF-8, else base64; both fields are absent if it is unknown.
+/// A state that a key may have had. The value is text if it is UTF-8, else base64; both fields are
+/// absent if it is unknown.
 #[derive(Debug, Serialize, JsonSchema)]
 struct CandidateView {
     /// Whether the key exists in this state.

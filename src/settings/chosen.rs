@@ -24,15 +24,18 @@ pub(super) struct Chosen {
     pub(super) context: NamedContext,
     pub(super) file: PathBuf,
     pub(super) rank: Rank,
-    /// Whether the endpoints were overridden with ones outside the context, so that its credentials do not apply.
+    /// Whether the endpoints were overridden with ones outside the context, so that its credentials
+    /// do not apply.
     pub(super) is_elsewhere: bool,
-    /// Whether the context's tunnel was overridden. Its credentials then do not apply either, but its protection still does.
+    /// Whether the context's tunnel was overridden. Its credentials then do not apply either, but
+    /// its protection still does.
     pub(super) has_other_tunnel: bool,
     pub(super) home: Option<PathBuf>,
 }
 
 impl Chosen {
-    /// The context's value for a setting, with its origin. Password settings apply only if `user` is the context's user.
+    /// The context's value for a setting, with its origin. Password settings apply only if `user`
+    /// is the context's user.
     pub(super) fn find(&self, setting: &Setting, user: Option<&str>) -> Option<(String, Origin)> {
         let name = setting.name;
         if self.withholds_credentials() && CREDENTIALS.contains(&name)
@@ -51,7 +54,8 @@ impl Chosen {
         let entry = self.context.get(name)?;
         let is_on_host =
             matches!(setting.kind, Kind::Path) && path_on_host(Path::new(&entry.text())).is_some();
-        // The file is on the far side of the context's own tunnel, so it does not apply to other endpoints or tunnels.
+        // The file is on the far side of the context's own tunnel, so it does not apply to other
+        // endpoints or tunnels.
         if self.withholds_credentials() && is_on_host {
             return None;
         }
@@ -79,7 +83,8 @@ impl Chosen {
         })
     }
 
-    /// Resolves a path from the config file: relative to the file's folder, or to the home folder if it starts with `~/`.
+    /// Resolves a path from the config file: relative to the file's folder, or to the home folder
+    /// if it starts with `~/`.
     fn path(&self, text: &str) -> String {
         let in_home = text.strip_prefix('~');
         let in_home = in_home.and_then(|rest| rest.strip_prefix(is_separator));
@@ -102,8 +107,8 @@ impl Chosen {
         self.context.is_protected() && !self.is_elsewhere
     }
 
-    /// Whether the recorded kubectl context applies to the tunnel `via`, for example a tunnel to one pod of the context's
-    /// service.
+    /// Whether the recorded kubectl context applies to the tunnel `via`, for example a tunnel to
+    /// one pod of the context's service.
     pub(super) fn covers(&self, via: &Via) -> bool {
         !self.withholds_credentials()
             || own_via(&self.context).is_some_and(|own| own.is_same_site(via))
@@ -129,7 +134,8 @@ pub(super) fn own_via(context: &NamedContext) -> Option<Via> {
     Via::parse(&context.text("via")?).ok()
 }
 
-/// The default endpoint, for a context that has a tunnel to an SSH host but no address. The endpoint refers to that host.
+/// The default endpoint, for a context that has a tunnel to an SSH host but no address. The
+/// endpoint refers to that host.
 pub(super) fn implied_endpoint(context: &NamedContext) -> Option<&'static str> {
     let has_address = context.get("endpoints").is_some() || context.get("discovery-srv").is_some();
     if has_address || own_via(context)?.names_cluster() {

@@ -19,7 +19,8 @@ use super::origin::{Origin, Rank};
 use super::table::setting_named;
 use super::{Format, identity, values};
 
-/// The shortest keepalive interval. Servers treat more frequent pings as an attack and drop the connection.
+/// The shortest keepalive interval. Servers treat more frequent pings as an attack and drop the
+/// connection.
 const MIN_KEEPALIVE_TIME: Duration = Duration::from_secs(10);
 /// Stands for "no limit", and is small enough to add to any instant without overflow.
 const A_YEAR: Duration = Duration::from_secs(365 * 24 * 60 * 60);
@@ -39,7 +40,8 @@ pub(super) fn connection(
     });
     let mut tls = tls(values)?;
     if let Some(discovery) = discovery.as_ref().filter(|discovery| !discovery.insecure) {
-        // Check the certificate against the domain, because forged DNS responses could otherwise point to other servers.
+        // Check the certificate against the domain, because forged DNS responses could otherwise
+        // point to other servers.
         let domain = || discovery.domain.trim_end_matches('.').to_owned();
         tls.server_name.get_or_insert_with(domain);
     }
@@ -151,7 +153,8 @@ fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
     let items = items.iter().map(|item| item.trim());
     let items = Vec::from_iter(items.filter(|item| !item.is_empty()));
     if items.is_empty() {
-        // Match etcdctl's exit code: for an empty string, it waits for a member with an empty name and fails to connect.
+        // Match etcdctl's exit code: for an empty string, it waits for a member with an empty name
+        // and fails to connect.
         let code =
             if list.is_empty() { exit::etcdctl::BAD_CONNECTION } else { exit::etcdctl::ERROR };
         return Err(Error::usage("no endpoint: the list is empty")
@@ -161,7 +164,8 @@ fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
     items.into_iter().map(|endpoint| Endpoint::parse(endpoint, is_secure)).collect()
 }
 
-/// Chooses the output format. If both variables are set, `ETCDTOOL_OUTPUT` wins. A context can set only one of the two.
+/// Chooses the output format. If both variables are set, `ETCDTOOL_OUTPUT` wins. A context can set
+/// only one of the two.
 pub(super) fn format(values: &Values) -> Result<Format> {
     let [ours, etcdctls] = ["output", "write-out"].map(|name| values.rank(name));
     if ours == Rank::Flag && etcdctls == Rank::Flag {

@@ -29,7 +29,8 @@ use tokio::sync::mpsc;
 use crate::settings::options::{GuardOptions, OutputChoice};
 use crate::settings::{Format, Settings};
 
-/// An offer, such as creating a missing backup directory, counts as declined if it gets no answer within this time.
+/// An offer, such as creating a missing backup directory, counts as declined if it gets no answer
+/// within this time.
 const OFFER_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Which standard streams are terminals.
@@ -100,7 +101,8 @@ impl Context {
         &self.reporter
     }
 
-    /// The flags for suggested commands that appear in results. For messages and hints, the `Reporter` adds them itself.
+    /// The flags for suggested commands that appear in results. For messages and hints, the
+    /// `Reporter` adds them itself.
     pub fn connection_flags(&self) -> &ConnectionFlags {
         self.reporter.connection_flags()
     }
@@ -130,8 +132,8 @@ impl Context {
         self.is_interactive() && !self.yes
     }
 
-    /// Where the pipe on standard input comes from, if a person may have typed it. `None` in CI, since some CI jobs have a
-    /// terminal.
+    /// Where the pipe on standard input comes from, if a person may have typed it. `None` in CI,
+    /// since some CI jobs have a terminal.
     fn pipeline(&self) -> Option<Pipeline> {
         let may_be_typed = !self.terminals.stdin
             && self.terminals.stderr
@@ -140,9 +142,9 @@ impl Context {
         may_be_typed.then(Pipeline::of_process)?
     }
 
-    /// Waits for the first data on standard input if a prompt may follow, because until then the other end of the pipe may be
-    /// using the terminal, as ssh does for a password. For commands that do not read standard input through this context before
-    /// prompting.
+    /// Waits for the first data on standard input if a prompt may follow, because until then the
+    /// other end of the pipe may be using the terminal, as ssh does for a password. For commands
+    /// that do not read standard input through this context before prompting.
     pub fn expect_input(&self) {
         // Ignore errors and empty input here, because the code that reads the data reports them.
         let has_data = || std::io::stdin().lock().fill_buf().is_ok_and(|data| !data.is_empty());
@@ -156,8 +158,8 @@ impl Context {
         self.terminals.stdin
     }
 
-    /// Gets the client key's passphrase if the key is encrypted and the passphrase is not known yet. For `instead`, see
-    /// [`Context::ask_secret`].
+    /// Gets the client key's passphrase if the key is encrypted and the passphrase is not known
+    /// yet. For `instead`, see [`Context::ask_secret`].
     pub fn unlock_key(&self, settings: &ConnectionSettings, instead: &str) -> Result<()> {
         settings.tls.unlock(|key| {
             let prompt = format!("Passphrase of {}: ", key.display());
@@ -165,7 +167,8 @@ impl Context {
         })
     }
 
-    /// Reads or prompts for the user's password and the key's passphrase, unless they are already known.
+    /// Reads or prompts for the user's password and the key's passphrase, unless they are already
+    /// known.
     pub fn identify(&self) -> Result<()> {
         if self.connector.get().is_some() {
             return Ok(());
@@ -216,7 +219,8 @@ impl Context {
         self.connector().endless_connection()
     }
 
-    /// A new connection with a new deadline, for use after a prompt: a proxy may have dropped an idle connection.
+    /// A new connection with a new deadline, for use after a prompt: a proxy may have dropped an
+    /// idle connection.
     pub fn connection_after_prompt(&self) -> Connection {
         let connector = self.connector();
         connector.connection_within(connector.fresh_deadline())
@@ -226,9 +230,9 @@ impl Context {
         self.settings.connection.command_timeout
     }
 
-    /// Prompts for a secret on stderr and reads it from the terminal. In drop-in mode it behaves like etcdctl: it prompts on
-    /// standard output and reads a line from standard input, terminal or not. `instead` explains how to pass the secret without a
-    /// terminal.
+    /// Prompts for a secret on stderr and reads it from the terminal. In drop-in mode it behaves
+    /// like etcdctl: it prompts on standard output and reads a line from standard input, terminal
+    /// or not. `instead` explains how to pass the secret without a terminal.
     pub fn ask_secret(&self, prompt: &str, instead: &str) -> Result<SecretString> {
         if self.settings.mode.is_drop_in() {
             self.etcdctls_prompt(prompt);
@@ -249,8 +253,8 @@ impl Context {
         prompt::first_line(&mut *self.lock_stdin())
     }
 
-    /// Reads a secret that a script writes to standard input: the next line. The drop-in reads a word instead, and exactly as
-    /// many bytes as etcdctl.
+    /// Reads a secret that a script writes to standard input: the next line. The drop-in reads a
+    /// word instead, and exactly as many bytes as etcdctl.
     pub fn read_piped_secret(&self) -> Result<SecretString> {
         if self.settings.mode.is_drop_in() {
             prompt::word(&mut *self.lock_stdin())
@@ -272,7 +276,8 @@ impl Context {
         etcdtool_client::wait_for_server(&self.anonymous_connection(deadline)).await
     }
 
-    /// Stops the tunnel from prompting. Call this before starting a user's program that reads the terminal.
+    /// Stops the tunnel from prompting. Call this before starting a user's program that reads the
+    /// terminal.
     pub fn lend_terminal(&self) {
         let tunnel = self.settings.connection.tunnel.iter();
         tunnel.for_each(|tunnel| tunnel.end_prompts());
@@ -295,7 +300,8 @@ impl Context {
         Connection::silent(&self.settings.connection)
     }
 
-    /// Prints that the program is waiting for input, if both standard input and stderr are terminals.
+    /// Prints that the program is waiting for input, if both standard input and stderr are
+    /// terminals.
     pub fn announce_stdin(&self, what: &str) {
         if self.is_interactive() {
             let message = format!("reading {what} from standard input; Ctrl-D ends it");
@@ -314,15 +320,17 @@ impl Context {
         files::read_at_most(limit, &mut *self.lock_input()).map_err(unreadable)
     }
 
-    /// Returns a function that reads the next line of standard input, including its line break, or nothing at the end. `limit`
-    /// applies to all lines together. It reads ahead, so a later reader may miss any input that was already available.
+    /// Returns a function that reads the next line of standard input, including its line break, or
+    /// nothing at the end. `limit` applies to all lines together. It reads ahead, so a later reader
+    /// may miss any input that was already available.
     pub fn line_reader(&self, limit: u64) -> impl FnMut() -> Result<Vec<u8>> {
         let mut stdin = BufReader::new(files::Limited::new(SharedStdin(self), limit));
         let is_drop_in = self.settings.mode.is_drop_in();
         move || read_line(&mut stdin, is_drop_in).map_err(unreadable)
     }
 
-    /// Streams the lines of standard input, including their line breaks. Later readers find standard input empty.
+    /// Streams the lines of standard input, including their line breaks. Later readers find
+    /// standard input empty.
     pub fn lines(&self) -> mpsc::UnboundedReceiver<Result<Vec<u8>>> {
         let stdin = self.take_stdin();
         let is_drop_in = self.settings.mode.is_drop_in();
@@ -353,8 +361,8 @@ impl Context {
         std::mem::replace(&mut *self.lock_input(), Box::new(std::io::empty()))
     }
 
-    /// Whether a destructive command must ask for confirmation. Drop-in mode never asks. Warns once if the prompt is skipped
-    /// although a person may have typed the command.
+    /// Whether a destructive command must ask for confirmation. Drop-in mode never asks. Warns once
+    /// if the prompt is skipped although a person may have typed the command.
     pub fn must_ask(&self, guard: GuardOptions) -> bool {
         if !self.settings.mode.is_native() || guard.yes || self.yes {
             return false;
@@ -369,7 +377,8 @@ impl Context {
         self.is_interactive() || pipeline == Some(Pipeline::Typed)
     }
 
-    /// Asks for confirmation, unless `--yes` is given. Any answer other than `y` or `yes` is an error.
+    /// Asks for confirmation, unless `--yes` is given. Any answer other than `y` or `yes` is an
+    /// error.
     pub fn agree(&self, question: &str) -> Result<()> {
         if self.yes {
             return Ok(());
@@ -388,8 +397,9 @@ impl Context {
         Err(Error::declined("not confirmed: nothing was changed"))
     }
 
-    /// Offers on the terminal to fix the cause of an error, and returns whether the user or `--yes` accepted. The prompt times
-    /// out, so that an unattended job with a terminal still gets the error.
+    /// Offers on the terminal to fix the cause of an error, and returns whether the user or `--yes`
+    /// accepted. The prompt times out, so that an unattended job with a terminal still gets the
+    /// error.
     pub fn offer(&self, question: &str) -> bool {
         if !self.is_interactive() || self.environment.is_ci() || !is_foreground_job() {
             return false;
@@ -418,7 +428,8 @@ impl Context {
     }
 }
 
-/// Reads a context's standard input, and locks it only during each read so that other readers can use it in between.
+/// Reads a context's standard input, and locks it only during each read so that other readers can
+/// use it in between.
 struct SharedStdin<'a>(&'a Context);
 
 impl Read for SharedStdin<'_> {

@@ -21,7 +21,8 @@ use super::table::setting_named;
 /// The config file and the context in use.
 #[derive(Clone, Debug, Default)]
 pub struct Contexts {
-    /// The config file's path, whether or not it exists. `None` without a home folder, and in drop-in mode.
+    /// The config file's path, whether or not it exists. `None` without a home folder, and in
+    /// drop-in mode.
     pub file: Option<PathBuf>,
     /// Whether `--config` or `ETCDTOOL_CONFIG` names that file.
     is_file_given: bool,
@@ -111,8 +112,9 @@ impl Contexts {
         }
     }
 
-    /// Whether the default config file is in a directory that this user cannot enter, as with another user's `HOME` after `su`.
-    /// Like git, commands then continue without the file, unless they need one of its contexts.
+    /// Whether the default config file is in a directory that this user cannot enter, as with
+    /// another user's `HOME` after `su`. Like git, commands then continue without the file, unless
+    /// they need one of its contexts.
     pub(super) fn is_file_out_of_reach(&self) -> bool {
         match &self.file {
             Some(file) if !self.is_file_given => config::is_out_of_reach(file),
@@ -132,7 +134,8 @@ impl Contexts {
         }
     }
 
-    /// The protected contexts, if any. Each one protects its endpoints even when it is not the context in use.
+    /// The protected contexts, if any. Each one protects its endpoints even when it is not the
+    /// context in use.
     pub(super) fn protected(
         &self,
         confirmed: Option<&String>,
@@ -142,7 +145,8 @@ impl Contexts {
         for (name, endpoints, own) in &self.protected {
             let mut endpoints = endpoints.clone();
             match (own, via) {
-                // The tunnel alone identifies this context's cluster, so protect it whatever the endpoints are.
+                // The tunnel alone identifies this context's cluster, so protect it whatever the
+                // endpoints are.
                 (Some(own), Some(via))
                     if own.is_same_site(via) && (own.names_cluster() || endpoints.is_empty()) =>
                 {
@@ -152,7 +156,8 @@ impl Contexts {
                 }
                 (Some(own), _) => {
                     on_hosts.push((name.clone(), endpoints.clone(), own.clone()));
-                    // Local endpoints refer to the tunnel's host, so they must not match this machine.
+                    // Local endpoints refer to the tunnel's host, so they must not match this
+                    // machine.
                     endpoints.retain(|endpoint| !endpoint.is_local());
                 }
                 (None, _) => {}
@@ -183,8 +188,8 @@ impl Contexts {
     }
 }
 
-/// The first context-related flag given, which drop-in mode refuses. That includes `--via`, because drop-in mode does not read
-/// contexts and could write to a protected one.
+/// The first context-related flag given, which drop-in mode refuses. That includes `--via`, because
+/// drop-in mode does not read contexts and could write to a protected one.
 fn flag_of_contexts(options: &GlobalOptions) -> Option<&'static str> {
     let mut flags = ["context", "config", "via"].into_iter();
     let given = flags.find(|flag| options.settings.get(flag).is_some());
@@ -218,7 +223,8 @@ fn has_other_tunnel(
     })
 }
 
-/// Whether a flag or variable that outranks the context selects endpoints that the context does not have.
+/// Whether a flag or variable that outranks the context selects endpoints that the context does not
+/// have.
 fn is_elsewhere(
     context: &NamedContext,
     rank: Rank,
@@ -240,7 +246,8 @@ fn is_elsewhere(
     }
     let mut own = own_endpoints(context);
     if context.get("via").is_some() {
-        // Given outside the context, a local address means this machine rather than the tunnel's host.
+        // Given outside the context, a local address means this machine rather than the tunnel's
+        // host.
         own.retain(|endpoint| !endpoint.is_local());
     }
     let is_own = |text: &String| {

@@ -14,7 +14,8 @@ const DEFAULTS: &[(&str, &str)] = &[
 ];
 
 impl Settings {
-    /// The debug lines, or none if etcdctl would not print them. Unlike in etcdctl, secrets are hidden.
+    /// The debug lines, or none if etcdctl would not print them. Unlike in etcdctl, secrets are
+    /// hidden.
     pub fn debug_lines(&self) -> Vec<String> {
         let debug = self.explained.iter().find(|it| it.setting == "debug");
         let debug = debug.and_then(|it| boolean::parse(it.value.as_deref()?));

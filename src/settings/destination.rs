@@ -1,4 +1,5 @@
-//! Settings for a second cluster. It has its own address, certificates and user, and shares everything else with the first.
+//! Settings for a second cluster. It has its own address, certificates and user, and shares
+//! everything else with the first.
 
 use std::sync::Arc;
 
@@ -14,7 +15,8 @@ use super::config::ConfigFile;
 use super::options::{DestinationOptions, GlobalOptions};
 
 impl Settings {
-    /// How to reach the cluster at `endpoints`. The variables of the first cluster don't apply to it.
+    /// How to reach the cluster at `endpoints`. The variables of the first cluster don't apply to
+    /// it.
     pub fn destination(
         &self,
         endpoints: &str,
@@ -45,8 +47,9 @@ impl Settings {
         })
     }
 
-    /// How to reach the cluster with this name: `@NAME` is a context, `NAME` a context or else endpoints. Warns if no context can
-    /// protect that cluster, because the config file is out of reach.
+    /// How to reach the cluster with this name: `@NAME` is a context, `NAME` a context or else
+    /// endpoints. Warns if no context can protect that cluster, because the config file is out of
+    /// reach.
     pub fn named_destination(
         &self,
         name: &str,
@@ -105,7 +108,8 @@ impl Settings {
         let without_cluster = environment.clone().without_cluster();
         let mut settings = Self::resolve(&options, &without_cluster, self.mode)?;
         settings.check_password()?;
-        // Leave `--config` out of suggested commands unless the user gave it, because they find the same file anyway.
+        // Leave `--config` out of suggested commands unless the user gave it, because they find the
+        // same file anyway.
         if self.given.settings.get("config").is_none() {
             options.settings.remove("config");
         }
@@ -115,7 +119,8 @@ impl Settings {
         Ok(Some(settings))
     }
 
-    /// These settings with other `--endpoints`. The user of a context applies only to its own endpoints.
+    /// These settings with other `--endpoints`. The user of a context applies only to its own
+    /// endpoints.
     pub fn with_endpoints(&self, endpoints: &str, environment: &Environment) -> Result<Self> {
         let mut options = self.given.clone();
         options.settings.set("endpoints", endpoints);
@@ -139,7 +144,8 @@ impl Settings {
         settings: &ConnectionSettings,
         environment: &Environment,
     ) -> Arc<ConnectionFlags> {
-        // Add an empty `--via`, because in the same shell the command would otherwise use the first cluster's tunnel.
+        // Add an empty `--via`, because in the same shell the command would otherwise use the first
+        // cluster's tunnel.
         let has_tunnel = self.connection.tunnel.is_some() || environment.get(VIA).is_some();
         if has_tunnel && settings.tunnel.is_none() {
             options.settings.set("via", "");

@@ -16,7 +16,8 @@ const TOKENS: &[&str] = &["auth-jwt-token-file", "auth-jwt-token"];
 const PASSWORDS: &[&str] = &["password-command", "password-stdin", "password-file", "password"];
 const PASSPHRASES: &[&str] = &["key-passphrase-command", "key-passphrase-file", "key-passphrase"];
 
-/// Returns the identity, and the error from reading the context's password file, which matters only to commands that log in.
+/// Returns the identity, and the error from reading the context's password file, which matters only
+/// to commands that log in.
 pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<Error>)> {
     let token = strongest(values, TOKENS)?;
     let password = strongest(values, PASSWORDS)?;
@@ -93,8 +94,8 @@ pub(super) fn passphrase(values: &Values) -> Result<Option<Passphrase>> {
     })
 }
 
-/// The highest-ranked setting among `names`. Fails if several are given as flags. clap cannot check that, because it parses flags
-/// before and after a subcommand separately.
+/// The highest-ranked setting among `names`. Fails if several are given as flags. clap cannot check
+/// that, because it parses flags before and after a subcommand separately.
 fn strongest(values: &Values, names: &[&'static str]) -> Result<Option<&'static str>> {
     let is_set = |name: &&&str| match **name {
         "password-stdin" => values.is_on("password-stdin"),

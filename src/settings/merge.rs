@@ -44,7 +44,8 @@ impl<'a> Values<'a> {
             {
                 return Err(shadowed(&variable));
             }
-            // A context's password applies only to that context's user. The table lists `user` first, so it is already merged.
+            // A context's password applies only to that context's user. The table lists `user`
+            // first, so it is already merged.
             let user = values.text("user");
             let of_context = context.and_then(|context| context.find(setting, user));
             let found = [of_context, given].into_iter().flatten();
@@ -53,15 +54,16 @@ impl<'a> Values<'a> {
             };
             match setting.check(&value, mode.is_native()) {
                 Ok(()) => values.set(setting.name, value, origin),
-                // In drop-in mode, ignore an invalid variable (except for `write-out`), because etcdctl falls back to the
-                // default.
+                // In drop-in mode, ignore an invalid variable (except for `write-out`), because
+                // etcdctl falls back to the default.
                 Err(_)
                     if mode.is_drop_in() && is_variable(&origin) && setting.name != "write-out" => {
                 }
                 Err(wrong) => return Err(invalid(setting, &value, &origin, wrong, mode)),
             }
         }
-        // Endpoints and a domain exclude each other. With the same rank the domain wins, as in etcdctl.
+        // Endpoints and a domain exclude each other. With the same rank the domain wins, as in
+        // etcdctl.
         if mode.is_native() && values.rank("endpoints") > values.rank("discovery-srv") {
             values.found.remove("discovery-srv");
         }
@@ -69,7 +71,8 @@ impl<'a> Values<'a> {
         Ok(values)
     }
 
-    /// Drops the endpoints or the tunnel if they come from different sources and were not meant to be combined.
+    /// Drops the endpoints or the tunnel if they come from different sources and were not meant to
+    /// be combined.
     fn choose_tunnel(&mut self) {
         let Some(via) = self.via() else {
             return;
@@ -139,8 +142,8 @@ impl<'a> Values<'a> {
         size.try_into().ok()
     }
 
-    /// The path in a file setting. Fails if the file is unreadable, so that this is reported before anything is sent, even if the
-    /// file is not needed.
+    /// The path in a file setting. Fails if the file is unreadable, so that this is reported before
+    /// anything is sent, even if the file is not needed.
     pub(super) fn file(&self, name: &str) -> Result<Option<PathBuf>> {
         let Some(path) = self.text(name).map(PathBuf::from) else {
             return Ok(None);

@@ -5,7 +5,8 @@ use etcdtool_client::base::nearest;
 
 use super::table::settings;
 
-/// Names used by etcdctl 2, etcd and other clients that are too different for fuzzy matching, each with our name.
+/// Names used by etcdctl 2, etcd and other clients that are too different for fuzzy matching, each
+/// with our name.
 const SYNONYMS: &[(&str, &str)] = &[
     ("CA", "CACERT"),
     ("CA_FILE", "CACERT"),
@@ -20,7 +21,8 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("TIMEOUT", "COMMAND_TIMEOUT"),
 ];
 
-/// Returns a warning for each unknown variable that resembles a known one. Values are left out, because they may be secrets.
+/// Returns a warning for each unknown variable that resembles a known one. Values are left out,
+/// because they may be secrets.
 pub(super) fn warnings(environment: &Environment) -> Vec<String> {
     let known = settings().filter(|it| it.sources.has_variable());
     let known: Vec<_> = known.map(|it| it.variable()).chain(env::OF_COMMANDS).collect();
@@ -29,7 +31,8 @@ pub(super) fn warnings(environment: &Environment) -> Vec<String> {
             return None;
         }
         let meant = meant(name, &known)?;
-        // Do not warn if the right variable has the same value: a profile may set both, for different etcdctl versions.
+        // Do not warn if the right variable has the same value: a profile may set both, for
+        // different etcdctl versions.
         if environment.get(meant).is_some_and(|it| it.value == value) {
             return None;
         }

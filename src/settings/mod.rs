@@ -53,7 +53,8 @@ pub struct Settings {
     pub contexts: Contexts,
     /// Each setting with its origin.
     pub explained: Vec<Explained>,
-    /// Why the password file of the context cannot be read. That is an error only for a command that logs in.
+    /// Why the password file of the context cannot be read. That is an error only for a command
+    /// that logs in.
     password_error: Option<Error>,
     /// The context that `--confirm-context` names.
     confirmed: Option<String>,
@@ -89,7 +90,8 @@ pub struct OutputSettings {
 }
 
 impl Settings {
-    /// Merges flags, variables and the context. Every mistake in them is found here, before anything is sent.
+    /// Merges flags, variables and the context. Every mistake in them is found here, before
+    /// anything is sent.
     pub fn resolve(options: &GlobalOptions, environment: &Environment, mode: Mode) -> Result<Self> {
         let (contexts, chosen) = Contexts::choose(options, environment, mode)?;
         Self::merge(options, environment, mode, contexts, chosen.as_ref())
@@ -178,7 +180,8 @@ impl Settings {
         })
     }
 
-    /// Disables prompts: drops the user if the password would have to be read or prompted for, and never asks for a passphrase.
+    /// Disables prompts: drops the user if the password would have to be read or prompted for, and
+    /// never asks for a passphrase.
     #[must_use]
     pub fn without_prompt(mut self) -> Self {
         self.password_error = None;

@@ -59,8 +59,8 @@ impl Origin {
 }
 
 impl Rank {
-    /// Whether a context of this rank may send its credentials to endpoints of rank `endpoints`. True if the endpoints do not
-    /// outrank the context, or if both were given the same way.
+    /// Whether a context of this rank may send its credentials to endpoints of rank `endpoints`.
+    /// True if the endpoints do not outrank the context, or if both were given the same way.
     pub(super) fn goes_with(self, endpoints: Self) -> bool {
         match self {
             Self::ContextOfFlag => true,

@@ -10,24 +10,27 @@ const ADDRESS: [&str; 3] = ["endpoints", "discovery-srv", "via"];
 impl Settings {
     /// The flags with which a suggested command reaches the same cluster.
     ///
-    /// Environment variables are turned into flags if the command could otherwise reach a different cluster. When a context is in
-    /// use, the variables may have been set for this one command only. And `etcdctl` ignores contexts and variables that a
-    /// suggested `etcdtool` command would use.
+    /// Environment variables are turned into flags if the command could otherwise reach a different
+    /// cluster. When a context is in use, the variables may have been set for this one command
+    /// only. And `etcdctl` ignores contexts and variables that a suggested `etcdtool` command would
+    /// use.
     pub fn connection_flags(&self) -> ConnectionFlags {
         let mut given = self.given.settings.clone();
         let is_drop_in = self.mode.is_drop_in();
-        // If flags give the address, do not turn every variable into a flag. `ETCDTOOL_CONTEXT` would become `--context`, which
-        // would send the context's credentials to that address.
+        // If flags give the address, do not turn every variable into a flag. `ETCDTOOL_CONTEXT`
+        // would become `--context`, which would send the context's credentials to that address.
         let names_cluster = ADDRESS.iter().any(|name| given.get(name).is_some());
         let repeats_all = !names_cluster && (is_drop_in || self.contexts.chosen.is_some());
-        // With a tunnel, repeat the whole address, because part of it alone would lead to another cluster.
+        // With a tunnel, repeat the whole address, because part of it alone would lead to another
+        // cluster.
         let repeats_address = names_cluster && self.connection.tunnel.is_some();
         if repeats_all || repeats_address {
             let all = self.explained.iter();
             for explained in all.filter(|it| repeats_all || ADDRESS.contains(&it.setting)) {
                 let is_variable = matches!(explained.origin, Origin::Variable(_));
                 let is_repeated = match explained.setting {
-                    // Leave out the endpoints, because as a flag they could override the discovery domain.
+                    // Leave out the endpoints, because as a flag they could override the discovery
+                    // domain.
                     "endpoints" if self.connection.discovery.is_some() => false,
                     "endpoints" => is_variable || is_drop_in,
                     _ => is_variable,

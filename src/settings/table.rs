@@ -1,5 +1,5 @@
-//! The table of settings. Flags and their help, environment variables, config file keys, validation and `config explain` are all
-//! derived from it.
+//! The table of settings. Flags and their help, environment variables, config file keys, validation
+//! and `config explain` are all derived from it.
 
 use std::ffi::OsString;
 use std::path::is_separator;
@@ -22,8 +22,8 @@ use super::values::{self, WrongValue};
 /// A setting that can come from a flag, an environment variable or a context in the config file.
 #[derive(Debug)]
 pub struct Setting {
-    /// The flag without its dashes, and the key in the config file. The variable of `dial-timeout` is
-    /// `ETCDTOOL_DIAL_TIMEOUT`.
+    /// The flag without its dashes, and the key in the config file. The variable of `dial-timeout`
+    /// is `ETCDTOOL_DIAL_TIMEOUT`.
     pub name: &'static str,
     pub kind: Kind,
     /// The default in flag syntax; empty if there is none.
@@ -54,7 +54,8 @@ pub enum Kind {
     Choice(&'static str, fn() -> Vec<PossibleValue>),
 }
 
-/// Where a setting can come from. Every setting has an `ETCDTOOL_*` variable, unless it exists only in the config file.
+/// Where a setting can come from. Every setting has an `ETCDTOOL_*` variable, unless it exists only
+/// in the config file.
 #[derive(Clone, Copy, Debug)]
 pub struct Sources {
     pub flag: bool,
@@ -248,7 +249,8 @@ impl Setting {
         })
     }
 
-    /// The flag's clap ID. `--key` needs a different one, because several commands have an argument with the ID `key`.
+    /// The flag's clap ID. `--key` needs a different one, because several commands have an argument
+    /// with the ID `key`.
     pub(super) fn id(&self) -> &'static str {
         match self.name {
             "key" => "key-file",
@@ -299,7 +301,8 @@ impl Setting {
         }
     }
 
-    /// Checks the value of a flag or a variable. Endpoints and files are checked where they are used.
+    /// Checks the value of a flag or a variable. Endpoints and files are checked where they are
+    /// used.
     pub fn check(&self, value: &str, is_strict: bool) -> Result<(), WrongValue> {
         match self.kind {
             Text(_) | Secret(_) | Endpoints | Command => Ok(()),
@@ -317,8 +320,8 @@ impl Setting {
         }
     }
 
-    /// Checks a value from the config file, or one item of a list. The error never includes the value, which could be a misplaced
-    /// secret.
+    /// Checks a value from the config file, or one item of a list. The error never includes the
+    /// value, which could be a misplaced secret.
     pub fn check_in_file(&self, value: &str) -> Result<(), String> {
         if value.is_empty() {
             return Err("it is empty".to_owned());

@@ -1,4 +1,5 @@
-//! The sources keep to ARCHITECTURE.md: a folder uses only the folders below it in the page's table.
+//! The sources keep to ARCHITECTURE.md: a folder uses only the folders below it in the page's
+//! table.
 
 mod loops;
 
@@ -124,7 +125,8 @@ const NAME_IS_NEEDED: &[(&str, &str)] = &[
     ("src/settings/", "one merge of flags, variables and files; only etcdctl's ranks differ"),
 ];
 
-/// Every other folder of the client may use `base/`, so a use in the other direction would be a loop.
+/// Every other folder of the client may use `base/`, so a use in the other direction would be a
+/// loop.
 #[test]
 fn base_uses_no_other_folder_of_the_client() {
     let files = files_below(&repository().join("crates/etcdtool-client/src/base"));

@@ -220,7 +220,8 @@ fn changed_password_is_valid_at_once() {
     }
 }
 
-/// Tokens are invalid after `auth disable`, so the next call on the same connection has to log in again.
+/// Tokens are invalid after `auth disable`, so the next call on the same connection has to log in
+/// again.
 #[tokio::test]
 async fn invalid_token_is_renewed_on_the_same_connection() {
     for version in every_version() {

@@ -1,7 +1,8 @@
-//! The commands that judge or address members, on each layout: healthy, with a dead member, and with none.
+//! The commands that judge or address members, on each layout: healthy, with a dead member, and
+//! with none.
 //!
-//! Each command ends. A healthy cluster is never called broken, and a broken one never healthy. Exit code 0 means that each
-//! named member was reached. What etcdctl can do there, etcdtool can.
+//! Each command ends. A healthy cluster is never called broken, and a broken one never healthy.
+//! Exit code 0 means that each named member was reached. What etcdctl can do there, etcdtool can.
 
 mod copies;
 mod identity;
@@ -41,7 +42,8 @@ layouts! {
     certificate_user: CertificateUser on versions(),
 }
 
-/// The checks of `health` that depend on the layout, and not on the speed of this machine or on versions.
+/// The checks of `health` that depend on the layout, and not on the speed of this machine or on
+/// versions.
 const CHECKS: [&str; 6] = ["quorum", "members", "alarms", "data", "requests", "certificates"];
 
 struct Trial {

@@ -1,5 +1,5 @@
-//! errors.txt has the name, stage, exit code, cause and hint of each error. A test produces each row, and compares it with the
-//! error of the program.
+//! errors.txt has the name, stage, exit code, cause and hint of each error. A test produces each
+//! row, and compares it with the error of the program.
 
 mod authentication;
 mod connecting;
@@ -51,7 +51,8 @@ fn rows() -> &'static BTreeMap<String, Row> {
     })
 }
 
-/// Fails unless the program ends with the error of this row, in JSON and as text. `program` gets the flags for the format.
+/// Fails unless the program ends with the error of this row, in JSON and as text. `program` gets
+/// the flags for the format.
 pub(crate) fn row(name: &str, program: impl Fn(&str) -> Program) {
     let row = rows().get(name);
     let row = row.unwrap_or_else(|| panic!("errors.txt has no row {name}"));

@@ -63,8 +63,8 @@ fn check(cases: &[Case], differs: impl Fn(&Case) -> Option<String>) {
     report(cases.iter().map(|case| (case, differs(case))));
 }
 
-/// As `check`, in parallel for command lines that change nothing. One that differs runs again alone, because short timeouts
-/// expire on a busy machine.
+/// As `check`, in parallel for command lines that change nothing. One that differs runs again
+/// alone, because short timeouts expire on a busy machine.
 fn check_parallel(cases: &[Case], differs: impl Fn(&Case) -> Option<String> + Sync) {
     let differences = cases.iter().zip(in_parallel(cases, &differs));
     report(differences.map(|(case, difference)| (case, difference.and_then(|_| differs(case)))));
@@ -283,11 +283,13 @@ fn users_and_roles_with_authentication_match_etcdctl() {
     check_writes(&auth::on(), &["--auth"], auth::STATE);
 }
 
-/// Cases between two comparisons of the state. A difference stays visible, since the state includes revisions.
+/// Cases between two comparisons of the state. A difference stays visible, since the state includes
+/// revisions.
 const CASES_PER_STATE: usize = 10;
 
-/// Runs each case with etcdctl on one cluster and with the drop-in on another, and compares the states of the clusters.
-/// `playground` has flags for both clusters; `state` is the command line that prints the state.
+/// Runs each case with etcdctl on one cluster and with the drop-in on another, and compares the
+/// states of the clusters. `playground` has flags for both clusters; `state` is the command line
+/// that prints the state.
 fn check_writes(cases: &[Case], playground: &[&str], state: &'static str) {
     let version = version();
     let clusters = [(); 2].map(|()| Cluster::start(&version, 1, playground));

@@ -1,5 +1,5 @@
-//! Runs each fuzz target on its corpus and on inputs derived from it. The inputs are the same in every run; `FUZZ_INPUTS`
-//! sets their number.
+//! Runs each fuzz target on its corpus and on inputs derived from it. The inputs are the same in
+//! every run; `FUZZ_INPUTS` sets their number.
 
 use std::panic::catch_unwind;
 use std::path::Path;

@@ -314,7 +314,8 @@ fn commands_that_defragment_warn_of_the_fault_that_health_finds() {
     let health = run(server, "health --sample 0 -o json");
     for line in ["defrag --dry-run", "space reclaim --dry-run"] {
         let warnings = stderr_of(tool(server, words(line)), 0);
-        // `health` names only the worst fault, but this one was the last to be fixed in each series.
+        // `health` names only the worst fault, but this one was the last to be fixed in each
+        // series.
         let is_known = health.stdout_text().contains("has the fix");
         assert_eq!(warnings.contains(fault), is_known, "{warnings}");
     }

@@ -1,5 +1,5 @@
-//! `kube`, on the values that a real API server has written: a namespace in `before.jsonl.zst`, and what was left and made
-//! after its deletion in `after.jsonl.zst`.
+//! `kube`, on the values that a real API server has written: a namespace in `before.jsonl.zst`, and
+//! what was left and made after its deletion in `after.jsonl.zst`.
 
 mod advising;
 mod changing;
@@ -54,8 +54,8 @@ impl Kubernetes {
         tool(&self.server, words(&line)).in_folder(self.folder.path()).run()
     }
 
-    /// Stores an object with these fields, and returns the revision. `key` is `RESOURCE/[NAMESPACE/]NAME`, `kind` is
-    /// `API-VERSION KIND`.
+    /// Stores an object with these fields, and returns the revision. `key` is
+    /// `RESOURCE/[NAMESPACE/]NAME`, `kind` is `API-VERSION KIND`.
     fn store(&self, key: &str, kind: &str, mut object: Value) -> i64 {
         let (version, kind) = kind.split_once(' ').unwrap();
         (object["apiVersion"], object["kind"]) = (version.into(), kind.into());
@@ -91,7 +91,8 @@ impl Kubernetes {
         self.folder.path().join(name).to_str().unwrap().to_owned()
     }
 
-    /// Deletes the namespace as Kubernetes does. Its volume stays, and another service takes over its address.
+    /// Deletes the namespace as Kubernetes does. Its volume stays, and another service takes over
+    /// its address.
     fn lose_namespace(&self) {
         let keys = tool(&self.server, words("get /registry/ --prefix --keys-only")).run().expect(0);
         for key in keys.stdout_text().lines().filter(|key| key.contains("/shop")) {
@@ -131,7 +132,8 @@ fn messages(finished: &Finished) -> String {
     manager.replace_all(finished.stderr_text(), fixed).into_owned()
 }
 
-/// Fails the test unless docs/kubernetes.md has the command with this output, or after a line `…` with its end.
+/// Fails the test unless docs/kubernetes.md has the command with this output, or after a line `…`
+/// with its end.
 fn assert_documented(command: &str, output: &str) {
     let page = crate::manual::page("kubernetes");
     let (_, shown) = page.split_once(&format!("$ {command}\n")).unwrap();

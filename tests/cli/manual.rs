@@ -45,7 +45,8 @@ struct Step {
     printed: String,
 }
 
-/// Runs the `console` blocks of a text in a shell on a terminal. Fails the test if an output differs.
+/// Runs the `console` blocks of a text in a shell on a terminal. Fails the test if an output
+/// differs.
 pub(crate) fn run_examples(cluster: &Cluster, text: &str) {
     let folder = tempfile::tempdir().unwrap();
     run_steps(&steps(text), |script| shell(folder.path(), script).at(cluster));
@@ -113,12 +114,14 @@ fn session(block: &str) -> Vec<Step> {
 /// Removes a line from a terminal, such as a progress bar.
 pub(crate) const ERASED: &str = "\u{1b}[2K";
 
-/// Replaces IDs, ports, times and sizes, which differ between runs, and the widths of columns, which depend on them.
+/// Replaces IDs, ports, times and sizes, which differ between runs, and the widths of columns,
+/// which depend on them.
 fn normal(text: &str) -> Vec<String> {
     let varying =
         r"\b([0-9a-f]{12,}|[\d-]+T[\d:]+Z|\d{5}|[\d.]+ ?(kB|ms))\b|[─═]{3,}|Server version [\d.]+";
     let varying = Regex::new(varying).unwrap();
-    // Known faults depend on the version of etcd. The disks and the network are checked only if the sample has events of them.
+    // Known faults depend on the version of etcd. The disks and the network are checked only if the
+    // sample has events of them.
     let optional = Regex::new(r"(?m)^(note: etcd \d|not measured: ).*\n(  .*\n)*").unwrap();
     let text = optional.replace_all(text, "");
     let text = text.split(", raft lag,").next().unwrap();

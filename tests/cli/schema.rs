@@ -8,7 +8,8 @@ use crate::support::{Cluster, Servers, run, tool};
 
 static SERVERS: Servers = Servers::new();
 
-/// Fails the test unless `value` matches `schema`, a part of `root`. Unlike JSON Schema it refuses unknown fields.
+/// Fails the test unless `value` matches `schema`, a part of `root`. Unlike JSON Schema it refuses
+/// unknown fields.
 fn assert_matches(root: &Value, schema: &Value, value: &Value, place: &str) {
     if let Some(name) = schema["$ref"].as_str() {
         let pointer = name.trim_start_matches('#');

@@ -37,8 +37,8 @@ impl Machine {
 
     /// Adds or replaces a program.
     fn install(&self, name: &str, script: &str) {
-        // A shell writes the file. If this process did, another test's child could inherit it, and Linux refuses to run a file that
-        // is open for writing.
+        // A shell writes the file. If this process did, another test's child could inherit it, and
+        // Linux refuses to run a file that is open for writing.
         let write = Program::new("sh", ["-c", "rm -f \"$0\"; cat >\"$0\"", name]);
         let write = write.stdin(format!("#!/bin/sh\n{script}\n"));
         write.in_folder(self.0.path()).run().expect(0);

@@ -46,7 +46,8 @@ const ONE_KEY: [Expected; 7] = [Saved, Saved, Changed, Saved, Changed, Foreign, 
 const MANY_KEYS: [Expected; 7] = [Saved, Saved, Damaged, Saved, Damaged, Foreign, Usage];
 const WRITTEN: [Expected; 7] = [Saved, Saved, Damaged, Saved, Damaged, Foreign, Saved];
 
-/// The command, the text that shows the key if the output has no values, and the result for each of [`SOURCES`].
+/// The command, the text that shows the key if the output has no values, and the result for each of
+/// [`SOURCES`].
 #[rustfmt::skip]
 const COMMANDS: &[(&str, Option<&str>, [Expected; 7])] = &[
     ("get KEY",                   None,             ONE_KEY),
@@ -63,7 +64,8 @@ const COMMANDS: &[(&str, Option<&str>, [Expected; 7])] = &[
     ("kube restore cm/a -n shop", None,             WRITTEN),
 ];
 
-/// Commands with a notation of their own: the line, its exit code, a text of its output, and a text that it lacks.
+/// Commands with a notation of their own: the line, its exit code, a text of its output, and a text
+/// that it lacks.
 #[rustfmt::skip]
 const OTHERS: &[(&str, i32, &str, &str)] = &[
     ("diff rev=REVISION --values",                      5, SAVED, CHANGED),

@@ -1,4 +1,5 @@
-//! Every command that runs a program ends only after all processes of that program, however it is stopped.
+//! Every command that runs a program ends only after all processes of that program, however it is
+//! stopped.
 
 use std::fs;
 use std::path::Path;
@@ -19,8 +20,8 @@ trap 'trap "" HUP INT TERM; sleep 0.3; echo ended >>log; exit 1' HUP INT TERM
 echo started >>log
 while :; do sleep 0.02; done
 "#;
-/// A script that dies at once after a signal, and leaves its step running. It has no output, so that the test does not wait for
-/// the step by reading a pipe.
+/// A script that dies at once after a signal, and leaves its step running. It has no output, so
+/// that the test does not wait for the step by reading a pipe.
 const WRAPPER: &str = "exec >/dev/null 2>&1; sh step; echo done >>log";
 
 fn folder_with(step: &str) -> TempDir {
@@ -63,7 +64,8 @@ impl Target {
     }
 }
 
-/// Stops a command whose job is a wrapper script, and checks that the step has ended before the command.
+/// Stops a command whose job is a wrapper script, and checks that the step has ended before the
+/// command.
 fn stop(server: &Cluster, line: &str, signal: Signal, target: Target, has_terminal: bool) {
     let folder = folder_with(STEP);
     let folder = folder.path();

@@ -198,7 +198,8 @@ const SPELLED_OUT: &[(&str, &str)] = &[
     ("src/commands/local/help/topics.rs", "links of the manual"),
 ];
 
-/// The lines of code, without comments, unit tests and the constants that hold the help of a command.
+/// The lines of code, without comments, unit tests and the constants that hold the help of a
+/// command.
 fn lines_outside_help(text: &str) -> Vec<&str> {
     let code = text.split("\nmod tests {").next().unwrap();
     let mut is_help = false;

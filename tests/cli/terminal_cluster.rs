@@ -10,7 +10,8 @@ use crate::support::{
     words,
 };
 
-/// `member list` and `endpoint status` wait for a part of the timeout, which must be enough on a busy machine.
+/// `member list` and `endpoint status` wait for a part of the timeout, which must be enough on a
+/// busy machine.
 const PATIENT: &str = "--command-timeout 50s";
 
 /// The lines that stay on the screen. A line that is too long counts as several.

@@ -72,7 +72,8 @@ impl TlsServer {
         self.use_certificate(&self.authority.sign("server", &usual));
     }
 
-    /// A `get` with these flags. They may contain `{tls}`, `{tls6}`, `{plain}`, `{folder}` and `{ca}`.
+    /// A `get` with these flags. They may contain `{tls}`, `{tls6}`, `{plain}`, `{folder}` and
+    /// `{ca}`.
     fn get(&self, flags: &str) -> Program {
         offline_line(&self.fill(&format!("get k {flags}")))
     }

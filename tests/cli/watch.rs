@@ -229,8 +229,8 @@ fn closed_pipe_ends_a_watch_silently() {
     assert_eq!(ended.join().unwrap(), (0, String::new()));
 }
 
-/// The server sends past events of 12 MB as one message in fragments. Neither etcd-client's size limit nor a smaller one of
-/// the user ends the watch.
+/// The server sends past events of 12 MB as one message in fragments. Neither etcd-client's size
+/// limit nor a smaller one of the user ends the watch.
 #[test]
 fn watch_receives_large_past_events() {
     SERVERS.each_deployment(|server| {

@@ -1,7 +1,8 @@
-//! Measures the time and memory that the library needs for a snapshot: `cargo run --profile bench --example measure backup.db`.
+//! Measures the time and memory that the library needs for a snapshot:
+//! `cargo run --profile bench --example measure backup.db`.
 //!
-//! With the path of etcdutl as a second argument, both do the same work in turns. More arguments select steps by their
-//! names. Times are medians, first on the clock and then of the processors.
+//! With the path of etcdutl as a second argument, both do the same work in turns. More arguments
+//! select steps by their names. Times are medians, first on the clock and then of the processors.
 
 use std::error::Error;
 use std::fs::{self, File};

@@ -150,7 +150,8 @@ impl<'a> Backend<'a> {
         Ok(self.value("auth", "authEnabled")? == Some(&[1]))
     }
 
-    /// Version of the cluster, for example `3.6.0`. A new cluster has none until its members agree on one.
+    /// Version of the cluster, for example `3.6.0`. A new cluster has none until its members agree
+    /// on one.
     pub fn cluster_version(&self) -> Result<Option<String>, Damage> {
         let version = self.value("cluster", "clusterVersion")?;
         Ok(version.map(text))
@@ -213,7 +214,8 @@ impl<'a> Backend<'a> {
         }
     }
 
-    /// Decodes the entries of a bucket. A missing bucket counts as empty, because older etcd versions lack some buckets.
+    /// Decodes the entries of a bucket. A missing bucket counts as empty, because older etcd
+    /// versions lack some buckets.
     pub(crate) fn decode<T>(
         &self,
         bucket: &str,
@@ -292,7 +294,8 @@ impl User {
             (4, Value::Bytes(bytes)) => options = bytes,
             _ => (),
         })?;
-        // Drop the hash of a `no_password` user: etcd 3.4 stores a new password for that user, but never accepts it.
+        // Drop the hash of a `no_password` user: etcd 3.4 stores a new password for that user, but
+        // never accepts it.
         protobuf::fields(options, |number, value| {
             if matches!((number, value), (1, Value::Number(1..))) {
                 user.password_hash = None;
@@ -328,11 +331,13 @@ impl Permission {
     }
 }
 
-/// The buckets whose entries have a known format: `key`, and the buckets that [`is_decodable`] checks.
+/// The buckets whose entries have a known format: `key`, and the buckets that [`is_decodable`]
+/// checks.
 pub(crate) const KNOWN_BUCKETS: [&[u8]; 7] =
     [b"key", b"members", b"lease", b"alarm", b"authUsers", b"authRoles", b"meta"];
 
-/// Whether an entry has the format of its bucket. Entries that later versions of etcd may add are accepted.
+/// Whether an entry has the format of its bucket. Entries that later versions of etcd may add are
+/// accepted.
 pub(crate) fn is_decodable(bucket: &[u8], key: &[u8], value: &[u8]) -> bool {
     match (bucket, key) {
         (b"members", _) => Member::decode(key, value).is_some(),

@@ -13,7 +13,8 @@ pub enum Checksum {
     Wrong,
 }
 
-/// A database's length is a multiple of this number, so etcd recognises a checksum by the 32 extra bytes.
+/// A database's length is a multiple of this number, so etcd recognises a checksum by the 32 extra
+/// bytes.
 const SECTOR: usize = 512;
 
 impl Checksum {
@@ -28,7 +29,8 @@ impl Checksum {
         }
     }
 
-    /// Fails if the file's length fits neither a plain database nor one with a checksum. etcd finds no checksum in such a file.
+    /// Fails if the file's length fits neither a plain database nor one with a checksum. etcd finds
+    /// no checksum in such a file.
     pub fn check_length(file: &[u8]) -> Result<(), Damage> {
         match file.len() % SECTOR {
             0 | 32 => Ok(()),

@@ -19,8 +19,9 @@ pub struct NewCluster {
 const TERM: u64 = 1;
 
 impl NewCluster {
-    /// Creates a cluster from each member's name and peer URLs. The token makes the IDs differ from other clusters with the same
-    /// URLs. Returns `None` if there is no member, a member has no URL, or a name or URL is duplicated.
+    /// Creates a cluster from each member's name and peer URLs. The token makes the IDs differ from
+    /// other clusters with the same URLs. Returns `None` if there is no member, a member has no
+    /// URL, or a name or URL is duplicated.
     pub fn new(
         members: impl IntoIterator<Item = (String, Vec<String>)>,
         token: &str,
@@ -93,7 +94,8 @@ impl NewCluster {
         voters.number(5, 0)
     }
 
-    /// Builds the v2 store with the member list, because etcd up to 3.6 reads the members from there.
+    /// Builds the v2 store with the member list, because etcd up to 3.6 reads the members from
+    /// there.
     fn version_2_store(&self) -> Json {
         let folder = |path: &str, children: Json| json!({"Path": path, "Children": children});
         let members = self.members.iter().map(|member| {

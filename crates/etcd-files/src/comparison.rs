@@ -6,8 +6,8 @@ use crate::protobuf::Message;
 use crate::{Backend, Damage, Error, Record};
 
 impl<'a> Backend<'a> {
-    /// Returns the first revision at which the key changes in the two databases differ. Changes that one database has compacted
-    /// or has not reached yet do not count as a difference.
+    /// Returns the first revision at which the key changes in the two databases differ. Changes
+    /// that one database has compacted or has not reached yet do not count as a difference.
     pub fn first_difference(&self, other: &Backend<'a>) -> Result<Option<i64>, Error> {
         let last = self.revision()?.min(other.revision()?);
         let compacted = [self.compact_revision()?, other.compact_revision()?];
@@ -16,11 +16,13 @@ impl<'a> Backend<'a> {
         if difference.is_some() || compacted.iter().any(|it| *it > last) {
             return Ok(difference);
         }
-        // A compaction never removes a key that still exists, so compare the current keys without allowing for compactions.
+        // A compaction never removes a key that still exists, so compare the current keys without
+        // allowing for compactions.
         Ok(first_difference([self.keys(last)?, other.keys(last)?], [0, 0])?)
     }
 
-    /// Calls `handle` for each current key whose latest record is missing from the other database, including its history.
+    /// Calls `handle` for each current key whose latest record is missing from the other database,
+    /// including its history.
     pub fn each_key_missing_from(
         &self,
         other: &Backend<'_>,
@@ -40,8 +42,8 @@ impl<'a> Backend<'a> {
         Ok(())
     }
 
-    /// Encodes the key and value of the current revision's last put, as they appear in the logged request. Returns `None` if the
-    /// revision ends with a deletion or was created by a restore.
+    /// Encodes the key and value of the current revision's last put, as they appear in the logged
+    /// request. Returns `None` if the revision ends with a deletion or was created by a restore.
     pub fn last_put(&self) -> Result<Option<Vec<u8>>, Damage> {
         let Some(keys) = self.database().bucket("key")? else {
             return Ok(None);
@@ -78,7 +80,8 @@ impl<'a> Backend<'a> {
     }
 }
 
-/// Returns the first revision at which two record streams differ. Each stream may lack records up to its compacted revision.
+/// Returns the first revision at which two record streams differ. Each stream may lack records up
+/// to its compacted revision.
 fn first_difference<'a>(
     [mut ours, mut theirs]: [impl Iterator<Item = Result<Record<'a>, Damage>>; 2],
     [our_compaction, their_compaction]: [i64; 2],

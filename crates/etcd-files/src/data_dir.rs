@@ -1,4 +1,5 @@
-//! Checks that a member's files are consistent with each other, using the rules that etcd applies at startup.
+//! Checks that a member's files are consistent with each other, using the rules that etcd applies
+//! at startup.
 
 use std::path::{Path, PathBuf};
 use std::{fmt, fs, io};
@@ -16,8 +17,9 @@ pub struct DataDir {
     pub log: LogContent,
     /// Index of the last entry that the database has applied.
     pub applied_index: u64,
-    /// Number of log entries that the database has not applied. Among the entries still in the log, only writes to keys, leases,
-    /// users and roles count. It is above 0 after most crashes; etcd applies these entries at its next start.
+    /// Number of log entries that the database has not applied. Among the entries still in the log,
+    /// only writes to keys, leases, users and roles count. It is above 0 after most crashes; etcd
+    /// applies these entries at its next start.
     pub missing_entries: u64,
     /// The first contradiction between the files.
     pub mismatch: Option<Mismatch>,
@@ -26,28 +28,31 @@ pub struct DataDir {
 /// A contradiction between the files of a member. The numbers are raft indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mismatch {
-    /// The log records a snapshot at this index, but there is no readable `.snap` file that the log can continue from.
+    /// The log records a snapshot at this index, but there is no readable `.snap` file that the log
+    /// can continue from.
     SnapFileMissing(u64),
     /// The log lacks entries that follow this one.
     EntriesMissing(u64),
     /// The database is older than this snapshot.
     DatabaseBehind(u64),
-    /// The log ends at this entry, but the database has applied later ones. etcd still starts. Either the member crashed before
-    /// the log was synced, or the end of the log was lost.
+    /// The log ends at this entry, but the database has applied later ones. etcd still starts.
+    /// Either the member crashed before the log was synced, or the end of the log was lost.
     LogBehind(u64),
 }
 
-/// How many times to try the check. A running etcd can append to or remove a file during the read, so one failure may be
-/// transient.
+/// How many times to try the check. A running etcd can append to or remove a file during the read,
+/// so one failure may be transient.
 const ATTEMPTS: usize = 3;
 /// The first version that starts without `.snap` files.
 const WITHOUT_SNAP_FILES: StorageVersion = StorageVersion { major: 3, minor: 7 };
 /// The first version that saves its applied index after every entry.
 const SAVES_EACH_INDEX: StorageVersion = StorageVersion { major: 3, minor: 5 };
 
-/// Whether the path is not a data directory, but the directory `member` inside one, or a copy of it with any name.
+/// Whether the path is not a data directory, but the directory `member` inside one, or a copy of it
+/// with any name.
 pub fn is_member_dir(path: &Path) -> bool {
-    // The database may be lost. `wal` alone proves nothing, because etcd's --wal-dir can be inside its data directory.
+    // The database may be lost. `wal` alone proves nothing, because etcd's --wal-dir can be inside
+    // its data directory.
     let has_log = path.join("snap").is_dir() && path.join("wal").is_dir();
     !path.join("member").exists() && (has_log || path.join("snap/db").is_file())
 }
@@ -58,10 +63,12 @@ pub fn member_dir(path: &Path) -> PathBuf {
 }
 
 impl DataDir {
-    /// Checks the files of a member, which may be running. `wal_dir` is the directory of the log, if it is not in the data
-    /// directory. Fails if the log is damaged or missing, or if the database can't be read.
+    /// Checks the files of a member, which may be running. `wal_dir` is the directory of the log,
+    /// if it is not in the data directory. Fails if the log is damaged or missing, or if the
+    /// database can't be read.
     ///
-    /// Reads only the applied index and the version from the database; [`Summary`](crate::Summary) checks all pages.
+    /// Reads only the applied index and the version from the database; [`Summary`](crate::Summary)
+    /// checks all pages.
     pub fn check(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self, FileError> {
         let member = member_dir(data_dir);
         let snap_dir = member.join("snap");
@@ -73,7 +80,8 @@ impl DataDir {
     }
 
     fn compare(snap_dir: &Path, wal_dir: &Path) -> Result<Self, FileError> {
-        // Read the log first. etcd commits the database before it logs a snapshot, so the database can't wrongly seem behind.
+        // Read the log first. etcd commits the database before it logs a snapshot, so the database
+        // can't wrongly seem behind.
         let log = LogContent::read(wal_dir)?;
         let path = snap_dir.join("db");
         let database = DatabaseState::read(&path).map_err(|it| FileError::new(&path, it))?;
@@ -103,7 +111,8 @@ impl DatabaseState {
         let file = MappedFile::open(path)?;
         let backend = Backend::parse(&file)?;
         let applied_index = backend.applied_index();
-        // Fall back to the cluster version, because a new cluster records its storage version only after a few seconds.
+        // Fall back to the cluster version, because a new cluster records its storage version only
+        // after a few seconds.
         let version = match backend.storage_version() {
             Ok(None) => backend.cluster_version(),
             version => version,
@@ -130,7 +139,8 @@ fn find_mismatch(
     let newest = log.last_snapshot().index;
     let start = if database.needs_snap_file { newest_snap_file(log, snap_dir)? } else { newest };
     let is_continued = |index| log.first_file_index().max(log.start_index) <= index;
-    // An outdated database is fine if one from the leader is waiting, because etcd switches to that one.
+    // An outdated database is fine if one from the leader is waiting, because etcd switches to that
+    // one.
     let has_received = || snap_dir.join(format!("{start:016x}.snap.db")).exists();
     Ok(if !is_continued(newest) {
         Some(Mismatch::EntriesMissing(newest))
@@ -162,7 +172,8 @@ fn newest_snap_file(log: &LogContent, snap_dir: &Path) -> Result<u64, FileError>
     Ok(0)
 }
 
-/// Whether the request writes keys, leases, users or roles. After other requests, etcd does not always save its applied index.
+/// Whether the request writes keys, leases, users or roles. After other requests, etcd does not
+/// always save its applied index.
 pub(crate) fn is_write(entry: LogEntry<'_>) -> bool {
     let mut is_write = false;
     protobuf::fields(entry.request, |field, _| {

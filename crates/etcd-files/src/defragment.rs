@@ -17,7 +17,8 @@ const TEMPORARY: &str = "db.tmp.";
 
 /// Replaces the `db` file of a stopped member by a copy without free pages.
 ///
-/// Nothing is changed if this fails or is cancelled in time. Fails with `WouldBlock` while etcd is running.
+/// Nothing is changed if this fails or is cancelled in time. Fails with `WouldBlock` while etcd is
+/// running.
 pub fn defragment(path: impl AsRef<Path>, is_cancelled: &AtomicBool) -> Result<(), Error> {
     // Resolve symlinks, so that the target file is replaced and not the link.
     let path = fs::canonicalize(path)?;
@@ -34,14 +35,16 @@ pub fn defragment(path: impl AsRef<Path>, is_cancelled: &AtomicBool) -> Result<(
     // Close the old file on Windows, which can't replace an open file.
     let old = cfg!(unix).then_some(old);
     new.persist(&path).map_err(|error| error.error)?;
-    // Invalidate the old file only after the folder is synced, because until then a power failure can bring that file back.
+    // Invalidate the old file only after the folder is synced, because until then a power failure
+    // can bring that file back.
     if sync_folder(folder).is_ok() {
         let _ = old.map(invalidate);
     }
     Ok(())
 }
 
-/// Removes the temporary databases that killed processes left behind. etcd before 3.7 also does this at startup.
+/// Removes the temporary databases that killed processes left behind. etcd before 3.7 also does
+/// this at startup.
 fn remove_leftovers(folder: &Path) -> io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
@@ -96,7 +99,8 @@ fn copy_owner(_: &File, _: &File) -> io::Result<()> {
 
 /// Zeroes the meta pages of a replaced file, so that etcd refuses it.
 ///
-/// An etcd that started in the meantime has opened the old file and is waiting for its lock. Its writes there would be lost.
+/// An etcd that started in the meantime has opened the old file and is waiting for its lock. Its
+/// writes there would be lost.
 #[cfg(unix)]
 fn invalidate(mut file: File) -> io::Result<()> {
     use std::io::Read;
@@ -140,13 +144,15 @@ impl Database<'_> {
 /// The name of a bucket, and its value in the list of buckets.
 type BucketRoot<'a> = (&'a [u8], Vec<u8>);
 
-/// Writes a database to an empty file and returns its size. `write_buckets` must return the buckets sorted by name.
+/// Writes a database to an empty file and returns its size. `write_buckets` must return the buckets
+/// sorted by name.
 pub(crate) fn write_database<'a>(
     out: &mut (impl Write + Seek),
     page_size: u64,
     write_buckets: impl FnOnce(&mut PageWriter<'_>) -> Result<Vec<BucketRoot<'a>>, Error>,
 ) -> Result<u64, Error> {
-    // Skip the two meta pages for now, because they point to the root, which is known only at the end.
+    // Skip the two meta pages for now, because they point to the root, which is known only at the
+    // end.
     out.seek(SeekFrom::Start(2 * page_size))?;
     let mut pages = PageWriter::new(out, page_size as usize, 2);
     let roots = write_buckets(&mut pages)?;

@@ -10,8 +10,8 @@ type Entries = BTreeMap<Vec<u8>, Vec<u8>>;
 
 /// Changes to a database, written as one transaction.
 ///
-/// New pages are appended and old pages stay untouched, so the file is always valid, with either all changes or none. Changes to
-/// the same bucket do not add up: only the last one takes effect.
+/// New pages are appended and old pages stay untouched, so the file is always valid, with either
+/// all changes or none. Changes to the same bucket do not add up: only the last one takes effect.
 #[derive(Debug)]
 pub struct Edit<'a> {
     database: Database<'a>,
@@ -29,7 +29,8 @@ impl<'a> Edit<'a> {
         Ok(Self { database: *database, pages: Vec::new(), buckets: buckets.collect() })
     }
 
-    /// Replaces the entries of a small bucket, and creates it if it does not exist. `change` gets the old entries.
+    /// Replaces the entries of a small bucket, and creates it if it does not exist. `change` gets
+    /// the old entries.
     pub fn update(
         &mut self,
         bucket: &str,

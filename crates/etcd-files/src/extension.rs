@@ -45,7 +45,8 @@ impl Extension {
         self.last.main
     }
 
-    /// Sets whether to add a lease even if no changed key is attached to it. The base database's leases are always kept.
+    /// Sets whether to add a lease even if no changed key is attached to it. The base database's
+    /// leases are always kept.
     pub fn keep_lease(&mut self, id: i64, is_kept: bool) {
         if is_kept {
             self.kept_leases.insert(id);
@@ -98,9 +99,9 @@ impl Extension {
         Ok(())
     }
 
-    /// Writes `base` plus the changes to a temporary file without a checksum. The lease TTLs in `ttls` override the TTLs in
-    /// `base`, because a lease ID can be granted again. Leases in neither get `default_ttl`, because a key whose lease is missing
-    /// would never expire.
+    /// Writes `base` plus the changes to a temporary file without a checksum. The lease TTLs in
+    /// `ttls` override the TTLs in `base`, because a lease ID can be granted again. Leases in
+    /// neither get `default_ttl`, because a key whose lease is missing would never expire.
     pub fn finish(
         self,
         base: &Backend<'_>,
@@ -131,7 +132,8 @@ impl Backend<'_> {
         for key in COMPACTION_KEYS {
             meta.insert(key.into(), Revision { main, sub: 0 }.encode());
         }
-        // Keep the last record even if it is a deletion, because a restore bumps the revision starting from that record.
+        // Keep the last record even if it is a deletion, because a restore bumps the revision
+        // starting from that record.
         let last = (0..).zip(self.records()).last().map(|(number, _)| number);
         let is_kept = |number| latest.contains(number) || Some(number) == last;
         self.rewrite(is_kept, &[], ("meta", &meta))
@@ -142,8 +144,8 @@ impl Backend<'_> {
         Ok(entries.collect::<Result<_, _>>()?)
     }
 
-    /// Copies the database to a temporary file. Keeps the records that `is_kept` selects, adds the `appended` records, and
-    /// replaces the entries of the bucket `replaced`.
+    /// Copies the database to a temporary file. Keeps the records that `is_kept` selects, adds the
+    /// `appended` records, and replaces the entries of the bucket `replaced`.
     fn rewrite(
         &self,
         is_kept: impl Fn(u64) -> bool,

@@ -1,4 +1,5 @@
-//! Keeps the process alive when a mapped page can't be read, because the file was truncated or the disk failed.
+//! Keeps the process alive when a mapped page can't be read, because the file was truncated or the
+//! disk failed.
 
 #![allow(unsafe_code, reason = "signal handlers need it")]
 
@@ -14,12 +15,13 @@ use libc::{c_int, c_void, siginfo_t};
 static FAULT: AtomicUsize = AtomicUsize::new(0);
 static PAGE_SIZE: AtomicUsize = AtomicUsize::new(0);
 
-/// Installs a SIGBUS handler, so that an unreadable page reads as zeros instead of killing the process. See [`has_fault`].
+/// Installs a SIGBUS handler, so that an unreadable page reads as zeros instead of killing the
+/// process. See [`has_fault`].
 pub(crate) fn tolerate(map: Range<*const u8>) {
     static INSTALLED: Once = Once::new();
     INSTALLED.call_once(|| {
-        // SAFETY: `sysconf` has no preconditions. The handler calls only signal-safe functions, and `sigaction` gets initialised
-        // memory.
+        // SAFETY: `sysconf` has no preconditions. The handler calls only signal-safe functions, and
+        // `sigaction` gets initialised memory.
         unsafe {
             let size = libc::sysconf(libc::_SC_PAGESIZE);
             PAGE_SIZE.store(size.try_into().unwrap_or(0), Ordering::Relaxed);
@@ -41,11 +43,13 @@ pub(crate) fn has_fault(map: Range<*const u8>) -> bool {
     (map.start.addr()..map.end.addr()).contains(&fault)
 }
 
-/// The SIGBUS handler. Maps zeros over the unreadable page, as systemd does. A SIGBUS with any other cause kills the process.
+/// The SIGBUS handler. Maps zeros over the unreadable page, as systemd does. A SIGBUS with any
+/// other cause kills the process.
 extern "C" fn on_fault(_: c_int, info: *mut siginfo_t, _: *mut c_void) {
     let size = PAGE_SIZE.load(Ordering::Relaxed);
-    // SAFETY: The kernel passes a valid `info`. If it names an address, reading there has failed, so nothing else is mapped
-    // there that could be lost. `mmap`, `sigaction` and atomic numbers can be used in signal handlers.
+    // SAFETY: The kernel passes a valid `info`. If it names an address, reading there has failed,
+    // so nothing else is mapped there that could be lost. `mmap`, `sigaction` and atomic numbers
+    // can be used in signal handlers.
     unsafe {
         let address = (*info).si_addr().addr();
         if (*info).si_code == libc::BUS_ADRERR && address != 0 && size != 0 {
@@ -61,7 +65,8 @@ extern "C" fn on_fault(_: c_int, info: *mut siginfo_t, _: *mut c_void) {
         default.sa_sigaction = libc::SIG_DFL;
         libc::sigaction(libc::SIGBUS, &raw const default, null_mut());
         if (*info).si_code != libc::BUS_ADRERR {
-            // Raise the signal again: another process sent it, so it would not recur when the handler returns.
+            // Raise the signal again: another process sent it, so it would not recur when the
+            // handler returns.
             libc::raise(libc::SIGBUS);
         }
     }

@@ -13,9 +13,10 @@ use crate::meta::Meta;
 
 /// A memory-mapped file.
 ///
-/// It holds the same shared lock as etcd's own tools, so etcd can't start on the file. If another program truncates the file, the
-/// missing part reads as zeros, so call [`check_complete`](Self::check_complete) after reading. On Unix, opening a file installs
-/// a SIGBUS handler for this purpose.
+/// It holds the same shared lock as etcd's own tools, so etcd can't start on the file. If another
+/// program truncates the file, the missing part reads as zeros, so call
+/// [`check_complete`](Self::check_complete) after reading. On Unix, opening a file installs a
+/// SIGBUS handler for this purpose.
 #[derive(Debug)]
 pub struct MappedFile {
     map: Mmap,
@@ -31,15 +32,17 @@ impl MappedFile {
         Self::of(File::open(path)?)
     }
 
-    /// Maps an open file. Fails with `InvalidData` if it is a database from a machine with another byte order.
+    /// Maps an open file. Fails with `InvalidData` if it is a database from a machine with another
+    /// byte order.
     pub fn of(file: File) -> io::Result<Self> {
-        // Ignore other lock errors: on a file system without locks, there is no way to detect a running etcd.
+        // Ignore other lock errors: on a file system without locks, there is no way to detect a
+        // running etcd.
         let is_in_use = matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock));
         Self::map(file, is_in_use)?.in_native_order()
     }
 
-    /// Opens a file that is going to be changed. etcd can't start on it meanwhile. Fails with `WouldBlock` if another
-    /// process uses it.
+    /// Opens a file that is going to be changed. etcd can't start on it meanwhile. Fails with
+    /// `WouldBlock` if another process uses it.
     pub(crate) fn open_exclusively(path: &Path) -> io::Result<Self> {
         let file = File::options().read(true).write(true).open(path)?;
         file.try_lock()?;
@@ -70,9 +73,9 @@ impl MappedFile {
         if !file.metadata()?.is_file() {
             return Err(io::Error::new(io::ErrorKind::InvalidInput, "not a regular file"));
         }
-        // SAFETY: Programs that respect the lock do not write to the file. A running etcd holds a lock of its own; it
-        // never shortens the file, and writes to pages of the latest transaction only after the next one. `has_changed`
-        // detects that.
+        // SAFETY: Programs that respect the lock do not write to the file. A running etcd holds a
+        // lock of its own; it never shortens the file, and writes to pages of the latest
+        // transaction only after the next one. `has_changed` detects that.
         let map = unsafe { Mmap::map(&file) }?;
         #[cfg(unix)]
         map.advise(memmap2::Advice::Sequential)?;
@@ -95,7 +98,8 @@ impl MappedFile {
         self.file
     }
 
-    /// When the file last changed. On Unix this is the ctime, which a copy that preserves timestamps cannot set back.
+    /// When the file last changed. On Unix this is the ctime, which a copy that preserves
+    /// timestamps cannot set back.
     pub fn changed_at(&self) -> io::Result<SystemTime> {
         let metadata = self.file.metadata()?;
         #[cfg(unix)]
@@ -116,7 +120,8 @@ impl MappedFile {
         self.is_in_use
     }
 
-    /// Fails if part of the file was missing or unreadable when it was accessed. In that case, discard everything read from it.
+    /// Fails if part of the file was missing or unreadable when it was accessed. In that case,
+    /// discard everything read from it.
     pub fn check_complete(&self) -> io::Result<()> {
         if self.file.metadata()?.len() < self.map.len() as u64 {
             return Err(io::Error::other("it became shorter while it was read"));
@@ -130,7 +135,8 @@ impl MappedFile {
 
     /// Whether the file's latest transaction is no longer `transaction`.
     ///
-    /// If so, etcd may have overwritten pages of the earlier transaction, so data read from them is unreliable.
+    /// If so, etcd may have overwritten pages of the earlier transaction, so data read from them is
+    /// unreliable.
     pub fn has_changed(&self, transaction: u64) -> io::Result<bool> {
         let mut file = &self.file;
         file.rewind()?;

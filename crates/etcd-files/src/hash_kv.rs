@@ -2,10 +2,11 @@ use crate::latest::{Finder, Latest};
 use crate::{Backend, Error, Revision};
 
 impl Backend<'_> {
-    /// The hash of all keys and their history as of a revision, as the members of a cluster and `etcdutl hashkv` compute
-    /// it.
+    /// The hash of all keys and their history as of a revision, as the members of a cluster and
+    /// `etcdutl hashkv` compute it.
     ///
-    /// The hash also depends on the last compaction. `revision` should be between the compacted revision and the latest one.
+    /// The hash also depends on the last compaction. `revision` should be between the compacted
+    /// revision and the latest one.
     pub fn hash_kv(&self, revision: i64) -> Result<u32, Error> {
         let compacted = self.compact_revision()?;
         let kept = match compacted {
@@ -24,7 +25,8 @@ impl Backend<'_> {
             }
             let is_old = at <= compacted;
             let is_removed = is_old && kept.as_ref().is_some_and(|kept| !kept.contains(index));
-            // Skip deletions at the compacted revision, because only some etcd versions remove them.
+            // Skip deletions at the compacted revision, because only some etcd versions remove
+            // them.
             let may_be_removed = is_deletion && at == compacted;
             if !is_removed && !may_be_removed {
                 hash = crc32c::crc32c_append(hash, key);

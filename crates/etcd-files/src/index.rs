@@ -15,8 +15,8 @@ use crate::{Backend, Error, MappedFile, Record};
 
 /// A sorted index of the keys in a range, as of one revision.
 ///
-/// The database orders its records by revision, not by key. The index stores only each record's location in the file, and spills
-/// to a temporary file if there are many keys.
+/// The database orders its records by revision, not by key. The index stores only each record's
+/// location in the file, and spills to a temporary file if there are many keys.
 #[derive(Clone, Debug)]
 pub struct Index {
     locations: Locations,
@@ -92,7 +92,8 @@ impl Index {
         self.locations().is_empty()
     }
 
-    /// Fails if part of the temporary file was unreadable when it was accessed. In that case, discard everything read from it.
+    /// Fails if part of the temporary file was unreadable when it was accessed. In that case,
+    /// discard everything read from it.
     pub fn check_complete(&self) -> io::Result<()> {
         match &self.locations {
             Locations::InMemory(_) => Ok(()),
@@ -100,12 +101,14 @@ impl Index {
         }
     }
 
-    /// The record at position `number` in key order, counting from 0. `file` must be the content that the index was built from.
+    /// The record at position `number` in key order, counting from 0. `file` must be the content
+    /// that the index was built from.
     pub fn record<'a>(&self, file: &'a [u8], number: usize) -> Option<Record<'a>> {
         Record::decode_entry(self.entry(file, number)?)
     }
 
-    /// Like [`record`](Self::record), but returns the record still encoded, as a `KeyValue` message of etcd's API.
+    /// Like [`record`](Self::record), but returns the record still encoded, as a `KeyValue` message
+    /// of etcd's API.
     pub fn encoded<'a>(&self, file: &'a [u8], number: usize) -> &'a [u8] {
         let entry = self.entry(file, number);
         entry.and_then(|entry| entry.get(REVISION..)).unwrap_or_default()
@@ -150,8 +153,8 @@ impl Location {
     }
 }
 
-/// Prefetches the next records into the CPU cache. They are scattered over the file, so loading them one at a time is much
-/// slower.
+/// Prefetches the next records into the CPU cache. They are scattered over the file, so loading
+/// them one at a time is much slower.
 fn fetch(locations: &[Entry], file: &[u8], size: usize) {
     const TOGETHER: usize = 16;
     const CACHE_LINE: usize = 64;
@@ -167,7 +170,8 @@ fn fetch(locations: &[Entry], file: &[u8], size: usize) {
 pub(crate) struct Builder<'a> {
     file: &'a [u8],
     locations: Vec<SortedLocation>,
-    /// At this many locations, superseded changes are dropped. If that frees too little, the rest is spilled to a file.
+    /// At this many locations, superseded changes are dropped. If that frees too little, the rest
+    /// is spilled to a file.
     limit: usize,
     scratch: Scratch,
     /// The range of each sorted run in the scratch file.
@@ -177,7 +181,8 @@ pub(crate) struct Builder<'a> {
     last: &'a [u8],
     /// The common prefix of all keys.
     common: &'a [u8],
-    /// How many leading locations have a stale `head`, which no longer holds the bytes right after `common`.
+    /// How many leading locations have a stale `head`, which no longer holds the bytes right after
+    /// `common`.
     outdated: usize,
 }
 
@@ -213,7 +218,8 @@ impl<'a> Builder<'a> {
     /// Adds a record. `key` and `value` are its raw entry, and must be slices of the file.
     pub(crate) fn add(&mut self, key: &[u8], value: &[u8], record: &Record<'a>) {
         let length = u32::try_from(key.len() + value.len());
-        // Skip the empty key that a restore adds to bump the revision, because no client can read it.
+        // Skip the empty key that a restore adds to bump the revision, because no client can read
+        // it.
         let (Ok(length), false) = (length, record.key.is_empty()) else {
             return;
         };
@@ -282,7 +288,8 @@ impl<'a> Builder<'a> {
 
     /// Sorts the locations by key, and keeps the last change of each key.
     ///
-    /// Keys are scattered over the file, so each pass compares only a few key bytes, which are copied next to the location.
+    /// Keys are scattered over the file, so each pass compares only a few key bytes, which are
+    /// copied next to the location.
     fn sort(&mut self) {
         if self.is_sorted {
             return;
@@ -324,7 +331,8 @@ impl<'a> Builder<'a> {
     }
 }
 
-/// The first unmerged location of a run. Ordered so that a max-heap yields the lowest key first, and its latest change first.
+/// The first unmerged location of a run. Ordered so that a max-heap yields the lowest key first,
+/// and its latest change first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Next<'a> {
     key: Reverse<&'a [u8]>,
@@ -393,7 +401,8 @@ fn common_length(locations: &[SortedLocation], file: &[u8], known: usize) -> usi
     bytes.len()
 }
 
-/// Packs a sort key: up to `HEAD` key bytes after the first `known`, then their count, or `HEAD + 1` if more bytes follow.
+/// Packs a sort key: up to `HEAD` key bytes after the first `known`, then their count, or
+/// `HEAD + 1` if more bytes follow.
 fn head(key: &[u8], known: usize) -> u128 {
     let rest = key.get(known..).unwrap_or_default();
     let head = rest.first_chunk().copied().unwrap_or_else(|| {

@@ -38,8 +38,8 @@ impl Latest {
 
 /// Finds the last record of each key.
 ///
-/// Stores a randomly seeded hash of each key, with its record number. The hashes are partitioned by their first byte, so that the
-/// hash set for one part fits into the CPU cache.
+/// Stores a randomly seeded hash of each key, with its record number. The hashes are partitioned by
+/// their first byte, so that the hash set for one part fits into the CPU cache.
 pub(crate) struct Finder {
     hasher: RandomState,
     parts: Vec<Part>,
@@ -145,8 +145,8 @@ fn hash(entry: &Entry) -> u64 {
 /// A set of the hashes in one part.
 type Hashes = HashSet<u64, BuildHasherDefault<Rotated>>;
 
-/// A hasher that rotates a hash by one byte. All hashes in a part share their top byte, but `HashSet` needs variation in the
-/// highest and the lowest bits.
+/// A hasher that rotates a hash by one byte. All hashes in a part share their top byte, but
+/// `HashSet` needs variation in the highest and the lowest bits.
 #[derive(Default)]
 struct Rotated(u64);
 

@@ -77,7 +77,8 @@ impl<'a> Leaf<'a> {
     }
 }
 
-/// Iterates over the entries of a possibly damaged leaf. Yields `None` for each entry that lies outside `page`.
+/// Iterates over the entries of a possibly damaged leaf. Yields `None` for each entry that lies
+/// outside `page`.
 pub(crate) fn damaged_entries(page: &[u8]) -> impl Iterator<Item = Option<(&[u8], &[u8])>> {
     let (elements, _) = page.get(HEADER..).unwrap_or_default().as_chunks();
     let count = u16_at(page, 10).unwrap_or_default();

@@ -8,16 +8,17 @@ use crate::{Damage, Error, FileError, Log, LogRecord, MappedFile, RaftSnapshot};
 
 /// The state of a write-ahead log whose checksums are correct.
 ///
-/// Only one file is in memory at a time. Nothing is written or locked, so the member may be running. In that case a read can fail
-/// transiently and succeed when retried.
+/// Only one file is in memory at a time. Nothing is written or locked, so the member may be
+/// running. In that case a read can fail transiently and succeed when retried.
 #[derive(Debug)]
 pub struct LogContent {
     /// ID of the member that has written the log.
     pub member: u64,
-    /// The damage at which [`read_intact`](Self::read_intact) stopped. The other fields describe the records before it.
+    /// The damage at which [`read_intact`](Self::read_intact) stopped. The other fields describe
+    /// the records before it.
     pub damage: Option<FileError>,
-    /// Set if reading the last file stops early, for example at a block of zeros, although intact records follow. etcd treats
-    /// that as an interrupted write, and starts without those records.
+    /// Set if reading the last file stops early, for example at a block of zeros, although intact
+    /// records follow. etcd treats that as an interrupted write, and starts without those records.
     pub early_end: Option<FileError>,
     /// The raft snapshots that the log can continue from, oldest first.
     pub snapshots: Vec<RaftSnapshot>,
@@ -32,12 +33,13 @@ pub struct LogContent {
     access: Access,
     /// Number of entries in the files, including replaced ones.
     written: u64,
-    /// Where a new leader has replaced entries: the position among all written entries, and the first replaced index. Both
-    /// numbers ascend.
+    /// Where a new leader has replaced entries: the position among all written entries, and the
+    /// first replaced index. Both numbers ascend.
     replacements: Vec<(u64, u64)>,
     /// The first known index of each term, and that term. The indexes ascend.
     terms: Vec<(u64, u64)>,
-    /// An uncommitted snapshot from the leader. If etcd crashes before the commit, it continues with the old entries.
+    /// An uncommitted snapshot from the leader. If etcd crashes before the commit, it continues
+    /// with the old entries.
     received: Option<RaftSnapshot>,
 }
 
@@ -57,7 +59,8 @@ pub struct LogEntry<'a> {
     pub index: u64,
     /// Raft term.
     pub term: u64,
-    /// etcd's `InternalRaftRequest`, which can contain hashes of passwords. Empty for a new leader and for changes of members.
+    /// etcd's `InternalRaftRequest`, which can contain hashes of passwords. Empty for a new leader
+    /// and for changes of members.
     pub request: &'a [u8],
     /// ID of the member that the entry adds, changes or removes.
     pub changed_member: Option<u64>,
@@ -72,8 +75,9 @@ impl LogContent {
         log.damage.take().map_or(Ok(log), Err)
     }
 
-    /// Reads the log up to the first damage. With `needed`, files that contain only earlier entries are skipped, and a later gap
-    /// counts as damage. Without it, the log starts after its last gap.
+    /// Reads the log up to the first damage. With `needed`, files that contain only earlier entries
+    /// are skipped, and a later gap counts as damage. Without it, the log starts after its last
+    /// gap.
     pub fn read_intact(directory: &Path, needed: Option<u64>) -> Result<Self, FileError> {
         Self::read_with(directory, needed, Access::Copy)
     }
@@ -117,8 +121,9 @@ impl LogContent {
                 let Some(snapshot) = snapshot(message) else {
                     return Ok(());
                 };
-                // A member's own snapshot ends at one of its entries, and raft accepts the leader's snapshot only if it does not.
-                // So a snapshot that matches no entry came from the leader.
+                // A member's own snapshot ends at one of its entries, and raft accepts the leader's
+                // snapshot only if it does not. So a snapshot that matches no entry came from the
+                // leader.
                 let RaftSnapshot { index, term } = snapshot;
                 if index > self.start_index && self.term_of(index) != Some(term) {
                     self.received = Some(snapshot);
@@ -153,7 +158,8 @@ impl LogContent {
         Ok(())
     }
 
-    /// Replaces all entries with the leader's snapshot if that snapshot is committed; otherwise discards the snapshot.
+    /// Replaces all entries with the leader's snapshot if that snapshot is committed; otherwise
+    /// discards the snapshot.
     fn accept_received(&mut self, committed: u64, needed: Option<u64>) -> Result<(), Damage> {
         if let Some(snapshot) = self.received.take().filter(|it| it.index <= committed) {
             self.begin_after(snapshot.index, needed)?;
@@ -162,7 +168,8 @@ impl LogContent {
         Ok(())
     }
 
-    /// Drops all entries, so that the log starts after `index`. Fails if that leaves a gap after the `needed` entry.
+    /// Drops all entries, so that the log starts after `index`. Fails if that leaves a gap after
+    /// the `needed` entry.
     fn begin_after(&mut self, index: u64, needed: Option<u64>) -> Result<(), Damage> {
         let range = self.start_index..=self.last_index;
         if self.written > 0 && needed.is_some_and(|it| range.contains(&it) && it < index) {
@@ -192,8 +199,9 @@ impl LogContent {
         (index <= self.last_index).then_some(*term)
     }
 
-    /// The index of the last entry that a restore wrote, if the log starts with those entries. It is recognised by a snapshot in
-    /// term 1: that term ends with the first election, before a member takes any snapshot of its own.
+    /// The index of the last entry that a restore wrote, if the log starts with those entries. It
+    /// is recognised by a snapshot in term 1: that term ends with the first election, before a
+    /// member takes any snapshot of its own.
     pub fn restore_index(&self) -> Option<u64> {
         let first = self.snapshots.first().filter(|it| it.term == 1);
         first.map(|it| it.index)
@@ -204,14 +212,16 @@ impl LogContent {
         self.snapshots.last().copied().unwrap_or_default()
     }
 
-    /// The index in the oldest log file's name. etcd finds no log file for a snapshot with a lower index.
+    /// The index in the oldest log file's name. etcd finds no log file for a snapshot with a lower
+    /// index.
     pub(crate) fn first_file_index(&self) -> u64 {
         let first = self.files.first();
         first.and_then(|path| index_in_name(path)).unwrap_or(0)
     }
 
-    /// Reads the files again, and passes each entry after an index to `visit`, in their order. It skips entries that a new
-    /// leader has replaced, and those outside of `start_index` and `last_index`.
+    /// Reads the files again, and passes each entry after an index to `visit`, in their order. It
+    /// skips entries that a new leader has replaced, and those outside of `start_index` and
+    /// `last_index`.
     pub fn entries_after(
         &self,
         index: u64,
@@ -275,7 +285,8 @@ fn read_records(
                 map.check_complete()?;
             }
             match records.checksum() {
-                // A valid file starts with the member and cluster IDs, so an unchanged checksum means damage.
+                // A valid file starts with the member and cluster IDs, so an unchanged checksum
+                // means damage.
                 unchanged if unchanged == checksum => {
                     Err(Damage::of_file("the file of the log has no records").into())
                 }
@@ -373,8 +384,8 @@ mod tests {
         assert_eq!(read(None), (6, 8, false));
     }
 
-    /// Reads a log of entries (`e`) and snapshots (`s`) with index and term, and of commit indexes (`c`). Returns the
-    /// committed entries in the same notation, and `!` for damage.
+    /// Reads a log of entries (`e`) and snapshots (`s`) with index and term, and of commit indexes
+    /// (`c`). Returns the committed entries in the same notation, and `!` for damage.
     fn committed(records: &str, needed: Option<u64>) -> String {
         let records = records.split(' ').map(|record| {
             let (kind, numbers) = record.split_at(1);
@@ -405,7 +416,8 @@ mod tests {
     #[test]
     fn a_snapshot_from_the_leader_ends_the_earlier_entries() {
         for (rest, needed, expected) in [
-            // The snapshot ends among the entries that are not committed, with them, or behind them.
+            // The snapshot ends among the entries that are not committed, with them, or behind
+            // them.
             ("s3.3 c3 e4.3 c4", None, "e4.3"),
             ("s3.3 e4.3 c4", None, "e4.3"),
             ("s3.3 c3", None, ""),

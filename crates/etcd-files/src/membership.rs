@@ -1,7 +1,8 @@
-//! Reads the member list the way etcd up to 3.5 does: from the last `.snap` file and the log entries after it.
+//! Reads the member list the way etcd up to 3.5 does: from the last `.snap` file and the log
+//! entries after it.
 //!
-//! In those versions the database's list is unreliable: some 3.5 releases never update an entry, and a 3.4 restore keeps the old
-//! members.
+//! In those versions the database's list is unreliable: some 3.5 releases never update an entry,
+//! and a 3.4 restore keeps the old members.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -19,14 +20,14 @@ const SET_ATTRIBUTES: u64 = 1301;
 #[derive(Default)]
 struct Members {
     listed: BTreeMap<u64, Map<String, Json>>,
-    /// Added members that etcd presumably refused, for a duplicate URL or its default limit of one learner. They are kept because
-    /// the log records neither the actual limit nor the result.
+    /// Added members that etcd presumably refused, for a duplicate URL or its default limit of one
+    /// learner. They are kept because the log records neither the actual limit nor the result.
     refused: BTreeMap<u64, Map<String, Json>>,
 }
 
 impl Member {
-    /// Lists the members as of entry `end` or the commit index, whichever is later. Returns `None` if the files lack some
-    /// changes.
+    /// Lists the members as of entry `end` or the commit index, whichever is later. Returns `None`
+    /// if the files lack some changes.
     pub fn list_in_log(data_dir: &Path, wal_dir: &Path, end: u64) -> Option<Vec<Self>> {
         let log = LogContent::read_intact(wal_dir, None).ok()?;
         let (mut members, mut start) = (Members::default(), 0);
@@ -98,8 +99,8 @@ impl Members {
         Some(())
     }
 
-    /// Returns a member that is known to have run. That proves that etcd accepted it, so a member assumed to be refused is listed
-    /// after all, and replaces any member with the same URLs.
+    /// Returns a member that is known to have run. That proves that etcd accepted it, so a member
+    /// assumed to be refused is listed after all, and replaces any member with the same URLs.
     fn started(&mut self, id: u64) -> Option<&mut Map<String, Json>> {
         if !self.listed.contains_key(&id) {
             let member = self.refused.remove(&id)?;
@@ -109,7 +110,8 @@ impl Members {
         self.listed.get_mut(&id)
     }
 
-    /// Applies the request with which a member announces its name and its client URLs, in either version of the API.
+    /// Applies the request with which a member announces its name and its client URLs, in either
+    /// version of the API.
     fn publish(&mut self, request: &[u8]) -> Option<()> {
         if let Some(request) = v2_request(request) {
             let path = str::from_utf8(bytes(request, 3)).ok()?;

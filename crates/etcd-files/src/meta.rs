@@ -40,7 +40,8 @@ impl Meta {
         })
     }
 
-    /// Encodes the start of the meta page. It points to no free list, so bbolt finds the free pages itself.
+    /// Encodes the start of the meta page. It points to no free list, so bbolt finds the free pages
+    /// itself.
     pub(crate) fn encode(&self) -> Vec<u8> {
         let mut page = (self.transaction % 2).to_ne_bytes().to_vec();
         page.extend([META, 0, 0, 0].map(u16::to_ne_bytes).as_flattened());
@@ -71,7 +72,8 @@ impl Meta {
         u32_at(file, PAGE_HEADER) == Some(MAGIC.swap_bytes())
     }
 
-    /// The later of the intact meta pages. bbolt writes only one at a time, so the other may be damaged.
+    /// The later of the intact meta pages. bbolt writes only one at a time, so the other may be
+    /// damaged.
     pub(crate) fn latest(file: &[u8]) -> Option<Self> {
         let both = Self::both(file).into_iter().flatten();
         both.max_by_key(|meta| meta.transaction)

@@ -34,7 +34,8 @@ impl StorageVersion {
         if let Some(version) = backend.storage_version()? {
             return Ok(Self::parse(&version));
         }
-        // No version is recorded, so check for a term: etcd 3.5 writes one, earlier versions do not.
+        // No version is recorded, so check for a term: etcd 3.5 writes one, earlier versions do
+        // not.
         Ok(backend.applied_term()?.is_some().then_some(Self::FIRST))
     }
 }
@@ -106,7 +107,8 @@ pub fn migrate(
     Ok(current)
 }
 
-/// The minimum etcd version that can read the log entries since the last snapshot; `None` if no entry requires one.
+/// The minimum etcd version that can read the log entries since the last snapshot; `None` if no
+/// entry requires one.
 fn needed_version(log: &Path) -> Result<Option<StorageVersion>, FileError> {
     let log = LogContent::read(log)?;
     let mut needed = None;
@@ -116,7 +118,8 @@ fn needed_version(log: &Path) -> Result<Option<StorageVersion>, FileError> {
     Ok(needed)
 }
 
-/// The field number of a request, new in etcd 3.6, that does nothing but state the version required to read the log.
+/// The field number of a request, new in etcd 3.6, that does nothing but state the version required
+/// to read the log.
 const VERSION_TEST: u64 = 9900;
 
 /// The version that a request needs.

@@ -37,13 +37,14 @@ pub(crate) fn positions(index: usize, element: &[u8; ELEMENT]) -> (usize, [usize
     (number(element, 0), [key, value, end])
 }
 
-/// Converts the offset in field `at` of an element, which is relative to the element, into a position in the page.
+/// Converts the offset in field `at` of an element, which is relative to the element, into a
+/// position in the page.
 pub(crate) fn position(index: usize, element: &[u8; ELEMENT], at: usize) -> usize {
     (HEADER + ELEMENT * index).saturating_add(number(element, at))
 }
 
-/// Reads the 32-bit field number `at` of an element. A leaf element has four such fields; a branch element has two, followed by a
-/// 64-bit page number.
+/// Reads the 32-bit field number `at` of an element. A leaf element has four such fields; a branch
+/// element has two, followed by a 64-bit page number.
 pub(crate) fn number(element: &[u8; ELEMENT], at: usize) -> usize {
     u32_at(element, 4 * at).unwrap_or_default() as usize
 }

@@ -8,7 +8,8 @@ use crate::{Damage, Page, PageKind, Record, Revision};
 /// How many bytes of a key to keep: one more than the longest encoded revision.
 pub(crate) const PREFIX: usize = 19;
 
-/// Larger values are decoded only as key records, because decoding the other formats takes many times the value's size in memory.
+/// Larger values are decoded only as key records, because decoding the other formats takes many
+/// times the value's size in memory.
 const MAX_DECODED_VALUE: usize = 64 << 10;
 
 /// The beginning of a key.
@@ -30,7 +31,8 @@ impl Prefix {
         self.bytes.get(..self.len.into()).unwrap_or_default()
     }
 
-    /// Adds an entry's key to `order`, and returns whether it is in order. Only a truncated key may equal the next prefix.
+    /// Adds an entry's key to `order`, and returns whether it is in order. Only a truncated key may
+    /// equal the next prefix.
     pub(crate) fn follows<'a>(&'a self, order: &mut Order<'a>) -> bool {
         match usize::from(self.len) {
             PREFIX => order.accepts_branch(self.bytes()),
@@ -39,7 +41,8 @@ impl Prefix {
     }
 }
 
-/// A bucket's entry format, as an index into [`KNOWN_BUCKETS`]. All unknown buckets share the index past the end.
+/// A bucket's entry format, as an index into [`KNOWN_BUCKETS`]. All unknown buckets share the index
+/// past the end.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Format(u8);
 
@@ -58,8 +61,8 @@ impl Format {
 /// A callback that receives each record of a leaf.
 pub(crate) type Observer<'a> = &'a mut dyn FnMut(&Record<'_>);
 
-/// Limits the CPU time and memory spent on parsing pages. Bytes inside free pages and values can look like page headers, so
-/// without a limit the same bytes could be parsed many times.
+/// Limits the CPU time and memory spent on parsing pages. Bytes inside free pages and values can
+/// look like page headers, so without a limit the same bytes could be parsed many times.
 #[derive(Default)]
 pub(crate) struct Budget {
     /// Bytes of entries that may still be decoded.
@@ -120,8 +123,8 @@ impl Outline {
         Ok(Values::of(&page.leaf(EntryKind::Value)?, budget, see)?.map(Self::Values))
     }
 
-    /// Outlines a branch. A later page's header reads as an element with an empty key and ends the loop, so no element is read
-    /// twice.
+    /// Outlines a branch. A later page's header reads as an element with an empty key and ends the
+    /// loop, so no element is read twice.
     fn of_branch(page: &Page<'_>, budget: &mut Budget) -> Result<Self, Damage> {
         page.last_child()?;
         let (mut children, mut keys) = (Vec::new(), Vec::<Prefix>::new());
@@ -141,7 +144,8 @@ impl Outline {
     }
 }
 
-/// Narrows a page number to 32 bits. Saturating is safe, because the stream check refuses databases with that many pages.
+/// Narrows a page number to 32 bits. Saturating is safe, because the stream check refuses databases
+/// with that many pages.
 fn page_number(id: u64) -> u32 {
     u32::try_from(id).unwrap_or(u32::MAX)
 }
@@ -191,7 +195,8 @@ impl Values {
         Self { range: Some([Prefix::of(key); 2]), wrong_formats: 0, compaction: 0 }
     }
 
-    /// Checks the leaf on `page` as a part of a bucket. Returns the latest revision that the leaf records, or 0.
+    /// Checks the leaf on `page` as a part of a bucket. Returns the latest revision that the leaf
+    /// records, or 0.
     pub(crate) fn check(&self, page: u64, format: Format) -> Result<i64, Damage> {
         let revision = match (format.name(), &self.range) {
             _ if self.wrong_formats >> format.0 & 1 == 1 => None,
@@ -207,7 +212,8 @@ impl Values {
 
 impl Buckets {
     fn of(leaf: &Leaf<'_>, budget: &mut Budget, see: Observer<'_>) -> Result<Self, Damage> {
-        // Exceeding the budget counts as damage here, because real inline buckets always fit into a single page's budget.
+        // Exceeding the budget counts as damage here, because real inline buckets always fit into a
+        // single page's budget.
         let too_large = || Damage::of_page(leaf.page(), "a bucket can't be decoded");
         if !spend_on(leaf, budget) {
             return Err(too_large());

@@ -12,7 +12,8 @@ impl PageSet {
         Self { bits: vec![0; words], len: 0 }
     }
 
-    /// Adds `span` pages. Returns false if one of them is already in the set, or is not below the limit.
+    /// Adds `span` pages. Returns false if one of them is already in the set, or is not below the
+    /// limit.
     pub(crate) fn insert(&mut self, first: u64, span: u64) -> bool {
         (first..first.saturating_add(span)).all(|page| {
             let word = usize::try_from(page / 64).ok();

@@ -58,8 +58,8 @@ pub(crate) fn take_field<'a>(message: &mut &'a [u8]) -> Option<(u64, Value<'a>)>
     (tag >> 3 > 0).then_some((tag >> 3, value))
 }
 
-/// Consumes the integer `field` (below 16) if the message starts with it, and otherwise returns `default`. Returns `None` if the
-/// field is malformed.
+/// Consumes the integer `field` (below 16) if the message starts with it, and otherwise returns
+/// `default`. Returns `None` if the field is malformed.
 #[inline(always)]
 pub(crate) fn take_number_or(message: &mut &[u8], field: u8, default: i64) -> Option<i64> {
     if take_tag(message, field << 3) {

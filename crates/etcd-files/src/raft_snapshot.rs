@@ -49,7 +49,8 @@ impl RaftSnapshot {
         Ok((snapshot, store))
     }
 
-    /// Encodes the `.snap` file. `members` is the v2 store as JSON, and `voters` is raft's `ConfState`.
+    /// Encodes the `.snap` file. `members` is the v2 store as JSON, and `voters` is raft's
+    /// `ConfState`.
     pub(crate) fn write(&self, members: &[u8], voters: &Message) -> Vec<u8> {
         let metadata = Message::default().bytes(1, &voters.0);
         let metadata = metadata.number(2, self.index).number(3, self.term);

@@ -49,7 +49,8 @@ pub struct Record<'a> {
     pub revision: Revision,
     /// Whether the key was deleted. The other fields after `key` are then empty.
     pub is_deletion: bool,
-    /// The key. `etcdutl snapshot restore --bump-revision` adds a record with an empty key, which no client can read.
+    /// The key. `etcdutl snapshot restore --bump-revision` adds a record with an empty key, which
+    /// no client can read.
     pub key: &'a [u8],
     /// The value.
     pub value: &'a [u8],
@@ -79,7 +80,8 @@ impl<'a> Record<'a> {
 
     pub(crate) fn decode(key: &[u8], mut value: &'a [u8]) -> Option<Self> {
         let (revision, is_deletion) = Revision::decode(key)?;
-        // etcd writes the fields in this order. The slower loop below reads fields in any other order.
+        // etcd writes the fields in this order. The slower loop below reads fields in any other
+        // order.
         let key = take_bytes(&mut value, 1)?;
         let create_revision = take_number_or(&mut value, 2, 0)?;
         let mut mod_revision = take_number_or(&mut value, 3, revision.main)?;

@@ -15,8 +15,9 @@ use crate::{
 
 /// The data directory of one member of a two-member cluster. The other member never runs.
 ///
-/// etcd applies its committed log entries at startup, but without a quorum it never becomes the leader. So it adds no entries of
-/// its own: no lease expires, and no alarm is raised. Authentication is unchanged, so it refuses the same requests as before.
+/// etcd applies its committed log entries at startup, but without a quorum it never becomes the
+/// leader. So it adds no entries of its own: no lease expires, and no alarm is raised.
+/// Authentication is unchanged, so it refuses the same requests as before.
 #[derive(Debug)]
 pub struct Replay {
     database: PathBuf,
@@ -36,9 +37,11 @@ pub struct ReplayProgress {
     pub is_done: bool,
 }
 
-/// The member ID in a dummy alarm that marks the end of the log. etcd never refuses an alarm, and an alarm creates no revision.
+/// The member ID in a dummy alarm that marks the end of the log. etcd never refuses an alarm, and
+/// an alarm creates no revision.
 const END_MARKER: u64 = u64::MAX;
-/// Names and peer URLs of the two members. The URLs use port 0, so that they can't reach any program.
+/// Names and peer URLs of the two members. The URLs use port 0, so that they can't reach any
+/// program.
 const MEMBERS: [(&str, &str); 2] =
     [(Replay::MEMBER, "https://127.0.0.1:0"), ("absent", "https://[::1]:0")];
 
@@ -46,8 +49,8 @@ impl Replay {
     /// Name of the member that must be started.
     pub const MEMBER: &'static str = "m1";
 
-    /// Writes the data directory, with the log entries from the end of the snapshot up to index `until`. The caller must have
-    /// verified the snapshot, and checked that the log continues it.
+    /// Writes the data directory, with the log entries from the end of the snapshot up to index
+    /// `until`. The caller must have verified the snapshot, and checked that the log continues it.
     pub fn prepare(
         snapshot: &MappedFile,
         log: &LogContent,
@@ -90,8 +93,8 @@ impl Replay {
         self.entries
     }
 
-    /// Reads the progress from the running etcd's database. Returns `None` if the database is unreadable or changes during the
-    /// read.
+    /// Reads the progress from the running etcd's database. Returns `None` if the database is
+    /// unreadable or changes during the read.
     pub fn progress(&self) -> Option<ReplayProgress> {
         let file = MappedFile::open(&self.database).ok()?;
         let backend = Backend::parse(&file).ok()?;
@@ -104,8 +107,9 @@ impl Replay {
         (!has_changed).then_some(progress)
     }
 
-    /// Returns the resulting database; call this after etcd has exited. It writes back the snapshot's members and the original
-    /// log's index, so that another replay can continue from the result.
+    /// Returns the resulting database; call this after etcd has exited. It writes back the
+    /// snapshot's members and the original log's index, so that another replay can continue from
+    /// the result.
     pub fn finish(self, snapshot: &MappedFile) -> Result<MappedFile, Error> {
         let file = MappedFile::open_exclusively(&self.database)?;
         let (old, new) = (Backend::parse(snapshot)?, Backend::parse(&file)?);
@@ -136,7 +140,8 @@ impl Replay {
         })?;
         edit.write(file.file())?;
         file.check_complete()?;
-        // Reopen the file, because the map lacks the new pages and its exclusive lock would look like a running etcd.
+        // Reopen the file, because the map lacks the new pages and its exclusive lock would look
+        // like a running etcd.
         drop(file);
         Ok(MappedFile::open(&self.database)?)
     }

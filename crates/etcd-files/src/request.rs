@@ -4,12 +4,14 @@ use crate::Alarm;
 use crate::protobuf::{Value, take_field};
 use crate::v2_data::v2_request;
 
-/// A request that raft has accepted. etcd may still have refused it. Passwords and their hashes are not decoded.
+/// A request that raft has accepted. etcd may still have refused it. Passwords and their hashes are
+/// not decoded.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Request<'a> {
     /// Name of the user, or the common name of the client's certificate; empty for none.
     pub user: &'a [u8],
-    /// The auth revision that the request was made with. It is above 1 once any user or role has existed.
+    /// The auth revision that the request was made with. It is above 1 once any user or role has
+    /// existed.
     pub auth_revision: u64,
     /// What was requested.
     pub action: Action<'a>,
@@ -39,8 +41,8 @@ pub enum Action<'a> {
     ChangeAuth,
     /// Another request for the database, for example for a compaction.
     Other,
-    /// A request that is not needed to bring a snapshot up to date: a new leader, a login, a v2 request, or a member or cluster
-    /// version update.
+    /// A request that is not needed to bring a snapshot up to date: a new leader, a login, a v2
+    /// request, or a member or cluster version update.
     #[default]
     None,
 }
@@ -86,7 +88,8 @@ pub struct Condition<'a> {
     pub end: &'a [u8],
     /// The compared property, and the operand.
     pub target: Target<'a>,
-    /// Whether the condition holds when the property is less than, equal to, or greater than the operand.
+    /// Whether the condition holds when the property is less than, equal to, or greater than the
+    /// operand.
     pub accepts: [bool; 3],
 }
 
@@ -109,7 +112,8 @@ impl Condition<'_> {
     pub(crate) const EQUAL: [bool; 3] = [false, true, false];
 }
 
-/// The deepest transaction nesting that is decoded, to limit recursion. By default, etcd accepts half as many levels.
+/// The deepest transaction nesting that is decoded, to limit recursion. By default, etcd accepts
+/// half as many levels.
 const MAX_DEPTH: usize = 256;
 
 impl<'a> Request<'a> {

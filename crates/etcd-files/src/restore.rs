@@ -25,8 +25,8 @@ pub struct Restore<'a> {
     pub wal_dir: Option<&'a Path>,
     /// Whether to accept a snapshot with a wrong checksum or without one.
     pub skip_hash_check: bool,
-    /// Amount to add to the latest revision, or 0. The new revision is marked as compacted, so that watchers start over and no
-    /// old revision is reused for different data.
+    /// Amount to add to the latest revision, or 0. The new revision is marked as compacted, so that
+    /// watchers start over and no old revision is reused for different data.
     pub bump_revision: u64,
     /// Whether to turn authentication off. Users, roles and passwords are kept.
     pub disable_auth: bool,
@@ -75,8 +75,8 @@ pub struct EarlyCopy {
 }
 
 impl EarlyCopy {
-    /// Copies the database to the file system of `data_dir`, which need not exist yet, until `is_enough` is set. Fails without
-    /// `O_TMPFILE`, which only some Linux file systems support.
+    /// Copies the database to the file system of `data_dir`, which need not exist yet, until
+    /// `is_enough` is set. Fails without `O_TMPFILE`, which only some Linux file systems support.
     pub fn new(snapshot: &MappedFile, data_dir: &Path, is_enough: &AtomicBool) -> io::Result<Self> {
         let path = absolute(data_dir)?;
         let folder = path.ancestors().find(|it| it.is_dir());
@@ -91,7 +91,8 @@ impl EarlyCopy {
 }
 
 impl Restore<'_> {
-    /// Writes the directories. They appear once they are complete; after a failure nothing is left of them.
+    /// Writes the directories. They appear once they are complete; after a failure nothing is left
+    /// of them.
     pub fn run(
         &self,
         snapshot: &MappedFile,
@@ -100,8 +101,9 @@ impl Restore<'_> {
         self.run_with(snapshot, None, |_| !is_cancelled.load(Ordering::Relaxed))
     }
 
-    /// Like [`run`](Self::run), but resumes `early_copy`, which must be a copy of the same snapshot. `proceed` receives the size
-    /// of each copied chunk, starting with the early copy's size or 0, and returns false to cancel.
+    /// Like [`run`](Self::run), but resumes `early_copy`, which must be a copy of the same
+    /// snapshot. `proceed` receives the size of each copied chunk, starting with the early copy's
+    /// size or 0, and returns false to cancel.
     pub fn run_with(
         &self,
         snapshot: &MappedFile,
@@ -164,7 +166,8 @@ impl Restore<'_> {
         Ok(finished.inspect_err(|_| log.iter().for_each(Staging::revert))?)
     }
 
-    /// Fails unless the directory is missing or empty. It may have the `lost+found` of a new file system.
+    /// Fails unless the directory is missing or empty. It may have the `lost+found` of a new file
+    /// system.
     pub fn check_empty(directory: &Path) -> Result<(), RestoreError> {
         let entries = match directory.read_dir() {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
@@ -231,8 +234,8 @@ fn database_size(snapshot: &[u8]) -> u64 {
     database.len() as u64
 }
 
-/// Copies the database from offset `start`, and syncs in the background. Returns the offset reached, which is short of the end if
-/// `proceed` returned false.
+/// Copies the database from offset `start`, and syncs in the background. Returns the offset
+/// reached, which is short of the end if `proceed` returned false.
 fn copy(
     snapshot: &MappedFile,
     copy: &File,

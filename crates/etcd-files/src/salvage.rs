@@ -9,8 +9,9 @@ use crate::{Backend, Database, Index, Record, Revision};
 
 /// The keys that can still be read from a damaged database.
 ///
-/// Where the tree is damaged, other pages are searched for the missing changes. Some of these pages are older copies, which
-/// bbolt leaves in the file until it needs the space. So a key can have an older value, and a deleted key can appear again.
+/// Where the tree is damaged, other pages are searched for the missing changes. Some of these pages
+/// are older copies, which bbolt leaves in the file until it needs the space. So a key can have an
+/// older value, and a deleted key can appear again.
 #[derive(Clone, Debug)]
 pub struct Salvage {
     /// The latest values that were found.
@@ -26,14 +27,15 @@ pub struct Salvage {
 pub struct Loss {
     /// Number of unreadable pages and entries that held keys.
     pub damaged: u64,
-    /// Number of changes missing since the last compaction, counted from gaps in the revisions. It is a lower bound, because a
-    /// transaction does not record its size. `None` if the last compaction or the latest change is unknown, or if there is damage
-    /// but no visible gap.
+    /// Number of changes missing since the last compaction, counted from gaps in the revisions. It
+    /// is a lower bound, because a transaction does not record its size. `None` if the last
+    /// compaction or the latest change is unknown, or if there is damage but no visible gap.
     pub changes: Option<u64>,
 }
 
 impl Salvage {
-    /// Salvages keys from any file; a file without etcd pages yields none. Fails if a temporary file can't be read.
+    /// Salvages keys from any file; a file without etcd pages yields none. Fails if a temporary
+    /// file can't be read.
     pub fn read(file: &[u8]) -> io::Result<Self> {
         let database = Database::parse_damaged(file);
         let mut reader = Reader {
@@ -49,7 +51,8 @@ impl Salvage {
         revisions.sort_unstable();
         revisions.dedup();
         let compacted = Backend::of_damaged(database).compact_revision().ok();
-        // If a meta page is damaged, the tree may belong to the previous transaction, so the latest change is unknown.
+        // If a meta page is damaged, the tree may belong to the previous transaction, so the latest
+        // change is unknown.
         let has_end = Meta::both(file).iter().all(Option::is_some)
             && reader.gaps.last().is_none_or(|(_, end)| end.is_some());
         let changes = compacted.map(|compacted| missing(&revisions, compacted));
@@ -177,7 +180,8 @@ fn walk<'a>(
     }
 }
 
-/// Counts the changes missing after the compaction. `revisions` must be sorted. etcd numbers `main` and `sub` without gaps.
+/// Counts the changes missing after the compaction. `revisions` must be sorted. etcd numbers `main`
+/// and `sub` without gaps.
 fn missing(revisions: &[Revision], compacted: i64) -> u64 {
     // A new cluster's first change has revision 2, so revision 1 is never missing.
     let main = compacted.max(1);

@@ -15,7 +15,8 @@ pub(crate) struct Staging {
     root: PathBuf,
     /// The temporary counterpart of the whole path.
     draft: PathBuf,
-    /// The temporary folder, removed on drop. It is next to `target`, so that a rename can move `root` into place.
+    /// The temporary folder, removed on drop. It is next to `target`, so that a rename can move
+    /// `root` into place.
     _folder: TempDir,
 }
 
@@ -54,8 +55,8 @@ impl Staging {
         Some(self.root.join(rest))
     }
 
-    /// Syncs the staged directories, but not the files in them, and renames `root` into place. Fails if something has appeared at
-    /// the target in the meantime.
+    /// Syncs the staged directories, but not the files in them, and renames `root` into place.
+    /// Fails if something has appeared at the target in the meantime.
     pub(crate) fn finish(&self) -> io::Result<()> {
         sync_folders(&self.root)?;
         fs::rename(&self.root, &self.target)?;

@@ -1,7 +1,8 @@
 //! Checks a snapshot that arrives as a stream.
 //!
-//! Only the tree shows which pages are in use, and its root can arrive last. So every block that starts with its own page number
-//! is summarised in an outline, even if it lies inside another page. At the end, the tree is checked using the outlines.
+//! Only the tree shows which pages are in use, and its root can arrive last. So every block that
+//! starts with its own page number is summarised in an outline, even if it lies inside another
+//! page. At the end, the tree is checked using the outlines.
 
 use std::collections::BTreeSet;
 
@@ -12,29 +13,34 @@ use crate::page_layout::{elements, positions};
 use crate::page_outline::{Budget, Format, Observer, Outline, PREFIX, Values};
 use crate::{Damage, Database, Page, PageKind, PageSet, Record};
 
-/// The most bytes of one page to buffer. With etcd's default request size limit, pages are at most 6 MiB.
+/// The most bytes of one page to buffer. With etcd's default request size limit, pages are at most
+/// 6 MiB.
 const MAX_BUFFERED: u64 = 32 << 20;
 
 /// Checks the pages of a snapshot as it streams past, without storing the snapshot.
 ///
-/// The result is that of [`Backend::parse`](crate::Backend::parse), [`Summary::read`](crate::Summary::read) and
-/// [`Backend::revision`](crate::Backend::revision). Like these, it ignores the checksum and other bytes after the last page.
+/// The result is that of [`Backend::parse`](crate::Backend::parse),
+/// [`Summary::read`](crate::Summary::read) and [`Backend::revision`](crate::Backend::revision).
+/// Like these, it ignores the checksum and other bytes after the last page.
 ///
 /// # Memory
 ///
-/// The check keeps about 90 bytes for each page, which is 2.2 % of a database with pages of 4 KiB. Free branch pages add 4
-/// bytes for each child. A file of nothing but branches or lists of buckets needs up to a third of the size that its first
-/// pages state. A buffer holds up to twice the largest page, and at most 65 MiB. A list of free pages needs at most 32 MiB.
+/// The check keeps about 90 bytes for each page, which is 2.2 % of a database with pages of 4 KiB.
+/// Free branch pages add 4 bytes for each child. A file of nothing but branches or lists of buckets
+/// needs up to a third of the size that its first pages state. A buffer holds up to twice the
+/// largest page, and at most 65 MiB. A list of free pages needs at most 32 MiB.
 ///
 /// # Damage that is not detected
 ///
-/// - Keys that are out of order only after their first 19 bytes, unless they are in the same leaf. Revisions are shorter.
+/// - Keys that are out of order only after their first 19 bytes, unless they are in the same leaf.
+///   Revisions are shorter.
 /// - A value above 64 KiB that can't be decoded, in another bucket than `key`.
-/// - In a leaf above 32 MiB, anything but the header, the last key and the position of the last entry. The same applies to
-///   leaves above 4 pages after overlapping leaves have added up to 4 times the size of the stream.
+/// - In a leaf above 32 MiB, anything but the header, the last key and the position of the last
+///   entry. The same applies to leaves above 4 pages after overlapping leaves have added up to 4
+///   times the size of the stream.
 /// - Wrong numbers in a list of free pages above 32 MiB.
-/// - A key of a branch that does not fit the pages below it, after free branches have added up to more than 65,536 keys
-///   and one key for each page. The order of the leaves is still checked.
+/// - A key of a branch that does not fit the pages below it, after free branches have added up to
+///   more than 65,536 keys and one key for each page. The order of the leaves is still checked.
 #[derive(Default)]
 pub struct StreamCheck {
     buffer: Vec<u8>,
@@ -47,8 +53,8 @@ pub struct StreamCheck {
 impl StreamCheck {
     /// Adds the next chunk of the snapshot. Chunks may have any size.
     ///
-    /// `see` receives the records in no particular order. That includes records on free pages, which can be duplicates or already
-    /// compacted.
+    /// `see` receives the records in no particular order. That includes records on free pages,
+    /// which can be duplicates or already compacted.
     pub fn add(&mut self, bytes: &[u8], mut see: impl FnMut(&Record<'_>)) {
         for chunk in bytes.chunks(64 << 10) {
             self.buffer.extend_from_slice(chunk);
@@ -58,7 +64,8 @@ impl StreamCheck {
                 self.consumed +=
                     pages.as_mut().map_or(unread.len(), |pages| pages.read(unread, &mut see));
             }
-            // Drain only when half of the buffer is consumed, because draining after every chunk would take quadratic time.
+            // Drain only when half of the buffer is consumed, because draining after every chunk
+            // would take quadratic time.
             if self.consumed >= self.buffer.len() / 2 {
                 self.buffer.drain(..std::mem::take(&mut self.consumed));
             }
@@ -80,7 +87,8 @@ struct Pages {
     next: u64,
     /// Sorted by page number.
     outlines: Vec<OutlinedPage>,
-    /// The last keys of oversized leaves that are still to arrive, as (file offset, length, index in `outlines`).
+    /// The last keys of oversized leaves that are still to arrive, as (file offset, length, index
+    /// in `outlines`).
     awaited_keys: BTreeSet<(u64, usize, usize)>,
     /// The numbers in the list of free pages.
     free: Option<Vec<u64>>,
@@ -109,7 +117,8 @@ impl Pages {
         })
     }
 
-    /// Reads the complete pages at the beginning of `bytes`. Returns the number of bytes that are no longer needed.
+    /// Reads the complete pages at the beginning of `bytes`. Returns the number of bytes that are
+    /// no longer needed.
     fn read(&mut self, bytes: &[u8], see: Observer<'_>) -> usize {
         let mut rest = bytes;
         while self.next < self.meta.page_count {
@@ -166,7 +175,8 @@ impl Pages {
         match Outline::of(page, &mut self.budget, see) {
             Ok(Some(outline)) => return Ok(outline),
             Err(damage) if !is_partial || page.kind() != PageKind::Leaf => return Err(damage),
-            // The leaf is too large. Its last key is still needed, because that key may be the current revision.
+            // The leaf is too large. Its last key is still needed, because that key may be the
+            // current revision.
             Ok(None) | Err(_) => {}
         }
         let elements = elements(page.bytes(), page.entry_count()).unwrap_or_default();

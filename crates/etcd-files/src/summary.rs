@@ -14,7 +14,8 @@ pub struct Summary {
     pub records: u64,
     /// The present keys.
     pub latest: Latest,
-    /// Whether there is a record with an empty key, which a restore adds to bump the revision. `latest` excludes that record.
+    /// Whether there is a record with an empty key, which a restore adds to bump the revision.
+    /// `latest` excludes that record.
     pub has_empty_key: bool,
     /// Size in bytes of the pages in use. Defragmentation frees the others.
     pub size_in_use: u64,
@@ -28,7 +29,8 @@ impl Summary {
         Self::read_with(backend, &|_| (), &mut |_| ())
     }
 
-    /// Like [`read`](Self::read), but also calls `on_page` with the size of each page, and `on_record` with each change of a key.
+    /// Like [`read`](Self::read), but also calls `on_page` with the size of each page, and
+    /// `on_record` with each change of a key.
     // Not generic, so that it is compiled with this crate's optimisation level.
     pub fn read_with(
         backend: &Backend<'_>,
@@ -83,7 +85,8 @@ impl Reader {
         leaf: &Leaf<'_>,
         on_record: &mut dyn FnMut(&Record<'_>),
     ) -> Result<(), Damage> {
-        // Hash the whole leaf in one call if possible, because that is faster than two calls per entry.
+        // Hash the whole leaf in one call if possible, because that is faster than two calls per
+        // entry.
         match leaf.content() {
             Some(content) => self.add(content),
             None => leaf.entries().for_each(|(key, value)| {

@@ -24,7 +24,8 @@ impl TemporaryDatabase {
         Ok(Self { entries: BufWriter::new(tempfile::tempfile()?), sizes: Vec::new() })
     }
 
-    /// Adds a put of a value with its lease, or a deletion if `value` is `None`. Revisions must not decrease.
+    /// Adds a put of a value with its lease, or a deletion if `value` is `None`. Revisions must not
+    /// decrease.
     pub fn add(&mut self, main: i64, key: &[u8], value: Option<(&[u8], i64)>) -> io::Result<()> {
         let sub = self.sizes.len() as i64;
         let mut revision = Revision { main, sub }.encode();

@@ -48,7 +48,8 @@ fn too_large() -> io::Error {
     io::Error::new(io::ErrorKind::InvalidData, "an entry is too large")
 }
 
-/// The unwritten elements of one tree level: keys with values for a leaf, or keys with page numbers for a branch.
+/// The unwritten elements of one tree level: keys with values for a leaf, or keys with page numbers
+/// for a branch.
 struct Level<'a, T> {
     elements: Vec<(&'a [u8], T)>,
     /// The size of a page that holds these elements.
@@ -62,7 +63,8 @@ impl<T> Default for Level<'_, T> {
 }
 
 impl<'a, T> Level<'a, T> {
-    /// Adds an element of this size. If the page is full, returns its elements, except `remaining` ones for the next page.
+    /// Adds an element of this size. If the page is full, returns its elements, except `remaining`
+    /// ones for the next page.
     fn add(
         &mut self,
         element: (&'a [u8], T),
@@ -71,7 +73,8 @@ impl<'a, T> Level<'a, T> {
         remaining: usize,
     ) -> Option<Vec<(&'a [u8], T)>> {
         let mut full = None;
-        // Put at least two elements on a page, because two large values waste less space together than apart.
+        // Put at least two elements on a page, because two large values waste less space together
+        // than apart.
         if self.size + size > self.size.next_multiple_of(page_size)
             && self.elements.len() >= 2 + remaining
         {

@@ -8,22 +8,26 @@ use crate::{Action, FileError, LogContent, LogEntry, Operation, Request};
 
 /// The writes that only a stopped member's write-ahead log has.
 ///
-/// Unlike [`DataDir::check`](crate::DataDir::check), it skips the log files that the database has applied completely.
+/// Unlike [`DataDir::check`](crate::DataDir::check), it skips the log files that the database has
+/// applied completely.
 #[derive(Debug)]
 pub struct Unapplied {
     /// The write-ahead log, from the file with the last applied entry up to the first damage.
     pub log: LogContent,
     /// Index of the last entry that the database has applied.
     pub applied_index: u64,
-    /// The number of later entries, counted like [`DataDir::missing_entries`](crate::DataDir::missing_entries).
+    /// The number of later entries, counted like
+    /// [`DataDir::missing_entries`](crate::DataDir::missing_entries).
     pub entries: u64,
-    /// Whether the database may have applied these entries after all. etcd 3.4 saves its applied index only when a key changes,
-    /// so even a clean stop leaves lease grants and failed transactions after that index.
+    /// Whether the database may have applied these entries after all. etcd 3.4 saves its applied
+    /// index only when a key changes, so even a clean stop leaves lease grants and failed
+    /// transactions after that index.
     pub may_be_applied: bool,
 }
 
 impl Unapplied {
-    /// Compares a database with the log in `wal_dir`. Returns `None` if etcd is running on the database.
+    /// Compares a database with the log in `wal_dir`. Returns `None` if etcd is running on the
+    /// database.
     pub fn read(database: &Path, wal_dir: &Path) -> Result<Option<Self>, FileError> {
         let state = DatabaseState::read(database).map_err(|it| FileError::new(database, it))?;
         if state.is_in_use {
@@ -41,7 +45,8 @@ impl Unapplied {
     }
 }
 
-/// Whether the entry is a put that cannot have failed, because it depends on no permission, no lease and no earlier value.
+/// Whether the entry is a put that cannot have failed, because it depends on no permission, no
+/// lease and no earlier value.
 fn is_plain_put(entry: LogEntry<'_>) -> bool {
     let Some(request) = Request::decode(entry.request) else {
         return false;

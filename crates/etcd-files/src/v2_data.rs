@@ -6,14 +6,16 @@ use serde_json::{Map, Value as Json};
 use crate::protobuf::{self, Value, bytes};
 use crate::{Damage, FileError, LogContent, RaftSnapshot};
 
-/// Which of a member's files contain v2 API data. etcd 3.6 refuses to start if users have written any.
+/// Which of a member's files contain v2 API data. etcd 3.6 refuses to start if users have written
+/// any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct V2Data {
     /// The last `.snap` file has keys, users or roles.
     pub in_snapshot: bool,
     /// The write-ahead log has v2 requests from users after that snapshot.
     pub in_log: bool,
-    /// The log has any v2 request after that snapshot. etcd 3.5 sends some itself, which stop etcd 3.7.0 to 3.7.3 from starting.
+    /// The log has any v2 request after that snapshot. etcd 3.5 sends some itself, which stop etcd
+    /// 3.7.0 to 3.7.3 from starting.
     pub has_requests: bool,
 }
 
@@ -70,8 +72,8 @@ fn children(node: &Json) -> impl Iterator<Item = (&String, &Json)> {
     children.filter(|(name, _)| !name.starts_with('_'))
 }
 
-/// Returns the v2 request in an entry, which is either the message itself or its field 2. Only v2 requests have bytes in that
-/// field.
+/// Returns the v2 request in an entry, which is either the message itself or its field 2. Only v2
+/// requests have bytes in that field.
 pub(crate) fn v2_request(message: &[u8]) -> Option<&[u8]> {
     fn method(message: &[u8]) -> Option<&[u8]> {
         let mut method = None;

@@ -1,4 +1,5 @@
-//! The write-ahead log. Its files consist of records, each with a length, a checksum, and zero padding to a multiple of 8 bytes.
+//! The write-ahead log. Its files consist of records, each with a length, a checksum, and zero
+//! padding to a multiple of 8 bytes.
 
 use crate::Damage;
 use crate::protobuf::{self, Message, Value, take_field};
@@ -49,8 +50,8 @@ impl<'a> Log<'a> {
         Self { file, position: 0, checksum: 0, is_last: false, has_ended: false }
     }
 
-    /// Like `new`, but for the log's last file, whose last record may be torn by a crash. Like etcd, it treats a torn record as
-    /// the end of the log, not as damage.
+    /// Like `new`, but for the log's last file, whose last record may be torn by a crash. Like
+    /// etcd, it treats a torn record as the end of the log, not as damage.
     pub fn new_last(file: &'a [u8]) -> Self {
         Self { is_last: true, ..Self::new(file) }
     }
@@ -65,7 +66,8 @@ impl<'a> Log<'a> {
         self.checksum
     }
 
-    /// Whether intact records follow the position where reading stopped. etcd overwrites them with zeros when it starts.
+    /// Whether intact records follow the position where reading stopped. etcd overwrites them with
+    /// zeros when it starts.
     pub(crate) fn has_later_records(&self) -> bool {
         const RESERVED: [u8; 4096] = [0; 4096];
         let rest = self.file.get(self.position..).unwrap_or_default();
@@ -111,7 +113,8 @@ impl<'a> Log<'a> {
             match self.decode(&frame) {
                 Ok(None) => {}
                 Err(_) if self.is_last && frame.has_missing_sector() => {
-                    // Go back to this record, because a wrong length may have skipped records that `has_later_records` must find.
+                    // Go back to this record, because a wrong length may have skipped records that
+                    // `has_later_records` must find.
                     self.position = frame.start;
                     return Ok(None);
                 }
@@ -121,7 +124,8 @@ impl<'a> Log<'a> {
         Ok(None)
     }
 
-    /// Decodes a record and verifies its checksum. Returns `None` for a record that only carries a checksum.
+    /// Decodes a record and verifies its checksum. Returns `None` for a record that only carries a
+    /// checksum.
     fn decode(&mut self, frame: &Frame<'a>) -> Result<Option<LogRecord<'a>>, Damage> {
         let damage = |problem| Damage::of_file(problem);
         let record = frame.bytes.get(..frame.size).unwrap_or_default();
@@ -158,7 +162,8 @@ impl<'a> Log<'a> {
 const SECTOR: usize = 512;
 
 impl Frame<'_> {
-    /// Whether the bytes have the form of a record. The checksum depends on earlier records, so it can't be verified.
+    /// Whether the bytes have the form of a record. The checksum depends on earlier records, so it
+    /// can't be verified.
     fn is_record(&self) -> bool {
         let mut record = self.bytes.get(..self.size).unwrap_or_default();
         let fields = [(); 3].map(|()| take_field(&mut record));
@@ -173,7 +178,8 @@ impl Frame<'_> {
             )
     }
 
-    /// Whether the record is torn: its part in some sector is all zeros, because a crash came before that sector was written.
+    /// Whether the record is torn: its part in some sector is all zeros, because a crash came
+    /// before that sector was written.
     fn has_missing_sector(&self) -> bool {
         let first = SECTOR - self.start % SECTOR;
         let (first, rest) = self.bytes.split_at(first.min(self.bytes.len()));
@@ -294,7 +300,8 @@ mod tests {
             assert!(log.all(|record| record.is_ok()));
             log.has_later_records()
         };
-        // Each entry has 512 bytes or nearly so, which moves the boundaries of sectors through all parts of a record.
+        // Each entry has 512 bytes or nearly so, which moves the boundaries of sectors through all
+        // parts of a record.
         for size in 480..520 {
             let entry = vec![1; size];
             let mut sound = write([LogRecord::Entry(&entry); 12]);

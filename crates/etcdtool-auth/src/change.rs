@@ -79,8 +79,8 @@ impl Change {
             Self::AddUser(user, Some(Password::Plain(password))) => {
                 Request::AddUser(user.clone(), Some(password.clone()))
             }
-            // etcd ignores a new user's password hash and would set an empty password, so add the user with a random password
-            // first.
+            // etcd ignores a new user's password hash and would set an empty password, so add the
+            // user with a random password first.
             Self::AddUser(user, Some(hash @ Password::Hash(_))) => {
                 return vec![
                     Request::EnsureRole(pending_role(user)),
@@ -103,8 +103,9 @@ impl Change {
         vec![request]
     }
 
-    /// The request to send if this change failed because another client added the user first. It deletes the temporary role that
-    /// marks the user's password as random, because the next run would otherwise overwrite that password.
+    /// The request to send if this change failed because another client added the user first. It
+    /// deletes the temporary role that marks the user's password as random, because the next run
+    /// would otherwise overwrite that password.
     pub fn cleanup_if_user_exists(&self) -> Option<Request> {
         match self {
             Self::AddUser(user, Some(Password::Hash(_))) => {
@@ -124,9 +125,10 @@ impl Change {
     }
 }
 
-/// Narrows a role's readwrite permission to `access` by granting the same keys again. etcd looks only at the first permission
-/// with that start key: it is replaced if the range end matches too, and otherwise a duplicate is added. So the role must be read
-/// back to check that the old access is gone.
+/// Narrows a role's readwrite permission to `access` by granting the same keys again. etcd looks
+/// only at the first permission with that start key: it is replaced if the range end matches too,
+/// and otherwise a duplicate is added. So the role must be read back to check that the old access
+/// is gone.
 pub struct Reduction<'a> {
     pub role: &'a str,
     keys: &'a Keys,
@@ -134,13 +136,14 @@ pub struct Reduction<'a> {
 }
 
 impl Reduction<'_> {
-    /// Whether the role's `stored` permissions show the reduced access, so that no [`Reduction::regrant`] is needed.
+    /// Whether the role's `stored` permissions show the reduced access, so that no
+    /// [`Reduction::regrant`] is needed.
     pub fn is_complete(&self, stored: &Permissions) -> bool {
         stored.get(self.keys) == Some(&self.access)
     }
 
-    /// The requests that revoke the permission with its duplicates and grant it again. A temporary role keeps the access of
-    /// the role's `holders` meanwhile.
+    /// The requests that revoke the permission with its duplicates and grant it again. A temporary
+    /// role keeps the access of the role's `holders` meanwhile.
     pub fn regrant(&self, holders: Vec<String>) -> Vec<Request> {
         let temporary = keeping_role(self.role);
         let grant = |role: &str| Request::Grant(role.to_owned(), self.keys.clone(), self.access);

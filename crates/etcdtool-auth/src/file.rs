@@ -1,4 +1,5 @@
-//! Parses the file of `auth apply`. Errors never quote a value other than a role name, because it may be a misplaced password.
+//! Parses the file of `auth apply`. Errors never quote a value other than a role name, because it
+//! may be a misplaced password.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -153,8 +154,8 @@ fn known_role(node: &Node, file: &Definitions) -> Result<String> {
     Err(at(node, &format!("unknown role '{name}': {advice}")))
 }
 
-/// Whether the text is a bcrypt hash such as `$2a$10$` plus 53 characters. etcd would store any text, and logging in would then
-/// fail.
+/// Whether the text is a bcrypt hash such as `$2a$10$` plus 53 characters. etcd would store any
+/// text, and logging in would then fail.
 fn is_bcrypt(hash: &str) -> bool {
     let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'/');
     match *Vec::from_iter(hash.split('$')) {
@@ -199,8 +200,8 @@ fn fields<'a>(
     let mut found = Vec::new();
     for Field { name, value } in entries(node, what)? {
         let Some(field) = known.iter().find(|field| field.as_bytes() == name) else {
-            // Cut the name at a separator, because without a space after the colon it includes the value, which may be a
-            // password.
+            // Cut the name at a separator, because without a space after the colon it includes the
+            // value, which may be a password.
             let name = String::from_utf8_lossy(name);
             let name = name.split([':', '=', ' ', '$']).next().unwrap_or_default();
             let (name, known) = (printable(name.as_bytes()), known.join(", "));
@@ -220,7 +221,8 @@ fn items<'a>(node: &'a Node, what: &str) -> Result<&'a [Node]> {
     }
 }
 
-/// The bytes of a scalar. An empty value is rejected, so that an unset template variable cannot grant access to all keys.
+/// The bytes of a scalar. An empty value is rejected, so that an unset template variable cannot
+/// grant access to all keys.
 fn bytes<'a>(node: &'a Node, what: &str) -> Result<&'a [u8]> {
     match &node.content {
         Content::Text(bytes) if !bytes.is_empty() => Ok(bytes),

@@ -1,11 +1,14 @@
-//! Users and roles as a file: what `auth export` writes, and how `auth apply` brings a cluster to that state.
+//! Users and roles as a file: what `auth export` writes, and how `auth apply` brings a cluster to
+//! that state.
 //!
-//! Start reading at [`Definitions`]: the users and roles of a cluster, of a backup, or of an [`AuthFile`]. [`plan`] compares two of
-//! them, and returns the [`change`]s that turn one into the other. etcd has no transaction for users and roles, so `order.rs` orders
-//! the changes such that no user loses access that the file keeps, and a second run completes an interrupted one.
+//! Start reading at [`Definitions`]: the users and roles of a cluster, of a backup, or of an
+//! [`AuthFile`]. [`plan`] compares two of them, and returns the [`change`]s that turn one into the
+//! other. etcd has no transaction for users and roles, so `order.rs` orders the changes such that
+//! no user loses access that the file keeps, and a second run completes an interrupted one.
 //!
-//! A *temporary role* has the prefix `__etcdtool/apply/`, and exists only while `auth apply` runs or after it was interrupted.
-//! `simulation/` checks these rules against a model of etcd's store of users.
+//! A *temporary role* has the prefix `__etcdtool/apply/`, and exists only while `auth apply` runs
+//! or after it was interrupted. `simulation/` checks these rules against a model of etcd's store of
+//! users.
 //!
 //! This crate is internal to etcdtool: nothing in it is stable.
 
@@ -30,19 +33,21 @@ use secrecy::SecretString;
 pub use self::file::{AuthFile, check_file};
 pub use self::stored::effective_permissions;
 
-/// etcd requires a user and a role of this name. The role has all permissions, whatever is granted to it.
+/// etcd requires a user and a role of this name. The role has all permissions, whatever is granted
+/// to it.
 pub const ROOT: &str = "root";
 
 /// Prefix of the roles that `auth apply` needs only while it runs.
 const TEMPORARY: &str = "__etcdtool/apply/";
 
-/// The empty role that exists while a new user still has a random password. Without this role, a second run would keep that
-/// password like any existing one.
+/// The empty role that exists while a new user still has a random password. Without this role, a
+/// second run would keep that password like any existing one.
 fn pending_role(user: &str) -> String {
     format!("{TEMPORARY}password/{user}")
 }
 
-/// Names the temporary role that lets the users of `role` keep their access while a permission is revoked and granted again.
+/// Names the temporary role that lets the users of `role` keep their access while a permission is
+/// revoked and granted again.
 fn keeping_role(role: &str) -> String {
     format!("{TEMPORARY}permission/{role}")
 }

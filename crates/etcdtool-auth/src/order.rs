@@ -1,5 +1,6 @@
-//! Orders the changes so that, at every step, a user keeps any access that it has both before and after the run, and gains no
-//! access that it has neither before nor after. If these two rules conflict, the first one wins and the plan gets a warning.
+//! Orders the changes so that, at every step, a user keeps any access that it has both before and
+//! after the run, and gains no access that it has neither before nor after. If these two rules
+//! conflict, the first one wins and the plan gets a warning.
 
 use std::collections::VecDeque;
 
@@ -13,8 +14,8 @@ pub(super) struct Order<'a> {
 }
 
 impl Order<'_> {
-    /// Sorts the changes so that each follows the ones it waits for. A cycle is broken at a grant, because a grant removes no
-    /// access. Also returns whether there was a cycle.
+    /// Sorts the changes so that each follows the ones it waits for. A cycle is broken at a grant,
+    /// because a grant removes no access. Also returns whether there was a cycle.
     pub(super) fn sort(&self, changes: Vec<Change>) -> (Vec<Change>, bool) {
         let (mut rest, mut sorted) = (VecDeque::from(changes), Vec::new());
         let (mut delayed, mut has_cycle) = (0, false);
@@ -38,17 +39,19 @@ impl Order<'_> {
     fn waits_for(&self, change: &Change, other: &Change) -> bool {
         use Change::{DeleteRole, DeleteUser, Grant, GrantRole, Revoke, RevokeRole};
         match (change, other) {
-            // A user that leaves a role must not get its new permissions, and one that joins it must not get its old ones.
+            // A user that leaves a role must not get its new permissions, and one that joins it
+            // must not get its old ones.
             (Grant { role, .. } | DeleteRole(role), RevokeRole { role: same, .. })
             | (GrantRole { role, .. }, Revoke { role: same, .. }) => role == same,
             (Grant { role, .. }, DeleteUser(user)) => self.current.has_role(user, role),
-            // Grant before revoking. When the access to the same keys changes, as from read to write, the grant sets readwrite
-            // and the revocation sets the final access, so the opposite order would leave readwrite.
+            // Grant before revoking. When the access to the same keys changes, as from read to
+            // write, the grant sets readwrite and the revocation sets the final access, so the
+            // opposite order would leave readwrite.
             (Revoke { role, .. }, Grant { role: same, .. }) if role == same => true,
             // Delete a leftover temporary role first, because the revocation may need its name.
             (Revoke { role, .. }, DeleteRole(left)) => *left == keeping_role(role),
-            // Delete the user before its pending role. Otherwise an interruption could leave the user with a random password,
-            // and without the role that marks that password as random.
+            // Delete the user before its pending role. Otherwise an interruption could leave the
+            // user with a random password, and without the role that marks that password as random.
             (DeleteRole(role), DeleteUser(user)) => *role == pending_role(user),
             (RevokeRole { user, .. }, _) => self.gives_access(other, user),
             (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => {

@@ -1,4 +1,5 @@
-//! Decides which passwords of a file are needed. The others are not read, so that a change of roles needs no secrets.
+//! Decides which passwords of a file are needed. The others are not read, so that a change of roles
+//! needs no secrets.
 
 use crate::{Definitions, PasswordSource, User, pending_role};
 
@@ -11,11 +12,13 @@ pub enum PasswordStep<'a> {
     Keep,
     /// The user is new, and the file has no source of its password.
     Missing,
-    /// An interrupted run left the user with a random password, and the file provides no replacement.
+    /// An interrupted run left the user with a random password, and the file provides no
+    /// replacement.
     StaysRandom,
 }
 
-/// Decides what to do with a user's password. With `updates`, existing users also get the file's password.
+/// Decides what to do with a user's password. With `updates`, existing users also get the file's
+/// password.
 pub fn password_step<'a>(
     name: &str,
     user: &'a User,

@@ -26,7 +26,8 @@ pub enum Caller {
     #[default]
     Anonymous,
     User(String),
-    /// Logged in with a token. etcdtool does not decode the token, so the caller may be any user with the root role.
+    /// Logged in with a token. etcdtool does not decode the token, so the caller may be any user
+    /// with the root role.
     Token,
 }
 
@@ -45,7 +46,8 @@ pub enum Warning {
         reason: String,
     },
     RootKeepsRole,
-    /// In every order of the changes, some user may temporarily get access that it has neither before nor afterwards.
+    /// In every order of the changes, some user may temporarily get access that it has neither
+    /// before nor afterwards.
     MixedPermissions,
 }
 
@@ -63,7 +65,8 @@ impl fmt::Display for Warning {
     }
 }
 
-/// Returns the changes that make `current` match `wanted`. Fails if they may revoke the caller's root role.
+/// Returns the changes that make `current` match `wanted`. Fails if they may revoke the caller's
+/// root role.
 pub fn plan(current: &Definitions, wanted: &Definitions, options: Options) -> Result<Plan> {
     let planner = Planner { current, wanted, prunes: options.prunes, caller: options.caller };
     let plan = planner.plan(options.passwords);
@@ -85,8 +88,9 @@ impl Planner<'_> {
         let mut needed = self.add_users(&mut passwords, &mut changes);
         self.grant_roles(&mut changes);
         self.revoke_roles(&mut changes, &mut warnings);
-        // If a role is not in the file and is not pruned, keep its temporary role. After an interrupted run, the temporary role
-        // may hold the only copy of a permission, and this file cannot grant that permission again.
+        // If a role is not in the file and is not pruned, keep its temporary role. After an
+        // interrupted run, the temporary role may hold the only copy of a permission, and this file
+        // cannot grant that permission again.
         let roles = self.current.roles.keys();
         let others = roles.filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
         needed.extend(others.map(|role| keeping_role(role)));
@@ -145,8 +149,9 @@ impl Planner<'_> {
         }
     }
 
-    /// Adds new users, and sets the real password of users that an interrupted run left with a random one. Returns the
-    /// [`pending_role`] names that the cleanup of temporary roles must skip.
+    /// Adds new users, and sets the real password of users that an interrupted run left with a
+    /// random one. Returns the [`pending_role`] names that the cleanup of temporary roles must
+    /// skip.
     fn add_users(
         &self,
         passwords: &mut BTreeMap<String, Password>,
@@ -160,8 +165,9 @@ impl Planner<'_> {
             let role = pending_role(user);
             if !self.current.users.contains_key(user) {
                 let password = passwords.remove(user);
-                // Delete a leftover pending role before adding the user. Otherwise, if this run is interrupted, the next run
-                // would take the user's password for a random one. With a hash, `AddUser` deletes that role itself.
+                // Delete a leftover pending role before adding the user. Otherwise, if this run is
+                // interrupted, the next run would take the user's password for a random one. With a
+                // hash, `AddUser` deletes that role itself.
                 let has_hash = matches!(password, Some(Password::Hash(_)));
                 if !has_hash && self.current.roles.contains_key(&role) {
                     changes.push(Change::DeleteRole(role.clone()));

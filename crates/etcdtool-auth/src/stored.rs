@@ -30,10 +30,11 @@ impl Definitions {
         Ok(definitions)
     }
 
-    /// Drops what a file cannot express: temporary roles, and users' references to roles that were deleted meanwhile.
+    /// Drops what a file cannot express: temporary roles, and users' references to roles that were
+    /// deleted meanwhile.
     pub fn for_file(mut self) -> Self {
-        // After an interrupted run, a role's temporary `keeping_role` may hold the only copy of one of its permissions, so copy
-        // those permissions back before dropping the temporary roles.
+        // After an interrupted run, a role's temporary `keeping_role` may hold the only copy of one
+        // of its permissions, so copy those permissions back before dropping the temporary roles.
         for name in Vec::from_iter(self.roles.keys().cloned()) {
             let kept = self.roles.get(&keeping_role(&name)).cloned();
             let permissions = self.roles.entry(name).or_default();

@@ -28,7 +28,8 @@ impl Address {
         }
     }
 
-    /// Parses an argument as etcdutl does: it has no object stores, so `s3://` is just the start of a file name.
+    /// Parses an argument as etcdutl does: it has no object stores, so `s3://` is just the start of
+    /// a file name.
     pub fn local(argument: impl Into<PathBuf>) -> Self {
         match argument.into() {
             path if path == Path::new("-") => Self::Stdin,
@@ -57,7 +58,8 @@ impl Address {
         matches!(self, Self::Object(_))
     }
 
-    /// The correct URL syntax, if this is a local path that looks like a mistyped object URL, such as `s3:/bucket`.
+    /// The correct URL syntax, if this is a local path that looks like a mistyped object URL, such
+    /// as `s3:/bucket`.
     pub fn intended_url(&self) -> Option<&'static str> {
         let path = self.file()?.to_string_lossy().to_lowercase();
         match path.split_once(':').or(path.split_once("//"))?.0 {
@@ -72,7 +74,8 @@ impl Address {
         self.split()?.1.parse().ok()
     }
 
-    /// Resolves a member's data directory or a backup name to its database file. Other addresses stay unchanged.
+    /// Resolves a member's data directory or a backup name to its database file. Other addresses
+    /// stay unchanged.
     #[must_use]
     pub fn database(&self) -> Self {
         match self {
@@ -112,7 +115,8 @@ impl fmt::Display for Address {
     }
 }
 
-/// The database in a data directory or in a copy of its `member`, the snapshot of the backup with this name, or the file itself.
+/// The database in a data directory or in a copy of its `member`, the snapshot of the backup with
+/// this name, or the file itself.
 pub fn database_path(path: &Path) -> PathBuf {
     if path.is_dir() {
         return etcd_files::member_dir(path).join("snap/db");

@@ -1,12 +1,14 @@
 //! Snapshots of etcd's database, and the backups that are made of them.
 //!
-//! [`save`] downloads a snapshot, and [`snapshot`] opens and checks one. [`catalog`] lists the backups of a *location*, which is a
-//! directory or a bucket of [`store`], and decides which backups to keep; start reading there. [`changes`] has the files of
-//! `backup follow`, which record every write between two snapshots.
+//! [`save`] downloads a snapshot, and [`snapshot`] opens and checks one. [`catalog`] lists the
+//! backups of a *location*, which is a directory or a bucket of [`store`], and decides which
+//! backups to keep; start reading there. [`changes`] has the files of `backup follow`, which record
+//! every write between two snapshots.
 //!
-//! - A *history* is the revisions of a cluster between two restores. A restored cluster reuses revision numbers for other changes.
-//!   The manual's word for this is "timeline".
-//! - A [`Timeline`](catalog::Timeline) is the good backups of one cluster in order of time, each with its revision and its history.
+//! - A *history* is the revisions of a cluster between two restores. A restored cluster reuses
+//!   revision numbers for other changes. The manual's word for this is "timeline".
+//! - A [`Timeline`](catalog::Timeline) is the good backups of one cluster in order of time, each
+//!   with its revision and its history.
 //! - A *lineage* is the change files of one history, in order.
 //! - A *route* is one snapshot, and the change files that lead from it to a time or a revision.
 //!

@@ -18,7 +18,8 @@ pub struct StorageSettings {
     identity_files: Vec<PathBuf>,
     /// The private keys, cached because an identity file may be a pipe.
     identities: OnceLock<Result<Option<Identities>>>,
-    /// Set after the first warning of each kind, so that it is not repeated for every address that a command opens.
+    /// Set after the first warning of each kind, so that it is not repeated for every address that
+    /// a command opens.
     checked_settings: OnceLock<()>,
     mistyped_address: OnceLock<()>,
 }
@@ -50,7 +51,8 @@ impl Storage {
         &self.reporter
     }
 
-    /// The object or prefix at an object store address; `None` for other addresses. Sends no request.
+    /// The object or prefix at an object store address; `None` for other addresses. Sends no
+    /// request.
     pub fn bucket(&self, address: &Address) -> Result<Option<Bucket>> {
         let Address::Object(url) = address else {
             self.warn_if_mistyped(address);
@@ -67,8 +69,9 @@ impl Storage {
         Bucket::new(url, stores).map(Some)
     }
 
-    /// Warns if a local path looks like a mistyped object URL, because the backups would then stay on the machine whose loss they
-    /// should survive. The path is not printed, since it may contain credentials.
+    /// Warns if a local path looks like a mistyped object URL, because the backups would then stay
+    /// on the machine whose loss they should survive. The path is not printed, since it may contain
+    /// credentials.
     pub fn warn_if_mistyped(&self, address: &Address) {
         if let Some(url) = address.intended_url()
             && self.settings.stores.is_some()

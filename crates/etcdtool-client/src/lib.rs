@@ -1,14 +1,18 @@
-//! The etcd client of etcdtool, with etcd's six modules: [`cluster`], [`kv`], [`lease`], [`watch`], [`auth`] and [`maintenance`].
+//! The etcd client of etcdtool, with etcd's six modules: [`cluster`], [`kv`], [`lease`], [`watch`],
+//! [`auth`] and [`maintenance`].
 //!
-//! Start reading at [`Connection`]. A method such as [`Connection::kv`] or [`Connection::auth`] returns etcd-client's own client
-//! for that module, whose calls get our retries, deadlines and log-in. A module has a function for a call only if the call needs
-//! more than that, or is made in many places. A comment gives the reason wherever a function bypasses etcd-client.
+//! Start reading at [`Connection`]. A method such as [`Connection::kv`] or [`Connection::auth`]
+//! returns etcd-client's own client for that module, whose calls get our retries, deadlines and
+//! log-in. A module has a function for a call only if the call needs more than that, or is made in
+//! many places. A comment gives the reason wherever a function bypasses etcd-client.
 //!
-//! [`concurrency`] builds locks and elections on leases and watches. `connection/` has sessions, retries and the log-in. `dial/` and
-//! `tls/` get the bytes to a member. [`base`] has what all crates use: errors, files, processes and messages on stderr.
+//! [`concurrency`] builds locks and elections on leases and watches. `connection/` has sessions,
+//! retries and the log-in. `dial/` and `tls/` get the bytes to a member. [`base`] has what all
+//! crates use: errors, files, processes and messages on stderr.
 //!
-//! A *session* is one HTTP/2 connection to one member. A [`Connector`] makes the connections of a command; give it an [`Endpoint`]
-//! with a [`MemberId`] for a request that one particular member must answer.
+//! A *session* is one HTTP/2 connection to one member. A [`Connector`] makes the connections of a
+//! command; give it an [`Endpoint`] with a [`MemberId`] for a request that one particular member
+//! must answer.
 //!
 //! This crate is internal to etcdtool: nothing in it is stable.
 

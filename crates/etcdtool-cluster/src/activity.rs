@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::metrics::Sample;
 
-/// The gRPC codes that count as failures of the server, as in the alerts of etcd's monitoring mixin.
+/// The gRPC codes that count as failures of the server, as in the alerts of etcd's monitoring
+/// mixin.
 const FAILURES: [&str; 7] = [
     "Unknown",
     "FailedPrecondition",
@@ -19,8 +20,8 @@ pub(super) const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
 const MIN_SYNCS: f64 = 5.0;
 pub(super) const REQUESTS: &str = "grpc_server_handled_total";
 
-/// A member's latencies and request rates between two samples. Percentiles are in seconds. A value is `None` if the member lacks
-/// the metric, has restarted, or recorded no event.
+/// A member's latencies and request rates between two samples. Percentiles are in seconds. A value
+/// is `None` if the member lacks the metric, has restarted, or recorded no event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Activity {
     pub wal_fsync_p99: Option<f64>,
@@ -42,7 +43,8 @@ impl Activity {
     /// Computes the activity since `earlier`. Without an earlier sample, only the gauges are set.
     pub fn new(sample: &Sample, earlier: Option<&Sample>) -> Self {
         let p99 = |name| sample.quantile_since(earlier?, name, 0.99);
-        // Count only unary calls, because a stream ends when its client exits, which is not a failure.
+        // Count only unary calls, because a stream ends when its client exits, which is not a
+        // failure.
         let is_request = |labels: &str| labels.contains("grpc_type=\"unary\"");
         let is_failure = |labels: &str| {
             let mut codes = FAILURES.iter();

@@ -1,9 +1,10 @@
-//! Reads alarms from a member's status, because listing alarms needs a quorum and a status must work without one.
+//! Reads alarms from a member's status, because listing alarms needs a quorum and a status must
+//! work without one.
 
 use std::collections::BTreeSet;
 
-/// An alarm that the cluster stores and every member reports. It stays in effect even if its member is not in the cluster: a
-/// restored backup keeps the alarms of its old members.
+/// An alarm that the cluster stores and every member reports. It stays in effect even if its member
+/// is not in the cluster: a restored backup keeps the alarms of its old members.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Alarm {
     /// ID of the member that raised it.

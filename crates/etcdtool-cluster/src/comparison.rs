@@ -1,8 +1,9 @@
 //! Compares the data of members by hashes.
 //!
-//! A hash depends on the revision up to which keys are hashed and on the revision at which the store was compacted, so
-//! only hashes with the same two revisions can be compared. Each member compacts at its own time, and since etcd 3.5
-//! members keep the hashes that they calculated at a compaction. So several attempts may be needed, at different revisions.
+//! A hash depends on the revision up to which keys are hashed and on the revision at which the
+//! store was compacted, so only hashes with the same two revisions can be compared. Each member
+//! compacts at its own time, and since etcd 3.5 members keep the hashes that they calculated at a
+//! compaction. So several attempts may be needed, at different revisions.
 
 use std::time::Duration;
 
@@ -16,7 +17,8 @@ use serde::Serialize;
 use crate::naming::Names;
 
 const MAX_ATTEMPTS: usize = 6;
-/// Pause between attempts. It is longer than a heartbeat, by which time a follower has usually applied a compaction.
+/// Pause between attempts. It is longer than a heartbeat, by which time a follower has usually
+/// applied a compaction.
 const PAUSE: Duration = Duration::from_millis(150);
 
 #[derive(Debug)]
@@ -55,8 +57,8 @@ impl Hashes {
         })
     }
 
-    /// Finds two endpoints whose hashes differ although they cover the same revisions. Returns their indexes and
-    /// the hashed revision.
+    /// Finds two endpoints whose hashes differ although they cover the same revisions. Returns
+    /// their indexes and the hashed revision.
     pub fn different(&self) -> Option<([usize; 2], i64)> {
         let revisions =
             |hash: &PbHashKvResponse| (hashed_revision(hash, self.rev), compacted_at(hash));
@@ -83,7 +85,8 @@ pub fn hashed_revision(hash: &PbHashKvResponse, requested: i64) -> i64 {
     known.into_iter().find(|&it| it > 0).unwrap_or(present)
 }
 
-/// The revision at which the store was compacted. Without a compaction, some servers return 0 and others -1.
+/// The revision at which the store was compacted. Without a compaction, some servers return 0 and
+/// others -1.
 pub fn compacted_at(hash: &PbHashKvResponse) -> Option<i64> {
     (hash.compact_revision > 0).then_some(hash.compact_revision)
 }
@@ -94,11 +97,13 @@ pub fn compacted_at(hash: &PbHashKvResponse) -> Option<i64> {
 pub enum Verdict {
     /// All members have the same hash.
     Equal,
-    /// Two members have different hashes of the same revisions, or one lacks revisions although it does not lag.
+    /// Two members have different hashes of the same revisions, or one lacks revisions although it
+    /// does not lag.
     Differ,
     /// A member returned no hash; the others agree.
     NoAnswer,
-    /// The members were compacted at different revisions, or after the requested one, in all attempts.
+    /// The members were compacted at different revisions, or after the requested one, in all
+    /// attempts.
     NotComparable,
 }
 
@@ -113,8 +118,8 @@ impl Verdict {
     }
 }
 
-/// Calls `hash_all` with a revision, 0 for the current one, until the hashes of the endpoints can be compared. With `pinned`,
-/// always uses that revision.
+/// Calls `hash_all` with a revision, 0 for the current one, until the hashes of the endpoints can
+/// be compared. With `pinned`, always uses that revision.
 pub async fn compare(
     pinned: Option<i64>,
     hash_all: impl AsyncFn(i64) -> Hashes,
@@ -135,7 +140,8 @@ pub async fn compare(
             None if attempt == MAX_ATTEMPTS => return (hashes, Verdict::NotComparable),
             None => {}
         }
-        // Alternate between two revisions: the current one has no cached hash, but some members may not have reached it yet.
+        // Alternate between two revisions: the current one has no cached hash, but some members may
+        // not have reached it yet.
         rev = pinned.unwrap_or(if rev == 0 { last_common(&hashes) } else { 0 });
         attempt += 1;
         tokio::time::sleep(PAUSE).await;
@@ -154,7 +160,8 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
     let errors = hashes.endpoints.iter().filter_map(|(_, hash)| hash.as_ref().err());
     // Learners cannot return a hash, so ignore their errors.
     let errors = errors.filter(|error| !error.is(ServerError::Learner));
-    // These errors mean that the member has not reached the revision or has compacted it, so a retry may work.
+    // These errors mean that the member has not reached the revision or has compacted it, so a
+    // retry may work.
     let is_transient =
         |error: &Error| error.is(ServerError::FutureRevision) || error.is(ServerError::Compacted);
     if answered.is_empty() || !errors.clone().all(is_transient) {
@@ -175,8 +182,9 @@ fn last_common(hashes: &Hashes) -> i64 {
     revisions(hashes).min().unwrap_or(0)
 }
 
-/// Whether a member has applied the whole log but still has a lower revision than another, as after a restore from an older
-/// backup. Hashes miss this, because they match at the last common revision.
+/// Whether a member has applied the whole log but still has a lower revision than another, as after
+/// a restore from an older backup. Hashes miss this, because they match at the last common
+/// revision.
 async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], connector: &Connector) -> bool {
     let highest = revisions(hashes).max().unwrap_or(0);
     if highest == last_common(hashes) {

@@ -1,6 +1,7 @@
 //! Defragments members one at a time.
 //!
-//! A member serves no reads while it defragments. This cannot be cancelled: the server continues even if the connection is lost.
+//! A member serves no reads while it defragments. This cannot be cancelled: the server continues
+//! even if the connection is lost.
 
 use std::str::FromStr;
 use std::time::Duration;
@@ -16,7 +17,8 @@ use tokio::time::{Instant, sleep};
 use crate::{Survey, Twins, naming};
 
 const PAUSE: Duration = Duration::from_millis(500);
-/// How long to wait for a server that accepts no connections, in case it is restarting, before treating it as down.
+/// How long to wait for a server that accepts no connections, in case it is restarting, before
+/// treating it as down.
 const MAX_ABSENCE: Duration = Duration::from_secs(15);
 
 #[derive(Clone, Debug)]
@@ -31,7 +33,8 @@ pub struct Target {
 /// The members to defragment, and those that can't be.
 #[derive(Debug, Default)]
 pub struct Targets {
-    /// The leader comes last, because the cluster accepts no writes while the leader defragments, and may elect a new one.
+    /// The leader comes last, because the cluster accepts no writes while the leader defragments,
+    /// and may elect a new one.
     pub members: Vec<Target>,
     pub failed: Vec<(String, Error)>,
     /// The names of learners, which reject defragmentation requests.
@@ -134,7 +137,8 @@ impl Targets {
         targets
     }
 
-    /// Whether the same server was already added under another endpoint. Warns if equal IDs are the only evidence.
+    /// Whether the same server was already added under another endpoint. Warns if equal IDs are the
+    /// only evidence.
     async fn has_server(&self, endpoint: &Endpoint, connector: &Connector) -> bool {
         let known = self.members.iter().map(|it| &it.endpoint);
         for first in known.filter(|it| it.member() == endpoint.member()) {
@@ -185,7 +189,8 @@ impl Target {
     /// Defragments the member, without a time limit, and returns its status afterwards.
     ///
     /// # Errors
-    /// If the member is unhealthy before or after, or refuses; with code 8 if the response was lost and nothing was freed.
+    /// If the member is unhealthy before or after, or refuses; with code 8 if the response was lost
+    /// and nothing was freed.
     pub async fn defragment(&self, connector: &Connector) -> Result<PbStatusResponse> {
         self.read(connector, false).await?;
         let connection = connector.endless_connection_to(self.endpoint.clone());
@@ -230,8 +235,8 @@ impl Target {
         Ok(())
     }
 
-    /// Checks that the member serves a read, which is serializable if `alone` is set. A rejection, such as for an alarm or a
-    /// missing permission, still counts as healthy.
+    /// Checks that the member serves a read, which is serializable if `alone` is set. A rejection,
+    /// such as for an alarm or a missing permission, still counts as healthy.
     async fn read(&self, connector: &Connector, alone: bool) -> Result<()> {
         let connection =
             connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());

@@ -24,7 +24,8 @@ pub struct DiskCheck {
 }
 
 impl DiskCheck {
-    /// Appends to a preallocated file in `directory` and syncs after each write, for about `limit` at most.
+    /// Appends to a preallocated file in `directory` and syncs after each write, for about `limit`
+    /// at most.
     pub async fn run(directory: &Path, limit: Duration) -> Result<Self> {
         let cannot_write = format!("cannot write in {}", directory.display());
         let failed = |error: Error, why| error.local_cause(system_reason(&why));
@@ -44,7 +45,8 @@ impl DiskCheck {
         self.syncs.percentile(99.0) < RECOMMENDED_WAL_FSYNC
     }
 
-    /// Whether the disk is fast enough. An in-memory file system never passes, because it says nothing about a disk.
+    /// Whether the disk is fast enough. An in-memory file system never passes, because it says
+    /// nothing about a disk.
     pub fn has_passed(&self) -> bool {
         self.is_fast() && !self.is_in_memory
     }

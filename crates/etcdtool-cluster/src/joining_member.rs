@@ -11,8 +11,8 @@ use crate::member_url::{MemberUrl, is_loopback};
 use crate::new_members::listen_urls;
 
 const NAME: &str = "ETCD_NAME";
-/// This variable has no `ETCD_` prefix, because etcd warns about unknown ones. It is not a comment, because a
-/// comment would break `env $(cat FILE)`.
+/// This variable has no `ETCD_` prefix, because etcd warns about unknown ones. It is not a comment,
+/// because a comment would break `env $(cat FILE)`.
 const CLUSTER_ID: &str = "MEMBER_REPLACE_CLUSTER_ID";
 const MEMBERS: &str = "ETCD_INITIAL_CLUSTER";
 const PEER_URLS: &str = "ETCD_INITIAL_ADVERTISE_PEER_URLS";
@@ -27,8 +27,8 @@ pub struct JoiningMember {
     pub peer_urls: Vec<String>,
     /// Empty if the member was read from a file that `member add` wrote.
     pub client_urls: Vec<String>,
-    /// Listen URLs from an existing file, which the user may have corrected. If `None`, they are derived from
-    /// the advertised URLs.
+    /// Listen URLs from an existing file, which the user may have corrected. If `None`, they are
+    /// derived from the advertised URLs.
     listen_peer_urls: Option<String>,
     listen_client_urls: Option<String>,
 }
@@ -73,8 +73,8 @@ impl EnvironmentFile {
         })
     }
 
-    /// Whether the file belongs to this cluster. If the file has no cluster ID, all other members that it lists
-    /// must be in the cluster.
+    /// Whether the file belongs to this cluster. If the file has no cluster ID, all other members
+    /// that it lists must be in the cluster.
     pub fn is_for<'a>(&self, cluster_id: u64, members: impl Iterator<Item = &'a PbMember>) -> bool {
         if let Some(id) = &self.cluster_id {
             return *id == format!("{cluster_id:x}");
@@ -94,8 +94,8 @@ pub fn initial_cluster(others: &[PbMember], name: &str, urls: &[String]) -> Stri
 }
 
 impl JoiningMember {
-    /// Creates a member and derives its client URLs: the hosts come from `peer_urls`, and the scheme and port from `model`,
-    /// another member's client URL.
+    /// Creates a member and derives its client URLs: the hosts come from `peer_urls`, and the
+    /// scheme and port from `model`, another member's client URL.
     pub fn like(model: &str, name: &str, peer_urls: &[String]) -> Self {
         let (is_tls, port) =
             MemberUrl::parse(model).map_or((false, 2379), |it| (it.is_tls, it.port));
@@ -111,8 +111,8 @@ impl JoiningMember {
         }
     }
 
-    /// Copies the listen URLs from `earlier`, which has the same peer URLs. Skips the client listen URLs if the
-    /// advertised client URLs have changed.
+    /// Copies the listen URLs from `earlier`, which has the same peer URLs. Skips the client listen
+    /// URLs if the advertised client URLs have changed.
     pub fn keep_listen_urls(&mut self, earlier: Self) {
         self.listen_peer_urls = earlier.listen_peer_urls;
         if earlier.client_urls.is_empty() || earlier.client_urls == self.client_urls {
@@ -120,13 +120,15 @@ impl JoiningMember {
         }
     }
 
-    /// Returns the client URLs to listen on. A URL that other members also advertise is a load balancer or `localhost`, so the
-    /// member uses the host of its peer URLs instead. It listens on `localhost` as well, because each machine has its own.
+    /// Returns the client URLs to listen on. A URL that other members also advertise is a load
+    /// balancer or `localhost`, so the member uses the host of its peer URLs instead. It listens on
+    /// `localhost` as well, because each machine has its own.
     fn own_client_urls(&self, others: &[PbMember]) -> Vec<String> {
         let is_shared = |url: &String| others.iter().any(|it| it.client_ur_ls.contains(url));
         let (shared, mut urls): (Vec<_>, Vec<_>) =
             self.client_urls.iter().cloned().partition(is_shared);
-        // If the member has its own loopback URL, all members share one machine, so a shared URL must be a load balancer.
+        // If the member has its own loopback URL, all members share one machine, so a shared URL
+        // must be a load balancer.
         let has_loopback = urls.iter().any(|url| is_loopback(url));
         if let Some(model) = shared.first().filter(|_| urls.is_empty()) {
             urls = Self::like(model, "", &self.peer_urls).client_urls;
@@ -135,7 +137,8 @@ impl JoiningMember {
         urls
     }
 
-    /// The variables as lines for a shell, and for `EnvironmentFile=` of systemd. `others` are the other members.
+    /// The variables as lines for a shell, and for `EnvironmentFile=` of systemd. `others` are the
+    /// other members.
     pub fn environment(&self, cluster_id: u64, others: &[PbMember]) -> String {
         let (peer, client) = (self.listen_peer_urls.clone(), self.listen_client_urls.clone());
         let peer = peer.unwrap_or_else(|| listen_urls(&self.peer_urls));

@@ -1,11 +1,14 @@
 //! The members of a cluster: their state, their problems, and changes to them.
 //!
-//! Start reading at [`Survey`], which asks each member for its status. [`health`] judges measurements against [`thresholds`].
-//! [`causes`] finds the *cause* of an incident for `diagnose`, from those measurements and from a member's [`logs`].
+//! Start reading at [`Survey`], which asks each member for its status. [`health`] judges
+//! measurements against [`thresholds`]. [`causes`] finds the *cause* of an incident for `diagnose`,
+//! from those measurements and from a member's [`logs`].
 //!
-//! [`plan`] and [`quorum`] predict what a change of the members does to the quorum. [`join`] decides how a machine replaces a member,
-//! and [`recovery`] rebuilds a cluster that has lost its majority from a *survivor*, a member whose files are left. [`history`]
-//! checks whether the cluster has the writes in a stopped member's files. [`in_place`] swaps the contents of a data directory.
+//! [`plan`] and [`quorum`] predict what a change of the members does to the quorum. [`join`]
+//! decides how a machine replaces a member, and [`recovery`] rebuilds a cluster that has lost its
+//! majority from a *survivor*, a member whose files are left. [`history`] checks whether the
+//! cluster has the writes in a stopped member's files. [`in_place`] swaps the contents of a data
+//! directory.
 //!
 //! [`playground`] runs local clusters of real members, for users and for the tests.
 //!

@@ -27,7 +27,8 @@ pub struct MemberFiles {
     /// The types of the alarms in the database.
     pub alarms: Vec<i32>,
     pub history: History,
-    /// A path that does not fit etcd's layout, which suggests that `member/` or the log directory is really something else.
+    /// A path that does not fit etcd's layout, which suggests that `member/` or the log directory
+    /// is really something else.
     pub stray_path: Option<PathBuf>,
 }
 
@@ -36,9 +37,11 @@ pub struct MemberFiles {
 pub enum History {
     /// The cluster has each of the newest writes.
     Shared(String),
-    /// The cluster has some of the newest writes. The rest cannot be compared, for example after a compaction.
+    /// The cluster has some of the newest writes. The rest cannot be compared, for example after a
+    /// compaction.
     Incomplete(String),
-    /// The cluster lacks a write from the write-ahead log, but the files do not show whether that request succeeded.
+    /// The cluster lacks a write from the write-ahead log, but the files do not show whether that
+    /// request succeeded.
     Unconfirmed(String),
     /// The member has applied a write that the cluster lacks.
     Differs(String),
@@ -90,7 +93,8 @@ pub struct Disk {
 }
 
 impl MemberFiles {
-    /// Reads and checks the files. Fails only if a path cannot be opened as a directory; damage is reported in `state`.
+    /// Reads and checks the files. Fails only if a path cannot be opened as a directory; damage is
+    /// reported in `state`.
     pub fn read(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Self> {
         let mut data_dir = directory(data_dir)?;
         if data_dir.ends_with("member") && !data_dir.join("member").exists() {
@@ -146,15 +150,16 @@ impl MemberFiles {
                     || is_aside
                     || (path.is_file() && matches!(extension, Some("wal" | "tmp" | "broken")))
             };
-            // Also report a second log in `member/wal`, because its ID and writes would go unchecked.
+            // Also report a second log in `member/wal`, because its ID and writes would go
+            // unchecked.
             let second =
                 paths(&inside).filter(|_| !inside.canonicalize().is_ok_and(|it| it == *wal));
             paths(wal).filter(|it| !is_of_log(it)).chain(second).next()
         })
     }
 
-    /// Reads and checks the database. A missing or empty one is not an error, because etcd can rebuild it from
-    /// the write-ahead log.
+    /// Reads and checks the database. A missing or empty one is not an error, because etcd can
+    /// rebuild it from the write-ahead log.
     fn read_database(&mut self) -> std::result::Result<(), State> {
         let path = self.database();
         let file = match MappedFile::open(&path) {
@@ -232,8 +237,8 @@ fn paths(directory: &Path) -> impl Iterator<Item = PathBuf> + use<> {
     entries.flatten().map(|entry| entry.path())
 }
 
-/// Returns the cluster's members as the stopped member would load them at startup. `backend` is `None` if the
-/// database is damaged.
+/// Returns the cluster's members as the stopped member would load them at startup. `backend` is
+/// `None` if the database is damaged.
 pub(super) fn read_members(
     backend: Option<&Backend<'_>>,
     data_dir: &Path,
@@ -258,7 +263,8 @@ pub(super) fn read_members(
     members
 }
 
-/// Reads the member and cluster IDs. Every log file starts with them, so this also works on a damaged log.
+/// Reads the member and cluster IDs. Every log file starts with them, so this also works on a
+/// damaged log.
 pub fn read_ids(wal: &Path) -> Option<Ids> {
     let mut files =
         paths(wal).filter(|it| it.extension().is_some_and(|it| it == "wal") && it.is_file());

@@ -52,7 +52,8 @@ pub fn is_loopback(url: &str) -> bool {
     http_endpoint(url).is_some_and(|endpoint| endpoint.address().is_loopback())
 }
 
-/// Parses a URL that has an HTTP scheme. An endpoint may omit the scheme, but etcd requires it in a member's URL.
+/// Parses a URL that has an HTTP scheme. An endpoint may omit the scheme, but etcd requires it in a
+/// member's URL.
 fn http_endpoint(url: &str) -> Option<Endpoint> {
     let has_scheme = url.starts_with("http://") || url.starts_with("https://");
     Endpoint::parse(url, false).ok().filter(|_| has_scheme)

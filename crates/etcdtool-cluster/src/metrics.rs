@@ -48,8 +48,8 @@ impl Sample {
         self.value_where(name, |_| true)
     }
 
-    /// Sums the series whose labels match, such as `{grpc_code="OK",grpc_type="unary"}`. Returns 0 if the metric
-    /// exists but no series matches.
+    /// Sums the series whose labels match, such as `{grpc_code="OK",grpc_type="unary"}`. Returns 0
+    /// if the metric exists but no series matches.
     pub(crate) fn value_where(&self, name: &str, matches: impl Fn(&str) -> bool) -> Option<f64> {
         let series = self.series(name);
         series.fold(None, |sum, (labels, value)| {
@@ -91,7 +91,8 @@ impl Sample {
         (seconds > 0.0 && increase >= 0.0).then_some(increase / seconds)
     }
 
-    /// The mean of the events that a histogram has counted since an earlier sample. `None` if there were too few.
+    /// The mean of the events that a histogram has counted since an earlier sample. `None` if there
+    /// were too few.
     pub(crate) fn mean_since(&self, earlier: &Self, name: &str, min_count: f64) -> Option<f64> {
         let increase = |part: &str| {
             let name = format!("{name}_{part}");
@@ -101,8 +102,8 @@ impl Sample {
         Some(increase("sum")? / count)
     }
 
-    /// A quantile of the events that a histogram has counted since an earlier sample, interpolated as in Prometheus.
-    /// `None` if there were none.
+    /// A quantile of the events that a histogram has counted since an earlier sample, interpolated
+    /// as in Prometheus. `None` if there were none.
     pub fn quantile_since(&self, earlier: &Self, name: &str, quantile: f64) -> Option<f64> {
         let name = format!("{name}_bucket");
         let before = earlier.buckets(&name);
@@ -118,7 +119,8 @@ impl Sample {
         let (mut from, mut counted) = (0.0, 0.0);
         for (to, count) in buckets {
             if count >= rank {
-                // The last bucket has no upper limit, so return its lower limit instead of interpolating.
+                // The last bucket has no upper limit, so return its lower limit instead of
+                // interpolating.
                 let part = (rank - counted) / (count - counted);
                 return Some(if to.is_finite() { from + (to - from) * part } else { from });
             }

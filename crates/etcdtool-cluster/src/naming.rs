@@ -5,7 +5,8 @@ use etcdtool_client::base::error::{Error, Kind, Result};
 use etcdtool_client::base::golang::integer::{hex_digits, hex_form};
 use etcdtool_client::base::printable;
 
-/// The names of the members behind a list of endpoints, in its order. Several members can have the same endpoint.
+/// The names of the members behind a list of endpoints, in its order. Several members can have the
+/// same endpoint.
 #[derive(Clone, Debug, Default)]
 pub struct Names(pub Vec<Option<String>>);
 

@@ -34,9 +34,11 @@ pub fn parse(flag: &str, list: &str) -> Result<Vec<(String, Vec<String>)>> {
     Ok(members)
 }
 
-/// Builds the command that starts a member on its restored directory. `old` are the members in the snapshot.
+/// Builds the command that starts a member on its restored directory. `old` are the members in the
+/// snapshot.
 ///
-/// The command uses the state `existing`, so that etcd does not bootstrap an empty cluster if the directory is wrong.
+/// The command uses the state `existing`, so that etcd does not bootstrap an empty cluster if the
+/// directory is wrong.
 pub fn start_command(
     member: &Member,
     members: &[Member],
@@ -60,8 +62,9 @@ pub fn start_command(
     command
 }
 
-/// Chooses a member's client URLs. Reuses the URLs of the old member with the same peer URLs, or else uses the default port on
-/// the peer's host. Each further member on the same host adds `PORT_DISTANCE` to the port.
+/// Chooses a member's client URLs. Reuses the URLs of the old member with the same peer URLs, or
+/// else uses the default port on the peer's host. Each further member on the same host adds
+/// `PORT_DISTANCE` to the port.
 pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -> Vec<String> {
     let same = old.iter().find(|it| it.peer_urls == member.peer_urls);
     if let Some(same) = same.filter(|same| !same.client_urls.is_empty()) {
@@ -78,8 +81,8 @@ pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -
     urls.collect()
 }
 
-/// Converts advertised URLs to listen URLs. Host names other than `localhost` become `0.0.0.0`, because etcd listens on
-/// addresses, not on names.
+/// Converts advertised URLs to listen URLs. Host names other than `localhost` become `0.0.0.0`,
+/// because etcd listens on addresses, not on names.
 pub(super) fn listen_urls(urls: &[String]) -> String {
     let on_all_addresses = |url: MemberUrl| url.with_host("0.0.0.0").to_string();
     let urls = urls.iter().map(|url| match MemberUrl::parse(url) {

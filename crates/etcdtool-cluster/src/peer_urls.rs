@@ -7,7 +7,8 @@ use etcdtool_client::base::{Suggestion, exit, message};
 
 use crate::naming;
 
-/// Splits and validates a comma-separated list. The check is done here because etcd would accept URLs that no peer can reach.
+/// Splits and validates a comma-separated list. The check is done here because etcd would accept
+/// URLs that no peer can reach.
 pub fn parse(list: &str) -> Result<Vec<String>> {
     if list.is_empty() {
         return Err(
@@ -40,7 +41,8 @@ pub fn check_unused<'a>(
     )))
 }
 
-/// Finds the first of `urls` that has the same address as a member's client URL, and returns it with that member.
+/// Finds the first of `urls` that has the same address as a member's client URL, and returns it
+/// with that member.
 pub(crate) fn find_client_url<'a>(
     urls: &'a [String],
     members: &[&'a PbMember],

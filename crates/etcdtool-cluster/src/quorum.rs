@@ -1,4 +1,5 @@
-//! The quorum before and after a change: how many members may fail, and whether the cluster would lose it.
+//! The quorum before and after a change: how many members may fail, and whether the cluster would
+//! lose it.
 
 /// The smallest number that is more than half of `members`.
 pub fn majority(members: usize) -> usize {
@@ -60,8 +61,9 @@ impl Quorum {
         self.healthy >= self.needed()
     }
 
-    /// Whether etcd would accept a new member. etcd counts it as a voter that is down, even if it is a learner. With `needs_all`,
-    /// as in older versions, or with a single voter, all current voters must be up instead.
+    /// Whether etcd would accept a new member. etcd counts it as a voter that is down, even if it
+    /// is a learner. With `needs_all`, as in older versions, or with a single voter, all current
+    /// voters must be up instead.
     pub(crate) fn admits_member(&self, needs_all: bool) -> bool {
         let needed =
             if needs_all || self.voters == 1 { self.voters } else { self.voters.div_ceil(2) + 1 };
@@ -120,7 +122,8 @@ pub struct Assessment {
     pub warnings: Vec<Warning>,
 }
 
-/// Predicts how a change affects the quorum. `needs_all` means that etcd adds a member only while all voters are connected.
+/// Predicts how a change affects the quorum. `needs_all` means that etcd adds a member only while
+/// all voters are connected.
 pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> Assessment {
     let before = Quorum::of(peers);
     let after = Quorum::of(&applied(peers, change));

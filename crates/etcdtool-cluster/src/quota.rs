@@ -12,14 +12,16 @@ const METRIC: &str = "etcd_server_quota_backend_bytes";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quota {
-    /// The member does not report its quota. Do not assume etcd's default, because any value is possible.
+    /// The member does not report its quota. Do not assume etcd's default, because any value is
+    /// possible.
     Unknown,
     Unlimited,
     Bytes(u64),
 }
 
 impl Quota {
-    /// The fraction of the quota that a database of this size uses; `None` if the quota is unknown or unlimited.
+    /// The fraction of the quota that a database of this size uses; `None` if the quota is unknown
+    /// or unlimited.
     pub fn used(self, size: u64) -> Option<f64> {
         match self {
             Self::Bytes(bytes) => Some(size as f64 / bytes as f64),
@@ -33,7 +35,8 @@ impl Quota {
 pub struct Quotas(HashMap<u64, f64>);
 
 impl Quotas {
-    /// Reads the metrics if any member's status lacks the quota. Uses `addresses`, or the members' endpoints if that is empty.
+    /// Reads the metrics if any member's status lacks the quota. Uses `addresses`, or the members'
+    /// endpoints if that is empty.
     pub async fn read(
         members: impl IntoIterator<Item = (&Endpoint, &PbStatusResponse)>,
         addresses: &[Endpoint],

@@ -7,8 +7,8 @@ use etcdtool_client::base::{message, shell_bytes};
 use crate::causes::safety::{self, Blocker};
 use crate::member_files::{History, MemberFiles, State};
 
-/// Warning for every move, because the files do not show the flags of the next start. For example, the first member of a kubeadm
-/// cluster lists only itself.
+/// Warning for every move, because the files do not show the flags of the next start. For example,
+/// the first member of a kubeadm cluster lists only itself.
 pub const EMPTY_CLUSTER: &str = "without its data, the member can bootstrap an empty cluster: before it starts, give it --initial-cluster-state existing and all members in --initial-cluster";
 const NO_WAL: &str = "the data directory has no write-ahead log: if the member has --wal-dir, that directory must be moved, too, or the member starts on its old log";
 
@@ -26,7 +26,8 @@ pub struct Move {
     pub to: PathBuf,
 }
 
-/// Plans the moves for files that have passed [`safety::check_member`] and were compared with the cluster.
+/// Plans the moves for files that have passed [`safety::check_member`] and were compared with the
+/// cluster.
 ///
 /// `force` turns a failed comparison into a warning. `exists` checks whether a path is taken.
 pub fn plan(
@@ -35,7 +36,8 @@ pub fn plan(
     exists: impl Fn(&Path) -> bool,
 ) -> Result<Plan, Blocker> {
     let doubt = match (&files.history, safety::check_history(files)) {
-        // Both results are common for a member that merely lags, so warn instead of stopping a script.
+        // Both results are common for a member that merely lags, so warn instead of stopping a
+        // script.
         (History::Incomplete(reason) | History::Unconfirmed(reason), _) => Some(reason.clone()),
         (_, Ok(_)) => None,
         (_, Err(blocker)) if force => Some(blocker.reason),
@@ -58,7 +60,8 @@ pub fn plan(
 }
 
 impl Plan {
-    /// Builds a Unix shell command that moves all directories back. The command deletes nothing and is safe to repeat.
+    /// Builds a Unix shell command that moves all directories back. The command deletes nothing and
+    /// is safe to repeat.
     pub fn undo(&self, database: &Path) -> String {
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
         let (aside, database) =
@@ -77,7 +80,8 @@ impl Plan {
         commands.join(" && ")
     }
 
-    /// Returns the moves that undo the first `done` moves after a failure, so that etcd does not start on only some of its files.
+    /// Returns the moves that undo the first `done` moves after a failure, so that etcd does not
+    /// start on only some of its files.
     pub fn rollback(&self, done: usize) -> impl Iterator<Item = Move> {
         let done = self.moves.iter().take(done).rev();
         done.map(|Move { from, to }| Move { from: to.clone(), to: from.clone() })

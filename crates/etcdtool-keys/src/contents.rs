@@ -6,7 +6,8 @@ use etcdtool_client::base::{Reporter, Unit};
 
 use crate::prefixes::{KeySizes, Prefix, Prefixes};
 
-/// The prefixes of values written by the Kubernetes API server: protobuf objects and encrypted objects.
+/// The prefixes of values written by the Kubernetes API server: protobuf objects and encrypted
+/// objects.
 pub(super) const KUBERNETES: [&[u8]; 2] = [b"k8s\0", b"k8s:enc:"];
 
 #[derive(Debug)]
@@ -31,14 +32,16 @@ pub struct Contents {
     pub total: KeySizes,
 }
 
-/// Whether the value is a Kubernetes object. Checks the value, because Kubernetes keys can have any prefix.
+/// Whether the value is a Kubernetes object. Checks the value, because Kubernetes keys can have any
+/// prefix.
 pub fn is_kubernetes(value: &[u8]) -> bool {
     // Check the first byte first, which is faster for backups with millions of other values.
     matches!(value, [b'k', ..]) && KUBERNETES.iter().any(|start| value.starts_with(start))
 }
 
 impl Contents {
-    /// Summarizes the database in two passes: the first finds the current keys, the second adds up their sizes.
+    /// Summarizes the database in two passes: the first finds the current keys, the second adds up
+    /// their sizes.
     pub fn read(backend: &Backend<'_>, reporter: &Reporter) -> Result<Self, etcd_files::Error> {
         let contents = Self::without_prefixes(backend, reporter)?;
         let size = backend.database().size();

@@ -1,4 +1,5 @@
-//! Finds the keys that differ between two sources, in constant memory. Each source is read as of one revision.
+//! Finds the keys that differ between two sources, in constant memory. Each source is read as of
+//! one revision.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -50,7 +51,8 @@ impl DiffSide {
 
 #[derive(Clone, Debug)]
 pub struct DiffOptions {
-    /// Whether the sources are members of one cluster: each is asked for its own data, and metadata must be equal, too.
+    /// Whether the sources are members of one cluster: each is asked for its own data, and metadata
+    /// must be equal, too.
     pub are_members: bool,
     /// Prefixes of keys to ignore, as they are named in the new source.
     pub excluded: Arc<[Vec<u8>]>,
@@ -58,7 +60,8 @@ pub struct DiffOptions {
     pub timeout: Duration,
 }
 
-/// A key that is in only one source, or whose value differs. `key` prefers the key's name in the new source.
+/// A key that is in only one source, or whose value differs. `key` prefers the key's name in the
+/// new source.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyDifference {
     pub old: Option<PbKeyValue>,
@@ -120,15 +123,17 @@ impl DiffSource {
     }
 }
 
-/// Returns whether both sources are different members of one cluster. If they are and no revision was requested, selects a
-/// revision that both have. Each source must have a single endpoint, and both must request the same revision.
+/// Returns whether both sources are different members of one cluster. If they are and no revision
+/// was requested, selects a revision that both have. Each source must have a single endpoint, and
+/// both must request the same revision.
 pub async fn align_members(
     old: &mut DiffSource,
     new: &mut DiffSource,
     timeout: Duration,
 ) -> Result<bool> {
     let (one, other) = tokio::try_join!(old.header(timeout), new.header(timeout))?;
-    // Require different member IDs too, because separate clusters that were started with the same flags have the same IDs.
+    // Require different member IDs too, because separate clusters that were started with the same
+    // flags have the same IDs.
     if one.cluster_id != other.cluster_id || one.member_id == other.member_id {
         return Ok(false);
     }

@@ -10,8 +10,8 @@ use etcdtool_client::base::{printable, time};
 
 use crate::records::{ReadOptions, RecordFormat, Records, open_text};
 
-/// For example `snapshot of m1, m2 and m3 at revision 55, 70 kB, written 2026-08-01T12:00:00Z`. None for a missing or empty
-/// file.
+/// For example `snapshot of m1, m2 and m3 at revision 55, 70 kB, written
+/// 2026-08-01T12:00:00Z`. None for a missing or empty file.
 pub fn describe(path: &Path) -> Option<String> {
     let metadata = path.metadata().ok()?;
     if !metadata.is_file() || metadata.len() == 0 {

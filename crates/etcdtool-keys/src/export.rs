@@ -55,7 +55,8 @@ pub async fn export_in_thread(
     let (sender, mut receiver) = mpsc::channel::<HeldKeys>(1);
     let mut encoder = Encoder::begin(header, is_compressed, write)?;
     let encoding = tokio::task::spawn_blocking(move || {
-        // If the scan fails, this still writes the closing line. That is harmless, because the caller discards the file.
+        // If the scan fails, this still writes the closing line. That is harmless, because the
+        // caller discards the file.
         while let Some(held) = receiver.blocking_recv() {
             encoder.add(&held.chunk)?;
         }
@@ -74,7 +75,8 @@ pub async fn export_in_thread(
     exported.map_err(|error| Error::failed(error.to_string()))?
 }
 
-/// Writes the rest of the scan as a tree. Writes nothing if a key does not fit the format. `name` is the file name.
+/// Writes the rest of the scan as a tree. Writes nothing if a key does not fit the format. `name`
+/// is the file name.
 pub async fn export_tree(
     scan: &mut Scan,
     syntax: TreeSyntax,

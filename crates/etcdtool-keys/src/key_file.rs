@@ -1,4 +1,5 @@
-//! Answers range requests from a snapshot or a member's database, with the same results as a server.
+//! Answers range requests from a snapshot or a member's database, with the same results as a
+//! server.
 
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -31,8 +32,9 @@ pub enum Purpose {
 }
 
 impl Purpose {
-    /// How thoroughly to verify the file. Showing a single key skips the checksum, because verifying takes far longer than the
-    /// read, and a corrupted value does no harm when it is only displayed.
+    /// How thoroughly to verify the file. Showing a single key skips the checksum, because
+    /// verifying takes far longer than the read, and a corrupted value does no harm when it is only
+    /// displayed.
     pub fn verify(self, range: &KeyRange) -> Verify {
         match self {
             Self::Show if range.is_single() => Verify::PagesRead,
@@ -66,7 +68,8 @@ struct Opened {
 #[derive(Debug)]
 pub struct Found {
     opened: Arc<Opened>,
-    /// The keys' positions in the index. `selected` overrides this if the keys are filtered or reordered.
+    /// The keys' positions in the index. `selected` overrides this if the keys are filtered or
+    /// reordered.
     numbers: Range<usize>,
     selected: Option<Vec<usize>>,
     keys_only: bool,
@@ -189,7 +192,8 @@ impl Opened {
         revision == self.revision && self.range.includes(&request.range)
     }
 
-    /// Whether a running etcd may have overwritten what was read. Fails if the file is not complete any more.
+    /// Whether a running etcd may have overwritten what was read. Fails if the file is not complete
+    /// any more.
     fn is_outdated(&self) -> Result<bool> {
         check_complete(&self.path, &self.file)?;
         let is_outdated = || {
@@ -282,8 +286,8 @@ impl Found {
         RangeSummary { header: Some(self.header()), more: self.more, count: self.count }
     }
 
-    /// Returns the next chunk of keys, skipping the first `known`. Returns `None` if a running etcd has changed the file; the
-    /// caller must then look up the keys at this revision again.
+    /// Returns the next chunk of keys, skipping the first `known`. Returns `None` if a running etcd
+    /// has changed the file; the caller must then look up the keys at this revision again.
     pub fn chunk(&self, known: usize) -> Result<Option<Chunk>> {
         let numbers: &mut dyn Iterator<Item = usize> = match &self.selected {
             Some(selected) => &mut selected.iter().copied().skip(known),

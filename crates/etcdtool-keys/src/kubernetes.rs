@@ -25,7 +25,8 @@ pub fn is_object(value: &[u8]) -> bool {
         || value.starts_with(b"{") && serde_json::from_slice::<CustomResource>(value).is_ok()
 }
 
-/// Whether the write could make an object unreadable. API server keys always start with a slash, whatever `--etcd-prefix` is.
+/// Whether the write could make an object unreadable. API server keys always start with a slash,
+/// whatever `--etcd-prefix` is.
 pub(crate) fn is_suspicious(key: &[u8], new_value: &[u8]) -> bool {
     key.starts_with(b"/") && !is_object(new_value)
 }
@@ -38,7 +39,8 @@ pub struct BrokenObjects {
 }
 
 impl BrokenObjects {
-    /// Finds the objects that `writes` (keys and their new values) would break, by reading the current values.
+    /// Finds the objects that `writes` (keys and their new values) would break, by reading the
+    /// current values.
     pub async fn find(
         connection: &Connection,
         timeout: Duration,
@@ -89,7 +91,8 @@ pub async fn has_objects(connection: &Connection, prefix: &[u8]) -> Result<bool>
     Ok(answer.0.kvs.iter().any(|kv| is_object(&kv.value)))
 }
 
-/// Whether a Kubernetes API server stores objects in this cluster, below `prefix` or a well-known prefix. False on error.
+/// Whether a Kubernetes API server stores objects in this cluster, below `prefix` or a well-known
+/// prefix. False on error.
 pub async fn is_of_kubernetes(connection: &Connection, prefix: Option<&str>) -> bool {
     for prefix in prefix.into_iter().chain(["registry", "kubernetes.io"]) {
         let namespaces = format!("/{}/namespaces/", prefix.trim_matches('/'));

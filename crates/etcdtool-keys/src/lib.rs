@@ -1,11 +1,15 @@
-//! Work on many keys at a time: they are read in constant memory as of one revision, and written in few transactions.
+//! Work on many keys at a time: they are read in constant memory as of one revision, and written in
+//! few transactions.
 //!
-//! Start reading at [`Scan`], which reads a range from a [`KeySource`]: a cluster, or a file such as a snapshot. [`bulk`] is its
-//! counterpart for writes. [`export()`], [`import`], [`copy_rename`], [`diff`] and [`mirror`] are built on these two. [`records`] has
-//! the file formats, [`txn`] parses transactions, and [`watch`] has the cursor with which a later watch continues.
+//! Start reading at [`Scan`], which reads a range from a [`KeySource`]: a cluster, or a file such
+//! as a snapshot. [`bulk`] is its counterpart for writes. [`export()`], [`import`],
+//! [`copy_rename`], [`diff`] and [`mirror`] are built on these two. [`records`] has the file
+//! formats, [`txn`] parses transactions, and [`watch`] has the cursor with which a later watch
+//! continues.
 //!
-//! [`past`] finds *earlier states*: the keys as of a revision, a backup or a position in a write-ahead log. `undelete`, `revert` and
-//! `history` use them. An *undo file* ([`undo`]) holds the values that a command overwrites or deletes.
+//! [`past`] finds *earlier states*: the keys as of a revision, a backup or a position in a
+//! write-ahead log. `undelete`, `revert` and `history` use them. An *undo file* ([`undo`]) holds
+//! the values that a command overwrites or deletes.
 //!
 //! This crate is internal to etcdtool: nothing in it is stable.
 

@@ -24,8 +24,9 @@ const MIN_RANGE: usize = 8;
 /// The whole range is read if it has at most this many times the requested keys.
 const MAX_DENSITY: usize = 4;
 
-/// Calls `each` with the current state of each item's key, or with the error if the server refuses to return it. The order is
-/// unspecified. Values are passed on rather than collected, because they can be large.
+/// Calls `each` with the current state of each item's key, or with the error if the server refuses
+/// to return it. The order is unspecified. Values are passed on rather than collected, because they
+/// can be large.
 pub async fn read_keys<T>(
     connection: &Connection,
     options: ScanOptions,
@@ -37,8 +38,8 @@ pub async fn read_keys<T>(
     let mut each = |index: usize, current: Result<Option<Pair<'_>>>| {
         items.get(index).map_or(Ok(()), |item| each(item, current))
     };
-    // Use a range read only for sorted input. Chunks of an unsorted file have overlapping ranges, so the server would count the
-    // same keys again for each chunk.
+    // Use a range read only for sorted input. Chunks of an unsorted file have overlapping ranges,
+    // so the server would count the same keys again for each chunk.
     let is_sorted = wanted.is_sorted_by_key(|(key, _)| *key)
         || wanted.is_sorted_by(|(previous, _), (next, _)| previous >= next);
     wanted.sort_unstable_by_key(|(key, _)| *key);
@@ -76,7 +77,8 @@ pub async fn read_keys<T>(
     Ok(())
 }
 
-/// The range from the first to the last key, if it is dense enough (see `MAX_DENSITY`) and the user may read it.
+/// The range from the first to the last key, if it is dense enough (see `MAX_DENSITY`) and the user
+/// may read it.
 async fn dense_range(
     connection: &Connection,
     options: ScanOptions,

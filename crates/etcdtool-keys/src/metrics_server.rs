@@ -19,8 +19,8 @@ use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 
 const PATH: &str = "/metrics";
-/// The liveness probe, which succeeds as long as the command's loop runs. An etcd outage does not fail it, because restarting the
-/// command would not help.
+/// The liveness probe, which succeeds as long as the command's loop runs. An etcd outage does not
+/// fail it, because restarting the command would not help.
 const LIVENESS: &str = "/livez";
 const FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
 const MAX_CONNECTIONS: usize = 16;

@@ -17,15 +17,16 @@ pub struct KeySizes {
     pub keys: u64,
     /// The bytes of keys and values.
     pub bytes: u64,
-    /// The bytes that were written since the oldest revision that can be read. 0 if that was not determined.
+    /// The bytes that were written since the oldest revision that can be read. 0 if that was not
+    /// determined.
     pub written: u64,
 }
 
 /// The keys with a common prefix.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Prefix {
-    /// A directory with all keys below it, as `du` shows it: up to the first or the second separator. Empty for the keys
-    /// without a directory.
+    /// A directory with all keys below it, as `du` shows it: up to the first or the second
+    /// separator. Empty for the keys without a directory.
     pub name: Vec<u8>,
     pub sizes: KeySizes,
 }
@@ -36,7 +37,8 @@ pub struct Prefixes {
     sums: HashMap<Vec<u8>, KeySizes, RandomState>,
 }
 
-/// The lengths of the directories that contain the key, outermost first. A leading separator does not end a directory.
+/// The lengths of the directories that contain the key, outermost first. A leading separator does
+/// not end a directory.
 fn directory_ends(key: &[u8]) -> impl Iterator<Item = usize> {
     let separators = memchr::memchr_iter(SEPARATOR, key).filter(|at| *at > 0);
     separators.map(|at| at + 1)
@@ -83,8 +85,8 @@ impl Prefixes {
         total
     }
 
-    /// The prefixes with the most current or written bytes, sorted by current bytes. Empty if there are too many top-level
-    /// prefixes.
+    /// The prefixes with the most current or written bytes, sorted by current bytes. Empty if there
+    /// are too many top-level prefixes.
     pub fn largest(self) -> Vec<Prefix> {
         if self.depth == 0 {
             return Vec::new();

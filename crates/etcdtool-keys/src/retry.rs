@@ -1,5 +1,5 @@
-//! Retry helpers for bulk work, which runs longer than a single call's deadline. Each caller resumes in its own way, for as long
-//! as its `RetryPolicy` or timeout allows.
+//! Retry helpers for bulk work, which runs longer than a single call's deadline. Each caller
+//! resumes in its own way, for as long as its `RetryPolicy` or timeout allows.
 
 use std::time::Duration;
 
@@ -10,7 +10,8 @@ use tokio::time::{Instant, sleep};
 
 pub(super) const RETRY_DELAY: Duration = Duration::from_millis(100);
 
-/// Whether a retry can help and is safe: no member was reached, or the response to a repeatable write was lost.
+/// Whether a retry can help and is safe: no member was reached, or the response to a repeatable
+/// write was lost.
 pub(super) fn can_retry(error: &Error, is_repeatable: bool) -> bool {
     match error.kind() {
         Kind::Unreachable => true,
@@ -25,7 +26,8 @@ pub(super) async fn report_and_wait(connection: &Connection, error: &Error) {
     sleep(RETRY_DELAY).await;
 }
 
-/// Repeats the call while no member is reachable, for as long as `retry_policy` allows. `connection` reports the causes.
+/// Repeats the call while no member is reachable, for as long as `retry_policy` allows.
+/// `connection` reports the causes.
 pub async fn retry_unreachable<T>(
     connection: &Connection,
     retry_policy: RetryPolicy,
@@ -41,7 +43,8 @@ pub async fn retry_unreachable<T>(
     retry_while(should_retry, call).await
 }
 
-/// Silently retries a write that is safe to apply twice, until a member answers or `timeout` has passed.
+/// Silently retries a write that is safe to apply twice, until a member answers or `timeout` has
+/// passed.
 pub(crate) async fn retry_repeatable<T>(
     timeout: Duration,
     call: impl AsyncFnMut() -> Result<T>,

@@ -1,4 +1,5 @@
-//! Sets of revisions. Each revision is one transaction, so such a set identifies the writes of a command.
+//! Sets of revisions. Each revision is one transaction, so such a set identifies the writes of a
+//! command.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,7 +10,8 @@ const MAX_SPANS: usize = 5000;
 /// A set of revisions, written as `12-14,17`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Revisions {
-    /// The first and the last revision of each span, in ascending order and with gaps between the spans.
+    /// The first and the last revision of each span, in ascending order and with gaps between the
+    /// spans.
     spans: Vec<(i64, i64)>,
 }
 

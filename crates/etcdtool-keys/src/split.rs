@@ -10,12 +10,14 @@ use crate::scan::{KeyCount, KeySource, count_keys};
 
 /// The maximum number of count requests per part. If that is not enough, the parts differ in size.
 const MAX_COUNTS: usize = 100;
-/// A split point may miss its target by 1/TOLERANCE of the keys per part, because an exact split needs more count requests.
+/// A split point may miss its target by 1/TOLERANCE of the keys per part, because an exact split
+/// needs more count requests.
 const TOLERANCE: u64 = 16;
 /// The maximum number of bytes to examine after two keys' common prefix.
 const MAX_EXAMINED: usize = 256;
 
-/// Returns at most `parts` ranges and their total key count. No part is empty unless the whole range is.
+/// Returns at most `parts` ranges and their total key count. No part is empty unless the whole
+/// range is.
 pub async fn split(
     source: &KeySource,
     request: &GetRequest,
@@ -38,8 +40,9 @@ pub async fn split(
     Ok((ranges(&request.range, starts), all))
 }
 
-/// Returns the first key of every part but the first. `count` returns a range's key count and first key. The server visits every
-/// key that it counts, so the search narrows the range with each count.
+/// Returns the first key of every part but the first. `count` returns a range's key count and first
+/// key. The server visits every key that it counts, so the search narrows the range with each
+/// count.
 async fn part_starts(
     first: Vec<u8>,
     end: &[u8],
@@ -99,7 +102,8 @@ fn closest(positions: &BTreeMap<Vec<u8>, u64>, target: u64) -> (Vec<u8>, u64) {
     closest.map_or_else(Default::default, |(key, before)| (key.clone(), *before))
 }
 
-/// A split point between two keys: the first `length` bytes of the lower key, followed by a larger `byte`.
+/// A split point between two keys: the first `length` bytes of the lower key, followed by a larger
+/// `byte`.
 struct Separator {
     length: usize,
     byte: u8,
@@ -112,8 +116,9 @@ impl Separator {
     }
 }
 
-/// The candidate split points between `low` and `high`, sorted. `high` may be NUL, meaning the end of the keyspace. Other keys
-/// mostly share a prefix with `low` and then differ in one character, so a few candidates split any keys well.
+/// The candidate split points between `low` and `high`, sorted. `high` may be NUL, meaning the end
+/// of the keyspace. Other keys mostly share a prefix with `low` and then differ in one character,
+/// so a few candidates split any keys well.
 fn separators(low: &[u8], high: &[u8]) -> Vec<Separator> {
     let is_unlimited = high == b"\0";
     let common = low.iter().zip(high).take_while(|(low, high)| low == high);

@@ -48,7 +48,8 @@ impl Syntax {
     }
 }
 
-/// Whether the text has a YAML map or list. Almost any text is valid YAML, but most is just a scalar.
+/// Whether the text has a YAML map or list. Almost any text is valid YAML, but most is just a
+/// scalar.
 fn has_fields(text: &str) -> bool {
     let mut events = Parser::new_from_str(text).map_while(Result::ok);
     events.any(|(event, _)| matches!(event, Event::MappingStart(..) | Event::SequenceStart(..)))

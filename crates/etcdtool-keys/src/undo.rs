@@ -12,8 +12,8 @@ use crate::past::history::{ChosenHistory, Start, each_change_in};
 use crate::past::revert::changes::{Undo, WrittenKeys};
 use crate::{History, KeyFile, Purpose, Revisions, WriteChecksum, count_keys};
 
-/// Plans the undo of `revisions`. Fails if their writes do not match the `expected` checksum. The connection must have no
-/// deadline.
+/// Plans the undo of `revisions`. Fails if their writes do not match the `expected` checksum. The
+/// connection must have no deadline.
 pub async fn find_undo(
     cluster: &Connection,
     range: &KeyRange,
@@ -21,8 +21,8 @@ pub async fn find_undo(
     expected: Option<WriteChecksum>,
     progress: &Progress,
 ) -> Result<Undo> {
-    // Start one revision earlier, so that the watch also reports a compaction at the first revision. That compaction removes the
-    // values which the first revision replaced.
+    // Start one revision earlier, so that the watch also reports a compaction at the first
+    // revision. That compaction removes the values which the first revision replaced.
     let start = revisions.first() - 1;
     let mut history = History::uncompacted(cluster.clone(), range.clone(), start).await?;
     let (last, current) = (revisions.last(), history.header().revision);

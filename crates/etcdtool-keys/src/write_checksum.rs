@@ -1,5 +1,5 @@
-//! A checksum that identifies a command's writes. Revisions alone are not enough, because another or a restored cluster uses the
-//! same numbers.
+//! A checksum that identifies a command's writes. Revisions alone are not enough, because another
+//! or a restored cluster uses the same numbers.
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,13 +11,15 @@ use ring::digest::{Context, SHA256};
 pub struct WriteChecksum(u32);
 
 impl WriteChecksum {
-    /// Adds a write as it appears in the history. For a deletion, `value` is `None` and the key must have existed.
+    /// Adds a write as it appears in the history. For a deletion, `value` is `None` and the key
+    /// must have existed.
     pub fn add(&mut self, revision: i64, key: &[u8], value: Option<&[u8]>) {
         let mut hash = Context::new(&SHA256);
         hash.update(&revision.to_be_bytes());
         hash.update(&(key.len() as u64).to_be_bytes());
         hash.update(key);
-        // Hash only the value's length: the checksum ends up in logs, where a hash of the value would allow guessing a secret.
+        // Hash only the value's length: the checksum ends up in logs, where a hash of the value
+        // would allow guessing a secret.
         let length = value.map_or(u64::MAX, |value| value.len() as u64);
         hash.update(&length.to_be_bytes());
         let start = hash.finish().as_ref().first_chunk().copied();

@@ -16,7 +16,8 @@ pub(crate) struct ApiServer {
 }
 
 impl ApiServer {
-    /// Finds the API server processes in `proc` below `root` that this user can see. Some systems have no `/proc`.
+    /// Finds the API server processes in `proc` below `root` that this user can see. Some systems
+    /// have no `/proc`.
     pub(crate) fn running(root: &Path) -> impl Iterator<Item = Self> + use<> {
         let processes = fs::read_dir(root.join("proc")).into_iter().flatten();
         let processes = processes.flatten();
@@ -55,7 +56,8 @@ impl ApiServer {
         format!("/{}", prefix.trim_matches('/'))
     }
 
-    /// The file that a flag names, resolved through `/proc` because the server may run in a container.
+    /// The file that a flag names, resolved through `/proc` because the server may run in a
+    /// container.
     pub(crate) fn file(&self, name: &str) -> Option<PathBuf> {
         let file = self.flag(name)?;
         Some(match file.strip_prefix('/') {

@@ -38,7 +38,8 @@ pub struct Conflicts {
     pub commands: Vec<String>,
     /// Manifests that free volumes which are still reserved for deleted claims.
     pub volumes: Vec<Manifest>,
-    /// Whether an existing object has fields that `kubectl replace` would drop, such as its owner or the selector of a job.
+    /// Whether an existing object has fields that `kubectl replace` would drop, such as its owner
+    /// or the selector of a job.
     pub needs_merge: bool,
     /// Whether an existing object cannot be reverted, because an immutable field differs.
     pub is_immutable: bool,
@@ -48,14 +49,16 @@ pub struct Conflicts {
     pub cancellable: BTreeSet<ObjectName>,
     /// The existing objects with fields that their manifests lack.
     pub added_fields: BTreeMap<ObjectName, Vec<String>>,
-    /// The names of the restored volumes, and of the volumes of restored claims, that the cluster lacks.
+    /// The names of the restored volumes, and of the volumes of restored claims, that the cluster
+    /// lacks.
     pub(super) missing_volumes: BTreeSet<String>,
     /// The cluster's definitions of the custom resources, by key.
     pub(super) definitions: BTreeMap<String, Value>,
-    /// The keys of the left-out objects' controllers that exist in the cluster and are not being deleted.
+    /// The keys of the left-out objects' controllers that exist in the cluster and are not being
+    /// deleted.
     pub(super) controllers: BTreeSet<String>,
-    /// The workloads that had a `kubectl rollout restart` since the state being restored. The bool is true if the manifest has
-    /// its own `restartedAt` annotation, from an earlier restart.
+    /// The workloads that had a `kubectl rollout restart` since the state being restored. The bool
+    /// is true if the manifest has its own `restartedAt` annotation, from an earlier restart.
     pub(super) restarted: Vec<(ObjectName, bool)>,
     /// Whether any existing object holds data that the cluster could not recreate.
     has_current_data: bool,
@@ -86,11 +89,11 @@ pub(super) fn new_definitions(objects: &[Planned]) -> Vec<String> {
     new.map(|it| it.manifest.name().name).collect()
 }
 
-/// Finds conflicts between the objects to restore and the cluster. Removes unavailable Service addresses and volume bindings from
-/// the manifests, so that the cluster assigns new ones.
+/// Finds conflicts between the objects to restore and the cluster. Removes unavailable Service
+/// addresses and volume bindings from the manifests, so that the cluster assigns new ones.
 ///
-/// A volume that is still reserved for a deleted claim must be freed first. With `frees_volumes`, an extra manifest does that
-/// where possible; otherwise the user gets a kubectl command.
+/// A volume that is still reserved for a deleted claim must be freed first. With `frees_volumes`,
+/// an extra manifest does that where possible; otherwise the user gets a kubectl command.
 pub async fn resolve(
     cluster: &ObjectReader,
     objects: &mut [Planned],
@@ -100,7 +103,8 @@ pub async fn resolve(
     let mut conflicts = Conflicts::default();
     let terminating = conflicts.find_existing(cluster, objects).await?;
     let read = cluster.each_of(controllers, |_, controller| {
-        // A controller in a terminating namespace counts as missing, because the deletion will reach it later.
+        // A controller in a terminating namespace counts as missing, because the deletion will
+        // reach it later.
         let namespace = controller.name.namespace.as_ref();
         let is_ending = |name| terminating.contains_key(&format!("/namespaces/{name}"));
         if !is_terminating(&controller) && !namespace.is_some_and(is_ending) {
@@ -110,7 +114,8 @@ pub async fn resolve(
     read.await?;
     conflicts.check_nodes(cluster, objects).await?;
     conflicts.check_addresses(cluster, objects).await?;
-    // Protect the disks first, so that the Retain commands come before any command that waits for a deletion.
+    // Protect the disks first, so that the Retain commands come before any command that waits for a
+    // deletion.
     conflicts.protect_disks(cluster, objects, &terminating).await?;
     let reserved = conflicts.check_volumes(cluster, objects).await?;
     for name in terminating.values() {
@@ -119,8 +124,8 @@ pub async fn resolve(
             .push(format!("{name} is still being deleted: kubectl fails until it is gone"));
         conflicts.commands.push(format!("kubectl wait --for delete {name} --timeout 10m"));
     }
-    // Free volumes by manifest only if that is safe: it needs --force-conflicts, which overwrites existing objects, and it can be
-    // applied only once.
+    // Free volumes by manifest only if that is safe: it needs --force-conflicts, which overwrites
+    // existing objects, and it can be applied only once.
     let frees_volumes =
         frees_volumes && !conflicts.has_current_data && new_definitions(objects).is_empty();
     for volume in reserved {
@@ -140,16 +145,16 @@ pub fn arguments(name: &ObjectName) -> String {
 }
 
 impl Conflicts {
-    /// The result if the cluster could not be read. Marks all objects as missing: a partial result must not lead to a command
-    /// that overwrites.
+    /// The result if the cluster could not be read. Marks all objects as missing: a partial result
+    /// must not lead to a command that overwrites.
     pub fn unknown(objects: &mut [Planned]) -> Self {
         objects.iter_mut().for_each(|object| object.exists = false);
         let note = "could not check for existing objects: kubectl does not overwrite them, and can report errors for them";
         Self { notes: vec![note.to_owned()], ..Self::default() }
     }
 
-    /// Sets `exists` on the objects that the cluster has. Returns the terminating objects and parents that the restore must wait
-    /// for, as kubectl arguments by key.
+    /// Sets `exists` on the objects that the cluster has. Returns the terminating objects and
+    /// parents that the restore must wait for, as kubectl arguments by key.
     async fn find_existing(
         &mut self,
         cluster: &ObjectReader,
@@ -239,8 +244,9 @@ impl Conflicts {
         }
     }
 
-    /// Warns about disks that a deletion threatens, and adds commands that set Retain. Covers each restored claim or volume with
-    /// its partner, the claims in terminating namespaces, and the claims of deleted owners.
+    /// Warns about disks that a deletion threatens, and adds commands that set Retain. Covers each
+    /// restored claim or volume with its partner, the claims in terminating namespaces, and the
+    /// claims of deleted owners.
     async fn protect_disks(
         &mut self,
         cluster: &ObjectReader,
@@ -282,7 +288,8 @@ impl Conflicts {
             }
             let has_claim = objects.iter().any(|it| it.key == ending.claim);
             match objects.iter_mut().find(|it| it.key == volume.key) {
-                // Set Retain in the manifest too, because applying it would otherwise undo the Retain.
+                // Set Retain in the manifest too, because applying it would otherwise undo the
+                // Retain.
                 Some(restored) if destructive_policy(restored.manifest.json()).is_some() => {
                     restored.manifest.retain_volume();
                     self.notes.push(format!(

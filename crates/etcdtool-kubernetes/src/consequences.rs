@@ -11,8 +11,8 @@ use crate::undelete::Outlook;
 use crate::wording::policy_command;
 
 impl Conflicts {
-    /// Adds the warnings and commands for the state after the restore. `earlier_volumes` maps the key of each earlier claim to
-    /// its volume's name.
+    /// Adds the warnings and commands for the state after the restore. `earlier_volumes` maps the
+    /// key of each earlier claim to its volume's name.
     pub async fn add_consequences(
         &mut self,
         cluster: &ObjectReader,
@@ -28,7 +28,8 @@ impl Conflicts {
         Ok(())
     }
 
-    /// Prepends commands that set the reclaim policy to Retain on each volume whose disk the restore could destroy.
+    /// Prepends commands that set the reclaim policy to Retain on each volume whose disk the
+    /// restore could destroy.
     fn retain_volumes(&mut self, dangers: &BTreeMap<String, String>, objects: &mut [Planned]) {
         let mut commands = Vec::new();
         for (name, reason) in dangers {
@@ -48,11 +49,13 @@ impl Conflicts {
         self.commands.splice(..0, commands);
     }
 
-    /// Warns about each `kubectl rollout restart` that the suggested command would undo. The earlier template selects the earlier
-    /// ReplicaSet, which creates no pods if a terminating namespace has refused them.
+    /// Warns about each `kubectl rollout restart` that the suggested command would undo. The
+    /// earlier template selects the earlier ReplicaSet, which creates no pods if a terminating
+    /// namespace has refused them.
     fn warn_of_restarts(&mut self, verb: Option<Verb>) {
         for (name, has_earlier_restart) in &self.restarted {
-            // An apply keeps a field that the manifest lacks, so it undoes a restart only with an earlier one.
+            // An apply keeps a field that the manifest lacks, so it undoes a restart only with an
+            // earlier one.
             if verb == Some(Verb::Replace) || verb == Some(Verb::Overwrite) && *has_earlier_restart
             {
                 let name = arguments(name);

@@ -1,5 +1,5 @@
-//! Finds the revision before a deletion. `kube log` shows the revision of the deletion itself, at which the object is already
-//! gone.
+//! Finds the revision before a deletion. `kube log` shows the revision of the deletion itself, at
+//! which the object is already gone.
 
 use std::collections::BTreeMap;
 
@@ -17,8 +17,9 @@ pub struct Part {
     pub revision: i64,
 }
 
-/// Moves each part back to the revision before its deletion began, if the reader's revision deleted a selected object or a named
-/// namespace or definition was being deleted. A part is not moved if the earlier revision is compacted.
+/// Moves each part back to the revision before its deletion began, if the reader's revision deleted
+/// a selected object or a named namespace or definition was being deleted. A part is not moved if
+/// the earlier revision is compacted.
 pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<()> {
     let asked = reader.revision();
     for Part { selected, revision } in &mut *parts {
@@ -27,8 +28,8 @@ pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<
         let start = if is_deleted { asked - 1 } else { asked };
         *revision = before_termination(reader, range, start, is_deleted).await?;
     }
-    // Move the other parts back too, because one kubectl command or namespace deletion removes its objects over several
-    // revisions.
+    // Move the other parts back too, because one kubectl command or namespace deletion removes its
+    // objects over several revisions.
     if parts.iter().any(|part| part.revision != asked) {
         for Part { selected, revision } in parts.iter_mut().filter(|it| it.revision == asked) {
             let range = &selected.range;
@@ -45,15 +46,16 @@ pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<
     Ok(())
 }
 
-/// Whether `revision` deleted a key in the range. Comparing key counts is enough, because an API server writes only one key per
-/// revision.
+/// Whether `revision` deleted a key in the range. Comparing key counts is enough, because an API
+/// server writes only one key per revision.
 async fn deletes(reader: &ObjectReader, range: &ObjectRange, revision: i64) -> bool {
     let after = reader.count(range, revision).await;
     let before = reader.count(range, revision - 1).await;
     before.is_ok_and(|before| after.is_ok_and(|after| before > after))
 }
 
-/// The last revision up to `end` that has deleted an object of the range, if the revision before it can be read.
+/// The last revision up to `end` that has deleted an object of the range, if the revision before it
+/// can be read.
 pub(super) async fn last_deletion(
     reader: &ObjectReader,
     range: &ObjectRange,
@@ -70,8 +72,9 @@ pub(super) async fn last_deletion(
     Ok(last)
 }
 
-/// The last revision up to `start` at which the object had no `deletionTimestamp`; later versions have different finalizers.
-/// Returns `start` if that revision cannot be read or, without `any_kind`, if the object is neither a namespace nor a CRD.
+/// The last revision up to `start` at which the object had no `deletionTimestamp`; later versions
+/// have different finalizers. Returns `start` if that revision cannot be read or, without
+/// `any_kind`, if the object is neither a namespace nor a CRD.
 pub(super) async fn before_termination(
     reader: &mut ObjectReader,
     range: &ObjectRange,
@@ -101,8 +104,9 @@ pub(super) struct EarlierDeletion {
     pub(super) last_revision: Option<i64>,
 }
 
-/// The objects of these parts that were deleted since the last compaction and need a manifest, by key. `kubectl delete -f`
-/// deletes objects just before their namespace, and etcd does not record which deletions belong together.
+/// The objects of these parts that were deleted since the last compaction and need a manifest, by
+/// key. `kubectl delete -f` deletes objects just before their namespace, and etcd does not record
+/// which deletions belong together.
 pub(super) async fn earlier_deletions(
     reader: &ObjectReader,
     parts: &[Part],
@@ -142,7 +146,8 @@ impl Part {
     }
 }
 
-/// Whether the object is a terminating namespace or definition, whose contents are deleted before it is.
+/// Whether the object is a terminating namespace or definition, whose contents are deleted before
+/// it is.
 pub fn is_losing_objects(object: &StoredObject) -> bool {
     let kinds = ["namespace", "customresourcedefinition.apiextensions.k8s.io"];
     kinds.contains(&object.name.kind.as_str()) && is_terminating(object)

@@ -14,8 +14,8 @@ use crate::installations::{INSTALLATIONS, existing};
 
 const FLAG: &str = "encryption-provider-config";
 
-/// The encryption keys from the given configuration file. Without a file, this machine is searched for keys when the first
-/// encrypted value is read.
+/// The encryption keys from the given configuration file. Without a file, this machine is searched
+/// for keys when the first encrypted value is read.
 pub struct KeyRing {
     given: Option<EncryptionKeys>,
     /// A configuration file on the SSH host, which is not read until its keys are needed.
@@ -61,7 +61,8 @@ impl KeyRing {
         given.unwrap_or_else(|| self.found.get_or_init(found))
     }
 
-    /// The configuration of the API server that stores its objects at these endpoints with this prefix; none if it is unknown.
+    /// The configuration of the API server that stores its objects at these endpoints with this
+    /// prefix; none if it is unknown.
     pub fn configuration(
         &self,
         endpoints: &[Endpoint],
@@ -117,7 +118,8 @@ fn read(file: &Path) -> Result<EncryptionKeys> {
     parse(file, &SavedFile::open(file)?)
 }
 
-/// Reads the configuration from the SSH host. It runs in its own runtime, because values are decoded in synchronous code.
+/// Reads the configuration from the SSH host. It runs in its own runtime, because values are
+/// decoded in synchronous code.
 fn read_on_host(tunnel: &Tunnel, path: &str) -> Result<EncryptionKeys> {
     let read = || {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();

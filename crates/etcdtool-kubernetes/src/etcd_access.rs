@@ -14,7 +14,8 @@ use crate::installations::{INSTALLATIONS, Installation, existing};
 pub struct EtcdAccess {
     /// Where the values were found.
     pub origin: String,
-    /// Whether the values come from an API server's flags, in which case each named file must exist.
+    /// Whether the values come from an API server's flags, in which case each named file must
+    /// exist.
     pub is_of_server: bool,
     /// Separated by commas.
     pub endpoints: String,
@@ -24,16 +25,19 @@ pub struct EtcdAccess {
     pub encryption_config: Option<PathBuf>,
     /// The API server's `--etcd-prefix`, unless it is the default.
     pub prefix: Option<String>,
-    /// The API server's `--etcd-servers-overrides`, which lists the resources that are stored in other etcd clusters.
+    /// The API server's `--etcd-servers-overrides`, which lists the resources that are stored in
+    /// other etcd clusters.
     pub overrides: Option<String>,
 }
 
-/// The clusters of the running API servers below `root`; if there are none, those of the installed files.
+/// The clusters of the running API servers below `root`; if there are none, those of the installed
+/// files.
 pub fn find(root: &Path) -> Vec<EtcdAccess> {
     find_among(ApiServer::running(root), |pattern| existing(root, pattern))
 }
 
-/// Finds the clusters on the SSH host. Needs no privileges: a file below a folder that the user cannot enter is assumed to exist.
+/// Finds the clusters on the SSH host. Needs no privileges: a file below a folder that the user
+/// cannot enter is assumed to exist.
 pub async fn find_on_host(tunnel: &Tunnel) -> Result<Vec<EtcdAccess>> {
     let patterns = INSTALLATIONS.iter().flat_map(|it| {
         let others = [it.cert, it.key].into_iter().chain(it.encryption_config);

@@ -13,7 +13,8 @@ use serde_json::Value;
 
 use crate::{ObjectRange, ObjectReader, StoredObject};
 
-/// The placeholder revision in a [`History`] for a deletion whose real revision was compacted. It sorts after all others.
+/// The placeholder revision in a [`History`] for a deletion whose real revision was compacted. It
+/// sorts after all others.
 pub const UNKNOWN_REVISION: i64 = i64::MAX;
 
 /// An object's versions by revision. `None` marks a deletion.
@@ -81,8 +82,9 @@ pub async fn each_change(
         .await
 }
 
-/// Like [`each_change`], but also includes the changes saved in backups, with the times at which they were received. `start`
-/// reads the state before those changes. Changes received before the Unix time `since` are skipped.
+/// Like [`each_change`], but also includes the changes saved in backups, with the times at which
+/// they were received. `start` reads the state before those changes. Changes received before the
+/// Unix time `since` are skipped.
 pub async fn each_saved_change(
     [reader, start]: [&ObjectReader; 2],
     range: &ObjectRange,
@@ -117,8 +119,8 @@ pub async fn each_saved_change(
         } else {
             latest.insert(kv.key.clone(), kv.clone())
         };
-        // Ignore a tracked version that is not the predecessor: the snapshot can be newer than the first changes, and a deletion
-        // can be in a gap.
+        // Ignore a tracked version that is not the predecessor: the snapshot can be newer than the
+        // first changes, and a deletion can be in a gap.
         let previous = previous.filter(|it| it.mod_revision < kv.mod_revision && kv.version != 1);
         event.prev_kv = event.prev_kv.take().or(previous);
         if receipt.is_some_and(|it| Some(it.time / 1000) < since) {

@@ -3,15 +3,18 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The file layout of one Kubernetes distribution. Each path segment can contain a `*`, for example for the node name.
+/// The file layout of one Kubernetes distribution. Each path segment can contain a `*`, for example
+/// for the node name.
 pub(super) struct Installation {
     pub(super) name: &'static str,
     pub(super) endpoint: &'static str,
-    /// Candidate paths of the CA certificate, which differs between versions. The first existing one is used.
+    /// Candidate paths of the CA certificate, which differs between versions. The first existing
+    /// one is used.
     pub(super) cacerts: &'static [&'static str],
     pub(super) cert: &'static str,
     pub(super) key: &'static str,
-    /// Path of the API server's `EncryptionConfiguration`; `None` if the distribution has no standard path for it.
+    /// Path of the API server's `EncryptionConfiguration`; `None` if the distribution has no
+    /// standard path for it.
     pub(super) encryption_config: Option<&'static str>,
     /// The file with the settings of the node's etcd, if that lists the members.
     pub(super) etcd_settings: Option<&'static str>,
@@ -70,8 +73,8 @@ pub(super) const INSTALLATIONS: &[Installation] = &[
     },
 ];
 
-/// The existing files below `root` that match a path. They are sorted, so that the first certificate and the first key belong to
-/// the same node.
+/// The existing files below `root` that match a path. They are sorted, so that the first
+/// certificate and the first key belong to the same node.
 pub(super) fn existing(root: &Path, pattern: &str) -> Vec<PathBuf> {
     let mut found = vec![root.to_owned()];
     for name in pattern.trim_start_matches('/').split('/') {

@@ -15,8 +15,8 @@ pub struct KeyNames {
 }
 
 impl KeyNames {
-    /// Detects an API server's prefix among the keys that start with `listed`. Returns `None` if there is none, and also on an
-    /// error, because the names are optional.
+    /// Detects an API server's prefix among the keys that start with `listed`. Returns `None` if
+    /// there is none, and also on an error, because the names are optional.
     pub async fn find(source: &KeySource, timeout: Duration, listed: &[u8]) -> Option<Self> {
         for prefix in PREFIXES {
             let is_listed = listed.starts_with(prefix.as_bytes());
@@ -40,8 +40,9 @@ impl KeyNames {
         PREFIXES.iter().find_map(|prefix| Self { prefix }.arguments(key))
     }
 
-    /// The object with this key, or the kind and namespace of all keys with this prefix: `configmap/settings -n shop`,
-    /// `configmap -n shop`, `configmap`. None for other keys, such as those of allocated ports.
+    /// The object with this key, or the kind and namespace of all keys with this prefix:
+    /// `configmap/settings -n shop`, `configmap -n shop`, `configmap`. None for other keys, such as
+    /// those of allocated ports.
     pub fn arguments(self, key: &[u8]) -> Option<String> {
         let key = str::from_utf8(key).ok()?.strip_prefix(self.prefix)?;
         let ObjectName { kind, namespace, name } = ObjectName::of_key(key);

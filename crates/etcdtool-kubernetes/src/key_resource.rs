@@ -7,7 +7,8 @@ use kube_objects::Resource;
 /// A resource as derived from a key alone, without reading the value.
 #[derive(Clone, Debug)]
 pub struct KeyResource {
-    /// The plural with the group, as in an `EncryptionConfiguration`: `secrets`, `deployments.apps`.
+    /// The plural with the group, as in an `EncryptionConfiguration`: `secrets`,
+    /// `deployments.apps`.
     pub name: String,
     pub built_in: Option<&'static Resource>,
     pub is_custom: bool,
@@ -35,8 +36,8 @@ impl KeyResource {
         Self { name, built_in, is_custom: built_in.is_none() && custom.is_some() }
     }
 
-    /// Whether it is a built-in or custom resource. False for the API server's own records, such as allocated ports, and for
-    /// kinds from a newer Kubernetes; their name is a guess.
+    /// Whether it is a built-in or custom resource. False for the API server's own records, such as
+    /// allocated ports, and for kinds from a newer Kubernetes; their name is a guess.
     pub fn is_known(&self) -> bool {
         self.built_in.is_some() || self.is_custom
     }

@@ -11,7 +11,8 @@ pub enum Verb {
     Create,
     /// A server-side apply: existing objects get only the fields that they lack.
     Apply,
-    /// A server-side apply with `--force-conflicts`: overwrites fields, and keeps those that were added.
+    /// A server-side apply with `--force-conflicts`: overwrites fields, and keeps those that were
+    /// added.
     Overwrite,
     /// Overwrites whole objects.
     Replace,
@@ -19,7 +20,8 @@ pub enum Verb {
 
 #[derive(Debug)]
 pub struct KubectlPlan {
-    /// The command to suggest; `None` if all objects exist and one of them cannot be reverted to its earlier state.
+    /// The command to suggest; `None` if all objects exist and one of them cannot be reverted to
+    /// its earlier state.
     pub verb: Option<Verb>,
     /// The objects that the cluster has.
     pub existing: Vec<ObjectName>,
@@ -48,7 +50,8 @@ impl KubectlPlan {
         let verb = if all_exist {
             verb_for_existing(objects, conflicts)
         } else if !conflicts.volumes.is_empty() {
-            // Force the apply, because the manifests that free volumes change fields of another manager.
+            // Force the apply, because the manifests that free volumes change fields of another
+            // manager.
             Some(Verb::Overwrite)
         } else if conflicts.has_new_account
             || !new_definitions.is_empty()
@@ -93,15 +96,18 @@ fn verb_for_existing(objects: &[Planned], conflicts: &Conflicts) -> Option<Verb>
     }
 }
 
-/// Whether the object is missing and must be created with `kubectl apply` instead of `kubectl create`.
+/// Whether the object is missing and must be created with `kubectl apply` instead of
+/// `kubectl create`.
 fn needs_apply(object: &Planned) -> bool {
-    // The cluster creates this account immediately, so `kubectl create` would find that it already exists.
+    // The cluster creates this account immediately, so `kubectl create` would find that it already
+    // exists.
     let is_default_account =
         object.key.starts_with("/serviceaccounts/") && object.key.ends_with("/default");
     !object.exists && (is_default_account || is_applied(object))
 }
 
-/// Whether the object has the annotation of `kubectl apply`, which only [`APPLY`](crate::wording::APPLY) keeps.
+/// Whether the object has the annotation of `kubectl apply`, which only
+/// [`APPLY`](crate::wording::APPLY) keeps.
 fn is_applied(object: &Planned) -> bool {
     let annotation = "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration";
     object.manifest.json().pointer(annotation).is_some()

@@ -1,14 +1,19 @@
-//! Kubernetes objects in etcd, and the rules of the `kube` commands. The crate kube-objects decodes the objects' values.
+//! Kubernetes objects in etcd, and the rules of the `kube` commands. The crate kube-objects decodes
+//! the objects' values.
 //!
-//! Start reading at [`ObjectReader`], which reads a [`Selection`] of objects from a cluster or a file, and decrypts them with a
-//! [`KeyRing`]. An object's *key* is its etcd key without the API server's prefix, such as `/pods/shop/web`.
+//! Start reading at [`ObjectReader`], which reads a [`Selection`] of objects from a cluster or a
+//! file, and decrypts them with a [`KeyRing`]. An object's *key* is its etcd key without the API
+//! server's prefix, such as `/pods/shop/web`.
 //!
-//! - `kube restore`: [`plan`] chooses the objects, [`conflicts`] compares them with the cluster, and [`kubectl`] chooses the command.
-//! - `kube undelete`: [`undelete`] cancels a deletion that still waits for a finalizer, and finds the disks that are in danger.
+//! - `kube restore`: [`plan`] chooses the objects, [`conflicts`] compares them with the cluster,
+//!   and [`kubectl`] chooses the command.
+//! - `kube undelete`: [`undelete`] cancels a deletion that still waits for a finalizer, and finds
+//!   the disks that are in danger.
 //! - `kube check`: [`check`] finds damaged values, stuck deletions and broken references.
 //! - `config import-kube`: [`etcd_access`] finds how an API server reaches its etcd.
 //!
-//! A *claim* is a PersistentVolumeClaim, a *volume* a PersistentVolume, and a *definition* a CustomResourceDefinition.
+//! A *claim* is a PersistentVolumeClaim, a *volume* a PersistentVolume, and a *definition* a
+//! CustomResourceDefinition.
 //!
 //! This crate is internal to etcdtool: nothing in it is stable.
 

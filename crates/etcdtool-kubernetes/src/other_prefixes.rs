@@ -1,4 +1,5 @@
-//! Objects outside the API server's prefix. `OpenShift` has its own kinds, such as routes, below `/openshift.io`.
+//! Objects outside the API server's prefix. `OpenShift` has its own kinds, such as routes, below
+//! `/openshift.io`.
 
 use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::KeyRange;
@@ -29,7 +30,8 @@ pub(crate) async fn keys(reader: &ObjectReader, namespaces: &[String]) -> Result
         });
         read.await?;
     }
-    // Drop keys below a prefix that has its own namespace object, because they belong to another cluster.
+    // Drop keys below a prefix that has its own namespace object, because they belong to another
+    // cluster.
     keys.retain(|key| !clusters.iter().any(|prefix| key.starts_with(prefix)));
     Ok(keys)
 }

@@ -17,7 +17,8 @@ pub struct StoredObject {
     pub writes: i64,
     /// The object, or the reason why it cannot be decoded.
     pub content: std::result::Result<Value, DecodeError>,
-    /// The number of fields that are missing in `content`, because a newer Kubernetes has written them.
+    /// The number of fields that are missing in `content`, because a newer Kubernetes has written
+    /// them.
     pub unknown_fields: usize,
 }
 
@@ -73,8 +74,8 @@ impl ObjectRange {
         is_next(&self.name) && is_next(&self.namespace)
     }
 
-    /// Whether the object matches the namespace and the labels. An undecodable object matches any labels, so that it gets
-    /// reported.
+    /// Whether the object matches the namespace and the labels. An undecodable object matches any
+    /// labels, so that it gets reported.
     pub(super) fn contains(&self, object: &StoredObject) -> bool {
         let matches = |labels: &LabelSelector| {
             let content = object.content.as_ref();

@@ -39,8 +39,9 @@ const WHOLE: &[&str] = &[""];
 const IDENTITY: [&str; 3] = ["/metadata/name", "/metadata/namespace", "/metadata/labels"];
 
 impl ObjectReader {
-    /// Opens a reader, and detects the API server's prefix unless it is given. `wanted` is the key of the only object that will
-    /// be read; it is probed first, because each new key costs a scan of the whole file.
+    /// Opens a reader, and detects the API server's prefix unless it is given. `wanted` is the key
+    /// of the only object that will be read; it is probed first, because each new key costs a scan
+    /// of the whole file.
     pub async fn open(
         source: KeySource,
         serializable: bool,
@@ -85,7 +86,8 @@ impl ObjectReader {
         self.revision = revision;
     }
 
-    /// Pins the reader to the cluster's current revision, so that all later reads see the same objects.
+    /// Pins the reader to the cluster's current revision, so that all later reads see the same
+    /// objects.
     pub async fn at_current_revision(self) -> Result<Self> {
         let KeySource::Cluster(_) = self.source else {
             return Ok(self);
@@ -127,7 +129,8 @@ impl ObjectReader {
         Ok(found)
     }
 
-    /// Calls `handle` for each of `keys` that exists in the cluster, with the key's index and the object.
+    /// Calls `handle` for each of `keys` that exists in the cluster, with the key's index and the
+    /// object.
     pub(crate) async fn each_of(
         &self,
         keys: &[String],
@@ -174,7 +177,8 @@ impl ObjectReader {
         self.each_in_parts(range, WHOLE, handle).await
     }
 
-    /// Like [`Self::each`], but only the name, the labels and the fields at these JSON pointers are certain to be decoded.
+    /// Like [`Self::each`], but only the name, the labels and the fields at these JSON pointers are
+    /// certain to be decoded.
     pub async fn each_in_parts(
         &self,
         range: &ObjectRange,
@@ -206,7 +210,8 @@ impl ObjectReader {
         self.scan(self.key_range(range), |pair| handle(&self.key_of(&pair), &pair)).await
     }
 
-    /// The names of the objects whose keys begin with `start`, which is below the prefix. Values are not read.
+    /// The names of the objects whose keys begin with `start`, which is below the prefix. Values
+    /// are not read.
     pub async fn names(&self, start: &str) -> Result<BTreeSet<String>> {
         let request = GetRequest {
             serializable: self.serializable,
@@ -276,7 +281,8 @@ impl ObjectReader {
         self.parts(pair, WHOLE)
     }
 
-    /// Decodes the name and the labels of an object, and the fields at these JSON pointers. Other fields can be missing.
+    /// Decodes the name and the labels of an object, and the fields at these JSON pointers. Other
+    /// fields can be missing.
     pub(super) fn parts(&self, pair: &Pair<'_>, pointers: &[&str]) -> StoredObject {
         let pointers = [pointers, &IDENTITY].concat();
         let decode = |value: &[u8]| kube_objects::decode_parts(value, pair.mod_revision, &pointers);
@@ -292,7 +298,8 @@ impl ObjectReader {
         let key = self.key_of(pair);
         StoredObject {
             name: match content.as_ref().map(ObjectName::of) {
-                // Fall back to the key, because the records of allocated ports and addresses have no name.
+                // Fall back to the key, because the records of allocated ports and addresses have
+                // no name.
                 Ok(name) if !name.name.is_empty() => name,
                 _ => ObjectName::of_key(&key),
             },

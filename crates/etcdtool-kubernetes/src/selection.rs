@@ -23,12 +23,14 @@ pub struct Selection {
 #[derive(Clone, Debug)]
 pub struct Selected {
     pub range: ObjectRange,
-    /// The object's description for messages, such as `pod web in the namespace shop`; `None` if the user gave no name.
+    /// The object's description for messages, such as `pod web in the namespace shop`; `None` if
+    /// the user gave no name.
     pub named: Option<String>,
 }
 
 impl Selection {
-    /// Reads words in one of kubectl's forms: `KIND[,KIND] [NAME...]` or `KIND/NAME...`. Without words, every kind is selected.
+    /// Reads words in one of kubectl's forms: `KIND[,KIND] [NAME...]` or `KIND/NAME...`. Without
+    /// words, every kind is selected.
     pub fn parse(words: &[String]) -> Result<Self> {
         let with_slash = words.iter().filter(|word| word.contains('/')).count();
         let words = if with_slash == 0 {
@@ -107,7 +109,8 @@ impl Selection {
         if !self.words.iter().all(is_built_in) {
             resources.extend(definitions(reader).await?);
         }
-        // Try preview kinds last: most clusters do not serve them, so `workloads` or `podgroups` usually means a custom kind.
+        // Try preview kinds last: most clusters do not serve them, so `workloads` or `podgroups`
+        // usually means a custom kind.
         resources.extend(previews);
         let selected = self.words.iter().map(|(kind, name)| {
             let Some(resource) = resources.iter().find(|it| it.is_named(kind)) else {

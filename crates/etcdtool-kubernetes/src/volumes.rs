@@ -1,5 +1,6 @@
-//! Reconnects restored claims to their volumes. A volume keeps the deleted claim's UID, and refuses a new claim until that UID is
-//! removed. With the reclaim policy Delete, deleting the claim destroys the disk.
+//! Reconnects restored claims to their volumes. A volume keeps the deleted claim's UID, and refuses
+//! a new claim until that UID is removed. With the reclaim policy Delete, deleting the claim
+//! destroys the disk.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -54,7 +55,8 @@ impl Reserved {
         free_command(text(&self.0, "/metadata/name"), text(&self.0, "/spec/claimRef/uid"))
     }
 
-    /// The manifest that frees the volume. `None` while it is still bound, because it is then about to change.
+    /// The manifest that frees the volume. `None` while it is still bound, because it is then about
+    /// to change.
     pub(super) fn free_manifest(&self) -> Option<Manifest> {
         (text(&self.0, "/status/phase") == "Released").then(|| Manifest::freeing(&self.0))
     }
@@ -103,7 +105,8 @@ pub(super) fn destructive_policy(volume: &Value) -> Option<&str> {
         .filter(|it| ["Delete", "Recycle"].contains(it))
 }
 
-/// Describes whether the disk of a missing volume can still exist, judging by an earlier version of the volume.
+/// Describes whether the disk of a missing volume can still exist, judging by an earlier version of
+/// the volume.
 pub(super) fn fate_of_disk(name: &str, volume: Option<&Value>) -> String {
     let fate = match volume.map(destructive_policy) {
         Some(Some(policy)) => {
@@ -128,8 +131,9 @@ pub(super) struct EndingVolume {
     pub(super) terminating: Option<StoredObject>,
 }
 
-/// Finds the `EndingVolume`s whose own key, claim key or namespace key is in `keys`. The `doomed` claims count as being deleted
-/// even before their deletion begins, because their owners are gone or being deleted.
+/// Finds the `EndingVolume`s whose own key, claim key or namespace key is in `keys`. The `doomed`
+/// claims count as being deleted even before their deletion begins, because their owners are gone
+/// or being deleted.
 pub(super) async fn ending_volumes(
     cluster: &ObjectReader,
     keys: &BTreeSet<&str>,

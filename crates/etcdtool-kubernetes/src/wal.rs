@@ -22,8 +22,8 @@ fn find_entry_hint() -> Message {
     )
 }
 
-/// The standard prefix with the most writes in the log. The objects that identify the prefix in a backup cannot be used, because
-/// they are older than the log.
+/// The standard prefix with the most writes in the log. The objects that identify the prefix in a
+/// backup cannot be used, because they are older than the log.
 pub fn prefix(log: &LoggedHistory) -> Result<Option<&'static str>> {
     let mut writes = Vec::from_iter(PREFIXES.iter().map(|prefix| (0_u64, *prefix)));
     log.each_write(&KeyRange::prefix("/"), u64::MAX, |write| {
@@ -37,8 +37,8 @@ pub fn prefix(log: &LoggedHistory) -> Result<Option<&'static str>> {
     Ok(most.map(|(_, prefix)| prefix))
 }
 
-/// The index of the last entry known to predate the Unix time `at`. Times come from Kubernetes Lease objects, which leaders renew
-/// every 2 seconds and nodes every 10.
+/// The index of the last entry known to predate the Unix time `at`. Times come from Kubernetes
+/// Lease objects, which leaders renew every 2 seconds and nodes every 10.
 pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result<u64> {
     let mut times = Vec::new();
     log.each_write(&KeyRange::prefix(""), log.log().committed(), |write| {
@@ -90,7 +90,8 @@ fn renew_time(value: &[u8]) -> Option<i64> {
     Some(time.parse::<jiff::Timestamp>().ok()?.as_second())
 }
 
-/// The log index just before an object's last deletion began. A deletion begins with the `deletionTimestamp`, if one was set.
+/// The log index just before an object's last deletion began. A deletion begins with the
+/// `deletionTimestamp`, if one was set.
 pub fn before_deletion(
     log: &LoggedHistory,
     reader: &ObjectReader,
@@ -140,7 +141,8 @@ pub fn removal(
     Ok(removal)
 }
 
-/// Whether the cluster generates nearly all objects of this kind. Only an object's value can confirm it for that object.
+/// Whether the cluster generates nearly all objects of this kind. Only an object's value can
+/// confirm it for that object.
 pub fn is_usually_derived(name: &ObjectName) -> bool {
     let kinds = [
         "controllerrevision.apps",
@@ -159,10 +161,11 @@ fn decode(reader: &ObjectReader, key: &[u8], value: &[u8]) -> StoredObject {
 pub struct LoggedObjects {
     /// Used only to decode values and for its key prefix.
     reader: ObjectReader,
-    /// Each key range with the log index to read it at. The first match wins, so the selected ranges come before the ranges that
-    /// `with_contents` adds for namespaces and CRDs.
+    /// Each key range with the log index to read it at. The first match wins, so the selected
+    /// ranges come before the ranges that `with_contents` adds for namespaces and CRDs.
     ranges: Vec<(ObjectRange, u64)>,
-    /// Whether the user chose the log entry. A later version may then be the very mistake that is being undone.
+    /// Whether the user chose the log entry. A later version may then be the very mistake that is
+    /// being undone.
     is_entry_chosen: bool,
     is_certain_only: bool,
 }
@@ -178,7 +181,8 @@ impl LoggedObjects {
         Self { reader, ranges: ranges.collect(), is_entry_chosen, is_certain_only }
     }
 
-    /// Adds the objects of the selected namespaces, and if wanted those of the selected definitions.
+    /// Adds the objects of the selected namespaces, and if wanted those of the selected
+    /// definitions.
     #[must_use]
     pub fn with_contents(mut self, with_resources: bool) -> Self {
         const DEFINITIONS: &str = "/apiextensions.k8s.io/customresourcedefinitions/";
@@ -201,8 +205,9 @@ impl LoggedObjects {
         self.ranges.iter().all(|(range, _)| range.is_single)
     }
 
-    /// The objects of the selected namespaces and definitions that were deleted before their entry, each with the index of its
-    /// deletion, the latest first. `kubectl delete -f` deletes objects just before their namespace.
+    /// The objects of the selected namespaces and definitions that were deleted before their entry,
+    /// each with the index of its deletion, the latest first. `kubectl delete -f` deletes objects
+    /// just before their namespace.
     pub fn earlier_deletions(&self, log: &LoggedHistory) -> Result<Vec<(u64, ObjectName)>> {
         let mut deleted = HashMap::new();
         let last = self.ranges.iter().map(|(_, index)| *index).max();
@@ -225,8 +230,8 @@ impl LoggedObjects {
         Ok(deleted)
     }
 
-    /// The name of an object whose state the log does not determine; `None` if the cluster generates the object and the user did
-    /// not name it.
+    /// The name of an object whose state the log does not determine; `None` if the cluster
+    /// generates the object and the user did not name it.
     pub fn name(&self, key: &[u8], undecided: &Undecided) -> Option<ObjectName> {
         let mut candidates = undecided.candidates.iter();
         let later = undecided.later.as_ref().map(|(_, value)| &**value);
@@ -236,7 +241,8 @@ impl LoggedObjects {
     fn name_of(&self, key: &[u8], value: Option<&[u8]>) -> Option<ObjectName> {
         let object = decode(&self.reader, key, value.unwrap_or_default());
         let name = object.name;
-        // Do not judge a service account by its name alone, because users may have customized the `default` account.
+        // Do not judge a service account by its name alone, because users may have customized the
+        // `default` account.
         let metadata = json!({"name": name.name, "namespace": name.namespace});
         let without_content = (name.kind != "serviceaccount")
             .then(|| json!({"kind": name.kind, "metadata": metadata}));
@@ -261,8 +267,8 @@ impl KeyRules for LoggedObjects {
         found.map(|(_, index)| *index)
     }
 
-    /// Chooses a version for an undecided key. An object that is older than the log often has a later version, because Kubernetes
-    /// writes it during its deletion.
+    /// Chooses a version for an undecided key. An object that is older than the log often has a
+    /// later version, because Kubernetes writes it during its deletion.
     fn choose(&self, key: &[u8], undecided: &Undecided) -> Chosen {
         if self.is_certain_only && undecided.chosen != Chosen::Absent {
             return Chosen::Lacking;

@@ -3,9 +3,9 @@
 use etcdtool_client::base::{Suggestion, printable, shell_word};
 use kube_objects::ObjectName;
 
-/// The kubectl arguments that create objects without changing the last-applied annotation. `create`, `replace` and the default
-/// field manager write the whole object into that annotation, so the next `kubectl apply` would delete every field that is not in
-/// its file.
+/// The kubectl arguments that create objects without changing the last-applied annotation.
+/// `create`, `replace` and the default field manager write the whole object into that annotation,
+/// so the next `kubectl apply` would delete every field that is not in its file.
 pub const APPLY: &str = "apply --server-side --field-manager etcdtool";
 
 /// How many object names to keep per finding.
@@ -46,8 +46,8 @@ pub(crate) fn after_retain<'a>(
     first.collect::<String>() + command
 }
 
-/// The command that frees a volume from the deleted claim with this UID. It fails once a new claim is bound, which would otherwise
-/// lose the volume.
+/// The command that frees a volume from the deleted claim with this UID. It fails once a new claim
+/// is bound, which would otherwise lose the volume.
 pub(crate) fn free_command(volume: &str, claim_uid: &str) -> String {
     let path = "/spec/claimRef/uid";
     let patch = serde_json::json!([{"op": "test", "path": path, "value": claim_uid}, {"op": "remove", "path": path}]);
@@ -55,7 +55,8 @@ pub(crate) fn free_command(volume: &str, claim_uid: &str) -> String {
     format!("kubectl patch pv {volume} --type json -p {patch}")
 }
 
-/// Like `policy_command`, but fails unless the volume is bound: Delete would destroy the disk of a volume without a claim.
+/// Like `policy_command`, but fails unless the volume is bound: Delete would destroy the disk of a
+/// volume without a claim.
 pub fn policy_command_if_bound(volume: &str, policy: &str) -> String {
     let patch = serde_json::json!([
         {"op": "test", "path": "/status/phase", "value": "Bound"},
@@ -65,7 +66,8 @@ pub fn policy_command_if_bound(volume: &str, policy: &str) -> String {
     format!("kubectl patch pv {volume} --type json -p {patch}")
 }
 
-/// A name as an unquoted command argument. Control characters are escaped, because a line break could look like another command.
+/// A name as an unquoted command argument. Control characters are escaped, because a line break
+/// could look like another command.
 pub fn shown(name: &str) -> String {
     printable(name.as_bytes()).into_owned()
 }
@@ -75,8 +77,9 @@ pub fn word(name: &str) -> String {
     shell_word(&shown(name)).into_owned()
 }
 
-/// The command that writes all objects of these kinds again, with the current key and in the current version. An empty
-/// patch changes no field, whereas `kubectl replace` rewrites an annotation: see [`APPLY`].
+/// The command that writes all objects of these kinds again, with the current key and in the
+/// current version. An empty patch changes no field, whereas `kubectl replace` rewrites an
+/// annotation: see [`APPLY`].
 pub fn rewrite_command(kinds: &str) -> String {
     let kinds = word(kinds);
     format!("kubectl get {kinds} -A -o json | kubectl patch --type merge -p '{{}}' -f -")

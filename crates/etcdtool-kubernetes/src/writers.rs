@@ -1,4 +1,5 @@
-//! Counts the writes of each program. An object stores only its number of writes, so the authors are taken from the history.
+//! Counts the writes of each program. An object stores only its number of writes, so the authors
+//! are taken from the history.
 
 use std::collections::HashMap;
 
@@ -20,7 +21,8 @@ pub struct Writers {
 }
 
 impl Writers {
-    /// Counts the writes in the uncompacted history. For each object that appears there, also counts its compacted writes.
+    /// Counts the writes in the uncompacted history. For each object that appears there, also
+    /// counts its compacted writes.
     pub async fn read(reader: &ObjectReader) -> Result<Self> {
         let mut writers = Self::default();
         let range = ObjectRange::all();
@@ -32,7 +34,8 @@ impl Writers {
         Ok(writers)
     }
 
-    /// The revision at which to read the objects so that they match the history; 0 for the current one.
+    /// The revision at which to read the objects so that they match the history; 0 for the current
+    /// one.
     pub fn revision(&self) -> i64 {
         self.revisions.map_or(0, |(_, last)| last)
     }
@@ -62,7 +65,8 @@ impl Writers {
         }
     }
 
-    /// Counts the writes up to the oldest known version. Each of its managers has made at least one.
+    /// Counts the writes up to the oldest known version. Each of its managers has made at least
+    /// one.
     fn add_oldest(&mut self, object: &StoredObject) {
         let mut writes = u64::try_from(object.writes).unwrap_or_default();
         let mut managers = object.content.as_ref().map(managers).unwrap_or_default();

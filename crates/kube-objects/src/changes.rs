@@ -4,14 +4,16 @@ use std::collections::HashSet;
 
 use serde_json::{Map, Value, json};
 
-/// Bookkeeping fields of `metadata` that the API server maintains. They are ignored when comparing versions.
+/// Bookkeeping fields of `metadata` that the API server maintains. They are ignored when comparing
+/// versions.
 const IGNORED: &[&str] =
     &["creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid"];
 /// kubectl's copy of the whole object.
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// Fields that identify the items of a list.
 pub(crate) const ITEM_NAMES: &[&str] = &["name", "type", "key", "containerPort", "port"];
-/// The Secret fields whose values are hidden. Annotations are included, because tools such as kapp copy the object into one.
+/// The Secret fields whose values are hidden. Annotations are included, because tools such as kapp
+/// copy the object into one.
 const SECRET_FIELDS: &[&str] = &["data", "stringData", "metadata.annotations"];
 const HIDDEN: &str = "(hidden)";
 
@@ -112,8 +114,8 @@ pub(crate) fn field(path: &str, name: &str) -> String {
     }
 }
 
-/// A change with both lists' item names, if the common items were reordered. Order matters: init containers run in order, and an
-/// `env` variable can use only earlier ones.
+/// A change with both lists' item names, if the common items were reordered. Order matters: init
+/// containers run in order, and an `env` variable can use only earlier ones.
 fn reordering(path: &str, old: &[(String, Value)], new: &[(String, Value)]) -> Option<FieldChange> {
     let [old, new] =
         [old, new].map(|items| Vec::from_iter(items.iter().map(|(name, _)| name.as_str())));

@@ -17,7 +17,8 @@ use crate::Error;
 use crate::magic::has_magic;
 use crate::wire::bytes_field;
 
-/// What follows the hour of a time in RFC 3339, with the colon that ends a name. Each 0 stands for a digit.
+/// What follows the hour of a time in RFC 3339, with the colon that ends a name. Each 0 stands for
+/// a digit.
 const TIME_ENDS: &[&[u8]] = &[b":00:00Z:", b":00:00+00:00:", b":00:00-00:00:"];
 
 /// An encrypted value: `k8s:enc:PROVIDER:VERSION:KEY:DATA`.
@@ -33,9 +34,9 @@ pub struct Envelope<'a> {
 }
 
 impl<'a> Envelope<'a> {
-    /// Parses an encrypted value; `None` if it is not encrypted. The key name ends at the first colon outside a timestamp,
-    /// because k3s names keys after their creation time. Only [`EncryptionKeys::envelope`](crate::EncryptionKeys::envelope) finds
-    /// other names with colons.
+    /// Parses an encrypted value; `None` if it is not encrypted. The key name ends at the first
+    /// colon outside a timestamp, because k3s names keys after their creation time. Only
+    /// [`EncryptionKeys::envelope`](crate::EncryptionKeys::envelope) finds other names with colons.
     #[must_use]
     pub fn of(value: &'a [u8]) -> Option<Self> {
         let mut parts = value.strip_prefix(b"k8s:enc:")?.splitn(3, |byte| *byte == b':');
@@ -54,7 +55,8 @@ impl<'a> Envelope<'a> {
         Some(Self { provider, key: str::from_utf8(rest.get(..end)?).ok()?, version, rest })
     }
 
-    /// The ID of the key of a KMS v2 plugin. A rotation changes it, and keeps the name of the plugin.
+    /// The ID of the key of a KMS v2 plugin. A rotation changes it, and keeps the name of the
+    /// plugin.
     #[must_use]
     pub fn key_id(&self) -> Option<&'a str> {
         if (self.provider, self.version) != ("kms", "v2") {
@@ -127,7 +129,8 @@ impl Key {
         })
     }
 
-    /// Returns the whole stored value. Each provider takes its nonce from the beginning of `random`.
+    /// Returns the whole stored value. Each provider takes its nonce from the beginning of
+    /// `random`.
     pub(crate) fn encrypt(
         &self,
         etcd_key: &[u8],

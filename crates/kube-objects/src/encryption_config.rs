@@ -12,7 +12,8 @@ const PROVIDERS: &[&str] = &["aescbc", "aesgcm", "secretbox"];
 /// The accepted values of `kind`. Talos writes the second, older one.
 const KINDS: &[&str] = &["EncryptionConfiguration", "EncryptionConfig"];
 
-/// The entries of an `EncryptionConfiguration`. Resources are named as there: `secrets`, `deployments.apps`.
+/// The entries of an `EncryptionConfiguration`. Resources are named as there: `secrets`,
+/// `deployments.apps`.
 #[derive(Clone, Default)]
 pub struct EncryptionKeys(Vec<Entry>);
 
@@ -34,7 +35,8 @@ enum Provider {
 pub enum Refusal {
     /// The value is encrypted, and no entry has its resource.
     NotListed,
-    /// The value is unencrypted, but the configuration does not list the `identity` provider for its resource.
+    /// The value is unencrypted, but the configuration does not list the `identity` provider for
+    /// its resource.
     NoIdentity,
     /// Its resource has no key with the name that is in the value.
     NoKey,
@@ -69,7 +71,8 @@ impl EncryptionKeys {
         self
     }
 
-    /// The envelope of an encrypted value. If its key is in the configuration, the key name is exact even if it contains colons.
+    /// The envelope of an encrypted value. If its key is in the configuration, the key name is
+    /// exact even if it contains colons.
     #[must_use]
     pub fn envelope<'a>(&self, value: &'a [u8]) -> Option<Envelope<'a>> {
         let envelope = Envelope::of(value)?;
@@ -77,7 +80,8 @@ impl EncryptionKeys {
         named.max_by_key(|it| it.key.len()).or(Some(envelope))
     }
 
-    /// Decrypts the value stored at `etcd_key`. Tries the encryption keys of all resources, even if the API server would not.
+    /// Decrypts the value stored at `etcd_key`. Tries the encryption keys of all resources, even if
+    /// the API server would not.
     pub fn decrypt(&self, etcd_key: &[u8], envelope: Envelope<'_>) -> Result<Vec<u8>, Error> {
         match decrypt(self.all(), etcd_key, envelope) {
             Ok(Some(value)) => Ok(value),
@@ -89,8 +93,8 @@ impl EncryptionKeys {
         }
     }
 
-    /// Encrypts a value with the key that decrypts the `old` one. The API server may not have loaded any other key of the
-    /// configuration. `random` must be new for each call.
+    /// Encrypts a value with the key that decrypts the `old` one. The API server may not have
+    /// loaded any other key of the configuration. `random` must be new for each call.
     #[must_use]
     pub fn encrypt_like(
         &self,
@@ -105,7 +109,8 @@ impl EncryptionKeys {
         }
     }
 
-    /// Why the API server cannot read a value of this resource; `None` if it can. For a KMS plugin, only the name is checked.
+    /// Why the API server cannot read a value of this resource; `None` if it can. For a KMS plugin,
+    /// only the name is checked.
     #[must_use]
     pub fn refusal(&self, resource: &str, etcd_key: &[u8], value: &[u8]) -> Option<Refusal> {
         let providers = self.providers(resource);
@@ -127,7 +132,8 @@ impl EncryptionKeys {
         providers.first().is_some_and(|it| it.name().is_some())
     }
 
-    /// Whether a value uses this resource's first provider and key, which the API server uses for writing.
+    /// Whether a value uses this resource's first provider and key, which the API server uses for
+    /// writing.
     #[must_use]
     pub fn is_current(&self, resource: &str, etcd_key: &[u8], value: &[u8]) -> bool {
         let first = self.providers(resource).first().copied();
@@ -137,8 +143,9 @@ impl EncryptionKeys {
         }
     }
 
-    /// The providers for a resource. Like the API server, it takes the entries with the resource's own name, otherwise `*.GROUP`,
-    /// otherwise `*.*`, and joins the providers of entries with the same name.
+    /// The providers for a resource. Like the API server, it takes the entries with the resource's
+    /// own name, otherwise `*.GROUP`, otherwise `*.*`, and joins the providers of entries with the
+    /// same name.
     fn providers(&self, resource: &str) -> Vec<&Provider> {
         let (plural, group) = split(resource);
         let of_name = |name| {
@@ -156,8 +163,9 @@ impl EncryptionKeys {
     }
 }
 
-/// Decrypts the value, trying each provider that matches the envelope's type and key name. Returns `Ok(None)` if the matching
-/// provider is a KMS plugin, because only the plugin can decrypt the value.
+/// Decrypts the value, trying each provider that matches the envelope's type and key name. Returns
+/// `Ok(None)` if the matching provider is a KMS plugin, because only the plugin can decrypt the
+/// value.
 fn decrypt<'a>(
     providers: impl IntoIterator<Item = &'a Provider>,
     etcd_key: &[u8],
@@ -228,7 +236,8 @@ impl Provider {
         }
     }
 
-    /// If the value's prefix matches this provider's type, version and name, returns the envelope with that name as its key name.
+    /// If the value's prefix matches this provider's type, version and name, returns the envelope
+    /// with that name as its key name.
     fn accept<'a>(&self, envelope: Envelope<'a>) -> Option<Envelope<'a>> {
         let (provider, name) = self.name()?;
         let version = match self {

@@ -4,8 +4,8 @@ use std::fmt;
 
 use serde::de::{Deserialize, Deserializer, Error, MapAccess, Visitor};
 
-/// Whether the text has only maps and strings, as `managedFields` has, and can be parsed into a `Value`. serde's `IgnoredAny` would
-/// also accept lone surrogates and any depth.
+/// Whether the text has only maps and strings, as `managedFields` has, and can be parsed into a
+/// `Value`. serde's `IgnoredAny` would also accept lone surrogates and any depth.
 pub(crate) fn is_valid_map(text: &[u8]) -> bool {
     str::from_utf8(text).is_ok_and(|text| serde_json::from_str::<Checked>(text).is_ok())
 }

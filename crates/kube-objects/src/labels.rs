@@ -11,7 +11,8 @@ pub struct LabelSelector(Vec<Condition>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Condition {
     label: String,
-    /// The values to match, or to exclude if `is_negated`; `None` if only the label's presence is tested.
+    /// The values to match, or to exclude if `is_negated`; `None` if only the label's presence is
+    /// tested.
     values: Option<Vec<String>>,
     is_negated: bool,
 }
@@ -59,7 +60,8 @@ impl Condition {
     }
 }
 
-/// The label and the values of `LABEL in (A,B)` or `LABEL notin (A,B)`, and whether it is the latter.
+/// The label and the values of `LABEL in (A,B)` or `LABEL notin (A,B)`, and whether it is the
+/// latter.
 fn parse_set(text: &str) -> Option<(&str, Option<&str>, bool)> {
     let (start, values) = text.strip_suffix(')')?.split_once('(')?;
     match start.trim_end().rsplit_once(char::is_whitespace)? {

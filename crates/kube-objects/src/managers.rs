@@ -11,7 +11,8 @@ use crate::changes::{FieldChange, ITEM_NAMES, LAST_APPLIED, changes, field, over
 pub struct Manager {
     /// For example `kubectl-edit`.
     pub name: String,
-    /// The time of its last write, as in the object. None for writes through subresources, such as `kubectl scale`.
+    /// The time of its last write, as in the object. None for writes through subresources, such as
+    /// `kubectl scale`.
     pub time: Option<String>,
     /// The fields that it currently owns.
     pub fields: Vec<String>,
@@ -38,11 +39,13 @@ pub fn managers(object: &Value) -> Vec<Manager> {
     managers
 }
 
-/// The program that has written a version of an object, given the previous one and their differences.
+/// The program that has written a version of an object, given the previous one and their
+/// differences.
 #[must_use]
 pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manager> {
     let (known, mut managers) = (managers(old), managers(new));
-    // Count only a new time or new fields as a write, because an entry also changes when it loses a field to another program.
+    // Count only a new time or new fields as a write, because an entry also changes when it loses a
+    // field to another program.
     let has_written = |manager: &Manager| {
         !known.iter().any(|before| {
             let (fields, known) = (&manager.fields, &before.fields);
@@ -50,7 +53,8 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
                 && fields.iter().all(|field| known.contains(field))
         })
     };
-    // Fall back to field ownership, because an entry does not change if a program rewrites the same fields within one second.
+    // Fall back to field ownership, because an entry does not change if a program rewrites the same
+    // fields within one second.
     let owns_all = |manager: &Manager| {
         let mut changed = changes.iter().filter(|change| change.new.is_some()).peekable();
         let owns = |change: &FieldChange| {
@@ -65,8 +69,8 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
     Some(managers.swap_remove(index))
 }
 
-/// Whether the write cancels a deletion or sets the policy Retain. Direct edits in etcd do that without updating any manager's
-/// entry.
+/// Whether the write cancels a deletion or sets the policy Retain. Direct edits in etcd do that
+/// without updating any manager's entry.
 fn is_rescue(old: &Value, new: &Value) -> bool {
     let (mark, policy) = ("/metadata/deletionTimestamp", "/spec/persistentVolumeReclaimPolicy");
     let is_retained = |object: &Value| object.pointer(policy).is_some_and(|it| it == "Retain");
@@ -97,11 +101,12 @@ fn add_owned(owned: &Map<String, Value>, path: &str, fields: &mut Vec<String>) {
     }
 }
 
-/// The fields that a server-side apply of `applied` would leave in `current`, although `applied` does not contain them.
+/// The fields that a server-side apply of `applied` would leave in `current`, although `applied`
+/// does not contain them.
 ///
-/// An apply merges some lists and maps and replaces others, so extra items survive only in the merged ones. `managed` (the
-/// object's `managedFields`) identifies the merged ones, because it lists their items individually. If `managed` is empty, all
-/// extra fields are returned.
+/// An apply merges some lists and maps and replaces others, so extra items survive only in the
+/// merged ones. `managed` (the object's `managedFields`) identifies the merged ones, because it
+/// lists their items individually. If `managed` is empty, all extra fields are returned.
 #[must_use]
 pub fn kept_fields(applied: &Value, current: &Value, managed: &[Value]) -> Vec<String> {
     if managed.is_empty() {
@@ -135,7 +140,8 @@ fn add_kept(
     }
 }
 
-/// The field or the item that a name of `fieldsV1` selects, and its path. `v:` prefixes an item's value.
+/// The field or the item that a name of `fieldsV1` selects, and its path. `v:` prefixes an item's
+/// value.
 fn child<'a>(parent: &'a Value, step: &str, path: &str) -> Option<(&'a Value, String)> {
     let (kind, name) = step.split_once(':')?;
     if kind == "f" {

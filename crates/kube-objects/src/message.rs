@@ -153,7 +153,8 @@ impl Decoder {
     }
 }
 
-/// Whether Go's JSON omits the field. `omitempty` drops empty values, but not structs or non-nil pointers.
+/// Whether Go's JSON omits the field. `omitempty` drops empty values, but not structs or non-nil
+/// pointers.
 fn is_omitted(field: &Field, value: Option<&Value>) -> bool {
     let Some(value) = value else {
         return field.omit_empty;
@@ -173,7 +174,8 @@ fn is_omitted(field: &Field, value: Option<&Value>) -> bool {
     field.omit_empty && !field.is_pointer && is_empty
 }
 
-/// Converts a float to JSON. A whole number becomes an integer, because Go prints it without a decimal point.
+/// Converts a float to JSON. A whole number becomes an integer, because Go prints it without a
+/// decimal point.
 pub(crate) fn float(number: f64) -> Value {
     const MAX_EXACT: f64 = 9_007_199_254_740_992.0;
     #[expect(clippy::cast_possible_truncation, reason = "the number is exact")]
@@ -183,11 +185,13 @@ pub(crate) fn float(number: f64) -> Value {
     number.into()
 }
 
-/// Decodes a quantity. Its syntax is left to `validate`, so that an object with an invalid quantity can be shown and repaired.
+/// Decodes a quantity. Its syntax is left to `validate`, so that an object with an invalid quantity
+/// can be shown and repaired.
 fn quantity(bytes: &[u8]) -> Result<Value, Error> {
     match last_field(bytes, 1, Wire::text)? {
         None => Ok("0".into()),
-        // Reject surrounding spaces here, because `validate` must accept them: JSON allows them and protobuf does not.
+        // Reject surrounding spaces here, because `validate` must accept them: JSON allows them and
+        // protobuf does not.
         Some(text) if text.trim() != text => Err(INVALID_QUANTITY),
         Some(text) => Ok(text.into()),
     }

@@ -1,4 +1,5 @@
-//! Decodes some fields of a protobuf message, and only checks the others. Building a whole pod takes ten times as long.
+//! Decodes some fields of a protobuf message, and only checks the others. Building a whole pod
+//! takes ten times as long.
 
 use serde_json::{Map, Value};
 
@@ -8,7 +9,8 @@ use crate::types::{TYPES, ValueType};
 use crate::validation::check;
 use crate::wire::{Fields, Wire, bytes_field};
 
-/// Decodes the fields at these JSON pointers. Returns `None` unless all other fields are certainly valid.
+/// Decodes the fields at these JSON pointers. Returns `None` unless all other fields are certainly
+/// valid.
 pub(crate) fn message(
     decoder: &mut Decoder,
     name: &str,

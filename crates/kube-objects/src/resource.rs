@@ -4,14 +4,16 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-/// The built-in resources, in the format that `types/README.md` describes. The module `k8s.io/api` lacks the last two.
+/// The built-in resources, in the format that `types/README.md` describes. The module `k8s.io/api`
+/// lacks the last two.
 const BUILT_IN: &str = concat!(
     include_str!("../types/resources.txt"),
     "apiservices apiservice apiregistration.k8s.io cluster stable\n",
     "customresourcedefinitions customresourcedefinition apiextensions.k8s.io cluster stable\n",
 );
 
-/// Short names as `SHORT-NAME=PLURAL`. They are listed here because they exist only in the API server's code.
+/// Short names as `SHORT-NAME=PLURAL`. They are listed here because they exist only in the API
+/// server's code.
 const SHORT_NAMES: &str = "\
 csr=certificatesigningrequests cm=configmaps cj=cronjobs crd=customresourcedefinitions \
 crds=customresourcedefinitions ds=daemonsets deploy=deployments ep=endpoints ev=events \
@@ -109,8 +111,9 @@ impl Resource {
         })
     }
 
-    /// Whether a user means this resource: its plural, singular or short name, in any case, also with the group or with
-    /// version and group. Only one version is stored, so any version selects it.
+    /// Whether a user means this resource: its plural, singular or short name, in any case, also
+    /// with the group or with version and group. Only one version is stored, so any version selects
+    /// it.
     #[must_use]
     pub fn is_named(&self, word: &str) -> bool {
         let word = word.to_lowercase();
@@ -122,7 +125,8 @@ impl Resource {
                 || after_version(group) == Some(&self.group))
     }
 
-    /// The key of an object below the API server's prefix, or the common key prefix of several objects.
+    /// The key of an object below the API server's prefix, or the common key prefix of several
+    /// objects.
     #[must_use]
     pub fn key(&self, namespace: Option<&str>, name: Option<&str>) -> String {
         let mut key = format!("/{}/", self.path);
@@ -175,8 +179,8 @@ impl ObjectName {
         }
     }
 
-    /// The identity of an object that cannot be decoded, from its key below the API server's prefix. The kind of a custom
-    /// resource is its plural.
+    /// The identity of an object that cannot be decoded, from its key below the API server's
+    /// prefix. The kind of a custom resource is its plural.
     #[must_use]
     pub fn of_key(key: &str) -> Self {
         let (path, name) = key.trim_start_matches('/').rsplit_once('/').unwrap_or(("", key));
@@ -193,7 +197,8 @@ impl ObjectName {
         }
         let mut parts = path.split('/');
         let first = parts.next().unwrap_or_default();
-        // The group of a custom resource has a dot. Keys of other resources begin with their plural.
+        // The group of a custom resource has a dot. Keys of other resources begin with their
+        // plural.
         let plural = first.contains('.').then(|| parts.next()).flatten();
         Self {
             kind: plural.map_or_else(|| first.to_owned(), |plural| format!("{plural}.{first}")),

@@ -13,12 +13,13 @@ use crate::{Envelope, Error, cbor, parts};
 pub struct Object {
     /// The object as the API server returns it.
     pub json: Value,
-    /// How many stored protobuf fields are not in the built-in type table, and are therefore missing from `json`.
+    /// How many stored protobuf fields are not in the built-in type table, and are therefore
+    /// missing from `json`.
     pub unknown_fields: usize,
 }
 
-/// Whether the value starts with the prefix of a protobuf, CBOR or encrypted Kubernetes object. JSON objects are not detected,
-/// because other programs store JSON too.
+/// Whether the value starts with the prefix of a protobuf, CBOR or encrypted Kubernetes object.
+/// JSON objects are not detected, because other programs store JSON too.
 #[must_use]
 pub fn is_stored(value: &[u8]) -> bool {
     has_magic(value) || Envelope::of(value).is_some()
@@ -29,9 +30,10 @@ pub fn decode(value: &[u8], revision: i64) -> Result<Object, Error> {
     decode_parts(value, revision, &[""])
 }
 
-/// Like [`decode`], but faster: only the fields at these JSON pointers are certain to have their values. The others are checked,
-/// so that the errors are the same, and [`validate`](crate::validate) finds the same invalid types, quantities and times.
-/// `""` is the whole object.
+/// Like [`decode`], but faster: only the fields at these JSON pointers are certain to have their
+/// values. The others are checked, so that the errors are the same, and
+/// [`validate`](crate::validate) finds the same invalid types, quantities and times. `""` is the
+/// whole object.
 pub fn decode_parts(value: &[u8], revision: i64, pointers: &[&str]) -> Result<Object, Error> {
     if let Some(envelope) = Envelope::of(value) {
         return Err(envelope.into());
@@ -56,7 +58,8 @@ pub fn decode_parts(value: &[u8], revision: i64, pointers: &[&str]) -> Result<Ob
     Ok(object)
 }
 
-/// Reads the type of the object in a `runtime.Unknown`. Returns its `apiVersion`, its kind and its protobuf message name.
+/// Reads the type of the object in a `runtime.Unknown`. Returns its `apiVersion`, its kind and its
+/// protobuf message name.
 pub(crate) fn type_of(message: &[u8]) -> Result<(String, String, &'static str), Error> {
     let type_meta = bytes_field(message, 1)?;
     let text = |number| {
@@ -72,7 +75,8 @@ pub(crate) fn type_of(message: &[u8]) -> Result<(String, String, &'static str), 
 /// Decodes a `runtime.Unknown`: the type and the object.
 fn protobuf(message: &[u8], pointers: &[&str]) -> Result<Object, Error> {
     let raw = bytes_field(message, 2)?;
-    // Decode the encoding and the content type only to find errors, because the API server decodes them too without using them.
+    // Decode the encoding and the content type only to find errors, because the API server decodes
+    // them too without using them.
     bytes_field(message, 3)?;
     bytes_field(message, 4)?;
     let (api_version, kind, type_name) = type_of(message)?;

@@ -8,8 +8,8 @@ fn split_digits(text: &str) -> (&str, &str) {
     (text.strip_suffix(rest).unwrap_or_default(), rest)
 }
 
-/// Whether the text is a quantity such as `250m`, `1.5Gi` or `1e3`. A digit is required: Kubernetes reads most quantities without
-/// one as 0, but never writes them.
+/// Whether the text is a quantity such as `250m`, `1.5Gi` or `1e3`. A digit is required: Kubernetes
+/// reads most quantities without one as 0, but never writes them.
 pub(crate) fn is_quantity(text: &str) -> bool {
     const SUFFIXES: &[&str] =
         &["", "n", "u", "m", "k", "M", "G", "T", "P", "E", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
@@ -43,7 +43,8 @@ pub(crate) fn decimals_of_time(text: &str) -> Option<usize> {
     is_valid.then_some(decimals.len())
 }
 
-/// Parses `N` numbers separated by `separator`. Each must have exactly the digit count given in `widths`.
+/// Parses `N` numbers separated by `separator`. Each must have exactly the digit count given in
+/// `widths`.
 fn numbers<const N: usize>(text: &str, separator: char, widths: [usize; N]) -> Option<[u16; N]> {
     let (mut parts, mut numbers) = (text.split(separator), [0; N]);
     for (number, width) in numbers.iter_mut().zip(widths) {

@@ -1,5 +1,5 @@
-//! Checks an object against the table of types, as the API server does when it reads the object. This matters because the server
-//! accepts JSON for every kind, and people write JSON by hand.
+//! Checks an object against the table of types, as the API server does when it reads the object.
+//! This matters because the server accepts JSON for every kind, and people write JSON by hand.
 
 use serde_json::Value;
 
@@ -19,14 +19,15 @@ const JSON_ONLY: &[(&str, &str)] = &[
     ("apiregistration.k8s.io/v1beta1/APIService", "ext.APIService"),
 ];
 
-/// The annotations that the API server converts to integer fields when it reads an object of this kind.
+/// The annotations that the API server converts to integer fields when it reads an object of this
+/// kind.
 const INTEGER_ANNOTATIONS: &[(&str, &str)] = &[
     ("apps/v1/DaemonSet", "deprecated.daemonset.template.generation"),
     ("apps/v1/Deployment", "deprecated.deployment.rollback.to"),
 ];
 
-/// Checks that the API server can read a built-in object: the types of its fields, and the syntax of quantities and times.
-/// Like the API server, it ignores unknown fields.
+/// Checks that the API server can read a built-in object: the types of its fields, and the syntax
+/// of quantities and times. Like the API server, it ignores unknown fields.
 pub fn validate(object: &Value) -> Result<(), Error> {
     let text = |name| object.get(name).and_then(Value::as_str).unwrap_or_default();
     let kind = format!("{}/{}", text("apiVersion"), text("kind"));
@@ -43,7 +44,8 @@ pub fn validate(object: &Value) -> Result<(), Error> {
     )
 }
 
-/// Whether `[GROUP/]VERSION/KIND`, as in [`Error::UnknownKind`], is a built-in kind in a version that Kubernetes could have.
+/// Whether `[GROUP/]VERSION/KIND`, as in [`Error::UnknownKind`], is a built-in kind in a version
+/// that Kubernetes could have.
 #[must_use]
 pub fn is_built_in_kind(name: &str) -> bool {
     /// Splits `[GROUP/]VERSION/KIND` into `((group, kind), version)`.

@@ -113,8 +113,8 @@ impl<'a> Iterator for Fields<'a> {
     }
 }
 
-/// The last field with this number, which is the one that Go keeps. The whole message must be valid, and `read` must accept
-/// every occurrence of the field.
+/// The last field with this number, which is the one that Go keeps. The whole message must be
+/// valid, and `read` must accept every occurrence of the field.
 pub(crate) fn last_field<'a, T>(
     message: &'a [u8],
     number: u64,

@@ -1,5 +1,5 @@
-//! YAML that every parser reads as the same object. Kubernetes' own parser follows YAML 1.1, where `on` and `y` are booleans,
-//! also as names.
+//! YAML that every parser reads as the same object. Kubernetes' own parser follows YAML 1.1, where
+//! `on` and `y` are booleans, also as names.
 
 use std::fmt::Write;
 
@@ -24,7 +24,8 @@ fn block(value: &Value, indent: usize, text: &mut String) {
     match value {
         Value::Object(items) => {
             for (index, (name, item)) in items.iter().enumerate() {
-                // Do not indent a list item's first name, because it follows the dash on the same line.
+                // Do not indent a list item's first name, because it follows the dash on the same
+                // line.
                 if index > 0 || !text.ends_with("- ") {
                     text.extend(std::iter::repeat_n(' ', indent));
                 }
@@ -82,8 +83,8 @@ fn inline(value: &Value, indent: usize, text: &mut String) {
     }
 }
 
-/// Writes a number in the same notation as Go's JSON encoder. If it has an exponent, adds the decimal point and the exponent's
-/// sign, because YAML 1.1 requires both.
+/// Writes a number in the same notation as Go's JSON encoder. If it has an exponent, adds the
+/// decimal point and the exponent's sign, because YAML 1.1 requires both.
 fn number(value: &Number, text: &mut String) {
     let json = value.to_string();
     _ = match (json.split_once('e'), value.as_f64()) {
@@ -143,7 +144,8 @@ fn scalar(value: &str, text: &mut String) {
     text.push('"');
 }
 
-/// Whether the text can be written without quotes. The rules are strict, because extra quotes do no harm.
+/// Whether the text can be written without quotes. The rules are strict, because extra quotes do no
+/// harm.
 fn is_plain(value: &str) -> bool {
     const OTHER_VALUES: &[&str] =
         &["y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf"];

@@ -1,12 +1,12 @@
-//! Splits and quotes words for bash, which passes them to a completion function with their quotes and inserts its result
-//! verbatim.
+//! Splits and quotes words for bash, which passes them to a completion function with their quotes
+//! and inserts its result verbatim.
 
 use std::ffi::OsString;
 
 use clap_complete::engine::CompletionCandidate;
 
-/// Returns the completions, one per line. The arguments are the line up to the cursor, and the suffix that bash will replace: the
-/// last word, or its part after a colon or an equals sign.
+/// Returns the completions, one per line. The arguments are the line up to the cursor, and the
+/// suffix that bash will replace: the last word, or its part after a colon or an equals sign.
 pub(super) fn answer(
     mut arguments: impl Iterator<Item = OsString>,
     complete: impl FnOnce(Vec<OsString>) -> Vec<CompletionCandidate>,
@@ -24,7 +24,8 @@ pub(super) fn answer(
     Some(candidates.iter().filter_map(replacement).collect())
 }
 
-/// Splits the line into unquoted words, and returns the quote that is still open. After a trailing space, the last word is empty.
+/// Splits the line into unquoted words, and returns the quote that is still open. After a trailing
+/// space, the last word is empty.
 fn split(line: &str) -> Option<(Vec<String>, &'static str)> {
     ["", "'", "\""].into_iter().find_map(|quote| {
         // Append a NUL as a sentinel, because shlex would otherwise drop an empty last word.
@@ -34,7 +35,8 @@ fn split(line: &str) -> Option<(Vec<String>, &'static str)> {
     })
 }
 
-/// Escapes the text for use after the open `quote`. A tilde is not escaped, so that it still expands to the home directory.
+/// Escapes the text for use after the open `quote`. A tilde is not escaped, so that it still
+/// expands to the home directory.
 fn quoted(text: &str, quote: &str) -> String {
     let mut quoted = String::with_capacity(text.len());
     for c in text.chars() {

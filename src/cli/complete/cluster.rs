@@ -21,11 +21,12 @@ const PAGE: i64 = 1_000;
 const MAX_NAMES: usize = 1_000;
 /// How many keys to read when searching for lock names.
 const MAX_LOCK_KEYS: i64 = 10_000;
-/// The minimum length of a lease ID in a lock key. Server-chosen IDs are rarely shorter, while other keys may end in a short
-/// number.
+/// The minimum length of a lease ID in a lock key. Server-chosen IDs are rarely shorter, while
+/// other keys may end in a short number.
 const MIN_LEASE_DIGITS: usize = 12;
 
-/// Fetches the names of the `wanted` objects. For keys, returns only the next path level after the typed text.
+/// Fetches the names of the `wanted` objects. For keys, returns only the next path level after the
+/// typed text.
 pub(super) async fn names(
     cx: &Context,
     wanted: Candidates,
@@ -39,7 +40,8 @@ pub(super) async fn names(
         }
         Candidates::Locks => {
             let found = keys(&connection, &KeyRange::prefix(typed), MAX_LOCK_KEYS).await?;
-            // Offer nothing if the list is truncated, because an unread lock name may share the prefix.
+            // Offer nothing if the list is truncated, because an unread lock name may share the
+            // prefix.
             let keys = found.kvs().iter().filter(|_| !found.more());
             distinct(keys.filter_map(|kv| lock(kv.key())))
         }
@@ -74,7 +76,8 @@ fn member(member: &PbMember, by_name: bool) -> CompletionCandidate {
     CompletionCandidate::new(value).help(Some((help + role).into()))
 }
 
-/// Returns the keys and directories one level below the typed text, in key order. Skips over the contents of each directory.
+/// Returns the keys and directories one level below the typed text, in key order. Skips over the
+/// contents of each directory.
 async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>> {
     let levels = Levels { prefix: typed.into(), separator: b"/".into() };
     let mut rest = KeyRange::prefix(typed);
@@ -91,8 +94,8 @@ async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>
             return Ok(names);
         };
         let known = if names.len() > MAX_NAMES {
-            // There are too many names to show, but the shell still inserts their common prefix. So skip ahead to the names that
-            // do not share that prefix.
+            // There are too many names to show, but the shell still inserts their common prefix. So
+            // skip ahead to the names that do not share that prefix.
             common_prefix(first, last)
         } else {
             last
@@ -123,7 +126,8 @@ async fn keys(connection: &Connection, range: &KeyRange, limit: i64) -> Result<G
     Ok(kv.get(range.key(), Some(request.options())).await?)
 }
 
-/// Extracts the lock or election name from a key `NAME/LEASE`, which each holder and each waiting client has.
+/// Extracts the lock or election name from a key `NAME/LEASE`, which each holder and each waiting
+/// client has.
 fn lock(key: &[u8]) -> Option<&[u8]> {
     let slash = key.iter().rposition(|byte| *byte == b'/')?;
     let (name, lease) = (key.get(..slash)?, key.get(slash + 1..)?);

@@ -44,8 +44,8 @@ impl ObjectLine {
         }
     }
 
-    /// Returns the kind whose object names are being completed, and the `KIND/` prefix for each name, if any. Returns `None` if
-    /// the kind itself is being completed.
+    /// Returns the kind whose object names are being completed, and the `KIND/` prefix for each
+    /// name, if any. Returns `None` if the kind itself is being completed.
     fn kind<'a>(&'a self, typed: &'a str) -> Option<(&'a str, &'a str)> {
         if let Some(slash) = typed.find('/') {
             return Some((typed.get(..slash)?, typed.get(..=slash)?));

@@ -61,8 +61,9 @@ fn is_one_line(value: &OsStr) -> bool {
     value.is_some_and(|value| !value.contains(char::is_control))
 }
 
-/// Returns the grammar of the innermost command in the line, and the words after its name. clap's engine cannot do this: it would
-/// build all commands, and it misses abbreviated names and names after flags.
+/// Returns the grammar of the innermost command in the line, and the words after its name. clap's
+/// engine cannot do this: it would build all commands, and it misses abbreviated names and names
+/// after flags.
 fn command_in(words: &[OsString], mode: Mode) -> (Grammar, Vec<OsString>) {
     let root = grammar_for(words, mode);
     let words = command_first(&root, words, mode);
@@ -86,7 +87,8 @@ fn command_in(words: &[OsString], mode: Mode) -> (Grammar, Vec<OsString>) {
     (grammar, words)
 }
 
-/// Offers the pages of the manual like commands. A page with the name of a command is skipped, because clap forbids duplicates.
+/// Offers the pages of the manual like commands. A page with the name of a command is skipped,
+/// because clap forbids duplicates.
 fn with_pages(mut grammar: Grammar) -> Grammar {
     for page in PAGES {
         if grammar.find_subcommand(page.name).is_none() {
@@ -108,7 +110,8 @@ fn with_candidates(argument: Arg, source: &Arc<UnfinishedLine>) -> Arg {
     let (source, is_positional) = (Arc::clone(source), argument.is_positional());
     argument.add(ArgValueCompleter::new(move |typed: &OsStr| {
         let typed = typed.to_str().unwrap_or_default();
-        // clap's engine also calls a positional argument's completer for a flag, so ignore words that begin with a dash.
+        // clap's engine also calls a positional argument's completer for a flag, so ignore words
+        // that begin with a dash.
         if is_positional && typed.starts_with('-') {
             Vec::new()
         } else {

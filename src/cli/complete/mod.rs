@@ -1,5 +1,5 @@
-//! Completes the last word of an unfinished line. On each TAB, the scripts in `completions/` run the program with
-//! [`REQUEST`] and the name of the shell before the words of the line.
+//! Completes the last word of an unfinished line. On each TAB, the scripts in `completions/` run
+//! the program with [`REQUEST`] and the name of the shell before the words of the line.
 
 mod bash;
 mod cluster;
@@ -39,8 +39,8 @@ pub(super) fn run(process: Process, mode: Mode) -> u8 {
     }
 }
 
-/// Returns the words up to the cursor. The first argument counts the words before the last one, because PowerShell drops the last
-/// word if it is empty.
+/// Returns the words up to the cursor. The first argument counts the words before the last one,
+/// because PowerShell drops the last word if it is empty.
 fn words(mut arguments: impl Iterator<Item = OsString>) -> Option<Vec<OsString>> {
     let count: usize = arguments.next()?.to_str()?.parse().ok()?;
     let mut words: Vec<_> = arguments.take(count.checked_add(1)?).collect();

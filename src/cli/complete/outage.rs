@@ -11,7 +11,8 @@ use etcdtool_client::{ConnectionSettings, Endpoint};
 /// How long completion skips an unreachable cluster.
 const DURATION: Duration = Duration::from_secs(30);
 
-/// An empty marker file per cluster, named after a hash of its endpoints and the timeout. Its mtime is the time of the outage.
+/// An empty marker file per cluster, named after a hash of its endpoints and the timeout. Its mtime
+/// is the time of the outage.
 pub(super) struct Outage(PathBuf);
 
 impl Outage {

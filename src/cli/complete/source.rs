@@ -1,4 +1,5 @@
-//! Finds completion candidates: context names in the config file, and other names in the cluster or backup that the line selects.
+//! Finds completion candidates: context names in the config file, and other names in the cluster or
+//! backup that the line selects.
 
 use std::ffi::OsString;
 use std::io;
@@ -95,7 +96,8 @@ impl UnfinishedLine {
         Ok(found.collect())
     }
 
-    /// The completion timeout from the environment. An invalid value is ignored, because completion cannot print errors.
+    /// The completion timeout from the environment. An invalid value is ignored, because completion
+    /// cannot print errors.
     fn timeout(&self) -> Duration {
         let given = self.environment.completion_timeout();
         let given = given.and_then(|text| not_negative(text).ok());
@@ -140,10 +142,12 @@ impl UnfinishedLine {
             }
         };
         let found = block_on(async {
-            // Allow more time in total (one second by default), because each request takes a while if there are many keys.
+            // Allow more time in total (one second by default), because each request takes a while
+            // if there are many keys.
             let whole = timeout.saturating_mul(10) / 3;
             let found = tokio::time::timeout(whole, request).await;
-            // Offer nothing after a timeout, because a partial list could complete the word wrongly.
+            // Offer nothing after a timeout, because a partial list could complete the word
+            // wrongly.
             found.unwrap_or_else(|_| Ok(Vec::new()))
         });
         if let (Err(error), Some(outage)) = (&found, outage)

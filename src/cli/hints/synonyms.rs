@@ -1,6 +1,8 @@
-//! Other tools' names for flags, arguments and subcommands. They apply in every command that has one of our names.
+//! Other tools' names for flags, arguments and subcommands. They apply in every command that has
+//! one of our names.
 
-/// Maps typed words to our names; the first name that the command has is suggested. Upper case marks a positional argument.
+/// Maps typed words to our names; the first name that the command has is suggested. Upper case
+/// marks a positional argument.
 #[rustfmt::skip]
 const SYNONYMS: &[(&str, &str)] = &[
     ("--snapshot --db --source", "--from"),

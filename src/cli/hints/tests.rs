@@ -78,7 +78,8 @@ fn each_command_in_a_help_text_can_be_run() {
     assert!(count > 50, "{count}");
 }
 
-/// The arguments of the suggestion whose first words begin `code`, with `1` for each value. It reads one chain of calls.
+/// The arguments of the suggestion whose first words begin `code`, with `1` for each value. It
+/// reads one chain of calls.
 fn arguments_of_suggestion(code: &str) -> String {
     let (mut command, mut rest) = (String::new(), code);
     let mut is_value = false;

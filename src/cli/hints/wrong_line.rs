@@ -1,5 +1,6 @@
-//! Hints for a command line that does not parse. A hint never repeats an argument that may be a secret. The general rules suggest
-//! another command only if that command is read-only or has the name that was typed.
+//! Hints for a command line that does not parse. A hint never repeats an argument that may be a
+//! secret. The general rules suggest another command only if that command is read-only or has the
+//! name that was typed.
 
 use std::ffi::OsString;
 
@@ -29,7 +30,8 @@ struct Typed<'a> {
     flags: Vec<&'a Arg>,
 }
 
-/// Returns a hint for the parse error. `program` must contain all commands, and the command names must come first in `words`.
+/// Returns a hint for the parse error. `program` must contain all commands, and the command names
+/// must come first in `words`.
 pub(in crate::cli) fn for_wrong_line(
     error: &Error,
     words: &[OsString],
@@ -50,7 +52,8 @@ pub(in crate::cli) fn for_wrong_line(
             Some(typed.for_subcommand(&text(error, ContextKind::InvalidSubcommand)?))
         }
         ErrorKind::InvalidValue => {
-            // In kubectl, -w means --watch, so an invalid --write-out may have been meant as a watch.
+            // In kubectl, -w means --watch, so an invalid --write-out may have been meant as a
+            // watch.
             let is_format = argument.starts_with("--write-out");
             let flag = argument.split(' ').next().unwrap_or_default();
             let advice = typed.advice("--watch").filter(|_| is_format);
@@ -153,8 +156,8 @@ impl<'a> Typed<'a> {
         })
     }
 
-    /// Finds the command with the most similar name. At the top level, subcommands count too, so `member-list` finds `member
-    /// list`.
+    /// Finds the command with the most similar name. At the top level, subcommands count too, so
+    /// `member-list` finds `member list`.
     fn similar_command(&self, name: &str) -> Option<String> {
         let names = visible(self.command).flat_map(Grammar::get_name_and_visible_aliases);
         let mut names = Vec::from_iter(names.map(str::to_owned));
@@ -175,7 +178,8 @@ impl<'a> Typed<'a> {
         })
     }
 
-    /// Shows the usage if `name` matches a positional argument. Partial names match too: `id` for LEASE_ID, `rev` for REVISION.
+    /// Shows the usage if `name` matches a positional argument. Partial names match too: `id` for
+    /// LEASE_ID, `rev` for REVISION.
     fn as_argument(&self, name: &str) -> Option<String> {
         let name = name.to_uppercase().replace('-', "_");
         let has_name = |argument: &&Arg| {
@@ -195,7 +199,8 @@ impl<'a> Typed<'a> {
         Some(format!("{name} needs no flag; usage: {usage}"))
     }
 
-    /// Lists other commands that have the flag, preferring those with the same parent or the same name.
+    /// Lists other commands that have the flag, preferring those with the same parent or the same
+    /// name.
     fn flag_of_others(&self, flag: &str) -> Option<String> {
         let is_namesake = |other: &Grammar| other.get_name() == self.command.get_name();
         let mut all = commands(self.program);
@@ -207,7 +212,8 @@ impl<'a> Typed<'a> {
         related.retain(|(path, other)| {
             is_namesake(other) || path.split(' ').next() == self.path.split(' ').next()
         });
-        // Search unrelated commands only for long flags, because a short flag means something else in each command.
+        // Search unrelated commands only for long flags, because a short flag means something else
+        // in each command.
         let any = || listed(&all, "and").filter(|_| flag.starts_with("--"));
         let names = listed(&related, "and").or_else(any)?;
         Some(format!("{flag} is a flag of {names}"))
@@ -249,7 +255,8 @@ fn commands(program: &Grammar) -> Vec<(String, &Grammar)> {
     all
 }
 
-/// Joins the command names for a hint. Returns `None` if there are none, or more than `MAX_COMMANDS`.
+/// Joins the command names for a hint. Returns `None` if there are none, or more than
+/// `MAX_COMMANDS`.
 fn listed(commands: &[(String, &Grammar)], conjunction: &str) -> Option<String> {
     let names = commands.iter().map(|(path, _)| format!("`etcdtool {path}`"));
     let names = Vec::from_iter(names);

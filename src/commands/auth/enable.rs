@@ -14,9 +14,9 @@ use crate::settings::context::Context;
 
 /// Turn authentication on: only users who log in have access
 ///
-/// It needs a user root with the role root. If that user exists with that role, the command does not ask. Otherwise it
-/// asks on a terminal whether to create the user or grant the role. With --yes or without a terminal, it grants the
-/// role, and fails if the user is missing.
+/// It needs a user root with the role root. If that user exists with that role, the command does
+/// not ask. Otherwise it asks on a terminal whether to create the user or grant the role. With
+/// --yes or without a terminal, it grants the role, and fails if the user is missing.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -43,7 +43,8 @@ pub(super) async fn enable(cx: &Context) -> Result<DoneTextOutput> {
     Ok(DoneTextOutput(done))
 }
 
-/// What must be created before the user root can get the role root, which etcd requires to turn authentication on.
+/// What must be created before the user root can get the role root, which etcd requires to turn
+/// authentication on.
 struct MissingRoot {
     lacks_user: bool,
     lacks_role: bool,

@@ -72,7 +72,8 @@ async fn connect(cx: &Context) -> Result<AuthClient> {
     cx.connection().auth().await
 }
 
-/// The details for a table on a terminal; `None` if the user may not read them, or if reading them is slow.
+/// The details for a table on a terminal; `None` if the user may not read them, or if reading them
+/// is slow.
 async fn if_quick<T>(details: impl Future<Output = Result<T>>) -> Option<T> {
     Deadline::after(DETAILS_TIMEOUT).limit(Box::pin(details)).await?.ok()
 }

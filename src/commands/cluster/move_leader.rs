@@ -80,7 +80,8 @@ fn blocker(it: &MemberStatus) -> Option<String> {
     if it.member.is_learner {
         Some("it is a learner".to_owned())
     } else {
-        // Try a member whose state is unknown, because the old leader stays if that member turns out to be down.
+        // Try a member whose state is unknown, because the old leader stays if that member turns
+        // out to be down.
         it.problem().filter(|_| it.presence != Presence::Unknown)
     }
 }
@@ -100,8 +101,8 @@ fn no_leader(survey: &Survey) -> Error {
     })
 }
 
-/// Sends the request to the leader, and polls the target (or the old leader, if the target is unreachable) until the target
-/// leads.
+/// Sends the request to the leader, and polls the target (or the old leader, if the target is
+/// unreachable) until the target leads.
 async fn hand_over(
     leader: &MemberStatus,
     target: &MemberStatus,

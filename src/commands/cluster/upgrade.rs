@@ -79,7 +79,8 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
     if let Some(upgrade) = upgrade {
-        // Behind a tunnel, ignore local processes: one that has a member's addresses is a different etcd.
+        // Behind a tunnel, ignore local processes: one that has a member's addresses is a different
+        // etcd.
         let local = match cx.settings().connection.tunnel {
             Some(_) => Vec::new(),
             None => local_members(&seen),
@@ -123,14 +124,16 @@ fn unknown_flags(seen: &Observation, local: &[LocalMember]) -> Option<Finding> {
     })
 }
 
-/// Reads the etcd settings in the files. A file without any proves nothing, so it is left out with a warning.
+/// Reads the etcd settings in the files. A file without any proves nothing, so it is left out with
+/// a warning.
 fn read(files: &[PathBuf], cx: &Context) -> Result<Vec<EtcdSettings>> {
     let mut sources = Vec::new();
     for file in files {
         let saved = SavedFile::open(file)?;
         let name = saved.name();
         let settings = EtcdSettings::of_file(name, &saved.lossy_text());
-        // Warn of includes only for a single file: a copy can have any name, so any other file may be the included one.
+        // Warn of includes only for a single file: a copy can have any name, so any other file may
+        // be the included one.
         for included in settings.included_files().filter(|_| files.len() == 1) {
             cx.reporter().warn(&format!(
                 "{name} takes settings from {included}: add that file with --flags-from"
@@ -151,7 +154,8 @@ fn read(files: &[PathBuf], cx: &Context) -> Result<Vec<EtcdSettings>> {
     Ok(sources)
 }
 
-/// Forbids a rolling upgrade from 3.4 with authentication on, because 3.5 writes auth log entries that 3.4 cannot read.
+/// Forbids a rolling upgrade from 3.4 with authentication on, because 3.5 writes auth log entries
+/// that 3.4 cannot read.
 async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
     if upgrade.from != Minor::new(3, 4) {
         return None;
@@ -195,7 +199,8 @@ struct UpgradeStep {
 }
 
 impl UpgradeCheckOutput {
-    /// `upgrade` is none if no member has returned its version. `steps` is called if the upgrade can start.
+    /// `upgrade` is none if no member has returned its version. `steps` is called if the upgrade
+    /// can start.
     pub fn new(
         upgrade: Option<Upgrade>,
         findings: Vec<Finding>,

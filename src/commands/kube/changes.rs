@@ -20,8 +20,8 @@ const MAX_FIELDS: usize = 4;
 pub struct ChangedField {
     /// Path of the field, for example `spec.template.spec.containers[web].image`.
     field: String,
-    /// Old value; null if the field is new. The data and annotations of secrets are hidden. A reordered list has the names of
-    /// its items.
+    /// Old value; null if the field is new. The data and annotations of secrets are hidden. A
+    /// reordered list has the names of its items.
     old: Option<Value>,
     /// New value; null if the field was removed.
     new: Option<Value>,
@@ -166,13 +166,15 @@ pub struct LoggedChange {
     pub object: ObjectNames,
     /// Kind of the change.
     pub change: Logged,
-    /// Time of the write, as in `metadata.managedFields` or when `backup follow` received it; null if it is unknown.
+    /// Time of the write, as in `metadata.managedFields` or when `backup follow` received it; null
+    /// if it is unknown.
     pub time: Option<String>,
     /// Program that wrote the object; null if it is unknown.
     pub manager: Option<String>,
     /// Revision of the write; null for writes before the oldest known version.
     pub revision: Option<i64>,
-    /// With `--wal`, the index of the write's entry in the log. Its revision is then null if the log does not determine it.
+    /// With `--wal`, the index of the write's entry in the log. Its revision is then null if the
+    /// log does not determine it.
     pub index: Option<u64>,
     /// With `--wal`, whether etcd may have refused the write.
     pub undecided: bool,
@@ -224,8 +226,8 @@ impl LoggedChange {
         }
     }
 
-    /// The rows for an object's oldest known version. If that version is a WAL write, `entry` is its index and there is at least
-    /// one row.
+    /// The rows for an object's oldest known version. If that version is a WAL write, `entry` is
+    /// its index and there is at least one row.
     pub fn first(object: &ObjectNames, managers: Vec<Manager>, entry: Option<i64>) -> Vec<Self> {
         let set = |manager| Self { revision: entry, ..Self::set(object.clone(), manager) };
         let mut changes = Vec::from_iter(managers.into_iter().map(set));

@@ -60,7 +60,8 @@ impl KubeDiffArgs {
         self.old.is_file() && self.new_source().is_file()
     }
 
-    /// Opens one side. Without `--context`, a file is read with the Kubernetes settings of the `other` side's context, if that has any.
+    /// Opens one side. Without `--context`, a file is read with the Kubernetes settings of the
+    /// `other` side's context, if that has any.
     async fn open(
         &self,
         source: &Compared,
@@ -98,7 +99,8 @@ impl KubeDiffArgs {
         Ok((keys, reader))
     }
 
-    /// Compares two versions of an object. Returns `None` if they differ only in ways that are not shown.
+    /// Compares two versions of an object. Returns `None` if they differ only in ways that are not
+    /// shown.
     fn difference(
         &self,
         old: Option<StoredObject>,

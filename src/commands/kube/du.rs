@@ -87,7 +87,8 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
     let mut reader = args.reader.open(source, args.source.is_serializable(), cx).await?;
     let mut writers = None;
     if args.by == Group::Manager {
-        // Only warn on failure: reading the history needs a quorum, while reading the objects does not.
+        // Only warn on failure: reading the history needs a quorum, while reading the objects does
+        // not.
         let read = Writers::read(&reader).await.unwrap_or_else(|error| {
             let reason = error.reason();
             cx.reporter().warn(&format!("the managers of most writes are unknown: {reason}"));
@@ -136,8 +137,8 @@ pub struct UsedByObjects {
     pub objects: u64,
     /// Size of their keys and values, in bytes.
     pub bytes: u64,
-    /// Number of writes since the objects were created. For a manager: its own writes, also of objects that were deleted
-    /// since the last compaction.
+    /// Number of writes since the objects were created. For a manager: its own writes, also of
+    /// objects that were deleted since the last compaction.
     pub writes: u64,
 }
 

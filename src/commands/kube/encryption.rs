@@ -97,7 +97,8 @@ impl Current<'_> {
         match envelope {
             // Only the KMS plugin knows the current key ID, so rely on --current-key.
             Some(envelope) if is_first && envelope.key_id().is_some() => has_name,
-            // Resources other than secrets can be unencrypted on purpose, so ignore --current-key for their unencrypted values.
+            // Resources other than secrets can be unencrypted on purpose, so ignore --current-key
+            // for their unencrypted values.
             None if resource != "secrets" => Some(is_first),
             _ => Some(is_first && has_name.unwrap_or(true)),
         }
@@ -155,7 +156,8 @@ pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeE
     })
 }
 
-/// Fails if finding no outdated object proves nothing, because nothing is encrypted or the current key is unknown.
+/// Fails if finding no outdated object proves nothing, because nothing is encrypted or the current
+/// key is unknown.
 fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
     if groups.keys().all(|(_, key, _)| key.is_none()) {
         return Err(Error::new(Kind::Unhealthy, "no object is encrypted"));
@@ -212,7 +214,8 @@ pub struct EncryptedKind {
     pub key_id: Option<String>,
     /// Number of objects.
     pub objects: u64,
-    /// Number of these objects that do not have the current key; null if the current key is unknown.
+    /// Number of these objects that do not have the current key; null if the current key is
+    /// unknown.
     pub outdated: Option<u64>,
     /// The first 100 outdated objects, as `NAMESPACE/NAME` or `NAME`.
     pub outdated_names: Vec<String>,
@@ -246,7 +249,8 @@ impl EncryptedKind {
 pub struct KubeEncryptionOutput {
     /// The kinds with encrypted objects, and secrets.
     pub kinds: Vec<EncryptedKind>,
-    /// Command that encrypts all objects of these kinds with the current key; null if none needs it.
+    /// Command that encrypts all objects of these kinds with the current key; null if none needs
+    /// it.
     pub rewrite: Option<String>,
     /// Whether `--check` has found an outdated object.
     #[serde(skip)]

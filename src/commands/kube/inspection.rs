@@ -7,8 +7,8 @@ use kube_objects::EncryptionKeys;
 
 use crate::settings::context::Context;
 
-/// The API server's `EncryptionConfiguration`, or `None` if it is unknown. A local API server's configuration is not used for a
-/// backup, or for a cluster behind a tunnel.
+/// The API server's `EncryptionConfiguration`, or `None` if it is unknown. A local API server's
+/// configuration is not used for a backup, or for a cluster behind a tunnel.
 pub(super) fn configuration(reader: &ObjectReader, cx: &Context) -> Result<Option<EncryptionKeys>> {
     let connection = &cx.settings().connection;
     let endpoints = match reader.source().address() {
@@ -18,7 +18,8 @@ pub(super) fn configuration(reader: &ObjectReader, cx: &Context) -> Result<Optio
     reader.key_ring().configuration(endpoints, reader.prefix())
 }
 
-/// The error if there are no objects at all. With a wrong prefix or cluster, an empty result would otherwise look like a success.
+/// The error if there are no objects at all. With a wrong prefix or cluster, an empty result would
+/// otherwise look like a success.
 pub(super) fn no_objects(reader: &ObjectReader) -> Error {
     let message = format!("there are no Kubernetes objects below {}", reader.prefix());
     Error::new(Kind::NotFound, message).hint(message!(

@@ -1,11 +1,13 @@
-//! Warns that the suggested kubectl commands may reach a different cluster than the one that was read.
+//! Warns that the suggested kubectl commands may reach a different cluster than the one that was
+//! read.
 
 use etcdtool_client::base::printable;
 
 use crate::settings::context::Context;
 
-/// Prints the warning if etcd is behind a tunnel, since the local kubectl may then point at any cluster. Call it once, after
-/// printing kubectl commands. The recorded `kube-context` does not help, because that cluster may only host etcd's pods.
+/// Prints the warning if etcd is behind a tunnel, since the local kubectl may then point at any
+/// cluster. Call it once, after printing kubectl commands. The recorded `kube-context` does not
+/// help, because that cluster may only host etcd's pods.
 pub(in crate::commands) fn warn(cx: &Context) {
     let Some(tunnel) = &cx.settings().connection.tunnel else {
         return;

@@ -94,7 +94,8 @@ impl ReaderOptions {
         self.open_for(None, source, serializable, cx).await
     }
 
-    /// Resolves the selection in a WAL. A CRD is usually older than the WAL, so this falls back to the cluster.
+    /// Resolves the selection in a WAL. A CRD is usually older than the WAL, so this falls back to
+    /// the cluster.
     pub(super) async fn resolve_in_log(
         &self,
         selection: &Selection,
@@ -125,7 +126,8 @@ impl ReaderOptions {
         Ok(reader.await?.with_progress(cx.reporter()))
     }
 
-    /// A reader for the cluster of another context, with the Kubernetes settings of that context unless flags override them.
+    /// A reader for the cluster of another context, with the Kubernetes settings of that context
+    /// unless flags override them.
     pub(super) async fn open_context(
         &self,
         source: KeySource,
@@ -133,7 +135,8 @@ impl ReaderOptions {
         cx: &Context,
     ) -> Result<ObjectReader> {
         let current = cx.settings();
-        // The current context's prefix belongs to another cluster, so inherit a prefix only from the environment variable.
+        // The current context's prefix belongs to another cluster, so inherit a prefix only from
+        // the environment variable.
         let is_variable = |it: &Explained| {
             it.setting == "etcd-prefix" && matches!(it.origin, Origin::Variable(_))
         };

@@ -1,4 +1,5 @@
-//! Collects the objects that cannot be decoded, so that a command can still show the others and fail at the end.
+//! Collects the objects that cannot be decoded, so that a command can still show the others and
+//! fail at the end.
 
 use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Reporter, counted, printable};

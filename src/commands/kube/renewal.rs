@@ -31,8 +31,8 @@ enum Holder {
 }
 
 impl Holder {
-    /// The holder of the lease with this key below [`PREFIX`]. Returns `None` for other leases, which are not renewed
-    /// continuously.
+    /// The holder of the lease with this key below [`PREFIX`]. Returns `None` for other leases,
+    /// which are not renewed continuously.
     fn of(key: &[u8]) -> Option<Self> {
         let (namespace, name) = str::from_utf8(key).ok()?.split_once('/')?;
         match namespace {
@@ -124,8 +124,8 @@ async fn read(
 }
 
 impl Waiting<'_> {
-    /// Watches the leases after `revision` until all are renewed or a compaction interrupts the watch. Returns the revision to
-    /// resume after.
+    /// Watches the leases after `revision` until all are renewed or a compaction interrupts the
+    /// watch. Returns the revision to resume after.
     async fn follow(&mut self, revision: i64) -> Result<i64> {
         let reporter = self.cx.reporter().clone();
         let mut watcher = Watcher::new(self.cx.endless_connection(), reporter, RETRY_POLICY);
@@ -162,8 +162,8 @@ impl Waiting<'_> {
         Ok(revision)
     }
 
-    /// Records a lease's new revision, or its deletion (`None`). A deleted node lease counts as done, because Kubernetes deletes
-    /// the leases of removed nodes.
+    /// Records a lease's new revision, or its deletion (`None`). A deleted node lease counts as
+    /// done, because Kubernetes deletes the leases of removed nodes.
     fn update(&mut self, holder: &Holder, revision: Option<i64>) {
         let is_over = revision.map_or(holder.is_node(), |revision| revision > self.start);
         if !is_over || !self.holders.remove(holder) {

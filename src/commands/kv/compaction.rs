@@ -25,8 +25,8 @@ Examples:
 
 /// Drop the history before a revision
 ///
-/// Current keys and values stay. Asks for confirmation on a terminal. With --latest or --keep, exit code 0 even if
-/// there is nothing to compact.
+/// Current keys and values stay. Asks for confirmation on a terminal. With --latest or --keep, exit
+/// code 0 even if there is nothing to compact.
 #[derive(Args, Clone, Debug)]
 #[command(visible_alias = "compact", after_help = EXAMPLES)]
 pub struct CompactionArgs {
@@ -61,7 +61,8 @@ pub async fn run(args: &CompactionArgs, cx: &Context, printer: &mut Printer) -> 
         connection = cx.connection_after_prompt();
     }
     let request = CompactRequest { revision, physical: args.physical };
-    // With --latest or --keep, an earlier run may already have compacted this revision, so that is not a failure.
+    // With --latest or --keep, an earlier run may already have compacted this revision, so that is
+    // not a failure.
     let is_relative = given.is_none();
     let compacted = if is_relative && revision <= 1 {
         false
@@ -87,7 +88,8 @@ fn parse(text: &str) -> Result<i64> {
     })
 }
 
-/// The oldest revision to keep, so that the last `keep` ones before the current one stay readable; at least 1.
+/// The oldest revision to keep, so that the last `keep` ones before the current one stay readable;
+/// at least 1.
 pub(in crate::commands) async fn revision_to_keep(
     connection: &Connection,
     keep: i64,
@@ -128,7 +130,8 @@ pub(in crate::commands) async fn compact(
     let mut kv = connection.kv().await?;
     let answer = kv.compact(request.revision, Some(options)).await;
     let find_applied = async |reading: &Connection| {
-        // With --physical the outcome stays unknown, because a read cannot show whether the backend has finished.
+        // With --physical the outcome stays unknown, because a read cannot show whether the backend
+        // has finished.
         let is_applied =
             !request.physical && !has_history_before(request.revision, reading).await?;
         Ok(is_applied.then_some(()))

@@ -77,7 +77,8 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
         printer.allow_controls();
     }
     let levels = args.levels.levels()?;
-    // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with them.
+    // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with
+    // them.
     let with_values = args.has_sizes() || printer.shows_fields();
     let (source, request) = args.levels.open(with_values, cx).await?;
     let names = if args.null { None } else { args.levels.names(&source, printer, cx).await };

@@ -177,7 +177,8 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
     Err(Error::new(Kind::ConditionNotMet, message).hint("use --overwrite to replace them"))
 }
 
-/// Whether the keys are too many or too large for one transaction. Other errors are left for the rename itself to report.
+/// Whether the keys are too many or too large for one transaction. Other errors are left for the
+/// rename itself to report.
 async fn is_too_large(args: &RenameArgs, preview: &RenamePreview, request: &CopyRequest) -> bool {
     let Some(copies) = &preview.copies else {
         return true;

@@ -78,11 +78,13 @@ pub struct TreeDocument<'a> {
 enum Kind {
     /// A key.
     Key,
-    /// The common prefix of several keys, up to and including the separator. The root is the PREFIX argument.
+    /// The common prefix of several keys, up to and including the separator. The root is the PREFIX
+    /// argument.
     Directory,
 }
 
-/// The lines that connect the node to its parents, and the part of its name that its parent does not show.
+/// The lines that connect the node to its parents, and the part of its name that its parent does
+/// not show.
 fn label(node: &Node) -> String {
     let own = printable(node.name.get(node.known..).unwrap_or_default());
     let Some((has_next, parents)) = node.followed.split_last() else {

@@ -34,14 +34,16 @@ pub struct GrantArgs {
 
 pub async fn run(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
     let ttl = args.ttl.seconds()?;
-    // Choose the random ID on the client, so that the lease can be looked up if the response is lost.
+    // Choose the random ID on the client, so that the lease can be looked up if the response is
+    // lost.
     let is_random = args.id == 0;
     let id = if is_random { new_id()? } else { args.id };
     let connection = cx.connection();
     let granted = lease::grant_lease(&connection, ttl, id).await;
     let find_applied = async |reading: &Connection| {
         let lease = lease::time_to_live(reading, id, false).await?;
-        // Trust only a random ID, because a lease with a user-chosen ID may belong to another client.
+        // Trust only a random ID, because a lease with a user-chosen ID may belong to another
+        // client.
         Ok((lease.ttl >= 0 && is_random).then(|| PbLeaseGrantResponse {
             header: lease.header,
             id,

@@ -94,13 +94,15 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     Ok(Outcome::DONE)
 }
 
-/// Lets the member catch up with the cluster, and returns whether it has. The list itself needs no quorum.
+/// Lets the member catch up with the cluster, and returns whether it has. The list itself needs no
+/// quorum.
 async fn catch_up(connection: &Connection) -> Result<bool> {
     let connection = connection.with_command_timeout();
     connection.connect().await?;
     let read = Box::pin(kv::read_from_majority(&connection));
     let read = Deadline::after(CATCH_UP).limit(read).await;
-    // A permission error counts as success, because etcd checks permissions only after a majority has confirmed the read.
+    // A permission error counts as success, because etcd checks permissions only after a majority
+    // has confirmed the read.
     Ok(read.is_some_and(|read| !read.is_err_and(|error| error.kind() == Kind::Unreachable)))
 }
 

@@ -314,7 +314,8 @@ impl List for LeaseListOutput {
         .if_empty("no leases")
     }
 
-    /// Writes the whole list at the beginning, because etcdctl shows only the IDs and the response already has them all.
+    /// Writes the whole list at the beginning, because etcdctl shows only the IDs and the response
+    /// already has them all.
     fn write_out(
         &self,
         format: WriteOut,
@@ -339,7 +340,8 @@ impl List for LeaseListOutput {
     }
 }
 
-// Go's client has its own structs for all lease responses except revoke, with the header's fields inlined.
+// Go's client has its own structs for all lease responses except revoke, with the header's fields
+// inlined.
 go_structs! {
     LeaseGrantOutput as lease {
         ..lease.header,
@@ -368,7 +370,8 @@ fn write_fields(out: &mut Text<'_>, header: Header, id: LeaseId, ttl: i64) -> io
     fields::bare(out, "TTL", ttl)
 }
 
-/// Writes JSON, or only the header for `protobuf`, because the header is the only part of Go's lease structs that can be encoded.
+/// Writes JSON, or only the header for `protobuf`, because the header is the only part of Go's
+/// lease structs that can be encoded.
 fn json_or_header(
     format: WriteOut,
     out: &mut Text<'_>,

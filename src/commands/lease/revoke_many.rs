@@ -22,8 +22,9 @@ use crate::output::{Auto, LeaseId, Lines, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, LeaseArgument};
 
-/// Number of concurrent requests. It is low because etcd applies revocations one by one and may sync after each, which delays
-/// other clients and widens the gap between checking a lease and revoking it.
+/// Number of concurrent requests. It is low because etcd applies revocations one by one and may
+/// sync after each, which delays other clients and widens the gap between checking a lease and
+/// revoking it.
 const CONCURRENT: usize = 4;
 
 pub(super) async fn run(
@@ -48,7 +49,8 @@ pub(super) async fn run(
     let has_failed = Cell::new(false);
     let revoke = async |id: i64| {
         let result = check_and_revoke(id, with_keys, guard.dry_run, &connection, cx).await;
-        // Continue after a missing permission, which affects only one lease. Stop after other errors, because they would repeat.
+        // Continue after a missing permission, which affects only one lease. Stop after other
+        // errors, because they would repeat.
         if result.as_ref().is_err_and(|error| !error.is(ServerError::PermissionDenied)) {
             has_failed.set(true);
         }
@@ -80,8 +82,8 @@ pub(super) async fn run(
     let has_revoked = leases.iter().any(|it| it.result == Revocation::Revoked);
     let shown = printer.print(&LeaseRevokeManyOutput { leases });
     if let Some(error) = failure {
-        // Use the general failure code once a lease was revoked, because the "unreachable" exit code promises that nothing
-        // changed.
+        // Use the general failure code once a lease was revoked, because the "unreachable" exit
+        // code promises that nothing changed.
         let kind = match error.kind() {
             Kind::Unreachable if has_revoked => Kind::Failed,
             kind => kind,
@@ -121,7 +123,8 @@ fn ids(arguments: &[LeaseArgument], cx: &Context) -> Result<Vec<i64>> {
     Ok(ids)
 }
 
-/// Parses a line that is either a bare ID or a line of `lease list`. Returns `None` for a blank line or the heading.
+/// Parses a line that is either a bare ID or a line of `lease list`. Returns `None` for a blank
+/// line or the heading.
 fn id_in(line: &str) -> Option<std::result::Result<i64, String>> {
     match Vec::from_iter(line.split_whitespace().take(4)).as_slice() {
         [] | ["found", _, "leases"] => None,
@@ -130,8 +133,8 @@ fn id_in(line: &str) -> Option<std::result::Result<i64, String>> {
     }
 }
 
-/// Revokes a lease if allowed, and returns the result with its key count. etcd has no conditional revocation, so the keys are
-/// checked immediately before.
+/// Revokes a lease if allowed, and returns the result with its key count. etcd has no conditional
+/// revocation, so the keys are checked immediately before.
 async fn check_and_revoke(
     id: i64,
     with_keys: bool,

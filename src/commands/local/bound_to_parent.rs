@@ -1,4 +1,5 @@
-//! `bound-to-parent`: a hidden launcher, which ends a program when the process that started it ends, even by SIGKILL.
+//! `bound-to-parent`: a hidden launcher, which ends a program when the process that started it
+//! ends, even by SIGKILL.
 
 use std::ffi::OsString;
 use std::io;
@@ -23,8 +24,9 @@ pub struct BoundToParentArgs {
 
 /// Replaces this process by the program; returns only after a failure.
 ///
-/// The kernel watches the thread that started this process, not the whole parent process. That thread has to live as long
-/// as the parent: the main thread or a worker of the runtime, not one of a blocking pool.
+/// The kernel watches the thread that started this process, not the whole parent process. That
+/// thread has to live as long as the parent: the main thread or a worker of the runtime, not one of
+/// a blocking pool.
 pub fn run(args: &BoundToParentArgs) -> Result<Outcome> {
     let Some((program, arguments)) = args.command.split_first() else {
         return Err(Error::usage("no program to run"));
@@ -53,7 +55,8 @@ fn bind(args: &BoundToParentArgs) -> io::Result<()> {
     use rustix::process::{Signal, getppid, set_parent_process_death_signal};
     let signal = if args.ask { Signal::TERM } else { Signal::KILL };
     set_parent_process_death_signal(Some(signal))?;
-    // Check that the parent is still the same, because it may have exited before the death signal was set.
+    // Check that the parent is still the same, because it may have exited before the death signal
+    // was set.
     if getppid().is_some_and(|now| now.as_raw_pid().cast_unsigned() == args.parent) {
         return Ok(());
     }

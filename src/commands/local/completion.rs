@@ -42,7 +42,8 @@ pub struct CompletionArgs {
     shell: Shell,
 }
 
-/// Prints the script. Nushell's is generated from the grammar; all others call the program on each TAB.
+/// Prints the script. Nushell's is generated from the grammar; all others call the program on each
+/// TAB.
 pub fn run(
     args: &CompletionArgs,
     grammar: impl Fn(Mode) -> Command,

@@ -57,8 +57,8 @@ fn write_pages(
 
 fn page(command: &Command, examples: &str) -> io::Result<Vec<u8>> {
     let is_root = command.get_name() == "etcdtool";
-    // List the global options only on the program's own page. `endpoint --cluster` is global too, but has no heading, so it
-    // stays.
+    // List the global options only on the program's own page. `endpoint --cluster` is global too,
+    // but has no heading, so it stays.
     let own = command.clone().mut_args(|option| {
         if option.is_global_set() && option.get_help_heading().is_some() && !is_root {
             option.hide(true)

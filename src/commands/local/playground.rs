@@ -30,9 +30,10 @@ Examples:
 
 /// Start a local cluster of real etcd members
 ///
-/// It runs until Ctrl-C, or until COMMAND ends, which gets ETCDTOOL_* and ETCDCTL_* variables for the cluster.
-/// `kill $PLAYGROUND_M3_PID` stops the member m3; the others keep running.
-/// Members listen on 127.0.0.1 only. There, every user of the machine can connect, unless --tls or --auth is given.
+/// It runs until Ctrl-C, or until COMMAND ends, which gets ETCDTOOL_* and ETCDCTL_* variables for
+/// the cluster. `kill $PLAYGROUND_M3_PID` stops the member m3; the others keep running. Members
+/// listen on 127.0.0.1 only. There, every user of the machine can connect, unless --tls or --auth
+/// is given.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct PlaygroundArgs {
@@ -56,7 +57,8 @@ pub async fn run(args: &PlaygroundArgs, cx: &Context, printer: &mut Printer) -> 
         }
         run_until_signal(&mut cluster, &mut signals, cx, printer).await
     } else {
-        // Announce the start and the end, because a shell looks the same inside and outside of the playground.
+        // Announce the start and the end, because a shell looks the same inside and outside of the
+        // playground.
         let note = |text: &str| {
             if cx.reporter().is_human_readable() {
                 cx.reporter().status(&format!("playground: {text}"));
@@ -122,7 +124,8 @@ async fn run_until_signal(
     }
 }
 
-/// Extracts our own `Error` from the chain if there is one, and otherwise converts the `anyhow` error.
+/// Extracts our own `Error` from the chain if there is one, and otherwise converts the `anyhow`
+/// error.
 pub(in crate::commands) fn explain(error: anyhow::Error) -> Error {
     error.downcast().unwrap_or_else(Error::from)
 }

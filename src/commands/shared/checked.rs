@@ -5,7 +5,8 @@ use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::OutputChoice::{Auto, Plain};
 
-/// Whether the output is plain text on a terminal, for a command whose default format is plain text.
+/// Whether the output is plain text on a terminal, for a command whose default format is plain
+/// text.
 pub fn is_read_by_person(printer: &Printer) -> bool {
     printer.is_terminal() && matches!(printer.format(), Format::Ours(Auto | Plain))
 }

@@ -1,4 +1,5 @@
-//! Git Bash on Windows takes an argument such as `/a` for a path, and passes `C:/Program Files/Git/a` instead.
+//! Git Bash on Windows takes an argument such as `/a` for a path, and passes
+//! `C:/Program Files/Git/a` instead.
 
 use etcdtool_client::base::printable;
 

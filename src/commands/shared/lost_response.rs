@@ -1,7 +1,8 @@
 //! Writes whose response was lost: a read finds out whether they were applied.
 //!
-//! An unanswered write may still be applied after any read, and another client may have written the same value. So a change
-//! counts as applied only if the read proves it; otherwise the outcome stays unknown (exit code 8).
+//! An unanswered write may still be applied after any read, and another client may have written the
+//! same value. So a change counts as applied only if the read proves it; otherwise the outcome
+//! stays unknown (exit code 8).
 
 use std::time::Duration;
 
@@ -14,12 +15,13 @@ use crate::settings::context::Context;
 
 /// How long to wait for the unresponsive member to report its cluster ID.
 const STATUS_TIMEOUT: Duration = Duration::from_millis(500);
-/// How many times to check. A few reads are enough, because a write in flight is applied either soon or never.
+/// How many times to check. A few reads are enough, because a write in flight is applied either
+/// soon or never.
 const READS: usize = 7;
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// Returns the response to a write. If it was lost, `find_applied` checks whether the write was applied, on another member if
-/// possible, and returns what the response would have been.
+/// Returns the response to a write. If it was lost, `find_applied` checks whether the write was
+/// applied, on another member if possible, and returns what the response would have been.
 pub async fn recover<A>(
     cx: &Context,
     connection: &Connection,
@@ -32,13 +34,15 @@ pub async fn recover<A>(
     };
     let mut causes = lost.causes().iter();
     let failed = causes.find_map(|cause| cause.endpoint.as_deref());
-    // Try to learn the member's cluster ID, so that the reads below reject members of other clusters.
+    // Try to learn the member's cluster ID, so that the reads below reject members of other
+    // clusters.
     if let Some(member) = failed.and_then(|failed| connection.only(failed)) {
         let _ = maintenance::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
     }
     let reading = connection.elsewhere(failed);
     let reading = if lost.is(ServerError::TimedOut) {
-        // The member only timed out and answers once the large change is complete, so allow the full command timeout.
+        // The member only timed out and answers once the large change is complete, so allow the
+        // full command timeout.
         reading.with_command_timeout()
     } else {
         reading.with_capped_timeout(reading.dial_timeout())
@@ -63,7 +67,8 @@ pub async fn recover<A>(
     Err(lost)
 }
 
-/// Reconstructs the response to `member add` if a member with these peer URLs exists whose ID is not in `before`.
+/// Reconstructs the response to `member add` if a member with these peer URLs exists whose ID is
+/// not in `before`.
 pub async fn added(
     reading: &Connection,
     urls: &[String],

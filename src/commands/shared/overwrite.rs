@@ -27,8 +27,9 @@ pub struct OverwriteOptions {
 }
 
 impl OverwriteOptions {
-    /// Asks on a terminal before files are replaced, and otherwise prints what they contained. `source` is the file that the
-    /// command reads. Call this before handling signals, so that Ctrl-C cancels the prompt.
+    /// Asks on a terminal before files are replaced, and otherwise prints what they contained.
+    /// `source` is the file that the command reads. Call this before handling signals, so that
+    /// Ctrl-C cancels the prompt.
     pub fn confirm<P: AsRef<Path>>(
         self,
         files: impl IntoIterator<Item = P>,
@@ -53,7 +54,8 @@ impl OverwriteOptions {
     /// Like [`Self::confirm`], for an object in an object store.
     pub fn confirm_object(self, object: &Bucket, cx: &Context) -> Result<()> {
         let size = match object.size() {
-            // Treat the object as missing, because the user may have permission to write but not to read.
+            // Treat the object as missing, because the user may have permission to write but not to
+            // read.
             Err(error) if error.kind() == Kind::Refused && !self.no_overwrite => None,
             size => size?,
         };
@@ -119,7 +121,8 @@ impl OverwriteOptions {
     }
 }
 
-/// Refuses to replace the command's own source, or a member's database, without which etcd does not start.
+/// Refuses to replace the command's own source, or a member's database, without which etcd does not
+/// start.
 fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
     if Address::new(file).is_object() && !file.parent().is_some_and(Path::exists) {
         let message =

@@ -112,7 +112,8 @@ impl Screen {
         self.resume()
     }
 
-    /// Lets another program use the terminal. A signal is an error, except Ctrl-C, which is for the other program.
+    /// Lets another program use the terminal. A signal is an error, except Ctrl-C, which is for the
+    /// other program.
     pub(crate) async fn lend<T>(&mut self, work: impl Future<Output = T>) -> Result<T> {
         self.pause()?;
         let mut work = std::pin::pin!(work);
@@ -149,8 +150,8 @@ impl Screen {
             capture_mouse(true);
         }
         self.keyboard.get_or_insert_default();
-        // Force a full redraw with `resize`, because `clear` would wait for the cursor position, which the keyboard thread
-        // consumes.
+        // Force a full redraw with `resize`, because `clear` would wait for the cursor position,
+        // which the keyboard thread consumes.
         let area = Rect::from((Position::ORIGIN, self.size()?));
         self.terminal.resize(area).map_err(failed)
     }
@@ -205,7 +206,8 @@ fn leave() -> io::Result<()> {
     is_cooked
 }
 
-/// Returns once the terminal is gone. Without this check, a process that ignores SIGHUP would read from it forever.
+/// Returns once the terminal is gone. Without this check, a process that ignores SIGHUP would read
+/// from it forever.
 async fn closed() {
     while io::stdin().is_terminal() {
         tokio::time::sleep(CHECK_INTERVAL).await;

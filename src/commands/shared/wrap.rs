@@ -10,13 +10,15 @@ pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {
     wrap_hanging(line, width, 0)
 }
 
-/// Like [`wrap`], but each line after the first one leaves room for an indentation, which the caller adds.
+/// Like [`wrap`], but each line after the first one leaves room for an indentation, which the
+/// caller adds.
 pub(crate) fn wrap_hanging(line: &Line<'_>, width: usize, indent: usize) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
     let (mut spans, mut used) = (Vec::new(), 0);
     for span in &line.spans {
         let mut text = String::new();
-        // Measure whole graphemes, because an emoji's width is not the sum of its characters' widths.
+        // Measure whole graphemes, because an emoji's width is not the sum of its characters'
+        // widths.
         for grapheme in span.styled_graphemes(Style::new()) {
             let needed = grapheme.symbol.width();
             if used + needed > width && used > 0 {
@@ -33,7 +35,8 @@ pub(crate) fn wrap_hanging(line: &Line<'_>, width: usize, indent: usize) -> Vec<
     lines
 }
 
-/// Wraps text between words. Commands and words that do not fit are broken too, because a view would cut them off.
+/// Wraps text between words. Commands and words that do not fit are broken too, because a view
+/// would cut them off.
 pub(crate) fn wrap_words(text: &str, width: usize) -> Vec<String> {
     let lines = fill(words(text), width, 0).into_iter();
     let lines = lines.flat_map(|line| fill(line.split_inclusive(' '), width, 0));

@@ -21,7 +21,8 @@ pub(super) struct Shown {
 
 pub(super) struct Burst {
     quiet: Duration,
-    /// The collected messages. Those without events are queued too, so that they do not move a cursor past pending events.
+    /// The collected messages. Those without events are queued too, so that they do not move a
+    /// cursor past pending events.
     messages: Vec<Shown>,
     size: usize,
     /// When the first and the last event arrived.

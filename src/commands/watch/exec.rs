@@ -45,11 +45,13 @@ pub(super) enum Delivery {
     Together,
 }
 
-/// The signal that ends the watch, once there is one. The watch waits until all receivers are dropped.
+/// The signal that ends the watch, once there is one. The watch waits until all receivers are
+/// dropped.
 pub(super) type StopSignal = watch::Receiver<Option<Signal>>;
 
-/// Runs the command for the events, one run after the other, until one fails. After a stop, the running command has a grace
-/// period, and no other one starts; the result is then the signal's error, unless all events were handled.
+/// Runs the command for the events, one run after the other, until one fails. After a stop, the
+/// running command has a grace period, and no other one starts; the result is then the signal's
+/// error, unless all events were handled.
 pub(super) async fn run(
     command: &[OsString],
     outputs: &[&WatchOutput],
@@ -107,7 +109,8 @@ async fn stop_signal(stop: &mut StopSignal) -> Signal {
     }
 }
 
-/// Runs the command with the variables of an event of `watched`. Returns `None` if a stop has cut the command short.
+/// Runs the command with the variables of an event of `watched`. Returns `None` if a stop has cut
+/// the command short.
 async fn run_once(
     mut command: Command,
     watched: &WatchOutput,
@@ -123,7 +126,8 @@ async fn run_once(
         command.env("ETCD_WATCH_SYNTHETIC", "true");
     }
     let Some(input) = input else {
-        // As in etcdctl, the command is not tracked. It gets no input, because `watch -i` reads standard input itself.
+        // As in etcdctl, the command is not tracked. It gets no input, because `watch -i` reads
+        // standard input itself.
         return command.stdin(Stdio::null()).status().await.map(Some);
     };
     let mut job = spawn_within_limits(command.stdin(Stdio::piped()), variables, reporter)?;
@@ -134,7 +138,8 @@ async fn run_once(
     job.wait_unless(stop_signal(stop)).await
 }
 
-/// Starts the command. If the environment is too large, retries without the key's or the value's variable, or both.
+/// Starts the command. If the environment is too large, retries without the key's or the value's
+/// variable, or both.
 fn spawn_within_limits(
     command: &mut Command,
     [_, _, key, value]: [(&'static str, String); 4],

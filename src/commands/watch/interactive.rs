@@ -13,7 +13,8 @@ use crate::settings::context::Context;
 
 const PROMPT: &str = "watch KEY [RANGE_END] [--prefix] [--rev N] [--prev-kv] [-- COMMAND], or progress; Ctrl-D ends:";
 
-/// Runs the interactive watch. `command` applies to watches without their own. Watches keep running after piped input ends.
+/// Runs the interactive watch. `command` applies to watches without their own. Watches keep running
+/// after piped input ends.
 pub(super) async fn run(
     mut watches: Watches<'_>,
     command: &[OsString],

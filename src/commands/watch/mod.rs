@@ -184,11 +184,13 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     watches.is_filtered = is_filtered;
     watches.burst = args.debounce.map(Burst::new);
     if args.cursor.is_some() || args.resync {
-        // Sort the prefixes, so that each gets the same cursor file regardless of the argument order.
+        // Sort the prefixes, so that each gets the same cursor file regardless of the argument
+        // order.
         requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));
         let ranges = watch.ranges(cx)?;
         let cursors = requests.iter().map(|request| {
-            // Also count nested prefixes that have no watch of their own, because earlier versions wrote cursor files for them.
+            // Also count nested prefixes that have no watch of their own, because earlier versions
+            // wrote cursor files for them.
             let before = ranges.iter().filter(|it| it.key() < request.range.key());
             let number = before.count() + 1;
             let path = args.cursor.as_ref().map(|file| cursor_path(file, number));
@@ -206,7 +208,8 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
             let tracker = tracker.ok_or_else(|| not_established(&deadline))??;
             tracked.push((tracker, request));
         }
-        // Begin with the prefix that is furthest behind, so that a short run does not always spend its time on another one.
+        // Begin with the prefix that is furthest behind, so that a short run does not always spend
+        // its time on another one.
         tracked.sort_by_key(|(tracker, _)| tracker.next_revision());
         for (tracker, request) in tracked {
             watches.track(tracker);
@@ -214,7 +217,8 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         }
     }
     watches.add(requests, &watch.command);
-    // Run the check for the --prefix note concurrently, so that it does not delay the start of the watch.
+    // Run the check for the --prefix note concurrently, so that it does not delay the start of the
+    // watch.
     let note = async {
         if let Some(range) = &first {
             mention_prefix_if_missing(range, cx).await;

@@ -20,7 +20,8 @@ use crate::settings::options::WriteOut;
 pub struct WatchOutput {
     /// From the server, or synthetic.
     pub response: WatchResponse,
-    /// Whether the events were derived from listing the keys after a gap, instead of being the actual changes.
+    /// Whether the events were derived from listing the keys after a gap, instead of being the
+    /// actual changes.
     pub synthetic: bool,
     /// Revisions missing before the next response.
     pub gap: Option<Gap>,
@@ -37,7 +38,8 @@ impl WatchOutput {
 pub struct WatchDocument<'a> {
     /// Response header.
     header: Header,
-    /// The events, in their order; none for a progress notification or a gap. Synthetic events are ordered by key.
+    /// The events, in their order; none for a progress notification or a gap. Synthetic events are
+    /// ordered by key.
     #[schemars(with = "Vec<EventView<'a>>")]
     events: Events<'a>,
     /// The missing revisions, for a gap.
@@ -73,8 +75,8 @@ impl Serialize for Events<'_> {
 struct EventView<'a> {
     /// `put` or `delete`.
     r#type: Cow<'static, str>,
-    /// Whether the event is the result of a list after a gap, rather than an actual change. A put then has the current
-    /// value, and a delete the revision of the list.
+    /// Whether the event is the result of a list after a gap, rather than an actual change. A put
+    /// then has the current value, and a delete the revision of the list.
     synthetic: bool,
     /// The key and its new value.
     kv: Option<KeyValue<'a>>,

@@ -140,7 +140,8 @@ pub async fn run(args: &WaitArgs, cx: &Context, printer: &mut Printer) -> Result
 
 async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     let limit = args.timeout.map_or_else(Deadline::never, Deadline::after);
-    // Limit each read: it needs some time even with a short --timeout, but without a quorum it would never return.
+    // Limit each read: it needs some time even with a short --timeout, but without a quorum it
+    // would never return.
     let read_timeout = args.timeout.filter(|timeout| !timeout.is_zero());
     let read_timeout = read_timeout.map_or(cx.command_timeout(), |it| it.max(MIN_READ_TIMEOUT));
     let read_timeout = read_timeout.min(cx.command_timeout());
@@ -181,7 +182,8 @@ async fn read(args: &WaitArgs, options: ScanOptions, cx: &Context) -> Result<Wai
     })
 }
 
-/// Follows the key from the state in `found` on, until the condition holds or changes were compacted before they arrived.
+/// Follows the key from the state in `found` on, until the condition holds or changes were
+/// compacted before they arrived.
 async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result<()> {
     let reporter = cx.reporter().clone();
     let mut watcher = Watcher::new(cx.endless_connection(), reporter, RETRY_POLICY);
@@ -208,7 +210,8 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
             let reason = &response.cancel_reason;
             return Err(refusal("waiting failed", watcher.endpoint(), reason));
         }
-        // Apply all events of a revision before checking, because a transaction's changes are atomic.
+        // Apply all events of a revision before checking, because a transaction's changes are
+        // atomic.
         let revision = |event: &Event| event.kv.as_ref().map(|kv| kv.mod_revision);
         for events in response.events.chunk_by(|one, other| revision(one) == revision(other)) {
             found.header = response.header.into();

@@ -214,7 +214,8 @@ fn no_bucket(path: &[String]) -> Error {
         .hint("`etcdutl bbolt buckets FILE` lists them")
 }
 
-/// Opens a database. Like bbolt, it waits until no other process writes to it, but not longer than `timeout`.
+/// Opens a database. Like bbolt, it waits until no other process writes to it, but not longer than
+/// `timeout`.
 fn open(path: &Path, timeout: Duration) -> Result<MappedFile> {
     let start = Instant::now();
     loop {

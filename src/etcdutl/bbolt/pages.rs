@@ -50,7 +50,8 @@ fn name(kind: PageKind) -> String {
     }
 }
 
-/// Checks the whole database, and that `page` belongs to a bucket unless it is 0. Errors use bbolt's wording where it has one.
+/// Checks the whole database, and that `page` belongs to a bucket unless it is 0. Errors use
+/// bbolt's wording where it has one.
 pub(super) fn check(database: &Database<'_>, page: u64) -> Result<(), String> {
     let in_use = database.check().map_err(|damage| damage.to_string())?;
     let count = database.page_count();

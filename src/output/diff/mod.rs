@@ -46,7 +46,8 @@ enum DiffKind {
     Changed,
 }
 
-/// The state of a key in one source. With `--values` it has the value: as text if it is UTF-8, else as base64.
+/// The state of a key in one source. With `--values` it has the value: as text if it is UTF-8, else
+/// as base64.
 #[derive(Serialize, JsonSchema)]
 struct StateView<'a> {
     /// Revision that created the key.

@@ -17,7 +17,8 @@ use crate::output::{Text, Tone, readable_size};
 const INDENT: &[u8] = b"    ";
 /// The number of equal lines around a change.
 const CONTEXT: usize = 3;
-/// The time limit for the diff algorithm. After it, the diff is still correct but may not be minimal.
+/// The time limit for the diff algorithm. After it, the diff is still correct but may not be
+/// minimal.
 const TIMEOUT: Duration = Duration::from_millis(200);
 
 /// Writes the lines of a text, or the size of a binary value.
@@ -62,7 +63,8 @@ pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io
     }
 }
 
-/// Writes the metadata that differs between equal values, as can happen between members of one cluster.
+/// Writes the metadata that differs between equal values, as can happen between members of one
+/// cluster.
 fn write_metadata(old: &PbKeyValue, new: &PbKeyValue, out: &mut Text<'_>) -> io::Result<()> {
     let fields = |kv: &PbKeyValue| {
         [
@@ -119,8 +121,8 @@ fn write_lines(old: &str, new: &str, out: &mut Text<'_>) -> io::Result<()> {
     Ok(())
 }
 
-/// Pretty-prints two JSON objects or arrays, so that the diff shows only changed fields. Returns `None` for other text, and if
-/// only the formatting differs.
+/// Pretty-prints two JSON objects or arrays, so that the diff shows only changed fields. Returns
+/// `None` for other text, and if only the formatting differs.
 fn indented(old: &str, new: &str) -> Option<(String, String)> {
     let indent = |text: &str| {
         let json = Json::parse(serde_json::from_str(text).ok()?, 0)?;

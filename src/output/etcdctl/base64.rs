@@ -1,10 +1,12 @@
-//! Base64 without a copy of the whole value, encoded with SIMD instructions where the processor has them.
+//! Base64 without a copy of the whole value, encoded with SIMD instructions where the processor has
+//! them.
 
 use std::io::{self, Write};
 
 use base64_simd::{AsOut as _, STANDARD};
 
-/// Bytes per chunk: a multiple of three, so that no padding is needed. Kept small, because the buffer is zeroed for each value.
+/// Bytes per chunk: a multiple of three, so that no padding is needed. Kept small, because the
+/// buffer is zeroed for each value.
 const CHUNK_SIZE: usize = 384;
 
 pub(super) fn write<W: Write + ?Sized>(out: &mut W, bytes: &[u8]) -> io::Result<()> {

@@ -15,7 +15,8 @@ pub(crate) fn write(out: &mut Text<'_>, value: &impl GoValue) -> io::Result<()> 
     out.write_all(b"\n")
 }
 
-/// Like `write`, but with member and cluster IDs in hex if `--hex` is set. etcdctl does that only for member responses.
+/// Like `write`, but with member and cluster IDs in hex if `--hex` is set. etcdctl does that only
+/// for member responses.
 pub(crate) fn write_members(out: &mut Text<'_>, value: &impl GoValue) -> io::Result<()> {
     part(out, value, out.hex)?;
     out.write_all(b"\n")
@@ -29,7 +30,8 @@ pub(crate) fn part(out: &mut Text<'_>, value: &impl GoValue, hex: bool) -> io::R
 
 /// A value that Go's encoder can write.
 pub(crate) trait GoValue {
-    /// Whether `omitempty` leaves out a field with this value. `hex` is whether IDs are strings of hex digits.
+    /// Whether `omitempty` leaves out a field with this value. `hex` is whether IDs are strings of
+    /// hex digits.
     fn is_empty(&self, hex: bool) -> bool;
 
     fn serialize<S: Serializer>(&self, hex: bool, serializer: S) -> Result<S::Ok, S::Error>;
@@ -53,8 +55,9 @@ impl<T: GoStruct> GoValue for T {
     }
 }
 
-/// Defines the JSON of structures by the names and values of their fields. A field is left out while it's empty, unless its
-/// value is `Always`. `..other` inserts the fields of another structure.
+/// Defines the JSON of structures by the names and values of their fields. A field is left out
+/// while it's empty, unless its value is `Always`. `..other` inserts the fields of another
+/// structure.
 macro_rules! go_structs {
     ($($type:ty as $this:ident {
         $(..$inserted:expr,)? $($name:literal: $value:expr),* $(,)?

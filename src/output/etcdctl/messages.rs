@@ -1,4 +1,5 @@
-//! The JSON of etcd's messages: the fields of the Go structures that etcdctl encodes, in their order.
+//! The JSON of etcd's messages: the fields of the Go structures that etcdctl encodes, in their
+//! order.
 
 use etcd_client::proto::{
     PbAlarmMember, PbAlarmResponse, PbAuthRoleGetResponse, PbAuthRoleListResponse,

@@ -1,4 +1,5 @@
-//! etcdctl's tables: centred headings in upper case, with spaces for underscores, and cells aligned to the right.
+//! etcdctl's tables: centred headings in upper case, with spaces for underscores, and cells aligned
+//! to the right.
 
 use std::io::{self, Write};
 

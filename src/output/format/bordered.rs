@@ -80,7 +80,8 @@ impl Bordered {
         if self.bottom.is_empty() { Ok(()) } else { out.drawn(&self.bottom) }
     }
 
-    /// A much faster version of [`Bordered::row`] for single-line rows. Returns `None` for other rows.
+    /// A much faster version of [`Bordered::row`] for single-line rows. Returns `None` for other
+    /// rows.
     fn line(&self, row: &[Cell]) -> Option<String> {
         let mut line = String::with_capacity(self.bottom.len());
         for column in &self.columns {
@@ -116,8 +117,9 @@ impl Bordered {
         draw(table, widths)
     }
 
-    /// `HEADING: text` for each cell, several to a line, for rows that don't fit even with hidden columns. A text is never
-    /// broken: a terminal may wrap it, and it can still be copied as a whole.
+    /// `HEADING: text` for each cell, several to a line, for rows that don't fit even with hidden
+    /// columns. A text is never broken: a terminal may wrap it, and it can still be copied as a
+    /// whole.
     fn flow(&self, row: &[Cell]) -> String {
         let terminal = self.terminal.unwrap_or(usize::MAX);
         let (mut shown, mut taken) = (String::new(), 0);

@@ -1,4 +1,5 @@
-//! A cell of a table: its text in a pipe, its text on a terminal, and how a narrow terminal may shorten it.
+//! A cell of a table: its text in a pipe, its text on a terminal, and how a narrow terminal may
+//! shorten it.
 
 use std::borrow::Cow;
 
@@ -63,7 +64,8 @@ impl Cell {
         Self { kind, ..Self::from(text) }
     }
 
-    /// A cell that is never hidden, and never wraps: the first half of a command could be another valid command.
+    /// A cell that is never hidden, and never wraps: the first half of a command could be another
+    /// valid command.
     pub fn command(text: impl ToString) -> Self {
         Self::of_kind(text, Kind::Command).essential(true)
     }
@@ -88,13 +90,14 @@ impl Cell {
         Self::of_kind(printable(value), kind).on_terminal_if_changed(literal::value(value))
     }
 
-    /// A value that is never cut. Use it for an overwritten value, which a second run with `-o wide` could not show.
+    /// A value that is never cut. Use it for an overwritten value, which a second run with
+    /// `-o wide` could not show.
     pub fn whole_value(value: &[u8]) -> Self {
         Self { kind: Kind::WholeValue, ..Self::value(value) }
     }
 
-    /// An error, or an empty text if there is none. A terminal has the error below the table, and in the cell only the text of
-    /// [`Cell::on_terminal`].
+    /// An error, or an empty text if there is none. A terminal has the error below the table, and
+    /// in the cell only the text of [`Cell::on_terminal`].
     pub fn error(text: impl ToString) -> Self {
         Self { tone: Tone::Bad, ..Self::of_kind(text, Kind::Error) }
     }

@@ -7,7 +7,8 @@ use super::layout::TableStyle;
 use super::terminal::{MoreRows, TerminalTable};
 use super::{Sink, Table};
 
-/// A long table's columns are chosen after this many rows or `FIRST_BYTES` bytes, whichever comes first.
+/// A long table's columns are chosen after this many rows or `FIRST_BYTES` bytes, whichever comes
+/// first.
 const FIRST_ROWS: usize = 1000;
 const FIRST_BYTES: usize = 1 << 20;
 
@@ -49,7 +50,8 @@ impl LongTable {
         out.flush()
     }
 
-    /// Reports once what a terminal has hidden or cut so far. A stream needs this, because it may never end.
+    /// Reports once what a terminal has hidden or cut so far. A stream needs this, because it may
+    /// never end.
     pub(super) fn announce_losses(&mut self, out: &mut Sink) -> io::Result<()> {
         match &mut self.drawing {
             Some(Drawing::Terminal(table)) => table.announce_losses(MoreRows::Possible, out),

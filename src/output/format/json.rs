@@ -51,7 +51,8 @@ pub(super) fn list_item(
     Ok(())
 }
 
-/// Ends a long list, and writes the rest of the document. Its fields may have changed since the beginning.
+/// Ends a long list, and writes the rest of the document. Its fields may have changed since the
+/// beginning.
 pub(super) fn list_end(
     out: &mut Sink,
     document: &dyn Serialize,

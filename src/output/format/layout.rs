@@ -63,8 +63,8 @@ impl Column {
     }
 }
 
-/// Splits a line into words and whole commands, each with its trailing space. Other quoted text may be split, because it can be
-/// long.
+/// Splits a line into words and whole commands, each with its trailing space. Other quoted text may
+/// be split, because it can be long.
 pub(super) fn unbreakable(line: &str) -> Vec<&str> {
     let parts = words(line).into_iter();
     parts
@@ -72,8 +72,8 @@ pub(super) fn unbreakable(line: &str) -> Vec<&str> {
         .collect()
 }
 
-/// Removes columns in the order of `expendable` until the others fit, and distributes the remaining width. Returns `None`
-/// if the other columns don't fit.
+/// Removes columns in the order of `expendable` until the others fit, and distributes the remaining
+/// width. Returns `None` if the other columns don't fit.
 pub(super) fn fit(
     mut columns: Vec<Column>,
     expendable: impl IntoIterator<Item = usize>,

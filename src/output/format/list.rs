@@ -12,7 +12,8 @@ use super::{Auto, Lines, Printer, Table, Text, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
 
-/// A list output whose items are not stored but written as they arrive. JSON and YAML still show it as one document.
+/// A list output whose items are not stored but written as they arrive. JSON and YAML still show it
+/// as one document.
 pub trait List: Serialize {
     /// The meaning of `-o auto`.
     const AUTO: Auto = Auto::Plain;
@@ -77,7 +78,8 @@ impl Printer {
 }
 
 impl Printer {
-    /// Like `list`, but forces a table. With `--hex` the format is left unchanged, because tables cannot show hex.
+    /// Like `list`, but forces a table. With `--hex` the format is left unchanged, because tables
+    /// cannot show hex.
     pub fn table_list<L: List>(&mut self) -> Result<ShowList<'_, L>> {
         if !self.hex {
             self.format = Format::Ours(OutputChoice::Table);
@@ -152,7 +154,8 @@ impl<L: List> ShowList<'_, L> {
         written.map_err(as_cut_off)
     }
 
-    /// Shows the items so far, even if a table would rather wait for more rows to choose its columns.
+    /// Shows the items so far, even if a table would rather wait for more rows to choose its
+    /// columns.
     pub fn flush(&mut self) -> Result<()> {
         let out = &mut self.output.out;
         let flushed = match &mut self.table {

@@ -44,7 +44,8 @@ pub trait Output: View {
     /// Writes plain text.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()>;
 
-    /// Writes the text that a terminal shows if no format was requested. Defaults to the plain text.
+    /// Writes the text that a terminal shows if no format was requested. Defaults to the plain
+    /// text.
     fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.plain(out)
     }

@@ -46,13 +46,15 @@ impl<'a> Text<'a> {
         self.out.escapes_controls()
     }
 
-    /// Whether the text is human-readable output on a terminal, which need not match etcdctl's `-w` byte for byte.
+    /// Whether the text is human-readable output on a terminal, which need not match etcdctl's `-w`
+    /// byte for byte.
     pub fn is_human_readable(&self) -> bool {
         // On a terminal, `decodes` is false only for etcdctl's formats, so it excludes them here.
         self.is_terminal() && self.decodes
     }
 
-    /// Writes a sentence and a line break. On a terminal, wraps it and makes its durations human-readable.
+    /// Writes a sentence and a line break. On a terminal, wraps it and makes its durations
+    /// human-readable.
     pub fn sentence(&mut self, text: &str) -> io::Result<()> {
         if !self.is_human_readable() {
             return writeln!(self, "{text}");
@@ -61,7 +63,8 @@ impl<'a> Text<'a> {
         writeln!(self, "{text}")
     }
 
-    /// Like [`Text::sentence`], but after a label and with a hanging indent, so that list items line up.
+    /// Like [`Text::sentence`], but after a label and with a hanging indent, so that list items
+    /// line up.
     pub fn item(&mut self, label: &str, tone: Tone, text: &str) -> io::Result<()> {
         self.in_tone(tone, |out| write!(out, "{label}"))?;
         if !self.is_human_readable() {
@@ -78,7 +81,8 @@ impl<'a> Text<'a> {
         table.write(self.out, self.table_style())
     }
 
-    /// Whether [`Text::table`] would show all of the table, with each row on one line of the terminal.
+    /// Whether [`Text::table`] would show all of the table, with each row on one line of the
+    /// terminal.
     pub fn fits_whole(&self, table: &Table) -> bool {
         TerminalTable::fits_whole(table, self.table_style())
     }
@@ -108,7 +112,8 @@ impl<'a> Text<'a> {
         writeln!(self)
     }
 
-    /// Writes text in the tone's colour. Keep line breaks outside of it, because pagers colour each line separately.
+    /// Writes text in the tone's colour. Keep line breaks outside of it, because pagers colour each
+    /// line separately.
     pub fn in_tone(
         &mut self,
         tone: Tone,
@@ -122,7 +127,8 @@ impl<'a> Text<'a> {
         self.out.end_tone(tone)
     }
 
-    /// Returns the member's name on a terminal, if it has one. Otherwise returns `id`, which scripts parse.
+    /// Returns the member's name on a terminal, if it has one. Otherwise returns `id`, which
+    /// scripts parse.
     pub fn member(&self, name: &str, id: String) -> String {
         if self.out.escapes_controls() && !name.is_empty() { name.to_owned() } else { id }
     }

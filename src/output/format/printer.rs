@@ -1,5 +1,5 @@
-//! Prints outputs in the requested format. A format that a command lacks is refused before any request is sent, except by the
-//! drop-in.
+//! Prints outputs in the requested format. A format that a command lacks is refused before any
+//! request is sent, except by the drop-in.
 
 use std::io::{self, Write};
 use std::marker::PhantomData;
@@ -27,7 +27,8 @@ pub struct Printer {
     is_wide: bool,
     /// `--decode`.
     decodes: bool,
-    /// The format to use if the output does not support the requested one; `None` makes that an error.
+    /// The format to use if the output does not support the requested one; `None` makes that an
+    /// error.
     fallback: Option<OutputChoice>,
     /// Whether an unsupported format is refused only after the command has run.
     checks_late: bool,
@@ -62,15 +63,15 @@ impl Printer {
         self
     }
 
-    /// Sets the format for outputs that do not support the requested one. Use it if the format did not come from a flag, because
-    /// an environment variable applies to all commands.
+    /// Sets the format for outputs that do not support the requested one. Use it if the format did
+    /// not come from a flag, because an environment variable applies to all commands.
     #[must_use]
     pub fn or(self, fallback: OutputChoice) -> Self {
         Self { fallback: Some(fallback), ..self }
     }
 
-    /// Runs a command even if its output does not support the format, as etcdctl does. Scripts ignore the error and rely on the
-    /// change.
+    /// Runs a command even if its output does not support the format, as etcdctl does. Scripts
+    /// ignore the error and rely on the change.
     #[must_use]
     pub fn checking_late(self) -> Self {
         Self { checks_late: true, ..self }
@@ -80,7 +81,8 @@ impl Printer {
         self.format
     }
 
-    /// The format that a flag requests, for output that has only one format. A format from an environment variable is ignored.
+    /// The format that a flag requests, for output that has only one format. A format from an
+    /// environment variable is ignored.
     pub fn requested_format(&mut self) -> Format {
         self.fall_back();
         self.format
@@ -104,7 +106,8 @@ impl Printer {
         }
     }
 
-    /// Whether an output of this type is printed as a table on a terminal, which can have more columns than in a pipe.
+    /// Whether an output of this type is printed as a table on a terminal, which can have more
+    /// columns than in a pipe.
     pub fn is_terminal_table<O: Output>(&self) -> bool {
         let is_table = |choice| decided(choice, O::AUTO, true) == OutputChoice::Table;
         self.is_terminal && matches!(self.format, Format::Ours(choice) if is_table(choice))
@@ -144,7 +147,8 @@ impl Printer {
         self.is_terminal
     }
 
-    /// Whether the output is human-readable text on a terminal, which need not match etcdctl byte for byte.
+    /// Whether the output is human-readable text on a terminal, which need not match etcdctl byte
+    /// for byte.
     pub fn is_human_readable(&self) -> bool {
         self.out.escapes_controls()
     }
@@ -195,7 +199,8 @@ impl Printer {
         Ok(Outcome::of_verdict(self.print(&output), output.failure())?)
     }
 
-    /// Fails if `O` does not support the requested output format. Call it before the command changes anything.
+    /// Fails if `O` does not support the requested output format. Call it before the command
+    /// changes anything.
     pub fn check<O: Output>(&mut self) -> Result<()> {
         if self.checks_late {
             return Ok(());
@@ -231,7 +236,8 @@ impl Printer {
         self.out.flush()
     }
 
-    /// Prepares to print a stream of outputs, which can be long. Fails if the command lacks the format.
+    /// Prepares to print a stream of outputs, which can be long. Fails if the command lacks the
+    /// format.
     pub fn stream<O: Output>(&mut self) -> Result<Show<'_, O>> {
         let is_table = self.format == Format::Ours(OutputChoice::Table) && !self.fall_back();
         if is_table && !O::HAS_STREAMED_TABLE {
@@ -242,13 +248,15 @@ impl Printer {
         self.series()
     }
 
-    /// Prepares to print a short series of outputs, whose table follows at the end. Fails if the command lacks the format.
+    /// Prepares to print a short series of outputs, whose table follows at the end. Fails if the
+    /// command lacks the format.
     pub fn series<O: Output>(&mut self) -> Result<Show<'_, O>> {
         self.require::<O>()?;
         Ok(Show { output: self, written: 0, table: None, answers: PhantomData })
     }
 
-    /// Refuses a format requested with `-o` or `-w`, for output that has only one format. `text` names that output in the error.
+    /// Refuses a format requested with `-o` or `-w`, for output that has only one format. `text`
+    /// names that output in the error.
     pub fn refuse_formats(&mut self, text: &str) -> Result<()> {
         if self.fall_back() || self.format == Format::Ours(OutputChoice::Auto) {
             return Ok(());
@@ -303,7 +311,8 @@ impl Printer {
         self.out.write_all(bytes).and_then(|()| self.out.flush())
     }
 
-    /// Refuses `-o metrics`, `-o name`, and any etcdctl format that is not in `formats`, unless there is a fallback.
+    /// Refuses `-o metrics`, `-o name`, and any etcdctl format that is not in `formats`, unless
+    /// there is a fallback.
     pub(super) fn check_write_out(&mut self, formats: &[WriteOut]) -> Result<()> {
         match self.refusal(formats) {
             Err(_) if self.fall_back() => Ok(()),

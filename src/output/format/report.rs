@@ -15,7 +15,8 @@ pub struct Style {
     /// Whether errors are JSON objects.
     pub structured: bool,
     pub color: bool,
-    /// Overrides the exit code of every error, for callers such as Nagios that interpret the usual codes differently.
+    /// Overrides the exit code of every error, for callers such as Nagios that interpret the usual
+    /// codes differently.
     pub exit_code: Option<u8>,
 }
 
@@ -91,7 +92,8 @@ pub fn report(error: &Error, style: Style, reporter: &Reporter) {
     }
 }
 
-/// Renders an error as text. Escapes control characters except line breaks, because errors may contain untrusted text.
+/// Renders an error as text. Escapes control characters except line breaks, because errors may
+/// contain untrusted text.
 fn text(error: &Error, color: bool, reporter: &Reporter) -> String {
     let entry = |indent: &str, label: &str, tone: Tone, text: &str| {
         let line = format!("{indent}{label} {}\n", printable_lines(text));

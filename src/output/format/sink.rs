@@ -1,4 +1,5 @@
-//! Buffered standard output. On a terminal it escapes control characters, because keys, values and names are untrusted.
+//! Buffered standard output. On a terminal it escapes control characters, because keys, values and
+//! names are untrusted.
 
 use std::io::{self, BufWriter, Write};
 

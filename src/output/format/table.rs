@@ -1,9 +1,10 @@
-//! The description of a table. A command describes its table once; `bordered.rs` draws it for a pipe, and `terminal/` for a
-//! person.
+//! The description of a table. A command describes its table once; `bordered.rs` draws it for a
+//! pipe, and `terminal/` for a person.
 
 use super::Cell;
 
-/// Makes a table from a row per item and a heading and value per column; without items, a table with one row.
+/// Makes a table from a row per item and a heading and value per column; without items, a table
+/// with one row.
 macro_rules! table {
     ($items:expr, |$item:pat_param| { $($heading:literal => $value:expr),+ $(,)? }) => {{
         let mut table = $crate::output::Table::new(&[$($heading),+]);
@@ -77,28 +78,32 @@ impl Table {
         self
     }
 
-    /// Marks a column that a terminal leaves out while it is empty in every row, even if there is room for it.
+    /// Marks a column that a terminal leaves out while it is empty in every row, even if there is
+    /// room for it.
     #[must_use]
     pub fn optional(mut self, column: &'static str) -> Self {
         self.optional.push(column);
         self
     }
 
-    /// Gives a column another heading on a terminal. The heading in a pipe stays, because scripts may depend on it.
+    /// Gives a column another heading on a terminal. The heading in a pipe stays, because scripts
+    /// may depend on it.
     #[must_use]
     pub fn renamed(mut self, column: &'static str, heading: &'static str) -> Self {
         self.renamed.push((column, heading));
         self
     }
 
-    /// Marks a table with a row for each member. On a terminal, NAME is its first column, and the rows are sorted by name.
+    /// Marks a table with a row for each member. On a terminal, NAME is its first column, and the
+    /// rows are sorted by name.
     #[must_use]
     pub fn of_members(mut self) -> Self {
         self.lists_members = true;
         self
     }
 
-    /// Sets the sentence that a terminal shows instead of a table without rows. With an empty sentence, nothing is shown.
+    /// Sets the sentence that a terminal shows instead of a table without rows. With an empty
+    /// sentence, nothing is shown.
     #[must_use]
     pub fn if_empty(mut self, sentence: &'static str) -> Self {
         self.if_empty = sentence;

@@ -28,8 +28,8 @@ type Escapes = (String, String);
 
 /// The escape sequences of the tones that have a style.
 ///
-/// `colored` has one global switch, but each stream decides on colours for itself. So the switch is on only while this list is
-/// built, and is then restored for any program that embeds this library.
+/// `colored` has one global switch, but each stream decides on colours for itself. So the switch is
+/// on only while this list is built, and is then restored for any program that embeds this library.
 static ESCAPES: LazyLock<[(Tone, Escapes); 7]> = LazyLock::new(|| {
     const TEXT: &str = "text";
     let styles = [

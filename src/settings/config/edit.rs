@@ -20,7 +20,8 @@ pub struct Editor {
     document: DocumentMut,
 }
 
-/// Changes or creates the file at `path`. Holds a lock, so that other processes calling this function wait.
+/// Changes or creates the file at `path`. Holds a lock, so that other processes calling this
+/// function wait.
 pub fn edit<T>(path: &Path, change: impl Fn(&ConfigFile, &mut Editor) -> Result<T>) -> Result<T> {
     // Write to the link's target, so that a symbolic link is not replaced.
     let path = &behind_links(path).map_err(|error| unwritable(path, &error))?;
@@ -90,7 +91,8 @@ impl Editor {
         }
     }
 
-    /// Sets a context's key from `text`, which has the same syntax as the flag of that name. Empty text removes the key.
+    /// Sets a context's key from `text`, which has the same syntax as the flag of that name. Empty
+    /// text removes the key.
     pub fn set(&mut self, name: &str, key: &Setting, text: &str) -> Result<()> {
         let context = self.context(name)?;
         if text.is_empty() {

@@ -59,7 +59,8 @@ impl ConfigFile {
     }
 }
 
-/// Suggests the command that creates a context. Uses `dev` instead of a name that would need shell quoting.
+/// Suggests the command that creates a context. Uses `dev` instead of a name that would need shell
+/// quoting.
 pub fn set_context(name: &str) -> Message {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     let is_usable =
@@ -110,14 +111,15 @@ pub(super) fn text_of(path: &Path) -> Result<Option<String>> {
     saved.text().map(Some)
 }
 
-/// Whether this user cannot enter a directory on the way to the file, so that it is unknown whether the file exists.
+/// Whether this user cannot enter a directory on the way to the file, so that it is unknown whether
+/// the file exists.
 pub fn is_out_of_reach(path: &Path) -> bool {
     let found = path.metadata();
     found.is_err_and(|error| error.kind() == io::ErrorKind::PermissionDenied)
 }
 
-/// Refuses a file that other users can change, because they could redirect this user's password to their own server. ssh applies
-/// the same rules to its config file.
+/// Refuses a file that other users can change, because they could redirect this user's password to
+/// their own server. ssh applies the same rules to its config file.
 #[cfg(unix)]
 fn check_owner(path: &Path, file: &File) -> Result<()> {
     use std::os::unix::fs::MetadataExt;

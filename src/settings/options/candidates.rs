@@ -1,6 +1,7 @@
 use clap::builder::ArgExt;
 
-/// The kind of names that shell completion offers for an argument, as in `#[arg(add = Candidates::Keys)]`.
+/// The kind of names that shell completion offers for an argument, as in
+/// `#[arg(add = Candidates::Keys)]`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Candidates {
     Contexts,

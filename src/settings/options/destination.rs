@@ -58,7 +58,8 @@ impl DestinationOptions {
         }
     }
 
-    /// Appends the given flags to a suggested command. The password is left out, so the suggested command prompts for it.
+    /// Appends the given flags to a suggested command. The password is left out, so the suggested
+    /// command prompts for it.
     pub fn add_to(&self, mut command: Suggestion) -> Suggestion {
         for (flag, file) in [
             ("--dest-cert", &self.dest_cert),

@@ -13,7 +13,8 @@ use etcdtool_keys::KeyFilter;
 pub struct FilterOptions {
     /// Only keys that match GLOB, or with !GLOB the others
     ///
-    /// GLOB must match the whole key. * and ? do not match /, but ** does; [a-f] and {tls,ssl} match one of the alternatives.
+    /// GLOB must match the whole key. * and ? do not match /, but ** does; [a-f] and {tls,ssl}
+    /// match one of the alternatives.
     #[arg(long = "match", value_name = "GLOB", value_parser = OsStringValueParser::new().try_map(Glob::parse))]
     glob: Option<Glob>,
     /// Only keys with a value that matches REGEX
@@ -26,7 +27,8 @@ impl FilterOptions {
         self.glob.is_none() && self.grep.is_none()
     }
 
-    /// Whether the filter accepts every key, as happens with an unset shell variable: `--grep "$PATTERN"`, `--match "$START**"`.
+    /// Whether the filter accepts every key, as happens with an unset shell variable:
+    /// `--grep "$PATTERN"`, `--match "$START**"`.
     pub fn accepts_all(&self) -> bool {
         self.glob.as_ref().is_none_or(Glob::matches_all)
             && self.grep.as_ref().is_none_or(Pattern::matches_all)

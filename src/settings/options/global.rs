@@ -11,8 +11,8 @@ use etcdtool_client::base::{ConnectionFlags, FlagRole};
 use super::Candidates;
 use crate::settings::table::{self, Kind, OUTPUT};
 
-/// The flags that suggested commands repeat. The user is left out, because the next command may need another one, and
-/// `--user` can contain a password.
+/// The flags that suggested commands repeat. The user is left out, because the next command may
+/// need another one, and `--user` can contain a password.
 const CONNECTION_FLAGS: &[(&str, FlagRole)] = &[
     ("config", FlagRole::Config),
     ("context", FlagRole::Cluster),
@@ -53,7 +53,8 @@ pub struct GlobalOptions {
 pub struct GivenSettings {
     /// The values of a repeated flag are joined with commas.
     values: BTreeMap<&'static str, String>,
-    /// Each `--identity`. The joined value cannot be split again, because a path can contain a comma.
+    /// Each `--identity`. The joined value cannot be split again, because a path can contain a
+    /// comma.
     identity_files: Vec<PathBuf>,
 }
 
@@ -82,8 +83,8 @@ impl GivenSettings {
 
     /// The given flags that suggested commands repeat.
     ///
-    /// `has_login` is true if a user or token is set. The client certificate then only opens the connection and is not the
-    /// identity, so a command run as another user needs it too.
+    /// `has_login` is true if a user or token is set. The client certificate then only opens the
+    /// connection and is not the identity, so a command run as another user needs it too.
     pub fn connection_flags(&self, has_login: bool) -> ConnectionFlags {
         let mut flags = ConnectionFlags::default();
         for &(name, role) in CONNECTION_FLAGS {
@@ -115,8 +116,8 @@ impl fmt::Debug for GivenSettings {
 }
 
 impl Args for GivenSettings {
-    /// Adds no flags, because `cli::grammar` adds them itself. That lets it skip the flags that a command line does not use,
-    /// which makes parsing faster.
+    /// Adds no flags, because `cli::grammar` adds them itself. That lets it skip the flags that a
+    /// command line does not use, which makes parsing faster.
     fn augment_args(command: Command) -> Command {
         command
     }

@@ -108,8 +108,8 @@ impl WhenOptions {
 pub struct TimeOptions {
     /// Read the last state before TIME, in UTC by default
     ///
-    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For a zone other than UTC, write
-    /// '14:02 local' or 14:02+01:00. A backup name selects that backup.
+    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For a zone
+    /// other than UTC, write '14:02 local' or 14:02+01:00. A backup name selects that backup.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse, requires = "backups")]
     pub at: Option<TypedTime>,
     /// Directory or bucket with backups, for --at and --rev
@@ -150,7 +150,8 @@ pub struct LogOptions {
     wal_dir: Option<PathBuf>,
     /// Apply the write-ahead log to this earlier snapshot
     ///
-    /// Exits with code 5 if the snapshot is from another cluster. A restored cluster counts as another one.
+    /// Exits with code 5 if the snapshot is from another cluster. A restored cluster counts as
+    /// another one.
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, requires = "wal")]
     base: Option<Address>,
 }
@@ -196,8 +197,8 @@ impl WalOptions {
         self.until_index.is_some() || others.time.at.is_some()
     }
 
-    /// The state that these flags and `others` select. With `--wal` but neither `--until-index` nor `--at`, that is the end of
-    /// the log.
+    /// The state that these flags and `others` select. With `--wal` but neither `--until-index` nor
+    /// `--at`, that is the end of the log.
     pub fn given(&self, others: &WhenOptions, storage: &Storage) -> Result<Option<When>> {
         let Some(log) = self.log.open(others.from.as_ref(), storage)? else {
             return Ok(others.given());

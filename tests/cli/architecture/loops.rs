@@ -93,7 +93,8 @@ fn defining<'a>(modules: &'a Modules, path: &[String]) -> Option<&'a Vec<String>
     }
 }
 
-/// A file and the `mod.rs` of its folder count as one: the folder's files share what `mod.rs` defines.
+/// A file and the `mod.rs` of its folder count as one: the folder's files share what `mod.rs`
+/// defines.
 #[test]
 fn files_do_not_import_each_other_in_a_loop() {
     let libraries = ["crates/etcd-files/src", "crates/kube-objects/src"];

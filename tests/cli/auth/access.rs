@@ -9,7 +9,8 @@ use crate::support::{Cluster, Version, drop_in, in_parallel, newest, run, versio
 /// Those with a role.
 const USERS: [&str; 3] = ["one", "root", "two"];
 
-/// The user `two` has ranges of two roles that touch each other, and others with a gap. The role root is never added.
+/// The user `two` has ranges of two roles that touch each other, and others with a gap. The role
+/// root is never added.
 const SETUP: &str = "
     role add first
     role grant-permission first readwrite b d

@@ -33,7 +33,8 @@ users:
     password_env: PASSWORD
 ";
 
-/// A cluster, and a folder for files. Every user with `password_env: PASSWORD` has the password `pw`.
+/// A cluster, and a folder for files. Every user with `password_env: PASSWORD` has the password
+/// `pw`.
 struct Setup {
     cluster: Cluster,
     folder: TempDir,
@@ -93,7 +94,8 @@ impl Setup {
     }
 }
 
-/// Returns none if the password is refused. The client is independent of the program, and also sends an empty password.
+/// Returns none if the password is refused. The client is independent of the program, and also
+/// sends an empty password.
 async fn log_in(endpoint: &str, user: &str, password: &str) -> Option<Client> {
     let options = ConnectOptions::new().with_user(user, password);
     match Client::connect([endpoint], Some(options)).await {

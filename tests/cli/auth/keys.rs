@@ -1,4 +1,5 @@
-//! Commands for keys with authentication on: they work with the permissions for their keys, and change nothing without them.
+//! Commands for keys with authentication on: they work with the permissions for their keys, and
+//! change nothing without them.
 
 use super::as_user;
 use crate::support::{Cluster, Program, newest, put, run, stdout_of, versions, words};

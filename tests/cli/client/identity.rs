@@ -184,7 +184,8 @@ fn password_stdin_leaves_the_remaining_input_to_the_command() {
     assert_eq!(got.stdout_text(), "the\nvalue\n");
 }
 
-/// Whether etcd ignores a token while authentication is off. Earlier patch releases check the token, and refuse the call.
+/// Whether etcd ignores a token while authentication is off. Earlier patch releases check the
+/// token, and refuse the call.
 fn ignores_stray_token(version: &Version) -> bool {
     if version.at_least(&[3, 5]) {
         version.at_least(&[3, 5, 10])
@@ -297,7 +298,8 @@ fn words_of(line: &str, endpoints: &str) -> Vec<String> {
     words(&line).map(str::to_owned).collect()
 }
 
-/// The auth revision after `playground --auth`: 1 at first, and one more for the user, the role and its grant.
+/// The auth revision after `playground --auth`: 1 at first, and one more for the user, the role and
+/// its grant.
 const REVISION: u32 = 4;
 
 /// Returns a token that etcd has not issued, signed with the same key.

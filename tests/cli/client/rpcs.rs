@@ -110,7 +110,8 @@ fn command_on_an_older_server_names_the_required_version() {
 
 /// etcd's protocol definition, as etcd-client ships it.
 fn definition() -> Vec<String> {
-    // Without the filter cargo needs the crates of all platforms, but a build downloads only this platform's.
+    // Without the filter cargo needs the crates of all platforms, but a build downloads only this
+    // platform's.
     let version = cargo(["--version", "--verbose"]);
     let host = version.lines().find_map(|line| line.strip_prefix("host: "));
     let line = "metadata --offline --format-version 1 --filter-platform";

@@ -23,7 +23,8 @@ fn eight_endpoints(cluster: &Cluster) -> String {
 
 #[test]
 fn eight_endpoints_need_one_log_in() {
-    // A member that is behind does not know a new simple token yet, which needs another log-in. Each member can verify a JWT.
+    // A member that is behind does not know a new simple token yet, which needs another log-in.
+    // Each member can verify a JWT.
     let tokens = format!("--etcd-arg=--auth-token={}", jwt(&folder("one-log-in")));
     let cluster = Cluster::start(&newest(), 3, &["--auth", &tokens]);
     for endpoint in &cluster.endpoints {

@@ -202,8 +202,8 @@ fn cached_jwt_is_replaced_after_a_change_of_roles() {
 #[test]
 fn unknown_cached_token_is_replaced() {
     let cluster = CachedCluster::new("unheard", &newest(), &[]);
-    // The number is a raft index. A member waits for an index that it has not reached, which a new cluster at the same endpoint
-    // would do for a long time.
+    // The number is a raft index. A member waits for an index that it has not reached, which a new
+    // cluster at the same endpoint would do for a long time.
     for token in ["abcdefghijklmnop.1", "abcdefghijklmnop.999999999", "nonsense"] {
         cluster.file().write(&token.into()).unwrap();
         let before = cluster.log_ins();

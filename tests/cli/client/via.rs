@@ -53,7 +53,8 @@ fn client(members: &Members, line: &str) -> Program {
         .env("ETCDTOOL_KEY", "client-key.pem")
 }
 
-/// The processes that have this text in their environment, which children inherit: the ID and the command line of each.
+/// The processes that have this text in their environment, which children inherit: the ID and the
+/// command line of each.
 fn processes_with(text: impl AsRef<OsStr>) -> Vec<(i32, String)> {
     let all = std::fs::read_dir("/proc").unwrap().flatten();
     let found = all.filter_map(|process| {
@@ -74,7 +75,8 @@ fn failed_step(pinged: &Finished) -> String {
     format!("{}: {}", text(&step["step"]), text(&step["error"]["message"]))
 }
 
-/// Checks that each of the three members responds under its advertised address, and takes a snapshot.
+/// Checks that each of the three members responds under its advertised address, and takes a
+/// snapshot.
 fn maintain(tool: impl Fn(&str) -> Program, advertised: &[String]) {
     // A busy machine causes warnings.
     let health = tool("health --sample 0 --fail-on critical").run().expect(0);

@@ -58,7 +58,8 @@ fn downgrade_is_validated_enabled_and_cancelled() {
         assert_eq!(enabled["action"], "enable");
         assert_eq!(enabled["members"][0]["version"], server.version.to_string());
         assert_eq!(target(server), format!("{below}.0"));
-        // A new member reports 3.5 until it has recorded a version, and `enable` accepts each one up to its target.
+        // A new member reports 3.5 until it has recorded a version, and `enable` accepts each one
+        // up to its target.
         wait_for("the storage version", || {
             let status = run(server, "endpoint status -o json").expect(0).json();
             status["endpoints"][0]["status"]["storage_version"] == format!("{below}.0")

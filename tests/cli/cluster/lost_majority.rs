@@ -110,8 +110,8 @@ impl Drop for Site {
     }
 }
 
-/// Writes until the member is gone. Each write depends on the revision of the one before, which only a replay before the
-/// raise keeps.
+/// Writes until the member is gone. Each write depends on the revision of the one before, which
+/// only a replay before the raise keeps.
 async fn write_chain(url: &str, client: usize, confirmed: &AtomicUsize) -> Option<()> {
     let mut etcd = Client::connect([url], None).await.ok()?;
     let (head, mut revision) = (format!("head/{client}"), 0);

@@ -24,7 +24,8 @@ fn member_list_in_every_format() {
         let listed = run(&cluster, &format!("member list -o {format}"));
         transcript.record(&format!("member list -o {format}"), &listed);
     }
-    // Members are sorted by their IDs, which differ between runs. IDs with leading zeros are shorter.
+    // Members are sorted by their IDs, which differ between runs. IDs with leading zeros are
+    // shorter.
     let names = (1..=3).fold(transcript.text().to_owned(), |text, number| {
         text.replace(&format!("m{number}"), "m[n]")
     });

@@ -6,7 +6,8 @@ use crate::support::{
     Action, Finished, Members, Proxy, Running, free_url, newest, require_etcd, words,
 };
 
-/// A cluster of one member with the IDs of all others here: they come from the token and the peer URLs.
+/// A cluster of one member with the IDs of all others here: they come from the token and the peer
+/// URLs.
 fn copy(flags: &[&str]) -> Members {
     let same = [
         "--initial-cluster=m1=http://127.0.0.1:1",

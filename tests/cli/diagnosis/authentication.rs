@@ -5,7 +5,8 @@ use crate::support::{Cluster, Program, Servers, offline_line, run, versions};
 
 static SERVERS: Servers = Servers::new();
 
-/// A cluster with the user `reader:r`, who may read keys below `open/`, and the user `guest:g` without a role.
+/// A cluster with the user `reader:r`, who may read keys below `open/`, and the user `guest:g`
+/// without a role.
 fn secured(version: &crate::support::Version) -> Cluster {
     let cluster = Cluster::start(version, 1, &["--auth"]);
     for line in [

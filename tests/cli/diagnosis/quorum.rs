@@ -80,7 +80,8 @@ fn silent_member_error() {
     });
 }
 
-/// One response is slow. The member still answers small reads, or it is the only one and needs no majority.
+/// One response is slow. The member still answers small reads, or it is the only one and needs no
+/// majority.
 #[test]
 #[ignore = "slow: faults and timeouts"]
 fn busy_member_error() {

@@ -8,7 +8,8 @@ use tokio::net::UnixListener;
 
 use crate::support::{Program, block_on};
 
-/// Runs the program in `folder`, where a server listens at `socket`; returns the authority of its first request.
+/// Runs the program in `folder`, where a server listens at `socket`; returns the authority of its
+/// first request.
 pub(super) fn authority(program: Program, folder: &Path, socket: &str) -> String {
     let path = folder.join(socket);
     let _ = std::fs::remove_file(&path);

@@ -6,8 +6,8 @@ use crate::support::{
     Cluster, Program, in_parallel, newest_since, run, skip, tool, tool_as, words,
 };
 
-/// `snap.db` is a snapshot with branches, large values and free pages. `list.db` has the same buckets, and a list of its
-/// free pages. `cut.db` has only the first two pages.
+/// `snap.db` is a snapshot with branches, large values and free pages. `list.db` has the same
+/// buckets, and a list of its free pages. `cut.db` has only the first two pages.
 const LINES: &[&str] = &[
     "info snap.db",
     "info absent",

@@ -1,4 +1,5 @@
-//! A case: a command line, its environment and input, and the parts of the outcome that are compared.
+//! A case: a command line, its environment and input, and the parts of the outcome that are
+//! compared.
 
 use std::ffi::OsString;
 use std::os::unix::ffi::OsStringExt;
@@ -27,7 +28,8 @@ pub(super) struct Case {
     pub(super) help: bool,
     /// The drop-in has its own error message: only the presence of an error on stderr is compared.
     pub(super) own_message: bool,
-    /// The output may still change by itself, for example after a member has started: it is compared several times.
+    /// The output may still change by itself, for example after a member has started: it is
+    /// compared several times.
     pub(super) settling: bool,
     /// The output has IDs of leases that were granted for this case only.
     pub(super) fresh: bool,

@@ -166,8 +166,8 @@ impl Real<'_> {
     }
 }
 
-/// Parses a flag in a help text. The format depends on the version: `-w, --write-out string  …`, `--limit=0 …` or
-/// `--prefix[=false] …`.
+/// Parses a flag in a help text. The format depends on the version: `-w, --write-out string …`,
+/// `--limit=0 …` or `--prefix[=false] …`.
 fn flag(line: &str) -> Option<Flag> {
     let words = line.trim_start();
     // The help of txn in 3.6 has a line of dashes.

@@ -200,7 +200,8 @@ fn words() -> Vec<Case> {
     ])
 }
 
-/// cobra accepts flags before the subcommand. The argument after a flag that it does not know yet is its value.
+/// cobra accepts flags before the subcommand. The argument after a flag that it does not know yet
+/// is its value.
 fn flags_before_commands() -> Vec<Case> {
     lines(&[
         "--consistency s get a",

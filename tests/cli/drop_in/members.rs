@@ -1,6 +1,8 @@
-//! `member add`, `remove`, `update` and `promote`, `move-leader` and `downgrade`, on two clusters of three members.
+//! `member add`, `remove`, `update` and `promote`, `move-leader` and `downgrade`, on two clusters
+//! of three members.
 //!
-//! IDs and ports differ between the clusters, and with the IDs the order of the members. Names replace them.
+//! IDs and ports differ between the clusters, and with the IDs the order of the members. Names
+//! replace them.
 
 use std::collections::BTreeMap;
 
@@ -177,7 +179,8 @@ fn downgrades() -> Vec<Case> {
     cases
 }
 
-/// With a dead member. A removed member may stop before it responds, so the requests go to another one.
+/// With a dead member. A removed member may stop before it responds, so the requests go to another
+/// one.
 pub(super) fn cases_with_a_dead_member() -> Vec<Case> {
     let mut cases = lines(&[
         "member add v --peer-urls http://127.0.0.1:1401 --endpoints={c1}",
@@ -316,7 +319,8 @@ struct Names {
 }
 
 impl Names {
-    /// Replaces IDs and ports, removes the responding member and the term, and sorts lists of members.
+    /// Replaces IDs and ports, removes the responding member and the term, and sorts lists of
+    /// members.
     fn replace(&self, text: &str) -> String {
         let mut text = text.to_owned();
         for (port, name) in &self.ports {

@@ -10,7 +10,8 @@ struct Change {
     since: &'static [u32],
     /// The behaviour of older versions.
     before: &'static str,
-    /// Whether it explains the difference between etcdctl's outcome, the first one, and the drop-in's.
+    /// Whether it explains the difference between etcdctl's outcome, the first one, and the
+    /// drop-in's.
     is: fn(&Case, &Outcome, &Outcome) -> bool,
 }
 
@@ -162,7 +163,8 @@ const CHANGES: &[Change] = &[
     },
 ];
 
-/// Parts of cases that have another effect than in 3.7, and the reason. After them the state would differ.
+/// Parts of cases that have another effect than in 3.7, and the reason. After them the state would
+/// differ.
 const OTHER_EFFECTS: &[(&[u32], &str, &str)] = &[
     (&[3, 6], "--range", "del has no such flag"),
     (&[3, 6], "put t2 'v 2'", "quoted text in a transaction ends at a space"),

@@ -22,7 +22,8 @@ impl Refusing {
     }
 }
 
-/// An endpoint that drops packets, like a firewall: a listener with a full queue that never accepts.
+/// An endpoint that drops packets, like a firewall: a listener with a full queue that never
+/// accepts.
 pub(crate) struct BlackHole {
     address: SocketAddr,
     _listener: TcpListener,

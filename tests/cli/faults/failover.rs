@@ -1,5 +1,5 @@
-//! Reads are retried at another endpoint if a member is silent, refuses or belongs to another cluster. Writes are retried
-//! only if they were certainly not applied.
+//! Reads are retried at another endpoint if a member is silent, refuses or belongs to another
+//! cluster. Writes are retried only if they were certainly not applied.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Once};
@@ -22,7 +22,8 @@ const LATE: Duration = Duration::from_millis(400);
 /// A quarter of the command timeout: then a read is also sent to another member.
 const INTERVAL: Duration = Duration::from_millis(1250);
 
-/// The program with two endpoints. The healthy one is slow, so that the program connects to the broken one.
+/// The program with two endpoints. The healthy one is slow, so that the program connects to the
+/// broken one.
 pub(super) fn connect_to_broken(broken: &str, healthy: &str, program: Program) -> Program {
     let healthy = Proxy::slow(healthy, LATE);
     let endpoints = [broken, &healthy.url()].join(",");

@@ -5,8 +5,8 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 
 use crate::support::Requests;
 
-/// Sends its HTTP/2 settings, like a load balancer without a backend. After the first request of a connection it sends
-/// some frames and closes the connection, or stays silent.
+/// Sends its HTTP/2 settings, like a load balancer without a backend. After the first request of a
+/// connection it sends some frames and closes the connection, or stays silent.
 pub(super) struct FakeServer(SocketAddr);
 
 /// An empty SETTINGS frame.

@@ -1,4 +1,5 @@
-//! Reads with default timeouts succeed as soon as the cluster has a new leader, whichever member hangs.
+//! Reads with default timeouts succeed as soon as the cluster has a new leader, whichever member
+//! hangs.
 
 use std::time::Duration;
 

@@ -9,8 +9,8 @@ use super::watch::Watch;
 use super::{get, three_members};
 use crate::support::{Cluster, Finished, Proxy, newest, offline, signal, tool};
 
-/// Runs the command with two endpoints. The member behind the first one dies before it receives the request. The other one
-/// is slow, so that the command connects to the first.
+/// Runs the command with two endpoints. The member behind the first one dies before it receives the
+/// request. The other one is slow, so that the command connects to the first.
 fn run_and_kill_member(command: &[&str]) -> (Cluster, Finished) {
     let cluster = three_members();
     let victim = cluster.pids[0];

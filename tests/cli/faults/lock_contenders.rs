@@ -1,4 +1,5 @@
-//! Clients that contend for one lock. The keys that they write prove that no two held it at the same time.
+//! Clients that contend for one lock. The keys that they write prove that no two held it at the
+//! same time.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -8,8 +9,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use super::members::Members;
 use crate::support::{Finished, Program, offline, offline_etcdctl, tool_as};
 
-/// The command under the lock. It writes an enter key, increments a counter and writes a leave key, each only if the key of
-/// the lock still exists. It prints the result, and always exits with 0.
+/// The command under the lock. It writes an enter key, increments a counter and writes a leave key,
+/// each only if the key of the lock still exists. It prints the result, and always exits with 0.
 const SCRIPT: &str = r#"
 fenced() {
     printf 'create("%s") > "0"\n%b\n%b\n\n\n' "$ETCD_LOCK_KEY" "$1" "$2" | "$TOOL" txn 2> /dev/null

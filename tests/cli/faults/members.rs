@@ -39,7 +39,8 @@ struct Member {
 }
 
 impl Members {
-    /// Starts three members. `advertise` returns the advertised peer URL for the index and the peer URL of a member.
+    /// Starts three members. `advertise` returns the advertised peer URL for the index and the peer
+    /// URL of a member.
     pub(super) fn start(
         version: &Version,
         [heartbeat, election]: Intervals,

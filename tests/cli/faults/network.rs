@@ -1,4 +1,5 @@
-//! The network between the members of a cluster. A partition isolates a member from the others, but not from clients.
+//! The network between the members of a cluster. A partition isolates a member from the others, but
+//! not from clients.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};

@@ -1,11 +1,12 @@
-//! Measures commands with one broken endpoint of three, in turns with the same commands on a healthy cluster.
+//! Measures commands with one broken endpoint of three, in turns with the same commands on a
+//! healthy cluster.
 
 use super::endpoints::{BlackHole, Frozen, Refusing};
 use super::latencies::{Kind, Latencies};
 use crate::support::{Cluster, Program, etcdctl, newest, offline};
 
-/// The number of commands and the number of endpoints have no common divisor, so each command runs with the broken endpoint
-/// in each position.
+/// The number of commands and the number of endpoints have no common divisor, so each command runs
+/// with the broken endpoint in each position.
 const COMMANDS: [&[&str]; 7] = [
     &["get", "k"],
     &["put", "k", "v"],

@@ -1,4 +1,5 @@
-//! A member that has caught up from a raft snapshot reports its old term and index until the next write.
+//! A member that has caught up from a raft snapshot reports its old term and index until the next
+//! write.
 
 use std::fs;
 

@@ -1,4 +1,5 @@
-//! Soak tests: members die, are partitioned and are restarted during watches, writes, locks, an election and a keep-alive.
+//! Soak tests: members die, are partitioned and are restarted during watches, writes, locks, an
+//! election and a keep-alive.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};

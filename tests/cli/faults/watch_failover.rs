@@ -1,4 +1,5 @@
-//! A watch continues at another member when its own one ends, and prints each event once and in order.
+//! A watch continues at another member when its own one ends, and prints each event once and in
+//! order.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};

@@ -115,7 +115,8 @@ fn server_version_is_requested_once_for_nested_transactions() {
         server.environment.insert(name.to_owned(), "10m".to_owned());
     }
     let connection = connections(&server, 1).remove(0);
-    // etcd sets the storage version shortly after its start. Until then, the client has to ask each member, too.
+    // etcd sets the storage version shortly after its start. Until then, the client has to ask each
+    // member, too.
     wait_for("the storage version", || {
         let status = block_on(status(&connection)).unwrap();
         !status.storage_version.is_empty() && status.storage_version[..3] == status.version[..3]
@@ -133,7 +134,8 @@ fn server_version_is_requested_once_for_nested_transactions() {
     }
 }
 
-/// `/etcdserverpb.Maintenance/Status` in HPACK's Huffman code, and the same with an unknown method name.
+/// `/etcdserverpb.Maintenance/Status` in HPACK's Huffman code, and the same with an unknown method
+/// name.
 const STATUS: &[u8] =
     b"\x60\xa9\x24\x88\x2d\x9d\xcb\x65\x71\xaf\xa0\x66\xa9\x25\xa8\x75\x10\xac\x6e\x48\xd3\x6a\x3f";
 const UNKNOWN: &[u8] =
@@ -154,7 +156,8 @@ fn transactions_are_not_nested_if_the_version_is_unknown() {
     assert_eq!(requests.load(Ordering::SeqCst), 1);
 }
 
-/// Each member checks permissions when it applies a transaction, and etcd 3.4.23 does not check nested ones.
+/// Each member checks permissions when it applies a transaction, and etcd 3.4.23 does not check
+/// nested ones.
 #[test]
 #[ignore = "slow: older etcd"]
 fn transactions_are_not_nested_beside_an_older_member() {
@@ -219,7 +222,8 @@ fn refused_bulk_entry_does_not_affect_others() {
                 };
                 let key = if number == 500 { &b""[..] } else { &key };
                 let write = Write::Put { key, value, lease };
-                // Half of the entries require that the key is absent. The second write of 2 therefore fails.
+                // Half of the entries require that the key is absent. The second write of 2
+                // therefore fails.
                 let absent = Compare {
                     key: key.to_vec(),
                     operator: CompareOperator::Equal,
@@ -287,7 +291,8 @@ fn lost_bulk_write_is_unknown_if_the_member_dies() {
 #[test]
 fn failed_bulk_write_returns_the_results_so_far() {
     let server = Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=100"]);
-    // Refusals are short. The first long response, to a transaction of many entries, is forwarded; the second is not.
+    // Refusals are short. The first long response, to a transaction of many entries, is forwarded;
+    // the second is not.
     let had_response = Arc::new(AtomicBool::new(false));
     let proxy = Proxy::filtering(&server.endpoints[0], move |chunk, _| {
         if chunk.len() > 400 && had_response.swap(true, Ordering::SeqCst) {

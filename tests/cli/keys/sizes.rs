@@ -93,8 +93,8 @@ fn ten_thousand_keys_in_every_format() {
 
 /// The size in MiB of a range that must not be held in memory at once.
 const LARGE: usize = 70;
-/// A program that holds the range exceeds this: the peak includes its unoptimized code, which takes 40 MiB or more, depending
-/// on the page cache.
+/// A program that holds the range exceeds this: the peak includes its unoptimized code, which takes
+/// 40 MiB or more, depending on the page cache.
 const MAX_MEMORY: u64 = (LARGE as u64 + 30) << 20;
 
 #[test]

@@ -1,4 +1,5 @@
-//! The disks, pods and objects that a deletion takes along, as `kube undelete` and `kube check` report them.
+//! The disks, pods and objects that a deletion takes along, as `kube undelete` and `kube check`
+//! report them.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,5 @@
-//! What the commands of `kube restore` and `kube undelete` would do to disks and pods, and which deletions `kube check` accepts.
+//! What the commands of `kube restore` and `kube undelete` would do to disks and pods, and which
+//! deletions `kube check` accepts.
 
 use etcdtool_client::base::time;
 use serde_json::{Value, json};

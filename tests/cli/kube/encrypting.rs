@@ -26,7 +26,8 @@ impl Kubernetes {
         put.run().expect(0);
     }
 
-    /// Runs a command below an API server with these flags, where it sees no other processes of this machine.
+    /// Runs a command below an API server with these flags, where it sees no other processes of
+    /// this machine.
     fn beside_api_server(&self, flags: &[&str], line: &str) -> Finished {
         let server = self.path("kube-apiserver");
         let _ = std::os::unix::fs::symlink("/bin/sh", &server);

@@ -16,7 +16,8 @@ impl Kubernetes {
         put.stdin(value).run().expect(0);
     }
 
-    /// Stores an object as JSON, which the API server reads for every kind. `key` is `RESOURCE/[shop/]NAME`.
+    /// Stores an object as JSON, which the API server reads for every kind. `key` is
+    /// `RESOURCE/[shop/]NAME`.
     fn put_object(&self, key: &str, kind: &str, mut object: Value) {
         let (version, kind) = kind.rsplit_once('/').unwrap_or(("v1", kind));
         object["apiVersion"] = version.into();
@@ -33,7 +34,8 @@ impl Kubernetes {
         found.stdout_text().to_owned()
     }
 
-    /// Fails the test unless there are exactly these findings, each with its reason's end and its command's beginning.
+    /// Fails the test unless there are exactly these findings, each with its reason's end and its
+    /// command's beginning.
     #[track_caller]
     fn assert_findings(&self, expected: &[(&str, &str)]) {
         let found = self.checked(if expected.is_empty() { 0 } else { 6 });

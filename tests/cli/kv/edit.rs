@@ -114,7 +114,8 @@ fn edit_leaves_out_what_editors_add() {
     }
 }
 
-/// An editor that writes a backup, prints the permissions of its folder, and runs until the folder is gone.
+/// An editor that writes a backup, prints the permissions of its folder, and runs until the folder
+/// is gone.
 const WAITING_EDITOR: &str = "cp $1 $1~; ls -ld ${1%/*}; while [ -e $1 ]; do sleep 0.1; done";
 
 fn is_empty(folder: &Path) -> bool {

@@ -1,4 +1,5 @@
-//! One sequence of `put`, `get`, `del` and `compaction` in every format. The test of each command has its part of the output.
+//! One sequence of `put`, `get`, `del` and `compaction` in every format. The test of each command
+//! has its part of the output.
 
 use std::sync::OnceLock;
 

@@ -20,7 +20,8 @@ fn save(server: &Cluster, folder: &Path) -> String {
     file
 }
 
-/// Writes, changes and deletes keys. Returns a revision before the last changes and after a compaction.
+/// Writes, changes and deletes keys. Returns a revision before the last changes and after a
+/// compaction.
 fn fill(server: &Cluster) -> i64 {
     for number in 0..30 {
         let value = "v".repeat(1 + number * 7 % 30);
@@ -106,7 +107,8 @@ fn a_backup_answers_like_its_server() {
             assert_eq!(output, without_ids(&expected.stdout), "{expected}{found}");
             assert_eq!(found.stderr_text(), expected.stderr_text(), "{line}");
         }
-        // The same keys, after a first line with the source, and before a last one with the checksum.
+        // The same keys, after a first line with the source, and before a last one with the
+        // checksum.
         let keys = |program: Program| {
             let exported = program.run().expect(0);
             let lines: Vec<_> = exported.stdout_text().lines().map(str::to_owned).collect();

@@ -71,8 +71,8 @@ fn commands_agree_with_the_model() {
     let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
     let (steps, seed) = (number("MODEL_STEPS", 4 * STEPS.len() as u64), number("MODEL_SEED", 1));
     in_parallel(&deployments(), |deployment| {
-        // Each series gets other commands, whichever ones this run has. The patch does not count, so that the etcd of any
-        // distribution gets commands that CI has run.
+        // Each series gets other commands, whichever ones this run has. The patch does not count,
+        // so that the etcd of any distribution gets commands that CI has run.
         let name = u64::from(deployment.version.minor()) * 2 + u64::from(deployment.has_proxy);
         let mut model = Model {
             server: Cluster::deploy(deployment, &[]),

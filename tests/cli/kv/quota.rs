@@ -74,7 +74,8 @@ fn copy_and_mirror_stop_at_the_quota() {
     }
 }
 
-/// Large revisions are written in nested transactions, which many versions of etcd don't count towards the quota.
+/// Large revisions are written in nested transactions, which many versions of etcd don't count
+/// towards the quota.
 #[test]
 fn mirror_of_large_revisions_stops_at_the_quota() {
     let source = Cluster::start(&newest(), 1, &[]);
@@ -91,8 +92,8 @@ fn mirror_of_large_revisions_stops_at_the_quota() {
         let mirror = Running::start(tool(&source, words));
         wait_for("the mirror to follow", || run(&destination, "get k/ --exit-code").code == 0);
         let has_alarm = || !run(&destination, "alarm list").stdout.is_empty();
-        // Only a write raises the alarm, and only after a commit has counted the writes before it. Five revisions exceed
-        // the quota, so the sixth is refused at the latest.
+        // Only a write raises the alarm, and only after a commit has counted the writes before it.
+        // Five revisions exceed the quota, so the sixth is refused at the latest.
         for written in 1..=6 {
             let source = connection(&source, Duration::from_secs(60));
             block_on(source.write_atomically(&revision)).unwrap();

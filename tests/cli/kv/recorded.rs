@@ -1,11 +1,13 @@
-//! Whole outputs of `undelete`, `revert` and `import --prune`. Each test has a new cluster, so that its revisions are fixed.
+//! Whole outputs of `undelete`, `revert` and `import --prune`. Each test has a new cluster, so that
+//! its revisions are fixed.
 
 use regex::Regex;
 
 use crate::recovery::Logged;
 use crate::support::{Transcript, newest, write_keys};
 
-/// Runs each line of the script, and records those that begin with `$`. The other lines must succeed.
+/// Runs each line of the script, and records those that begin with `$`. The other lines must
+/// succeed.
 fn record(cluster: &Logged, script: &str) -> String {
     let mut transcript = Transcript::default();
     for line in script.trim().lines().map(str::trim) {

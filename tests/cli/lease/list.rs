@@ -28,7 +28,8 @@ fn lease_list_is_sorted_by_id() {
     assert_eq!(document["leases"].as_array().unwrap().len(), 150);
 }
 
-/// The limit for the leases in formats that print each as it arrives; `benches/leases.rs` lists a hundred thousand leases.
+/// The limit for the leases in formats that print each as it arrives; `benches/leases.rs` lists a
+/// hundred thousand leases.
 const MAX_MEMORY: u64 = 10 << 20;
 
 #[test]
@@ -56,7 +57,8 @@ fn lease_list_streams_thousands_of_leases() {
     }
 }
 
-/// Older servers list all leases, but show their keys only to users who may read them. Newer ones refuse the list.
+/// Older servers list all leases, but show their keys only to users who may read them. Newer ones
+/// refuse the list.
 #[test]
 fn lease_list_goes_on_past_a_lease_of_another_user() {
     for deployment in deployments().iter().filter(|it| !it.has_proxy) {

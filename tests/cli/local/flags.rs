@@ -55,8 +55,9 @@ fn a_flag_takes_the_same_value_in_every_command() {
     }
     values.retain(|_, names| names.len() > 1);
     let values = values.iter().map(|(flag, names)| format!("--{flag} {names:?}\n"));
-    // --prefix, --from-key and --wal mean the same in both forms. etcdctl has --keys as a switch and --ttl in seconds. --to is
-    // always the destination, and --exclude always leaves something out of a result.
+    // --prefix, --from-key and --wal mean the same in both forms. etcdctl has --keys as a switch
+    // and --ttl in seconds. --to is always the destination, and --exclude always leaves something
+    // out of a result.
     insta::assert_snapshot!(values.collect::<String>(), @r#"
     --exclude {"CHECK", "PREFIX"}
     --from {"DATA_DIR", "FILE"}

@@ -294,7 +294,8 @@ fn problems_are_listed_and_do_not_count_as_backups() {
     assert!(status.stdout_text().contains("no good backup: damaged: "), "{status}");
 }
 
-/// The cluster has lost its data, and has the same ID again. The last backup before that is from a machine whose clock is ahead.
+/// The cluster has lost its data, and has the same ID again. The last backup before that is from a
+/// machine whose clock is ahead.
 #[test]
 fn backups_with_a_higher_revision_are_not_replaced() {
     let server = SERVERS.newest();

@@ -13,7 +13,8 @@ use crate::support::{
 
 static SERVERS: Servers = Servers::new();
 
-/// Runs one test at a time on the shared servers, since a defragmentation frees the space of all tests.
+/// Runs one test at a time on the shared servers, since a defragmentation frees the space of all
+/// tests.
 fn each_alone(test: impl Fn(&Cluster)) {
     static ONE: Mutex<()> = Mutex::new(());
     let _one = ONE.lock().unwrap_or_else(PoisonError::into_inner);
@@ -22,7 +23,8 @@ fn each_alone(test: impl Fn(&Cluster)) {
 
 /// Makes the members keep free space in their databases.
 fn fragment(server: &Cluster) {
-    // After a commit, the pages that it has freed count as used: much more than half has to be free.
+    // After a commit, the pages that it has freed count as used: much more than half has to be
+    // free.
     for _ in 0..10 {
         let put = tool(server, ["put", "large"]).stdin(vec![b'x'; 1_000_000]);
         put.run().expect(0);

@@ -113,8 +113,8 @@ fn overfill(tool: impl Fn(&str) -> Program, flags: &str) -> Finished {
         let line = |number| format!("{{\"key\":\"{round}/{number}\",\"value\":\"{value}\"}}\n");
         let lines: String = (0..QUOTA / 1_000).map(line).collect();
         tool("import -").stdin(lines).run();
-        // The member can accept all keys of a round, because it measures the database from time to time. Only a refused
-        // write raises the alarm.
+        // The member can accept all keys of a round, because it measures the database from time to
+        // time. Only a refused write raises the alarm.
         wait_for("a refused write", || tool("put refused x").run().code == 1);
         tool(&format!("space reclaim --yes --skip-keys {flags}")).run()
     });

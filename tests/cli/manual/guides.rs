@@ -1,4 +1,5 @@
-//! Carries out the numbered steps for certificates, for a move to another cluster, and for a restore from a bucket.
+//! Carries out the numbered steps for certificates, for a move to another cluster, and for a
+//! restore from a bucket.
 
 use std::fs;
 use std::path::Path;
@@ -13,7 +14,8 @@ fn steps(page: &str, heading: &str) -> Vec<String> {
     scripts(&section(page, heading))
 }
 
-/// A shell that finds the program in `PATH`, and stops at the first error. Loops of a page end with the time limit.
+/// A shell that finds the program in `PATH`, and stops at the first error. Loops of a page end with
+/// the time limit.
 fn shell(script: &str, folder: &Path) -> Program {
     let ours = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
     let path = format!("{}:{}", ours.display(), std::env::var("PATH").unwrap());
@@ -21,7 +23,8 @@ fn shell(script: &str, folder: &Path) -> Program {
     program.env("PATH", path).in_folder(folder)
 }
 
-/// Three members with TLS between them and for clients. The folder of the members is that of the CA.
+/// Three members with TLS between them and for clients. The folder of the members is that of the
+/// CA.
 struct TlsCluster(Members);
 
 impl TlsCluster {

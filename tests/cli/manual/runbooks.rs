@@ -84,7 +84,8 @@ impl Site {
         printed
     }
 
-    /// Runs the commands of the `console` blocks, and returns their output. Each line of the page must be in it.
+    /// Runs the commands of the `console` blocks, and returns their output. Each line of the page
+    /// must be in it.
     fn follow(&self, text: &str) -> String {
         let prompt = Regex::new(r"(?m)^ *(m\d)?\$ ((?:.*\\\n)*.*)\n").unwrap();
         let blocks = text.split("```console\n").skip(1);
@@ -116,7 +117,8 @@ impl Site {
         printed + &rest
     }
 
-    /// Stops all members, runs the printed ways back of these machines in their order, and starts them.
+    /// Stops all members, runs the printed ways back of these machines in their order, and starts
+    /// them.
     fn go_back(&self, machines: &[&str], printed: &str) {
         let lines = printed.split("To go back, stop etcd, and run:\r\n#").skip(1);
         let lines = Vec::from_iter(lines.filter_map(|rest| rest.lines().next()));
@@ -223,7 +225,8 @@ fn three_members_are_restored() {
     assert_eq!(site.value("shop/currency"), "later");
 }
 
-/// Saves a backup, changes a key, and stops all members. The machines reach no bucket, so a directory stands in for it.
+/// Saves a backup, changes a key, and stops all members. The machines reach no bucket, so a
+/// directory stands in for it.
 const BACKUP_AND_STOP: &str =
     "mkdir backups; etcdtool backup create backups; etcdtool put shop/currency later; settle
     for m in m?; do on $m 'systemctl stop etcd'; done";
@@ -290,7 +293,8 @@ fn cluster_continues_without_its_majority() {
 #[test]
 #[ignore = "timed: the verdicts depend on the speed of the members"]
 fn five_members_with_tls_and_users_continue_by_the_printed_commands() {
-    // m2 has lost its log, m3 has started once on an empty disk, m4 has all its files, and m5 has none.
+    // m2 has lost its log, m3 has started once on an empty disk, m4 has all its files, and m5 has
+    // none.
     let site = Site::start_with_tls(
         "SIZE=5 start_cluster ETCD_INITIAL_CLUSTER_STATE=new; settle; crash m3; rm -r m3/data/default
         on m3 'systemctl start etcd'; crash m1 m2 m4 m5; rm -r m2/data/default/member/wal m5/data/default

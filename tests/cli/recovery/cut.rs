@@ -1,4 +1,5 @@
-//! Copies of a member whose log has lost its beginning. etcd itself removes entries only after 320 MB.
+//! Copies of a member whose log has lost its beginning. etcd itself removes entries only after 320
+//! MB.
 
 use std::fs;
 

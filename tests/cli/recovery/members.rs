@@ -1,4 +1,5 @@
-//! The files of members with a past: copies, restores, lost leadership, and a log in a directory of its own.
+//! The files of members with a past: copies, restores, lost leadership, and a log in a directory of
+//! its own.
 
 use std::fs;
 use std::io::Write;

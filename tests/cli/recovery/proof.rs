@@ -1,4 +1,5 @@
-//! After random requests, a replay has the hash that the server had at that revision. `REPLAY_SEED` selects other requests.
+//! After random requests, a replay has the hash that the server had at that revision. `REPLAY_SEED`
+//! selects other requests.
 
 use std::time::Duration;
 

@@ -59,7 +59,8 @@ fn shell(members: &Members, command: &str) -> String {
     Vec::from_iter(lines).join("\n")
 }
 
-/// Runs a block. A `console` block must print what it shows, except for the numbers. Returns the last output.
+/// Runs a block. A `console` block must print what it shows, except for the numbers. Returns the
+/// last output.
 fn carry_out(members: &Members, block: &str) -> String {
     let mut output = String::new();
     if let Some(commands) = block.strip_prefix("sh\n") {

@@ -1,4 +1,5 @@
-//! `undelete --wal`: undecided keys, the last deletion, backups as a start, and leases that have ended.
+//! `undelete --wal`: undecided keys, the last deletion, backups as a start, and leases that have
+//! ended.
 
 use serde_json::json;
 

@@ -1,4 +1,5 @@
-//! After random requests, the keys that a log decides equal those of a watch. `LOG_STEPS` and `LOG_SEED` select other requests.
+//! After random requests, the keys that a log decides equal those of a watch. `LOG_STEPS` and
+//! `LOG_SEED` select other requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -173,7 +174,8 @@ async fn write(logged: &Logged, has_leader: bool) -> ([i64; 5], Vec<Event>) {
     (marks, events)
 }
 
-/// The keys that `undelete` restores to an empty cluster, and the values of the candidates of the undecided ones.
+/// The keys that `undelete` restores to an empty cluster, and the values of the candidates of the
+/// undecided ones.
 fn restored(logged: &Logged, flags: &str) -> (Keys, BTreeMap<String, Vec<serde_json::Value>>) {
     logged.run("del '' --prefix --all --yes");
     let output = logged.run(&format!("undelete '' --prefix {flags} -o json")).json();
@@ -237,7 +239,8 @@ fn compare((version, has_leader): &(Version, bool)) {
             keys.keys().all(|key| expected.contains_key(key) || undecided.contains_key(key)),
             "{context}"
         );
-        // For each workload: the keys that the log has written, the decided ones, and the right ones.
+        // For each workload: the keys that the log has written, the decided ones, and the right
+        // ones.
         let mut counts: BTreeMap<&str, [usize; 3]> = BTreeMap::new();
         for (key, (revision, value)) in expected {
             let found = keys.get(key);

@@ -5,7 +5,8 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-/// Released fields that break a convention, as `TYPE.FIELD`. They cannot change; new fields do not belong here.
+/// Released fields that break a convention, as `TYPE.FIELD`. They cannot change; new fields do not
+/// belong here.
 const RELEASED: &[&str] = &[
     "BackupRecord.checked",
     "BackupRecord.compared",

@@ -126,7 +126,8 @@ impl Authority {
         pair
     }
 
-    /// Writes a revocation list with this serial number in DER, the format that etcd reads; returns its path.
+    /// Writes a revocation list with this serial number in DER, the format that etcd reads; returns
+    /// its path.
     pub(crate) fn revoke(&self, serial: u64) -> PathBuf {
         let list = CertificateRevocationListParams {
             this_update: date_time_ymd(2024, 1, 1),

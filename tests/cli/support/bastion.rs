@@ -1,4 +1,5 @@
-//! A real `sshd` on loopback, and an `ssh` that has a configuration, keys and known hosts of its own.
+//! A real `sshd` on loopback, and an `ssh` that has a configuration, keys and known hosts of its
+//! own.
 
 use std::fs;
 use std::net::{Shutdown, TcpListener, TcpStream};
@@ -12,8 +13,8 @@ use tempfile::TempDir;
 use super::{Program, require_namespaces, skip, spawn};
 
 const SSHD: &str = "/usr/sbin/sshd";
-/// Runs sshd as `daemon` in a user namespace, because as root it would need a system directory. The account `nobody` would not work:
-/// if /etc/shadow is unreadable, systemd reports it as locked.
+/// Runs sshd as `daemon` in a user namespace, because as root it would need a system directory. The
+/// account `nobody` would not work: if /etc/shadow is unreadable, systemd reports it as locked.
 const AS_DAEMON: [&str; 3] = ["unshare", "--map-user=daemon", "--map-group=daemon"];
 
 /// The SSH host `bastion`. Each connection gets an `sshd -i`, as with inetd.

@@ -1,4 +1,5 @@
-//! The client library without the program: for data that a test needs, for calls that no command makes, and for very many calls.
+//! The client library without the program: for data that a test needs, for calls that no command
+//! makes, and for very many calls.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -75,8 +76,8 @@ fn reporter() -> Reporter {
     Reporter::new(Box::new(std::io::sink()), "test", true, 0)
 }
 
-/// Makes one request as the user in the cluster's environment variables. That needs no process, and does not depend on the
-/// commands under test.
+/// Makes one request as the user in the cluster's environment variables. That needs no process, and
+/// does not depend on the commands under test.
 fn request<T>(
     server: &Cluster,
     send: impl AsyncFnOnce(KvClient) -> Result<T, etcd_client::Error>,
@@ -134,8 +135,8 @@ pub(crate) fn write_revisions(server: &Cluster, key: &str, revisions: usize) {
     });
 }
 
-/// The keys of a range of several pages. The first page is larger than what a scan reads ahead: while the program's output
-/// is not read, it requests no further page.
+/// The keys of a range of several pages. The first page is larger than what a scan reads ahead:
+/// while the program's output is not read, it requests no further page.
 pub(crate) const LARGE: Range<usize> = 10..70;
 /// The size of each value.
 pub(crate) const LARGE_SIZE: usize = 200_000;

@@ -17,8 +17,8 @@ use super::versions::{Deployment, Version, deployments, every_version, newest, v
 /// Makes members start an election only after 5 s without a leader.
 pub(crate) const SLOW_ELECTIONS: &str = "--etcd-arg=--election-timeout=5000";
 
-/// etcd's default election timeout, for a single member that a second voter will join. With [`FAST_ELECTIONS`], the leader
-/// would step down whenever the second voter is slow.
+/// etcd's default election timeout, for a single member that a second voter will join. With
+/// [`FAST_ELECTIONS`], the leader would step down whenever the second voter is slow.
 pub(crate) const USUAL_ELECTIONS: &str = "--etcd-arg=--election-timeout=1000";
 
 /// For a single member in a test, whose start waits for half of an election timeout on average.
@@ -139,7 +139,8 @@ impl Drop for Cluster {
 /// How long a shared server keeps running after the last test that used it.
 const IDLE: Duration = Duration::from_secs(10);
 
-/// One single-member cluster per version, shared by the tests of a file. It starts on first use and stops when idle.
+/// One single-member cluster per version, shared by the tests of a file. It starts on first use and
+/// stops when idle.
 pub(crate) struct Servers {
     /// The latest server of each deployment, by its name.
     started: Mutex<BTreeMap<String, &'static Shared>>,
@@ -174,7 +175,8 @@ impl Servers {
         Self { started: Mutex::new(BTreeMap::new()) }
     }
 
-    /// Runs the test on each of [`versions`]. The tests of a file share the servers, so each test uses keys of its own.
+    /// Runs the test on each of [`versions`]. The tests of a file share the servers, so each test
+    /// uses keys of its own.
     pub(crate) fn each(&self, test: impl Fn(&Cluster)) {
         self.on(versions(), test);
     }

@@ -1,4 +1,5 @@
-//! Gives every program that the tests start the default signal handlers, also below `nohup` or in a script's background.
+//! Gives every program that the tests start the default signal handlers, also below `nohup` or in a
+//! script's background.
 
 use std::fs;
 use std::sync::Once;
@@ -9,7 +10,8 @@ use tokio::signal::unix::{SignalKind, signal};
 /// The signals that `nohup` and shells make their children ignore.
 const OFTEN_IGNORED: [Signal; 4] = [Signal::HUP, Signal::INT, Signal::QUIT, Signal::TERM];
 
-/// A child process inherits ignored signals, but not handlers. So each ignored signal gets a handler that does nothing.
+/// A child process inherits ignored signals, but not handlers. So each ignored signal gets a
+/// handler that does nothing.
 pub(crate) fn use_default_signals() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {

@@ -7,11 +7,12 @@ use std::sync::OnceLock;
 
 use super::default_signals::use_default_signals;
 
-/// The `HOME` of each program. Not even root can create a directory below it, so a test that needs a home must set its own.
+/// The `HOME` of each program. Not even root can create a directory below it, so a test that needs
+/// a home must set its own.
 pub(crate) const NO_HOME: &str = "/dev/null/home";
 
-/// A path below `target/`, where the scripts install servers and tools. `make test-plain` sets `TEST_TARGET` to another directory,
-/// which has only the distribution's etcd.
+/// A path below `target/`, where the scripts install servers and tools. `make test-plain` sets
+/// `TEST_TARGET` to another directory, which has only the distribution's etcd.
 pub(crate) fn in_target(path: &str) -> PathBuf {
     match std::env::var_os("TEST_TARGET") {
         Some(target) => Path::new(&target).join(path),
@@ -19,7 +20,8 @@ pub(crate) fn in_target(path: &str) -> PathBuf {
     }
 }
 
-/// The directory for files of the tests. It is below `target/`, so it stays on the disk when the timed tests move `TMPDIR` to memory.
+/// The directory for files of the tests. It is below `target/`, so it stays on the disk when the
+/// timed tests move `TMPDIR` to memory.
 pub(crate) fn scratch() -> &'static Path {
     static SCRATCH: OnceLock<PathBuf> = OnceLock::new();
     SCRATCH.get_or_init(|| {
@@ -29,8 +31,9 @@ pub(crate) fn scratch() -> &'static Path {
     })
 }
 
-/// A command that behaves the same for every user on every machine. It inherits only `PATH` and `TMPDIR`, and no ignored signals.
-/// It runs in a directory below [`scratch`], because the rest of the checkout can be read-only.
+/// A command that behaves the same for every user on every machine. It inherits only `PATH` and
+/// `TMPDIR`, and no ignored signals. It runs in a directory below [`scratch`], because the rest of
+/// the checkout can be read-only.
 pub(crate) fn isolated_command(program: impl AsRef<OsStr>) -> Command {
     use_default_signals();
     let mut command = Command::new(program);

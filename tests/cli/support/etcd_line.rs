@@ -19,7 +19,8 @@ impl EtcdLine {
             .flags(["--listen-peer-urls", "http://127.0.0.1:0"])
     }
 
-    /// Makes it one of the members `m1`, `m2` and so on of a new cluster, which have these peer URLs.
+    /// Makes it one of the members `m1`, `m2` and so on of a new cluster, which have these peer
+    /// URLs.
     pub(crate) fn member(self, place: usize, peer_urls: &[String]) -> Self {
         let name = |place: usize| format!("m{}", place + 1);
         let all = peer_urls.iter().enumerate();
@@ -41,8 +42,8 @@ impl EtcdLine {
         Program::new(&self.0[0], &self.0[1..])
     }
 
-    /// Starts etcd through the program whose command line begins with `words`, if there are any. It ends with the test run at
-    /// the latest.
+    /// Starts etcd through the program whose command line begins with `words`, if there are any. It
+    /// ends with the test run at the latest.
     pub(crate) fn spawn_by(&self, words: &[&str], log: impl Into<Stdio>) -> Child {
         spawn(|command| {
             command.args(words).args(&self.0);

@@ -12,7 +12,8 @@ pub(crate) enum Reply {
     Silence,
     /// The response of the store.
     Forward,
-    /// That response, cut off after a number of bytes. With 0, the store has done the work and only the response is lost.
+    /// That response, cut off after a number of bytes. With 0, the store has done the work and only
+    /// the response is lost.
     Cut(u64),
     /// That response, with a changed text as its body.
     Edit(fn(&str) -> String),

@@ -4,7 +4,8 @@ use std::path::Path;
 
 use super::isolated_command;
 
-/// Creates the key pair `jwt.pem` and `jwt-pub.pem` in the folder; returns the value of etcd's `--auth-token` that uses it.
+/// Creates the key pair `jwt.pem` and `jwt-pub.pem` in the folder; returns the value of etcd's
+/// `--auth-token` that uses it.
 pub(crate) fn jwt(folder: &Path) -> String {
     openssl(folder, "genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out jwt.pem");
     openssl(folder, "pkey -in jwt.pem -pubout -out jwt-pub.pem");

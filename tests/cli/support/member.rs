@@ -89,7 +89,8 @@ impl Member {
         self.folder.join("etcd.log")
     }
 
-    /// Kills the member and starts it without its data but with the same cluster ID; waits until it answers.
+    /// Kills the member and starts it without its data but with the same cluster ID; waits until it
+    /// answers.
     pub(crate) fn restart_empty(&mut self) {
         self.end(Signal::KILL);
         std::fs::remove_dir_all(self.folder.join("data")).unwrap();

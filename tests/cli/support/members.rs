@@ -69,7 +69,8 @@ impl Members {
         offline(words).env("ETCDTOOL_ENDPOINTS", self.client_urls.join(","))
     }
 
-    /// Starts a member that does not run, with the data that it has. Its flags override the usual ones.
+    /// Starts a member that does not run, with the data that it has. Its flags override the usual
+    /// ones.
     pub(crate) fn start_one(&mut self, place: usize, version: &Version, flags: &[&str]) {
         self.start_by(&[], place, version, flags);
     }

@@ -6,8 +6,9 @@ use std::time::Duration;
 
 use super::program::Program;
 
-/// The peak resident memory of a running process, in bytes; 0 once it has ended. The kernel's figures for an ended child
-/// would include the memory that this process held when it started the child.
+/// The peak resident memory of a running process, in bytes; 0 once it has ended. The kernel's
+/// figures for an ended child would include the memory that this process held when it started the
+/// child.
 pub(crate) fn peak_memory(process: u32) -> u64 {
     let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));

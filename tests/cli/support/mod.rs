@@ -1,4 +1,5 @@
-//! Shared by the tests and the benchmarks: real clusters, programs run against them, and proxies in between.
+//! Shared by the tests and the benchmarks: real clusters, programs run against them, and proxies in
+//! between.
 
 mod authority;
 mod bastion;

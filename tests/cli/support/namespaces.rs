@@ -5,7 +5,8 @@ use super::{Program, skip};
 /// Runs the rest of a command line where it sees no other processes of this machine.
 const OWN_PROCESSES: [&str; 3] = ["unshare", "-rfp", "--mount-proc"];
 
-/// Skips the test unless this beginning of a command line, such as `unshare -rn`, can run a program.
+/// Skips the test unless this beginning of a command line, such as `unshare -rn`, can run a
+/// program.
 pub(crate) fn require_namespaces(unshare: &[&str]) {
     let probe = Program::new("env", unshare.iter().chain(&["true"]));
     if probe.run().code != 0 {

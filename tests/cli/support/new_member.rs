@@ -16,7 +16,8 @@ pub(crate) struct NewMember {
 }
 
 impl NewMember {
-    /// Starts it with the `ETCD_` variables in `environment`, which has a line `NAME="value"` for each.
+    /// Starts it with the `ETCD_` variables in `environment`, which has a line `NAME="value"` for
+    /// each.
     pub(crate) fn start(version: &Version, environment: &str, peer_url: &str) -> Self {
         let client_url = free_url();
         let folder = tempfile::tempdir_in(scratch()).unwrap().keep();

@@ -6,15 +6,16 @@ use std::sync::Mutex;
 
 use tokio::net::TcpSocket;
 
-/// Above the ports that a playground or `snapshot replay` picks, and below the kernel's ephemeral ones. So no other program takes
-/// a port before its member listens, or while it restarts.
+/// Above the ports that a playground or `snapshot replay` picks, and below the kernel's ephemeral
+/// ones. So no other program takes a port before its member listens, or while it restarts.
 const PORTS: Range<u16> = 20_000..32_000;
 /// A run reserves this number of ports at a time, and at most a third of all.
 const BLOCK: u16 = 100;
 const MAX_BLOCKS: usize = 40;
 
 struct Reserved {
-    /// The first port of each block, and a UDP socket at it: the mark for other runs, which ends with this process.
+    /// The first port of each block, and a UDP socket at it: the mark for other runs, which ends
+    /// with this process.
     blocks: Vec<(u16, UdpSocket)>,
     /// The ports of the last block that no test has got yet.
     unused: Range<u16>,
@@ -52,8 +53,8 @@ pub(crate) fn free_ports(count: u16) -> u16 {
     }
 }
 
-/// The socket does not listen: a child that another thread starts meanwhile has a copy of it until its `exec`, and a copy that
-/// listens would keep the port from its member.
+/// The socket does not listen: a child that another thread starts meanwhile has a copy of it until
+/// its `exec`, and a copy that listens would keep the port from its member.
 fn is_free(port: u16) -> bool {
     let socket = TcpSocket::new_v4().unwrap();
     socket.set_reuseaddr(true).unwrap();

@@ -11,11 +11,12 @@ use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
 
 use super::program::Program;
 
-/// How long to wait for a condition or for output. Far more than anything takes, also on a busy machine.
+/// How long to wait for a condition or for output. Far more than anything takes, also on a busy
+/// machine.
 pub(super) const TIMEOUT: Duration = Duration::from_secs(120);
 
-/// A running program; it is killed when dropped. Its output is read only as a test asks for it, so a test can make the
-/// program wait until its output is read.
+/// A running program; it is killed when dropped. Its output is read only as a test asks for it, so
+/// a test can make the program wait until its output is read.
 pub(crate) struct Running {
     child: KilledOnDrop,
     stdout: BufReader<Pipe<ChildStdout>>,
@@ -129,7 +130,8 @@ impl Running {
         String::from_utf8_lossy(&text).into_owned()
     }
 
-    /// Closes the program's stdout, as `head` does, and waits for its end; returns the exit code and stderr.
+    /// Closes the program's stdout, as `head` does, and waits for its end; returns the exit code
+    /// and stderr.
     pub(crate) fn close_stdout(self) -> (i32, String) {
         let Self { mut child, stdout, mut stderr } = self;
         drop(stdout);
@@ -151,7 +153,8 @@ impl Running {
         self.end()
     }
 
-    /// Waits for the program's end; returns the exit code as a shell reports it, and the rest of stdout and stderr.
+    /// Waits for the program's end; returns the exit code as a shell reports it, and the rest of
+    /// stdout and stderr.
     pub(crate) fn end(mut self) -> (i32, String, String) {
         let mut rest = String::new();
         self.stdout.read_to_string(&mut rest).unwrap();
@@ -169,7 +172,8 @@ fn end(KilledOnDrop(child): &mut KilledOnDrop, stderr: &mut impl Read) -> (i32, 
     (code.unwrap_or_else(|| 128 + status.signal().unwrap()), text)
 }
 
-/// Sends a signal to a process. After SIGSTOP it waits until the process has stopped, which takes a while on a busy machine.
+/// Sends a signal to a process. After SIGSTOP it waits until the process has stopped, which takes a
+/// while on a busy machine.
 pub(crate) fn signal(pid: i32, signal: Signal) {
     kill_process(Pid::from_raw(pid).unwrap(), signal).unwrap();
     if signal == Signal::STOP {
@@ -199,12 +203,14 @@ pub(crate) fn wait_for(what: &str, condition: impl Fn() -> bool) {
     }
 }
 
-/// Like [`wait_for`], but fails at once if the process has ended, because the condition cannot become true any more.
+/// Like [`wait_for`], but fails at once if the process has ended, because the condition cannot
+/// become true any more.
 pub(super) fn wait_while_running(process: &Child, what: &str, condition: impl Fn() -> bool) {
     // NOWAIT leaves the exit status for the owner of the process.
     let options = WaitIdOptions::EXITED | WaitIdOptions::NOHANG | WaitIdOptions::NOWAIT;
     wait_for(what, || {
-        // Check this before the condition, because the process can make the condition true right before its end.
+        // Check this before the condition, because the process can make the condition true right
+        // before its end.
         let status = waitid(WaitId::Pid(Pid::from_child(process)), options).unwrap();
         if condition() {
             return true;

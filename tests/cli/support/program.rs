@@ -129,7 +129,8 @@ impl Program {
         self.started_by(&["sh", "-c", &script, "sh"])
     }
 
-    /// Makes the terminal show the input at first, as terminals of people do. `Terminal` turns that off.
+    /// Makes the terminal show the input at first, as terminals of people do. `Terminal` turns that
+    /// off.
     pub(crate) fn with_echo(self) -> Self {
         self.started_by(&["sh", "-c", "stty echo; exec \"$@\"", "sh"])
     }
@@ -229,7 +230,8 @@ pub(super) fn code(status: ExitStatus) -> i32 {
     status.code().unwrap_or_else(|| 128 + status.signal().unwrap())
 }
 
-/// A program that has ended. Its `Display` form has the command line, the exit code, stdout and stderr.
+/// A program that has ended. Its `Display` form has the command line, the exit code, stdout and
+/// stderr.
 pub(crate) struct Finished {
     line: Vec<OsString>,
     pub(crate) code: i32,
@@ -251,8 +253,8 @@ impl Finished {
         serde_json::from_slice(&self.stdout).unwrap_or_else(|error| panic!("{error} in {self}"))
     }
 
-    /// Fails the test unless the program exited with this code. An unknown flag or command fails it, too: otherwise a test
-    /// of a wrong command line would still pass if the flag were removed.
+    /// Fails the test unless the program exited with this code. An unknown flag or command fails
+    /// it, too: otherwise a test of a wrong command line would still pass if the flag were removed.
     pub(crate) fn expect(self, code: i32) -> Self {
         assert_eq!(self.code, code, "{self}");
         assert!(!self.is_unknown(), "{self}");

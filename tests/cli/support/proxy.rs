@@ -11,16 +11,18 @@ use std::time::Duration;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Action {
     Forward,
-    /// Forwards nothing in this direction from now on; the connection ends when the sender closes it.
+    /// Forwards nothing in this direction from now on; the connection ends when the sender closes
+    /// it.
     Hold,
     /// Closes the connections to both sides.
     Disconnect,
-    /// For requests: forwards the data and closes the client's connection only, so that the member handles the request but
-    /// its response is lost.
+    /// For requests: forwards the data and closes the client's connection only, so that the member
+    /// handles the request but its response is lost.
     LoseResponse,
 }
 
-/// Chooses the action for each piece of data in one direction of a connection. The piece is empty when the sender closes it.
+/// Chooses the action for each piece of data in one direction of a connection. The piece is empty
+/// when the sender closes it.
 type Filter = Box<dyn FnMut(&mut [u8]) -> Action + Send>;
 
 /// Runs until the test run ends.
@@ -29,7 +31,8 @@ pub(crate) struct Proxy {
 }
 
 impl Proxy {
-    /// `filters` returns the filters for requests and responses of a new connection from this client port.
+    /// `filters` returns the filters for requests and responses of a new connection from this
+    /// client port.
     fn start(endpoint: &str, filters: impl Fn(u16) -> (Filter, Filter) + Send + 'static) -> Self {
         Self::to_each(&[endpoint], filters)
     }
@@ -66,7 +69,8 @@ impl Proxy {
         Self { address }
     }
 
-    /// `filter` gets each piece of a response, and the number of bytes before it on the same connection.
+    /// `filter` gets each piece of a response, and the number of bytes before it on the same
+    /// connection.
     pub(crate) fn filtering(
         endpoint: &str,
         filter: impl Fn(&mut [u8], usize) -> Action + Clone + Send + 'static,
@@ -104,8 +108,8 @@ impl Proxy {
         })
     }
 
-    /// For a peer port: calls `wait` with the peer URL of the member that has opened the connection, before data passes in
-    /// either direction.
+    /// For a peer port: calls `wait` with the peer URL of the member that has opened the
+    /// connection, before data passes in either direction.
     pub(crate) fn of_peer(endpoint: &str, wait: impl Fn(&str) + Clone + Send + 'static) -> Self {
         Self::start(endpoint, move |_| {
             let url = Arc::new(OnceLock::<String>::new());
@@ -160,7 +164,8 @@ impl Proxy {
         })
     }
 
-    /// Loses the response to each request that contains the text, for example a key: HTTP/2 sends request bodies unchanged.
+    /// Loses the response to each request that contains the text, for example a key: HTTP/2 sends
+    /// request bodies unchanged.
     pub(crate) fn losing_response_to(endpoint: &str, text: &str) -> Self {
         let text = text.as_bytes().to_vec();
         Self::start(endpoint, move |_| {
@@ -177,7 +182,8 @@ impl Proxy {
         })
     }
 
-    /// Replaces `old` in requests by `new`, which has the same length. Also returns the number of replacements so far.
+    /// Replaces `old` in requests by `new`, which has the same length. Also returns the number of
+    /// replacements so far.
     pub(crate) fn replacing(
         endpoint: &str,
         old: &'static [u8],
@@ -230,10 +236,12 @@ fn forward(
             Action::Hold => is_held = true,
             Action::Disconnect => break,
             Action::LoseResponse => {
-                // Before the member gets the request: its response could be faster than the next line.
+                // Before the member gets the request: its response could be faster than the next
+                // line.
                 is_response_lost.store(true, Ordering::SeqCst);
                 let _ = to.write_all(chunk);
-                // After that, or the client could ask for the result before the member has the request.
+                // After that, or the client could ask for the result before the member has the
+                // request.
                 let _ = from.shutdown(Shutdown::Both);
                 // A closed connection would make the member cancel the request.
                 return std::mem::forget(to);

@@ -3,7 +3,8 @@
 /// False in the benchmarks.
 pub(super) const IS_TEST: bool = matches!(env!("CARGO_CRATE_NAME").as_bytes(), b"cli");
 
-/// Ends a test that this machine cannot run. `scripts/test` lists it as skipped, and `cargo test` as failed: it never passes.
+/// Ends a test that this machine cannot run. `scripts/test` lists it as skipped, and `cargo test`
+/// as failed: it never passes.
 pub(crate) fn skip(reason: &str) -> ! {
     panic!("skipped: {reason}")
 }

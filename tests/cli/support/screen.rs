@@ -90,8 +90,9 @@ impl Screen {
         self.set_size(rows, columns);
     }
 
-    /// Changes the size only for the program, since the parser fails with the smallest sizes. Waits until the program
-    /// clears the screen: crossterm can overlook keys that arrive together with a new size.
+    /// Changes the size only for the program, since the parser fails with the smallest sizes. Waits
+    /// until the program clears the screen: crossterm can overlook keys that arrive together with a
+    /// new size.
     pub(crate) fn resize_terminal(&mut self, rows: u16, columns: u16) {
         self.set_size(rows, columns);
         self.terminal.wait_for("\x1b[2J");

@@ -25,8 +25,8 @@ pub(crate) fn lines(running: &mut Running, count: usize) -> Vec<String> {
     (0..count).map(|_| running.line()).collect()
 }
 
-/// Runs the program, which must end within the limit; returns the run and its duration. A limit of a few seconds needs a test
-/// of the tier `timed`.
+/// Runs the program, which must end within the limit; returns the run and its duration. A limit of
+/// a few seconds needs a test of the tier `timed`.
 pub(crate) fn run_within(limit: Duration, program: Program) -> (Finished, Duration) {
     let start = Instant::now();
     let finished = program.run();

@@ -22,7 +22,8 @@ pub(crate) enum Layout {
     Balancer,
     /// Each member advertises the balancer beside its own address, as in Bitnami's chart.
     AdvertisedBalancer,
-    /// All advertise the address of m1, as with `localhost` in containers. The user lists the true ones.
+    /// All advertise the address of m1, as with `localhost` in containers. The user lists the true
+    /// ones.
     OneAddress,
     /// Only m1 can be reached, and not at the address that it advertises.
     PortForward,

@@ -1,5 +1,5 @@
-//! A gRPC proxy that delays the responses to some calls. Unlike a TCP proxy it answers other calls and HTTP/2 pings of the
-//! same connection in the meantime.
+//! A gRPC proxy that delays the responses to some calls. Unlike a TCP proxy it answers other calls
+//! and HTTP/2 pings of the same connection in the meantime.
 
 use std::net::SocketAddr;
 use std::sync::Arc;

@@ -70,8 +70,9 @@ pub(crate) fn source_file(name: &str) -> SourceFile {
     files.find(|file| file.name == name).unwrap()
 }
 
-/// Runs cargo in the repository, and returns its stdout. It keeps the user's variables, because it needs their toolchain and crates.
-/// `make test-plain` has neither, so only slow tests can call this.
+/// Runs cargo in the repository, and returns its stdout. It keeps the user's variables, because it
+/// needs their toolchain and crates. `make test-plain` has neither, so only slow tests can call
+/// this.
 pub(crate) fn cargo<'a>(arguments: impl IntoIterator<Item = &'a str>) -> String {
     let mut cargo = std::process::Command::new(env!("CARGO"));
     let output = cargo.args(arguments).current_dir(repository()).output();

@@ -1,7 +1,7 @@
 //! Starts programs that end with the test run, even if it is killed.
 //!
-//! The kernel ends a program when the thread that started it ends. The thread of a test ends with the test, so one thread
-//! that lives as long as the process starts all programs.
+//! The kernel ends a program when the thread that started it ends. The thread of a test ends with
+//! the test, so one thread that lives as long as the process starts all programs.
 
 use std::process::{Child, Command};
 use std::sync::mpsc::{Sender, channel};

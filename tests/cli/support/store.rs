@@ -1,5 +1,6 @@
-//! A place for backups: a directory, or a store on loopback with keys of its own and the bucket `backups`. `make servers` installs
-//! the servers. All tests share them, so each test uses a path of its own.
+//! A place for backups: a directory, or a store on loopback with keys of its own and the bucket
+//! `backups`. `make servers` installs the servers. All tests share them, so each test uses a path
+//! of its own.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -55,7 +56,8 @@ impl Store {
         SHARED.get_or_init(|| Self::start_minio("minio", false))
     }
 
-    /// A server of its own, with a certificate of its own authority and a key for server-side encryption.
+    /// A server of its own, with a certificate of its own authority and a key for server-side
+    /// encryption.
     pub(crate) fn minio_with_tls(name: &'static str) -> Self {
         Self::start_minio(name, true)
     }
@@ -188,7 +190,8 @@ impl Store {
         variables.fold(program, |program, (name, value)| program.env(name, value))
     }
 
-    /// A relay in front of the server. It forwards each request for whose head `fault` has no reply.
+    /// A relay in front of the server. It forwards each request for whose head `fault` has no
+    /// reply.
     pub(crate) fn relay(
         &self,
         fault: impl Fn(&str) -> Option<Reply> + Send + Sync + 'static,
@@ -198,7 +201,8 @@ impl Store {
         HttpMock::before(Some(self.address.clone()), reply)
     }
 
-    /// Adds the variables for a relay. A request has two attempts, so that a lasting fault ends the command soon.
+    /// Adds the variables for a relay. A request has two attempts, so that a lasting fault ends the
+    /// command soon.
     pub(crate) fn serve_through(&self, relay: &HttpMock, program: Program) -> Program {
         let direct = format!("http://{}", self.address);
         let variables = self.variables.iter();

@@ -67,8 +67,8 @@ impl Terminal {
         Ok(())
     }
 
-    /// Waits until a program [`with_echo`](Program::with_echo) hides the input. etcdctl prints the prompt for a password
-    /// before that, and before it handles Ctrl-C.
+    /// Waits until a program [`with_echo`](Program::with_echo) hides the input. etcdctl prints the
+    /// prompt for a password before that, and before it handles Ctrl-C.
     pub(crate) fn wait_for_hidden_input(&self) {
         wait_for("a terminal without echo", || {
             let modes = tcgetattr(&self.master).unwrap().local_modes;
@@ -108,7 +108,8 @@ impl Terminal {
         self.master.write_all(&[key as u8 & 0x1F]).unwrap();
     }
 
-    /// Waits for the program's end; returns the remaining output and the exit code as a shell reports it.
+    /// Waits for the program's end; returns the remaining output and the exit code as a shell
+    /// reports it.
     pub(crate) fn end(mut self) -> (String, i32) {
         let end = Instant::now() + TIMEOUT;
         while self.receive(end).is_ok() {}

@@ -1,4 +1,5 @@
-//! A cluster of one member with TLS and plain ports and sockets, and with a test's own certificates.
+//! A cluster of one member with TLS and plain ports and sockets, and with a test's own
+//! certificates.
 
 use std::path::Path;
 
@@ -20,8 +21,8 @@ pub(crate) struct TlsMember {
 }
 
 impl TlsMember {
-    /// Starts the member with these flags of etcd. From etcd 3.6 on it also has the sockets `tls.sock` and `plain.sock` in
-    /// the folder.
+    /// Starts the member with these flags of etcd. From etcd 3.6 on it also has the sockets
+    /// `tls.sock` and `plain.sock` in the folder.
     pub(crate) fn start(version: &Version, folder: &Path, flags: &[String]) -> Self {
         let base = free_ports(3);
         let [plain, tls] = [base, base + 2].map(|port| format!("127.0.0.1:{port}"));

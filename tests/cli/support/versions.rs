@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use super::program::Program;
 use super::runner::{IS_TEST, log_for_runner, skip};
 
-/// Keeps a test in the slow tier even if `make test-plain` has run it on the oldest version. It names no versions, because the
-/// older ones may be installed only after the quick tests.
+/// Keeps a test in the slow tier even if `make test-plain` has run it on the oldest version. It
+/// names no versions, because the older ones may be installed only after the quick tests.
 const MORE_THAN_THE_OLDEST: &str = "needs more than a run on the oldest version";
 
 /// One version of etcd.
@@ -28,7 +28,8 @@ impl Version {
         self.numbers[1]
     }
 
-    /// The playground's flag that makes members send progress notifications every 100 ms. etcd 3.4 has no such setting.
+    /// The playground's flag that makes members send progress notifications every 100 ms. etcd 3.4
+    /// has no such setting.
     pub(crate) fn progress_notify(&self) -> Option<&'static str> {
         match () {
             () if self.at_least(&[3, 6]) => {
@@ -41,8 +42,8 @@ impl Version {
         }
     }
 
-    /// The flag that stops a member from waiting for the disk on every write, if the version has it. Benchmarks measure real
-    /// writes and don't use it.
+    /// The flag that stops a member from waiting for the disk on every write, if the version has
+    /// it. Benchmarks measure real writes and don't use it.
     pub(crate) fn no_fsync(&self) -> Option<&'static str> {
         (IS_TEST && self.at_least(&[3, 5])).then_some("--unsafe-no-fsync")
     }
@@ -91,7 +92,8 @@ pub(crate) fn require_etcd(numbers: &[u32]) {
     }
 }
 
-/// Skips the test if the newest etcd lacks this flag. Patch releases add flags, so one version number would not be enough.
+/// Skips the test if the newest etcd lacks this flag. Patch releases add flags, so one version
+/// number would not be enough.
 pub(crate) fn require_etcd_flag(flag: &str) {
     let help = Program::new(newest().program("etcd"), ["--help"]).run();
     if !help.snapshot().contains(flag) {
@@ -101,7 +103,8 @@ pub(crate) fn require_etcd_flag(flag: &str) {
 
 /// The newest version.
 pub(crate) fn newest() -> Version {
-    // The test may combine this version with an older one. `make test-plain` has only one version, so it cannot replace that run.
+    // The test may combine this version with an older one. `make test-plain` has only one version,
+    // so it cannot replace that run.
     log_for_runner(MORE_THAN_THE_OLDEST);
     last_selected()
 }
@@ -132,7 +135,8 @@ impl fmt::Display for Deployment {
     }
 }
 
-/// For watches and the history: [`versions`], the etcd of Kubernetes 1.30, and the newest version behind its proxy.
+/// For watches and the history: [`versions`], the etcd of Kubernetes 1.30, and the newest version
+/// behind its proxy.
 pub(crate) fn deployments() -> Vec<Deployment> {
     let (mut all, usual) = (selected(), usual());
     all.retain(|version| usual.contains(version) || version.numbers == [3, 5, 12]);
@@ -147,8 +151,8 @@ pub(crate) fn behind_proxy() -> Deployment {
     Deployment { version: newest(), has_proxy: true }
 }
 
-/// The newest installed version of this series that is not older: `installed(&[3, 6, 11])` is an etcd 3.6.
-/// `ETCD_VERSIONS` does not matter.
+/// The newest installed version of this series that is not older: `installed(&[3, 6, 11])` is an
+/// etcd 3.6. `ETCD_VERSIONS` does not matter.
 pub(crate) fn installed(numbers: &[u32]) -> Version {
     let (major, minor) = (numbers[0], numbers[1]);
     let mut versions = all_installed().into_iter();

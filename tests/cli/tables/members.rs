@@ -13,7 +13,8 @@ const NAMES: [&str; 3] = [
 ];
 const NEW_PEER: &str = "http://127.0.0.1:9";
 
-/// Starts the members in reverse order of their names, so that the order of the endpoints is not the order of the rows.
+/// Starts the members in reverse order of their names, so that the order of the endpoints is not
+/// the order of the rows.
 fn cluster() -> Members {
     let mut members = Members::planned(3);
     let names = || NAMES.iter().rev();
@@ -60,7 +61,8 @@ fn dead_member_costs_no_columns_and_hidden_ones_are_announced() {
             if line.starts_with("endpoint") {
                 assert!(shown.contains(&format!("\n{}: ", NAMES[2])), "{shown}");
             }
-            // Only ALARMS and the columns that an old etcd leaves empty may be missing without a note.
+            // Only ALARMS and the columns that an old etcd leaves empty may be missing without a
+            // note.
             let is_complete = heading(&wide)
                 .split_whitespace()
                 .filter(|it| !["ALARMS", "COMPACTED", "STORAGE"].contains(it))

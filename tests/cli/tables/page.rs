@@ -1,10 +1,12 @@
-//! One recorded page with each command that prints a table on a terminal, so that a difference in style is seen at once.
+//! One recorded page with each command that prints a table on a terminal, so that a difference in
+//! style is seen at once.
 
 use std::path::Path;
 
 use crate::support::{Cluster, Terminal, newest_since, tool, words};
 
-/// Commands, and the headings of their columns that differ between runs. `*` records only the headings: the rows differ.
+/// Commands, and the headings of their columns that differ between runs. `*` records only the
+/// headings: the rows differ.
 #[rustfmt::skip]
 const PAGE: &[(&str, &[&str])] = &[
     ("ls -l app/", &[]),
@@ -55,7 +57,8 @@ fn cells(line: &str) -> Vec<&str> {
     parts.filter(|cell| !cell.is_empty()).collect()
 }
 
-/// The tables in an output, with a bar between the cells, and with `~` in the varying columns. Each table ends at an empty line.
+/// The tables in an output, with a bar between the cells, and with `~` in the varying columns. Each
+/// table ends at an empty line.
 fn tables(shown: &str, varying: &[&str]) -> String {
     let mut page = String::new();
     let mut headings = Vec::new();

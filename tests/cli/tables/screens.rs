@@ -1,4 +1,5 @@
-//! The everyday commands for keys, watches, leases and users on a terminal, with data as real programs store it.
+//! The everyday commands for keys, watches, leases and users on a terminal, with data as real
+//! programs store it.
 
 use crate::support::{
     Cluster, Program, Terminal, file, newest, run, stdout_of, successful_calls, tool, words,
@@ -116,7 +117,8 @@ fn pipes_and_plain_text_keep_the_lines_of_etcdctl() {
         let line = format!("get /service/pg/l --from-key --limit 1 {format}");
         assert_eq!(screen(tool(&server, words(&line)), 80), expected);
     }
-    // A variable applies to all commands, so it must not turn the lines of a script's watch into a table.
+    // A variable applies to all commands, so it must not turn the lines of a script's watch into a
+    // table.
     let watch = tool(&server, words("watch /service/pg/leader --rev 2 --timeout 2s"));
     let watched = watch.env("ETCDTOOL_OUTPUT", "table").run().expect(0);
     assert_eq!(watched.stdout_text(), format!("PUT\n{expected}"));

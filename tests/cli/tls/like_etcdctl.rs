@@ -1,4 +1,5 @@
-//! Certificates and names that Go accepts and the rules of the public web do not. Each has a twin that is refused.
+//! Certificates and names that Go accepts and the rules of the public web do not. Each has a twin
+//! that is refused.
 
 use std::time::{Duration, SystemTime};
 
@@ -35,7 +36,8 @@ impl Setup {
         ));
     }
 
-    /// Signs `NAME.pem`, which also gets the chain of the issuer. Extensions are separated by blanks.
+    /// Signs `NAME.pem`, which also gets the chain of the issuer. Extensions are separated by
+    /// blanks.
     fn sign(&self, name: &str, issuer: &str, key: &str, extensions: &str, flags: &str) {
         let file = |name: &str| self.0.folder.join(name);
         std::fs::write(file("extensions"), extensions.replace(' ', "\n")).unwrap();
@@ -105,7 +107,8 @@ impl Setup {
         self.is_refused_at("https://{tls}", reason);
     }
 
-    /// Replaces the trusted certificate by one with these extensions, and serves a certificate from it.
+    /// Replaces the trusted certificate by one with these extensions, and serves a certificate from
+    /// it.
     fn trust(&self, extensions: &str) {
         self.sign("root", "ca", P256, AUTHORITY, "");
         self.sign("ca", "root", P256, extensions, "");
@@ -120,7 +123,8 @@ impl Setup {
         self.has_reason("https://{tls}", reason);
     }
 
-    /// The server's socket under a host name. etcdctl has no flag for the name, but takes that of the socket.
+    /// The server's socket under a host name. etcdctl has no flag for the name, but takes that of
+    /// the socket.
     fn host(&self, name: &str) -> String {
         // Older versions do not serve TLS on a socket with an absolute path.
         require_etcd(&[3, 6]);
@@ -286,7 +290,8 @@ fn policies_may_be_critical() {
     }
 }
 
-/// The change is in an extension that the checked copy lacks, so only the signature on the original shows it.
+/// The change is in an extension that the checked copy lacks, so only the signature on the original
+/// shows it.
 #[test]
 fn changed_extension_breaks_the_signature() {
     let setup = Setup::new("changed", &[]);

@@ -98,7 +98,8 @@ fn files_that_are_ahead_of_the_member_do_not_end_a_watch() {
     let mut watch = Running::start(native("watch k --rev 1 -o jsonl", "trusted.pem", "shown.pem"));
     watch.line();
 
-    // Another authority, and a certificate whose key is still missing. OpenSSL before 3.2 writes version 1.
+    // Another authority, and a certificate whose key is still missing. OpenSSL before 3.2 writes
+    // version 1.
     openssl(
         &other,
         "req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key -subj /CN=next -out request",

@@ -313,7 +313,8 @@ fn watch_killed_at_any_moment_loses_no_event() {
     }
 }
 
-/// Checks that each key was printed, in order. Only events right before a kill may be printed twice.
+/// Checks that each key was printed, in order. Only events right before a kill may be printed
+/// twice.
 fn check_events(printed: &[String], written: usize) {
     let (mut expected, mut repeated) = (0, 0);
     for line in printed {

@@ -1,4 +1,5 @@
-//! Watches and mirrors after a restore that raises the revision, and behind a proxy that drops events.
+//! Watches and mirrors after a restore that raises the revision, and behind a proxy that drops
+//! events.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -276,7 +277,8 @@ fn no_event_is_lost_behind_the_proxy_beside_another_client() {
     wait_for("a key of the second batch", || count_keys(&copy, "app/middle") == 1);
 }
 
-/// An empty start with these writes, whose old data is ahead and compacted at revision 3. Returns the path of the old data.
+/// An empty start with these writes, whose old data is ahead and compacted at revision 3. Returns
+/// the path of the old data.
 fn abandoned(writes: [&str; 3]) -> (Restorable, PathBuf) {
     let mut it = Restorable::start();
     for _ in 0..20 {

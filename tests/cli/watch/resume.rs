@@ -1,4 +1,5 @@
-//! A watch resumes after the loss of its member, leader, token or stream: it loses and repeats no event.
+//! A watch resumes after the loss of its member, leader, token or stream: it loses and repeats no
+//! event.
 
 use std::io::Write;
 use std::process::ChildStdin;

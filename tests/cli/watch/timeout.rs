@@ -158,7 +158,8 @@ fn oldest_event_of_a_second_prefix_is_not_starved() {
     write_revisions(&server, "a/busy", 200);
     let line = format!("watch a/ b/ --prefix --rev {first} --cursor at.json -- sleep 0.1");
     let mut watch = Running::start(tool(&server, words(&line)).in_folder(folder.path()));
-    // Events of a/ can arrive first. Each has three lines, and the command for all of them would take 20 seconds.
+    // Events of a/ can arrive first. Each has three lines, and the command for all of them would
+    // take 20 seconds.
     let position = (0..600).position(|_| watch.line() == "b/oldest");
     assert!(position.is_some_and(|line| line < 300), "{position:?}");
 }

@@ -115,7 +115,8 @@ fn wait_misses_no_change_after_its_first_read() {
 fn wait_counts_the_keys_of_a_prefix_after_each_revision() {
     for deployment in deployments() {
         println!("on etcd {deployment}");
-        // A server of its own, because a write of another test could raise the revision in the header.
+        // A server of its own, because a write of another test could raise the revision in the
+        // header.
         let server = &Cluster::deploy(&deployment, &[]);
         put(server, "many/a", "1");
         put(server, "many/b", "1");

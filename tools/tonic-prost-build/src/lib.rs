@@ -1,5 +1,5 @@
-//! Replaces the code generator in the build script of etcd-client by its output. The build needs no protoc then, and
-//! none of the generator's dependencies.
+//! Replaces the code generator in the build script of etcd-client by its output. The build needs no
+//! protoc then, and none of the generator's dependencies.
 //!
 //! `scripts/generate-rpcs` writes `generated/` with the real generator.
 

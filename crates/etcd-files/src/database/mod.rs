@@ -12,7 +12,8 @@ use crate::page_set::PageSet;
 /// A bbolt database at its latest transaction.
 #[derive(Clone, Copy)]
 pub struct Database<'a> {
-    /// All pages of the database. A running etcd's file is longer, because it has reserved space at the end.
+    /// All pages of the database. A running etcd's file is longer, because it has reserved space at
+    /// the end.
     bytes: &'a [u8],
     meta: Meta,
 }
@@ -42,7 +43,8 @@ impl<'a> Database<'a> {
         Ok(Self { bytes, meta })
     }
 
-    /// Parses the meta page of the latest transaction. Only the first [`HEAD`](Self::HEAD) bytes are read.
+    /// Parses the meta page of the latest transaction. Only the first [`HEAD`](Self::HEAD) bytes
+    /// are read.
     pub(crate) fn meta_of(file: &[u8]) -> Result<Meta, Damage> {
         Meta::latest(file).ok_or_else(|| {
             Damage::of_file(match file {
@@ -113,7 +115,8 @@ impl<'a> Database<'a> {
         }
     }
 
-    /// The bytes from the start of a page to the end of the database; empty if the page is beyond the end.
+    /// The bytes from the start of a page to the end of the database; empty if the page is beyond
+    /// the end.
     pub(crate) fn bytes_from(&self, id: u64) -> &'a [u8] {
         let start = usize::try_from(id).ok();
         let start = start.and_then(|id| id.checked_mul(self.meta.page_size));
@@ -121,8 +124,8 @@ impl<'a> Database<'a> {
         bytes.unwrap_or_default()
     }
 
-    /// Returns the file offset and the content of the next transaction's meta page. `new_pages` is the number of pages appended
-    /// to the database.
+    /// Returns the file offset and the content of the next transaction's meta page. `new_pages` is
+    /// the number of pages appended to the database.
     pub(crate) fn next_transaction(&self, root: u64, new_pages: u64) -> (u64, Vec<u8>) {
         let meta = Meta {
             root,
@@ -177,7 +180,8 @@ impl<'a> Database<'a> {
         Ok(used)
     }
 
-    /// Checks that no free page is in use, because bbolt would overwrite it. Returns `used` plus the free list's own pages.
+    /// Checks that no free page is in use, because bbolt would overwrite it. Returns `used` plus
+    /// the free list's own pages.
     pub(crate) fn check_free_pages(&self, used: PageSet) -> Result<PageSet, Damage> {
         if self.meta.freelist == NO_FREELIST {
             return Ok(used);
@@ -190,7 +194,8 @@ impl<'a> Database<'a> {
     }
 }
 
-/// Checks that neither the list of free pages nor a page in the list is in use. Returns `used` with the list's own pages.
+/// Checks that neither the list of free pages nor a page in the list is in use. Returns `used` with
+/// the list's own pages.
 pub(crate) fn check_free_list(
     mut used: PageSet,
     list: u64,
@@ -254,7 +259,8 @@ impl<'a> Bucket<'a> {
         self.descend(Page::last_child)
     }
 
-    /// Descends from the root, with `choose` picking each child. Returns the branches on the path, and the leaf.
+    /// Descends from the root, with `choose` picking each child. Returns the branches on the path,
+    /// and the leaf.
     fn descend(
         &self,
         choose: impl Fn(&Page<'a>) -> Result<u64, Damage>,
@@ -300,7 +306,8 @@ impl<'a> Bucket<'a> {
         })
     }
 
-    /// Iterates over the leaves. `pages` holds the pages that other buckets use, so that a shared page is detected as damage.
+    /// Iterates over the leaves. `pages` holds the pages that other buckets use, so that a shared
+    /// page is detected as damage.
     pub(crate) fn leaves(&self, pages: PageSet) -> Leaves<'a> {
         Leaves::new(self.database, self.root, EntryKind::Value, pages)
     }

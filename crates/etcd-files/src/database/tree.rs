@@ -30,7 +30,8 @@ impl<'a> Root<'a> {
 
 /// Reads the leaves of one bucket in order, and checks the order of their keys.
 ///
-/// No page is read twice, so the work is bounded by the file size. Iteration stops at the first damage.
+/// No page is read twice, so the work is bounded by the file size. Iteration stops at the first
+/// damage.
 pub(crate) struct Leaves<'a> {
     database: Database<'a>,
     root: Option<Root<'a>>,
@@ -56,7 +57,8 @@ impl<'a> Leaves<'a> {
         self.used
     }
 
-    /// The next page, and its entries unless it is a branch. A branch comes before the pages below it.
+    /// The next page, and its entries unless it is a branch. A branch comes before the pages below
+    /// it.
     pub(crate) fn next_page(&mut self) -> Option<Result<(Page<'a>, Option<Leaf<'a>>), Damage>> {
         let page = self.read_page();
         if page.is_err() {
@@ -83,8 +85,8 @@ impl<'a> Leaves<'a> {
             return Err(Damage::of_page(page.id, "the page is empty"));
         }
         if page.is_branch() {
-            // Check the last child now, because a branch whose elements overflow the page would otherwise seem to have no
-            // children.
+            // Check the last child now, because a branch whose elements overflow the page would
+            // otherwise seem to have no children.
             page.last_child()?;
             self.path.push((page, 0));
             return Ok(Some((page, None)));
@@ -147,7 +149,8 @@ impl<'a> Order<'a> {
         self.follows(key, true)
     }
 
-    /// Checks a branch key. The next key may equal it, because a branch key is at most the first key of its child.
+    /// Checks a branch key. The next key may equal it, because a branch key is at most the first
+    /// key of its child.
     pub(crate) fn accepts_branch(&mut self, key: &'a [u8]) -> bool {
         self.follows(key, false)
     }
@@ -161,8 +164,8 @@ impl<'a> Order<'a> {
     }
 }
 
-/// A faster `one < other`. Most keys are revisions that differ in their first 8 bytes, so compare those as a number; the `memcmp`
-/// of a static build compares one byte at a time.
+/// A faster `one < other`. Most keys are revisions that differ in their first 8 bytes, so compare
+/// those as a number; the `memcmp` of a static build compares one byte at a time.
 fn is_lower(one: &[u8], other: &[u8]) -> bool {
     let number = |key: &[u8]| key.first_chunk().copied().map(u64::from_be_bytes);
     match (number(one), number(other)) {

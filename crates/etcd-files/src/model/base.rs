@@ -46,13 +46,15 @@ impl Base {
         })
     }
 
-    /// Fails if part of the file was unreadable when it was accessed. In that case, discard everything read from it.
+    /// Fails if part of the file was unreadable when it was accessed. In that case, discard
+    /// everything read from it.
     pub fn check_complete(&self) -> io::Result<()> {
         self.keys.check_complete()?;
         self.file.check_complete()
     }
 
-    /// Whether the backup's history contains each given (revision, key) change. Compacted revisions are ignored.
+    /// Whether the backup's history contains each given (revision, key) change. Compacted revisions
+    /// are ignored.
     pub fn has_changes(&self, mut changes: BTreeSet<(i64, Vec<u8>)>) -> Result<bool, Error> {
         let backend = Backend::parse(&self.file)?;
         let compacted = backend.compact_revision()?;

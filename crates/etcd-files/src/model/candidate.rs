@@ -6,7 +6,8 @@ use std::sync::Arc;
 use super::truth::{Span, Truth};
 use crate::{Condition, Record, Target};
 
-/// Beyond this many candidates per key, new ones are merged into existing ones, which loses their values.
+/// Beyond this many candidates per key, new ones are merged into existing ones, which loses their
+/// values.
 const MAX_CANDIDATES: usize = 8;
 
 /// A state that a key may have.
@@ -68,7 +69,8 @@ impl Candidate {
         }
     }
 
-    /// The state after a put. Returns `None` if the put fails, because it keeps the value or lease of a missing key.
+    /// The state after a put. Returns `None` if the put fails, because it keeps the value or lease
+    /// of a missing key.
     pub(super) fn put(
         &self,
         (value, lease): (Option<&[u8]>, Option<i64>),
@@ -95,7 +97,8 @@ impl Candidate {
         }
     }
 
-    /// Narrows this state by assuming that the condition evaluates to `holds`. Returns `None` if that is impossible.
+    /// Narrows this state by assuming that the condition evaluates to `holds`. Returns `None` if
+    /// that is impossible.
     pub(super) fn assume(&self, condition: &Condition<'_>, holds: bool) -> Option<Self> {
         let accepts = condition.accepts.map(|it| it == holds);
         let [less, equal, greater] = accepts;
@@ -126,7 +129,8 @@ impl Candidate {
         Some(new)
     }
 
-    /// Evaluates a condition on this state. An undecidable condition counts as likely, because the client expected it to hold.
+    /// Evaluates a condition on this state. An undecidable condition counts as likely, because the
+    /// client expected it to hold.
     pub(super) fn meets(&self, condition: &Condition<'_>) -> Truth {
         match [true, false].map(|holds| self.assume(condition, holds).is_some()) {
             [true, true] => Truth::Likely,
@@ -134,14 +138,16 @@ impl Candidate {
         }
     }
 
-    /// Narrows this state by assuming that the key was once put at `revision`. Returns `None` if that is impossible.
+    /// Narrows this state by assuming that the key was once put at `revision`. Returns `None` if
+    /// that is impossible.
     pub(super) fn having_had(&self, revision: i64) -> Option<Self> {
         let is_last_put = revision > self.earlier;
         let max = if is_last_put { revision } else { i64::MAX };
         Some(Self { modified: self.modified.within(revision, max)?, ..self.clone() })
     }
 
-    /// Whether this state is consistent with a stored record, or with a missing key if `record` is `None`.
+    /// Whether this state is consistent with a stored record, or with a missing key if `record` is
+    /// `None`.
     pub(super) fn fits(&self, record: Option<&Record<'_>>) -> bool {
         let Some(record) = record else {
             return !self.exists;
@@ -158,7 +164,8 @@ impl Candidate {
         (self.exists, &self.value, self.lease) == (other.exists, &other.value, other.lease)
     }
 
-    /// Widens this state, so that it includes the other one. Both must exist, or both must be absent.
+    /// Widens this state, so that it includes the other one. Both must exist, or both must be
+    /// absent.
     fn include(&mut self, other: &Self) {
         self.value.take_if(|it| other.value.as_ref() != Some(it));
         self.lease.take_if(|it| other.lease != Some(*it));
@@ -169,7 +176,8 @@ impl Candidate {
     }
 }
 
-/// Merges equivalent candidates and limits their number. The first, most likely candidate stays first.
+/// Merges equivalent candidates and limits their number. The first, most likely candidate stays
+/// first.
 pub(super) fn merge(candidates: impl IntoIterator<Item = Candidate>) -> Vec<Candidate> {
     let mut merged: Vec<Candidate> = Vec::with_capacity(1);
     for new in candidates {
@@ -188,7 +196,8 @@ pub(super) fn merge(candidates: impl IntoIterator<Item = Candidate>) -> Vec<Cand
     merged
 }
 
-/// Evaluates `holds` on each possible state of a key. If the results differ, the answer is uncertain and leans towards the first.
+/// Evaluates `holds` on each possible state of a key. If the results differ, the answer is
+/// uncertain and leans towards the first.
 pub(super) fn judge(candidates: &[Candidate], holds: impl Fn(&Candidate) -> Truth) -> Truth {
     let results = candidates.iter().map(holds);
     results.reduce(Truth::or_perhaps).unwrap_or(Truth::No)

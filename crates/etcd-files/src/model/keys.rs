@@ -10,12 +10,14 @@ use super::candidate::{Candidate, judge};
 use super::truth::Truth;
 use crate::{Condition, Target};
 
-/// The possible states (candidates) of every key. Methods take a range as a start key and a range end, as in etcd's API.
+/// The possible states (candidates) of every key. Methods take a range as a start key and a range
+/// end, as in etcd's API.
 #[derive(Clone, Debug)]
 pub struct Keys {
     /// The candidates of each key that a request has named.
     pub(super) seen: BTreeMap<Vec<u8>, Vec<Candidate>>,
-    /// The keys in `seen` that may exist. Kept separately, so that a range request need not visit every deleted key.
+    /// The keys in `seen` that may exist. Kept separately, so that a range request need not visit
+    /// every deleted key.
     live: BTreeSet<Vec<u8>>,
     pub(super) base: Option<Arc<Base>>,
     /// Whether `base` has the exact state of every key that is not in `seen`.
@@ -46,7 +48,8 @@ fn from(key: &[u8]) -> (Bound<&[u8]>, Bound<&[u8]>) {
     (Bound::Included(key), Bound::Unbounded)
 }
 
-/// The sorted keys of a range, taken from `base` and from `keys`. `keys` must ascend from the start of the range.
+/// The sorted keys of a range, taken from `base` and from `keys`. `keys` must ascend from the start
+/// of the range.
 fn within<'a>(
     (start, end): (&[u8], &[u8]),
     keys: impl Iterator<Item = &'a Vec<u8>>,
@@ -150,7 +153,8 @@ impl Keys {
         self.set(key, candidates);
     }
 
-    /// Whether the key's state is uncertain and no request has named the key. An outdated backup may still have it.
+    /// Whether the key's state is uncertain and no request has named the key. An outdated backup
+    /// may still have it.
     pub(super) fn is_unseen(&self, key: &[u8]) -> bool {
         self.may_lack(key, &[]) && !self.seen.contains_key(key)
     }
@@ -165,7 +169,8 @@ impl Keys {
         judge(&self.get(key), |it| it.exists.into())
     }
 
-    /// Evaluates a condition. On a range, it must hold for every key, and an empty range counts as a missing key.
+    /// Evaluates a condition. On a range, it must hold for every key, and an empty range counts as
+    /// a missing key.
     pub(super) fn meet(&self, condition: &Condition<'_>) -> Truth {
         let Condition { key, end, .. } = *condition;
         if end.is_empty() {

@@ -1,10 +1,11 @@
 //! Applies the requests of a log to keys, by etcd's rules.
 //!
-//! Each key has a list of [`Candidate`]s, and each condition is true, false or unknown. If the model begins with a backup or a
-//! new cluster, each list has a single candidate, until a request depends on permissions or on a compaction.
+//! Each key has a list of [`Candidate`]s, and each condition is true, false or unknown. If the
+//! model begins with a backup or a new cluster, each list has a single candidate, until a request
+//! depends on permissions or on a compaction.
 //!
-//! Unknown revisions are narrowed with one assumption: a client that writes a key if `mod(key) = R` has read R from that key.
-//! The first request that contradicts this turns the assumption off.
+//! Unknown revisions are narrowed with one assumption: a client that writes a key if `mod(key) = R`
+//! has read R from that key. The first request that contradicts this turns the assumption off.
 
 mod base;
 mod candidate;
@@ -38,22 +39,26 @@ pub struct Model {
     origin: Origin,
     /// Whether each lease exists.
     leases: HashMap<i64, Truth>,
-    /// Leases that were revoked at least once, so no key from before the first request is still attached to them.
+    /// Leases that were revoked at least once, so no key from before the first request is still
+    /// attached to them.
     ended: HashSet<i64>,
     ttls: HashMap<i64, i64>,
     alarms: Vec<(Alarm, Truth)>,
     auth: Auth,
-    /// For each key, the highest revision that a request has expected, and how often that has risen.
+    /// For each key, the highest revision that a request has expected, and how often that has
+    /// risen.
     expected: HashMap<Vec<u8>, (i64, usize)>,
 }
 
-/// What the requests reveal about the state before the first one. A second pass uses it to decide more conditions.
+/// What the requests reveal about the state before the first one. A second pass uses it to decide
+/// more conditions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Origin {
     revision: Span,
     alarms: Vec<(Alarm, Truth)>,
     has_auth: bool,
-    /// Whether to assume that a client compares a key only with a revision that it has read from that key.
+    /// Whether to assume that a client compares a key only with a revision that it has read from
+    /// that key.
     pub trusts_clients: bool,
 }
 
@@ -156,7 +161,8 @@ pub enum Change<'a> {
 pub type Report<'r> = dyn FnMut(&Write<'_>, &Keys) + 'r;
 
 impl Model {
-    /// Models a cluster whose keys are unknown. If there is an `outdated` backup of unknown age, its keys count as most likely.
+    /// Models a cluster whose keys are unknown. If there is an `outdated` backup of unknown age,
+    /// its keys count as most likely.
     pub fn new(origin: Origin, outdated: Option<Arc<Base>>) -> Self {
         Self {
             ttls: outdated.as_ref().map(|it| it.ttls.clone()).unwrap_or_default(),
@@ -185,8 +191,9 @@ impl Model {
     pub fn restart(&mut self, base: &Arc<Base>) {
         self.keys = Keys::new(Some(Arc::clone(base)), true, base.revision);
         self.revision = Span::exactly(base.revision);
-        // etcd 3.4 records only the index of its last key write, so later requests are applied again here, although the backup
-        // already has their leases and lacks the alarms that they disarm.
+        // etcd 3.4 records only the index of its last key write, so later requests are applied
+        // again here, although the backup already has their leases and lacks the alarms that they
+        // disarm.
         self.alarms.retain(|(_, is_active)| *is_active == Truth::Yes);
         self.alarms.extend(base.alarms.iter().map(|it| (*it, Truth::Yes)));
         self.leases = base.ttls.keys().map(|id| (*id, Truth::Yes)).collect();
@@ -194,7 +201,8 @@ impl Model {
         self.auth.may_be_enabled = base.has_auth;
     }
 
-    /// Whether a backup matches the state after the last request. `Likely` requires a value that one of the requests wrote.
+    /// Whether a backup matches the state after the last request. `Likely` requires a value that
+    /// one of the requests wrote.
     pub fn matches(&self, base: &Base) -> Truth {
         let fits = |key: &[u8], stored: Option<Record<'_>>| {
             let candidates = self.keys.get(key);
@@ -225,7 +233,8 @@ impl Model {
         self.revision.contains(revision)
     }
 
-    /// Narrows the origin's revision, given the revision of a member's database after the last request.
+    /// Narrows the origin's revision, given the revision of a member's database after the last
+    /// request.
     pub fn learn_revision(&mut self, revision: i64) {
         let Span { min, max } = self.made;
         let (min, max) = (revision.saturating_sub(max), revision.saturating_sub(min));
@@ -235,8 +244,9 @@ impl Model {
         }
     }
 
-    /// Adds a database's alarms and authentication state to the origin. If the database `is_later` than the last request, its
-    /// alarms may have been raised since then, so they count as unlikely.
+    /// Adds a database's alarms and authentication state to the origin. If the database `is_later`
+    /// than the last request, its alarms may have been raised since then, so they count as
+    /// unlikely.
     pub fn learn_settings(&mut self, alarms: &[Alarm], has_auth: bool, is_later: bool) {
         let is_older = if is_later { Truth::Unlikely } else { Truth::Likely };
         for alarm in alarms {
@@ -245,7 +255,8 @@ impl Model {
         self.origin.has_auth |= has_auth && !self.auth.was_set;
     }
 
-    /// Adds an active alarm to the origin if no request has raised it, because it may predate the requests.
+    /// Adds an active alarm to the origin if no request has raised it, because it may predate the
+    /// requests.
     fn expect_alarm(&mut self, alarm: Alarm, is_older: Truth) {
         if !self.alarms.iter().any(|(known, _)| *known == alarm) {
             self.origin.alarms.push((alarm, is_older));
@@ -324,7 +335,8 @@ impl Model {
         self.leases.get(&id).copied().unwrap_or(unknown)
     }
 
-    /// Whether the request passes etcd's permission check. Roles are not modelled, so only `root` is certain to pass.
+    /// Whether the request passes etcd's permission check. Roles are not modelled, so only `root`
+    /// is certain to pass.
     fn is_permitted(&mut self, request: &Request<'_>) -> Truth {
         let (auth, revision) = (&mut self.auth, request.auth_revision);
         if revision > 1 && !auth.was_set && !self.keys.is_complete {
@@ -392,7 +404,8 @@ impl Model {
         for (key, candidates) in outcomes {
             self.keys.set(&key, candidates);
         }
-        // Each of these keys may now be absent, so revoking another lease need not visit them again.
+        // Each of these keys may now be absent, so revoking another lease need not visit them
+        // again.
         let unknown = may_have_older.then(|| self.keys.attached.remove(&None));
         for key in unknown.flatten().unwrap_or_default() {
             if let Some(old) = self.keys.seen.get_mut(&key) {

@@ -21,7 +21,8 @@ impl Truth {
         self >= Self::Likely
     }
 
-    /// Combines the results of two possible cases. If they differ, the result is uncertain and leans towards `self`.
+    /// Combines the results of two possible cases. If they differ, the result is uncertain and
+    /// leans towards `self`.
     pub(super) fn or_perhaps(self, other: Self) -> Self {
         if self == other { self } else { self.clamp(Self::Unlikely, Self::Likely) }
     }
@@ -109,7 +110,8 @@ impl Span {
         Some(Self::new(self.min.max(min), self.max.min(max))).filter(|it| it.min <= it.max)
     }
 
-    /// Narrows the span to the numbers that pass a comparison with `operand`. `accepts` is for less, equal and greater.
+    /// Narrows the span to the numbers that pass a comparison with `operand`. `accepts` is for
+    /// less, equal and greater.
     pub(super) fn accepted(self, accepts: [bool; 3], operand: i64) -> Option<Self> {
         let parts = [
             operand.checked_sub(1).map(|below| (i64::MIN, below)),

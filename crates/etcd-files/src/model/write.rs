@@ -9,15 +9,17 @@ use super::truth::Truth;
 use super::{Change, Model, NOSPACE, Reason, Report, Verdict, Write};
 use crate::{Condition, Operation};
 
-/// Once requests have compared one key with this many increasing revisions, assume that the latest of them was created after the
-/// first request. Otherwise that many clients would each have held a different stale revision, and sent them in ascending order.
+/// Once requests have compared one key with this many increasing revisions, assume that the latest
+/// of them was created after the first request. Otherwise that many clients would each have held a
+/// different stale revision, and sent them in ascending order.
 const RISING_REVISIONS: usize = 16;
 
 /// One of the two branches of a request, with its nested transactions resolved.
 struct Branch<'a> {
     /// Whether the conditions select this branch.
     taken: Verdict,
-    /// Whether etcd accepts the branch if it is taken. etcd checks all operations before it applies any.
+    /// Whether etcd accepts the branch if it is taken. etcd checks all operations before it applies
+    /// any.
     accepted: Verdict,
     steps: Vec<Step<'a>>,
 }
@@ -107,14 +109,15 @@ impl Model {
         self.count_revision(holds.select(then.changes(), otherwise.changes()));
     }
 
-    /// Infers the state of keys before a request, by assuming that its client expected the request to succeed.
+    /// Infers the state of keys before a request, by assuming that its client expected the request
+    /// to succeed.
     fn observe(&mut self, conditions: &[Condition<'_>], success: &[Operation<'_>]) {
         for condition in conditions.iter().filter(|it| it.end.is_empty()) {
             let key = condition.key;
             let is_written = |operation: &Operation<'_>| matches!(operation, Operation::Put { key: it, .. } | Operation::Delete { key: it, .. } if *it == key);
             let read = expected_revision(condition).filter(|_| success.iter().any(is_written));
-            // A request that creates a key does not override an older backup as evidence, but a request that updates the key
-            // does.
+            // A request that creates a key does not override an older backup as evidence, but a
+            // request that updates the key does.
             let is_update = Candidate::absent(0).meets(condition) == Truth::No;
             let is_first_update = is_update && self.keys.is_unseen(key);
             if self.keys.is_unknown(key) || is_first_update || read.is_some() {
@@ -135,8 +138,8 @@ impl Model {
         }
     }
 
-    /// Keeps only the candidates that are consistent with a put of the key at `revision`. If there are none, stops trusting
-    /// clients.
+    /// Keeps only the candidates that are consistent with a put of the key at `revision`. If there
+    /// are none, stops trusting clients.
     fn date(&mut self, key: &[u8], revision: i64) {
         if !self.origin.trusts_clients {
             return;
@@ -180,7 +183,8 @@ impl Model {
         branch
     }
 
-    /// Flattens nested transactions into steps. This is valid because etcd evaluates all nested conditions before any write.
+    /// Flattens nested transactions into steps. This is valid because etcd evaluates all nested
+    /// conditions before any write.
     fn add_steps<'a>(&self, operations: &'a [Operation<'a>], runs: Verdict, to: &mut Branch<'a>) {
         for operation in operations {
             let mut require = |holds: Truth, reason| {
@@ -198,7 +202,8 @@ impl Model {
                 }
                 Operation::Delete { key, end } => {
                     let (mut keys, changes) = self.deleted_keys(key, end);
-                    // Also delete keys that this request has put, because etcd allows that overlap if the range is open-ended.
+                    // Also delete keys that this request has put, because etcd allows that overlap
+                    // if the range is open-ended.
                     let puts = to.steps.iter().filter_map(|step| match *step.operation {
                         Operation::Put { key, .. } if step.runs.applied != Truth::No => Some(key),
                         _ => None,
@@ -277,7 +282,8 @@ fn all(results: impl Iterator<Item = Truth>) -> Truth {
     results.min().unwrap_or(Truth::Yes)
 }
 
-/// Narrows a key's candidate by assuming that all conditions hold, or that one fails. Returns `None` if that is impossible.
+/// Narrows a key's candidate by assuming that all conditions hold, or that one fails. Returns
+/// `None` if that is impossible.
 fn assume(
     key: &[u8],
     old: &Candidate,
@@ -297,7 +303,8 @@ fn assume(
     }
 }
 
-/// Whether a NOSPACE alarm blocks the request. A put in either branch counts; a nested put only in recent etcd versions.
+/// Whether a NOSPACE alarm blocks the request. A put in either branch counts; a nested put only in
+/// recent etcd versions.
 fn needs_space(operation: &Operation<'_>) -> Truth {
     let Operation::Txn { success, failure, .. } = operation else {
         return matches!(operation, Operation::Put { .. }).into();

@@ -3,8 +3,8 @@ use fastrand::Rng;
 
 use crate::build::{Builder, PAGE, record};
 
-/// Each key is written once, with its own name as the value. Pages 2 to 11 are leaves with ten keys each, 12 is the branch
-/// above them, 13 has the buckets.
+/// Each key is written once, with its own name as the value. Pages 2 to 11 are leaves with ten keys
+/// each, 12 is the branch above them, 13 has the buckets.
 fn database() -> Vec<u8> {
     let records = (1..=100).map(|number| {
         let key = format!("key-{number:03}").into_bytes();
@@ -27,7 +27,8 @@ fn only_keys_on_damaged_pages_are_lost() {
         (&[], 0, Some(0), 100),
         (&[4], 1, Some(10), 90),
         (&[2, 4], 2, Some(20), 80),
-        // Without the last leaf, the branch or a transaction's page, the latest change is not known.
+        // Without the last leaf, the branch or a transaction's page, the latest change is not
+        // known.
         (&[11], 1, None, 90),
         (&[2, 11], 2, None, 80),
         (&[12], 1, None, 100),

@@ -39,7 +39,8 @@ fn large_record(main: i64, value: &[u8]) -> (Vec<u8>, Vec<u8>) {
     (revision, message)
 }
 
-/// Replaces each page that lies within a value of 0xEE with a leaf that has the number of its position.
+/// Replaces each page that lies within a value of 0xEE with a leaf that has the number of its
+/// position.
 fn imitate_pages(file: &mut [u8], random: &mut Rng) {
     for (id, bytes) in (0..).zip(file.chunks_mut(PAGE)) {
         if bytes == [0xEE; PAGE] {

@@ -80,7 +80,8 @@ fn random_roles(rng: &mut Rng, user: &str, exists: impl Fn(&str) -> bool) -> Vec
     roles.chain(is_admin.then_some(ROOT)).map(str::to_owned).collect()
 }
 
-/// A file that often keeps the keys of the cluster's permissions. The name of a variable stands for its password.
+/// A file that often keeps the keys of the cluster's permissions. The name of a variable stands for
+/// its password.
 pub(super) fn random_file(rng: &mut Rng, store: &Store) -> Definitions {
     let mut file = Definitions::default();
     if rng.u8(..4) == 0 {
@@ -117,7 +118,8 @@ pub(super) fn random_file(rng: &mut Rng, store: &Store) -> Definitions {
     file
 }
 
-/// The roles and their users after the file is applied, as the manual describes them. Passwords are not changed.
+/// The roles and their users after the file is applied, as the manual describes them. Passwords are
+/// not changed.
 pub(super) fn described_state(before: &Store, file: &Definitions, prunes: bool) -> Store {
     let mut after = before.clone();
     for role in before.roles.keys() {

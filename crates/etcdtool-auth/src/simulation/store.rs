@@ -1,5 +1,5 @@
-//! etcd's users and roles in memory, after `server/auth/store.go`. It uses nothing of this crate, so that
-//! `tests/cli/auth/file/simulated.rs` can include it and compare it with a server.
+//! etcd's users and roles in memory, after `server/auth/store.go`. It uses nothing of this crate,
+//! so that `tests/cli/auth/file/simulated.rs` can include it and compare it with a server.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -58,7 +58,8 @@ impl Store {
         Ok(())
     }
 
-    /// The access of the user while authentication is on: two bits for each of the keys, the first key in the lowest ones.
+    /// The access of the user while authentication is on: two bits for each of the keys, the first
+    /// key in the lowest ones.
     pub(super) fn access(&self, user: &str, keys: &[&[u8]]) -> u32 {
         if self.is_admin(user) {
             return (1 << (2 * keys.len())) - 1;
@@ -93,7 +94,8 @@ impl Store {
         Ok(())
     }
 
-    /// Replaces the first permission with the same start key if it also has the same end, and otherwise adds one.
+    /// Replaces the first permission with the same start key if it also has the same end, and
+    /// otherwise adds one.
     pub(super) fn grant(&mut self, role: &str, new: Permission) -> Response {
         let permissions = self.roles.get_mut(role).ok_or(NO_ROLE)?;
         match permissions.iter_mut().find(|old| old.key == new.key) {

@@ -23,8 +23,8 @@ use crate::store::is_archived;
 pub(super) const ABANDONED: Duration = Duration::from_secs(24 * 3600);
 pub(super) const NO_RECORD: &str = "the JSON file is missing";
 
-/// A backup that is not good, but is provably ours and has a known history, so that retention can remove it. The more useful
-/// kinds come first.
+/// A backup that is not good, but is provably ours and has a known history, so that retention can
+/// remove it. The more useful kinds come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Remnant {
     /// The store has moved its snapshot to an archive class.
@@ -47,21 +47,25 @@ pub struct Backup {
     pub raft: Option<RaftPosition>,
     pub last_writes: Option<LastWrites>,
     pub predecessor: Option<Predecessor>,
-    /// The previous backup, if only other files, such as change files, prove that both have the same history.
+    /// The previous backup, if only other files, such as change files, prove that both have the
+    /// same history.
     pub confirmed_predecessor: Option<BackupName>,
-    /// Whether the cluster may have been rolled back to its pre-restore data since the previous backup. This backup still counts
-    /// as part of the same history, but retention keeps the preceding good backup in case there was a rollback.
+    /// Whether the cluster may have been rolled back to its pre-restore data since the previous
+    /// backup. This backup still counts as part of the same history, but retention keeps the
+    /// preceding good backup in case there was a rollback.
     pub may_follow_rollback: bool,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
     /// Number of the cluster's history.
     pub history: u32,
-    /// The history number in its JSON file. Lower than `history` if only the neighbouring backups reveal a restore.
+    /// The history number in its JSON file. Lower than `history` if only the neighbouring backups
+    /// reveal a restore.
     pub recorded_history: u32,
     /// Whether `recorded_history` was determined by a comparison with the previous backup.
     pub is_compared: bool,
-    /// Why the backup does not count as good. A good backup needs its JSON file, which proves that it was complete and checked.
+    /// Why the backup does not count as good. A good backup needs its JSON file, which proves that
+    /// it was complete and checked.
     pub problem: Option<String>,
     /// Set if retention can remove it in spite of its problem.
     pub remnant: Option<Remnant>,
@@ -85,13 +89,15 @@ impl Backup {
     pub(crate) fn position(&self) -> Position {
         let revision = self.revision.unwrap_or_default();
         let mut position = self.raft.unwrap_or_default().at(self.name.cluster, revision);
-        // Backups from earlier releases do not record the surplus (raft index minus revision). Assume raft index 0 as a lower
-        // bound, so that a later restore that bumps the revision can still be detected.
+        // Backups from earlier releases do not record the surplus (raft index minus revision).
+        // Assume raft index 0 as a lower bound, so that a later restore that bumps the revision can
+        // still be detected.
         position.min_surplus = position.min_surplus.or(self.revision.map(i64::saturating_neg));
         position
     }
 
-    /// The predecessor to record in its JSON file. `confirmed_predecessor` takes precedence over the recorded one.
+    /// The predecessor to record in its JSON file. `confirmed_predecessor` takes precedence over
+    /// the recorded one.
     pub(crate) fn known_predecessor(&self) -> Option<Predecessor> {
         let Some(name) = self.confirmed_predecessor else {
             return self.predecessor.clone();
@@ -104,14 +110,16 @@ impl Backup {
         })
     }
 
-    /// Its snapshot, with the expected size unless the backup has a problem other than recorded damage. A download of another
-    /// size, such as a maintenance page, then counts as a store error and not as damage.
+    /// Its snapshot, with the expected size unless the backup has a problem other than recorded
+    /// damage. A download of another size, such as a maintenance page, then counts as a store error
+    /// and not as damage.
     pub fn snapshot(&self, location: &Location, storage: &Storage) -> Snapshot {
         let size = self.size.filter(|_| self.problem == self.damage);
         Snapshot::new(&location.address_of(&self.file()), storage).with_size(size)
     }
 
-    /// The store's error, unless it is a refusal. A refusal, as for an archived object, is permanent and is not retried.
+    /// The store's error, unless it is a refusal. A refusal, as for an archived object, is
+    /// permanent and is not retried.
     pub fn outage(&self) -> Option<&Error> {
         self.failure.as_ref().filter(|it| it.kind() != Kind::Refused)
     }
@@ -121,7 +129,8 @@ impl Backup {
         self.problem.is_none() || self.failure.is_some()
     }
 
-    /// Whether it has a problem, but its revision is known: it can be the last backup before a restore.
+    /// Whether it has a problem, but its revision is known: it can be the last backup before a
+    /// restore.
     pub(crate) fn has_revision_with_problem(&self) -> bool {
         self.problem.is_some() && self.shows_history() || self.remnant == Some(Remnant::Snapshot)
     }
@@ -130,15 +139,16 @@ impl Backup {
         self.remnant == Some(Remnant::Archived)
     }
 
-    /// Whether it is evidence of the cluster's revision at its time, even if its snapshot is unusable. If the JSON file is
-    /// archived, the snapshot's label provides the revision.
+    /// Whether it is evidence of the cluster's revision at its time, even if its snapshot is
+    /// unusable. If the JSON file is archived, the snapshot's label provides the revision.
     pub(crate) fn shows_history(&self) -> bool {
         let has_label = self.failure.is_some() && self.revision.is_some();
         (self.has_record || has_label) && !self.name.is_in_future()
     }
 
-    /// Whether it is half a backup, left by an interrupted job or a lifecycle rule, and `all` has a newer good one. Lifecycle
-    /// rules remove the oldest snapshots first, so a snapshot that is missing between others counts as lost instead.
+    /// Whether it is half a backup, left by an interrupted job or a lifecycle rule, and `all` has a
+    /// newer good one. Lifecycle rules remove the oldest snapshots first, so a snapshot that is
+    /// missing between others counts as lost instead.
     pub fn is_leftover(&self, all: &[Self]) -> bool {
         let own = all.iter().filter(|it| it.name.cluster == self.name.cluster && !it.is_piped);
         let is_record = |it: &Self| it.remnant == Some(Remnant::Record);
@@ -153,10 +163,12 @@ impl Backup {
         self.problem.as_deref().or(piped)
     }
 
-    /// Reads one backup. An error is stored as the backup's problem and not returned, because the other backups may be good.
+    /// Reads one backup. An error is stored as the backup's problem and not returned, because the
+    /// other backups may be good.
     pub(super) fn read(location: &Location, name: BackupName, files: &Files) -> Self {
         Self::try_read(location, name, files).unwrap_or_else(|error| {
-            // The metadata of an archived object is still readable, so take the history and the revision from the label.
+            // The metadata of an archived object is still readable, so take the history and the
+            // revision from the label.
             let file = is_archived(&error).then(|| name.snapshot(form_in(files, name)));
             let label = file.and_then(|file| location.uploaded_history(&file));
             let history = label.map_or(0, |(history, _)| history);
@@ -201,14 +213,16 @@ impl Backup {
         Ok(backup)
     }
 
-    /// Builds a backup from its JSON file. `end` is the result of reading the snapshot's size and last bytes.
+    /// Builds a backup from its JSON file. `end` is the result of reading the snapshot's size and
+    /// last bytes.
     pub(super) fn with_record(
         name: BackupName,
         files: &Files,
         record: BackupRecord,
         end: Result<Found<Stored>>,
     ) -> Self {
-        // A backup dated in the future is a problem, because it would hide for a long time that no new backups are made.
+        // A backup dated in the future is a problem, because it would hide for a long time that no
+        // new backups are made.
         let is_in_future = name.is_in_future();
         let listed_size = files.get(&name.snapshot(record.form())).copied().flatten();
         let is_unchanged = record.damage.is_none() && listed_size == Some(record.file_size());
@@ -252,8 +266,8 @@ impl Backup {
         }
     }
 
-    /// Builds a backup that has no usable JSON file. `uploaded_history` comes from the snapshot's metadata: the history number
-    /// and a lower bound of the revision.
+    /// Builds a backup that has no usable JSON file. `uploaded_history` comes from the snapshot's
+    /// metadata: the history number and a lower bound of the revision.
     pub(super) fn without_record(
         name: BackupName,
         files: &Files,
@@ -261,7 +275,8 @@ impl Backup {
         uploaded_history: Option<(u32, i64)>,
     ) -> Self {
         let form = form_in(files, name);
-        // Use the label only if the JSON file is missing, because an unusable JSON file may come from a later release.
+        // Use the label only if the JSON file is missing, because an unusable JSON file may come
+        // from a later release.
         let history = uploaded_history.filter(|_| problem == NO_RECORD);
         Self {
             name,
@@ -308,7 +323,8 @@ impl Location {
         self.write(&name.record(), record.to_json()?)
     }
 
-    /// Writes the result of a check into the JSON file, if there is one. With damage, the backup does not count as a good one.
+    /// Writes the result of a check into the JSON file, if there is one. With damage, the backup
+    /// does not count as a good one.
     pub(super) fn record_check(&self, name: BackupName, damage: Option<&str>) -> Result<()> {
         let Ok(mut record) = self.read_record(name)? else {
             return Ok(());
@@ -320,7 +336,8 @@ impl Location {
         self.write_record(name, &record)
     }
 
-    /// Reads the whole snapshot of a good backup, and compares it with the checksum in its JSON file.
+    /// Reads the whole snapshot of a good backup, and compares it with the checksum in its JSON
+    /// file.
     pub(super) fn is_intact(&self, backup: &Backup) -> Result<bool> {
         let record = self.read_record(backup.name)?.map_err(Error::failed)?;
         Ok(self.sha256(&backup.file(), record.file_size())? == record.file_sha256())
@@ -333,13 +350,15 @@ impl Location {
         self.write_record(backup.name, &record)
     }
 
-    /// Removes a backup's files. The JSON file goes last, because after an interruption it proves that the rest can be removed.
+    /// Removes a backup's files. The JSON file goes last, because after an interruption it proves
+    /// that the rest can be removed.
     pub fn remove(&self, backup: &Backup) -> Result<()> {
         self.remove_file(&backup.file())?;
         self.remove_file(&backup.name.record())
     }
 
-    /// Removes the unfinished files of backups whose process was killed long ago, and returns their names.
+    /// Removes the unfinished files of backups whose process was killed long ago, and returns their
+    /// names.
     pub fn remove_abandoned(&self) -> Result<Vec<String>> {
         let Self::Directory(directory) = self else {
             return Ok(Vec::new());

@@ -7,8 +7,9 @@ use etcdtool_client::base::error::{Error, Result, Stage};
 use super::{Backup, BackupName, Catalog, Timeline};
 
 impl Catalog {
-    /// The backups that the store refuses to return and that are older than all good ones, as in an archive. If they belong to
-    /// another cluster, that cluster was a predecessor and does not share the location with the current one.
+    /// The backups that the store refuses to return and that are older than all good ones, as in an
+    /// archive. If they belong to another cluster, that cluster was a predecessor and does not
+    /// share the location with the current one.
     fn archived(&self) -> impl Iterator<Item = &Backup> {
         let oldest = self.backups.iter().position(|it| it.unusable_reason().is_none());
         let older = self.backups.iter().take(oldest.unwrap_or_default());
@@ -23,7 +24,8 @@ impl Catalog {
         Some(format!("ignoring {name} of an earlier cluster: {problem}"))
     }
 
-    /// A warning if `--at` names a backup that is not a good one of this location. Only the time of the name counts then.
+    /// A warning if `--at` names a backup that is not a good one of this location. Only the time of
+    /// the name counts then.
     pub fn unusable(&self, name: BackupName) -> Option<String> {
         let problem = match self.backups.iter().find(|it| it.name == name) {
             Some(backup) => backup.problem.as_deref()?,
@@ -32,7 +34,8 @@ impl Catalog {
         Some(format!("using only the time of {name}: {problem}"))
     }
 
-    /// The cluster that the flags select. `--at` with the name of a backup selects its cluster, if that has backups here.
+    /// The cluster that the flags select. `--at` with the name of a backup selects its cluster, if
+    /// that has backups here.
     pub fn selected_cluster(
         &self,
         flag: Option<u64>,
@@ -52,8 +55,9 @@ impl Catalog {
         Timeline::new(backups, &self.location)
     }
 
-    /// The good backups up to a time whose snapshots are in this location. Fails if they belong to several clusters, because the
-    /// newest backup might then not be from the cluster that was lost.
+    /// The good backups up to a time whose snapshots are in this location. Fails if they belong to
+    /// several clusters, because the newest backup might then not be from the cluster that was
+    /// lost.
     pub fn restorable(&self, until: Option<i64>) -> Result<Timeline> {
         let archived = self.archived().last().map(|it| it.name);
         let backups = self.backups.iter().filter(|it| {
@@ -76,8 +80,8 @@ impl Catalog {
         ))
     }
 
-    /// Fails if the store failed to return a backup that is newer than `chosen` and not after `until`. That backup may be good,
-    /// so falling back to an older one could lose data.
+    /// Fails if the store failed to return a backup that is newer than `chosen` and not after
+    /// `until`. That backup may be good, so falling back to an older one could lose data.
     pub fn check_newer(&self, chosen: Option<BackupName>, until: Option<i64>) -> Result<()> {
         let mut newer = self.backups.iter().rev();
         let failed = newer

@@ -1,5 +1,6 @@
-//! Numbers the histories of each cluster, because a cluster that was restored or restarted empty can keep its ID. The recorded
-//! numbers are not enough: early releases wrote none, and a job reads only the previous backup, which can fail.
+//! Numbers the histories of each cluster, because a cluster that was restored or restarted empty
+//! can keep its ID. The recorded numbers are not enough: early releases wrote none, and a job reads
+//! only the previous backup, which can fail.
 
 use std::collections::BTreeMap;
 
@@ -22,8 +23,9 @@ pub(super) fn number_histories(backups: &mut [Backup]) {
     number_histories_with(backups, |_| None);
 }
 
-/// Like [`number_histories`]. `confirmed_predecessor` returns an earlier backup that is known to have the same history as the given
-/// one, for example because the files of `backup follow` connect the two without a gap.
+/// Like [`number_histories`]. `confirmed_predecessor` returns an earlier backup that is known to
+/// have the same history as the given one, for example because the files of `backup follow` connect
+/// the two without a gap.
 pub(crate) fn number_histories_with(
     backups: &mut [Backup],
     confirmed_predecessor: impl Fn(BackupName) -> Option<BackupName>,
@@ -36,10 +38,12 @@ pub(crate) fn number_histories_with(
             let is_suspect = looks_rolled_back(backup, last, &past.ends);
             let is_in_doubt = is_suspect && !is_recorded_as_next(backup, last, &past.ends);
             let confirmed = confirmed_predecessor(backup.name).filter(|name| *name == last.name);
-            // Retention writes this evidence to the JSON file, so keep it only if it resolves a doubt.
+            // Retention writes this evidence to the JSON file, so keep it only if it resolves a
+            // doubt.
             backup.confirmed_predecessor = confirmed.filter(|_| is_in_doubt);
             let is_new = begins_history(backup, last) || is_in_doubt && confirmed.is_none();
-            // A client can make the same writes in two histories, so a recorded predecessor is no proof.
+            // A client can make the same writes in two histories, so a recorded predecessor is no
+            // proof.
             backup.may_follow_rollback = is_suspect && !is_new && confirmed.is_none();
             past.number = past.number.max(last.history.saturating_add(is_new.into()));
             past.ends.extend(is_new.then(|| last.clone()));
@@ -54,22 +58,24 @@ pub(crate) fn number_histories_with(
 fn begins_history(backup: &Backup, last: &Backup) -> bool {
     let (now, before) = (backup.position(), last.position());
     let distance = backup.name.time.as_second() - last.name.time.as_second();
-    // Concurrent jobs can be named in the wrong order. They share a history if the earlier name's position continues the later
-    // one's.
+    // Concurrent jobs can be named in the wrong order. They share a history if the earlier name's
+    // position continues the later one's.
     let ran_together = backup.is_compared && distance <= OVERLAP && !before.has_left(&now);
-    // If the clock of `backup follow` is N minutes ahead, retention keeps each backup of the N minutes after a restore, as it
-    // keeps the backups of another cluster.
+    // If the clock of `backup follow` is N minutes ahead, retention keeps each backup of the N
+    // minutes after a restore, as it keeps the backups of another cluster.
     backup.recorded_history > last.recorded_history || now.has_left(&before) && !ran_together
 }
 
-/// Whether the cluster has overtaken the end of an earlier history since the `last` backup, which suggests a rollback. The data
-/// from before a restore is usually ahead in all counters, and starting from it raises the raft term.
+/// Whether the cluster has overtaken the end of an earlier history since the `last` backup, which
+/// suggests a rollback. The data from before a restore is usually ahead in all counters, and
+/// starting from it raises the raft term.
 ///
-/// Once the restored cluster has overtaken the last backup of the old one, only a difference in the last writes reveals a
-/// rollback.
+/// Once the restored cluster has overtaken the last backup of the old one, only a difference in the
+/// last writes reveals a rollback.
 fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
     let (now, before) = (backup.position(), last.position());
-    // After a rollback, the cluster would still have the last writes of the old history, so different writes rule one out.
+    // After a rollback, the cluster would still have the last writes of the old history, so
+    // different writes rule one out.
     let has_other_writes = |end: &Backup| {
         let compared = backup.last_writes.as_ref().zip(end.last_writes.as_ref());
         compared.is_some_and(|(own, old)| own.contradicts(old))
@@ -87,11 +93,12 @@ fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
     })
 }
 
-/// Whether a backup's JSON file shows that it continues the `last` one. The numbers alone cannot tell a rollback from a restored
-/// cluster that has overtaken the old one.
+/// Whether a backup's JSON file shows that it continues the `last` one. The numbers alone cannot
+/// tell a rollback from a restored cluster that has overtaken the old one.
 fn is_recorded_as_next(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
     backup.predecessor.as_ref().is_some_and(|predecessor| {
-        // Writes that a client has repeated after the restore are in the old data, too, so they prove nothing.
+        // Writes that a client has repeated after the restore are in the old data, too, so they
+        // prove nothing.
         let has_same_writes = |end: &Backup| {
             let compared = last.last_writes.as_ref().zip(end.last_writes.as_ref());
             compared

@@ -1,18 +1,21 @@
-//! Short hashes of the last writes in a snapshot. If a later snapshot has a different write at one of these revisions, it belongs
-//! to another history, even if no counter has decreased, as after the rollback of a restore.
+//! Short hashes of the last writes in a snapshot. If a later snapshot has a different write at one
+//! of these revisions, it belongs to another history, even if no counter has decreased, as after
+//! the rollback of a restore.
 
 use etcd_files::{Record, Revision};
 use ring::digest::{Context, SHA256};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// How many revisions are hashed. After a compaction, only the writes of keys that have not changed since are left to compare.
+/// How many revisions are hashed. After a compaction, only the writes of keys that have not changed
+/// since are left to compare.
 const REVISIONS: usize = 64;
 /// How many writes are hashed per revision.
 const WRITES: usize = 8;
 /// The placeholder for a write that is not in the snapshot.
 const ABSENT: &str = "--";
-/// The number of equal hashes that show the same history. A single hash has only 8 bits, so it can be equal by chance.
+/// The number of equal hashes that show the same history. A single hash has only 8 bits, so it can
+/// be equal by chance.
 const MIN_MATCHES: usize = 2;
 
 /// Short hashes of the last writes up to a revision.
@@ -20,13 +23,14 @@ const MIN_MATCHES: usize = 2;
 pub struct LastWrites {
     /// The last revision that is hashed.
     revision: i64,
-    /// Whether all hashes include the value. False for an encrypted snapshot, since the hashes could confirm a guessed value.
+    /// Whether all hashes include the value. False for an encrypted snapshot, since the hashes
+    /// could confirm a guessed value.
     with_values: bool,
-    /// One word per revision, from `revision` backwards, with two hex digits for each of its first writes; `--` for a write that
-    /// the snapshot lacks.
+    /// One word per revision, from `revision` backwards, with two hex digits for each of its first
+    /// writes; `--` for a write that the snapshot lacks.
     short_hashes: String,
-    /// One bit per revision, from `revision` backwards, set if its first write changed an existing key. Only the sample of a new
-    /// snapshot for an earlier backup has these bits.
+    /// One bit per revision, from `revision` backwards, set if its first write changed an existing
+    /// key. Only the sample of a new snapshot for an earlier backup has these bits.
     #[serde(skip)]
     updates: u64,
 }
@@ -67,7 +71,8 @@ impl LastWrites {
         self.short_hashes = words.join(" ");
     }
 
-    /// The last revision at which the two samples have different writes. `other` must have been created with [`Self::emptied`].
+    /// The last revision at which the two samples have different writes. `other` must have been
+    /// created with [`Self::emptied`].
     pub(crate) fn last_difference(&self, other: &Self) -> Option<i64> {
         let [own, others] = [self, other].map(|it| it.short_hashes.split(' '));
         let age = own.zip(others).position(|(own, other)| {
@@ -77,22 +82,23 @@ impl LastWrites {
         Some(self.revision.saturating_sub(age as i64))
     }
 
-    /// Whether both samples have several identical writes after `revision`. Hashes without the value do not count, because a
-    /// client can write the same keys in another history.
+    /// Whether both samples have several identical writes after `revision`. Hashes without the
+    /// value do not count, because a client can write the same keys in another history.
     pub(crate) fn shares_writes_after(&self, revision: i64, other: &Self) -> bool {
         let others = Vec::from_iter(other.first_writes());
         let shared = self.first_writes().filter(|it| it.0 > revision && others.contains(it));
         shared.count() >= MIN_MATCHES
     }
 
-    /// Whether the two have different writes under one revision, which proves that they have different histories.
+    /// Whether the two have different writes under one revision, which proves that they have
+    /// different histories.
     pub(crate) fn contradicts(&self, other: &Self) -> bool {
         let others = Vec::from_iter(other.first_writes());
         self.first_writes().any(|own| others.iter().any(|it| it.0 == own.0 && it.1 != own.1))
     }
 
-    /// The revisions whose first write is hashed with its value, each with that hash. Known updates are left out, because a
-    /// heartbeat can be the same in two histories.
+    /// The revisions whose first write is hashed with its value, each with that hash. Known updates
+    /// are left out, because a heartbeat can be the same in two histories.
     fn first_writes(&self) -> impl Iterator<Item = (i64, &str)> {
         let words = self.short_hashes.split(' ').take(REVISIONS).enumerate();
         words.filter(|(age, _)| self.updates & (1 << age) == 0).filter_map(|(age, word)| {
@@ -112,7 +118,8 @@ impl LastWrites {
 pub struct Samples {
     /// The sample to store in the new backup's JSON file.
     pub own: LastWrites,
-    /// The sample of the revisions that an earlier backup has recorded, for comparison with that backup.
+    /// The sample of the revisions that an earlier backup has recorded, for comparison with that
+    /// backup.
     pub earlier: Option<LastWrites>,
 }
 

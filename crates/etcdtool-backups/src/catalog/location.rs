@@ -17,8 +17,9 @@ use crate::snapshot::open::{Content, check_size};
 use crate::store::{Bucket, Upload};
 use crate::{Address, Storage};
 
-/// The prefix of the label that identifies snapshots uploaded by `backup create`; the history and the revision follow it. The
-/// file name is no proof, because `snapshot save` and the command of `--pipe` can use the same name.
+/// The prefix of the label that identifies snapshots uploaded by `backup create`; the history and
+/// the revision follow it. The file name is no proof, because `snapshot save` and the command of
+/// `--pipe` can use the same name.
 const LABEL: &str = "backup-";
 /// The number of subdirectories that are searched for backups if a location has none itself.
 const MAX_SEARCHED: usize = 20;
@@ -98,15 +99,16 @@ impl Location {
         has_backup(&self.files().unwrap_or_default())
     }
 
-    /// The directories or folders among `files` in which `backup create` has written. Searches only the first
-    /// [`MAX_SEARCHED`] of them.
+    /// The directories or folders among `files` in which `backup create` has written. Searches only
+    /// the first [`MAX_SEARCHED`] of them.
     pub(super) fn children_with_backups(&self, files: &Files) -> Vec<Self> {
         let children = files.keys().filter_map(|name| self.child(name));
         let mut found = Vec::new();
         for child in children.take(MAX_SEARCHED) {
             match child.files() {
                 Ok(files) if has_backup(&files) => found.push(child),
-                // Stop if the store fails, because each further listing would run through all retries.
+                // Stop if the store fails, because each further listing would run through all
+                // retries.
                 Err(error) if self.is_bucket() && error.kind() != Kind::Refused => break,
                 _ => {}
             }
@@ -128,7 +130,8 @@ impl Location {
         }
     }
 
-    /// The history and the revision of a snapshot that [`Location::create`] has uploaded; none for any other file.
+    /// The history and the revision of a snapshot that [`Location::create`] has uploaded; none for
+    /// any other file.
     pub(super) fn uploaded_history(&self, file: &str) -> Option<(u32, i64)> {
         let Self::Bucket(bucket) = self else {
             return None;
@@ -201,7 +204,8 @@ impl Location {
             Self::Directory(directory) => {
                 let path = directory.join(file);
                 let mut draft = Draft::beside(&path)?;
-                // After a check by root, the user who makes the backups must still be able to read the JSON file.
+                // After a check by root, the user who makes the backups must still be able to read
+                // the JSON file.
                 draft.keep_access_of(&path);
                 draft.write(&bytes)?;
                 draft.finish()
@@ -210,7 +214,8 @@ impl Location {
         }
     }
 
-    /// Starts writing a backup's snapshot. In a bucket, the upload does not overwrite an existing object.
+    /// Starts writing a backup's snapshot. In a bucket, the upload does not overwrite an existing
+    /// object.
     pub async fn create(&self, file: &str, history: u32, revision: i64) -> Result<Destination> {
         Ok(match self {
             Self::Directory(directory) => {
@@ -249,7 +254,8 @@ impl fmt::Display for Location {
     }
 }
 
-/// The result of reading a file. A store failure reveals nothing about the file, so it is returned as an error instead.
+/// The result of reading a file. A store failure reveals nothing about the file, so it is returned
+/// as an error instead.
 pub(super) enum Found<T> {
     Content(T),
     Missing,

@@ -1,4 +1,5 @@
-//! The backups in a directory or a bucket: each is a snapshot plus a JSON file, both named after the time and the cluster ID.
+//! The backups in a directory or a bucket: each is a snapshot plus a JSON file, both named after
+//! the time and the cluster ID.
 
 mod backup;
 mod choice;
@@ -35,12 +36,14 @@ use crate::{Address, Storage};
 
 /// The number of backups that are read at the same time: in a bucket, each needs two requests.
 const READERS: usize = 8;
-/// After this many failed reads, the remaining backups are skipped, because each failure runs through all retries.
+/// After this many failed reads, the remaining backups are skipped, because each failure runs
+/// through all retries.
 const MAX_FAILURES: usize = 8;
 /// The number of foreign files that are opened to find snapshots among them.
 const MAX_OPENED: usize = 100;
-/// The maximum difference, in seconds, between the backup names of two concurrent jobs, including clock skew. Concurrent jobs do
-/// not see each other's backups, so the later name can have the lower revision.
+/// The maximum difference, in seconds, between the backup names of two concurrent jobs, including
+/// clock skew. Concurrent jobs do not see each other's backups, so the later name can have the
+/// lower revision.
 const OVERLAP: i64 = 600;
 
 /// The backups of a location, and queries about them. It prints nothing.
@@ -53,12 +56,14 @@ pub struct Catalog {
 }
 
 impl Catalog {
-    /// Reads all backups. Fails only if the listing fails; an unreadable backup is returned with its `problem` set.
+    /// Reads all backups. Fails only if the listing fails; an unreadable backup is returned with
+    /// its `problem` set.
     pub fn read(location: &Location) -> Result<Self> {
         Self::read_first(location, |_| true)
     }
 
-    /// Like [`Catalog::read`]. The needed backups are tried first, so that failures for others cannot use up the attempts.
+    /// Like [`Catalog::read`]. The needed backups are tried first, so that failures for others
+    /// cannot use up the attempts.
     pub fn read_first(location: &Location, is_needed: impl Fn(BackupName) -> bool) -> Result<Self> {
         let files = location.files()?;
         // Names are popped from the end, so sort the needed ones last.
@@ -85,7 +90,8 @@ impl Catalog {
         Ok(Self::new(location, backups, files))
     }
 
-    /// Reads a cluster's backups from the newest backwards, and stops at the first good one or at a store outage.
+    /// Reads a cluster's backups from the newest backwards, and stops at the first good one or at a
+    /// store outage.
     pub fn recent(location: &Location, cluster: u64) -> Result<Self> {
         let files = location.files()?;
         let names = names(location, &files).into_iter().rev();
@@ -112,7 +118,8 @@ impl Catalog {
         self.backups.iter().rfind(|it| it.problem.is_none())
     }
 
-    /// Reads only the backup with this snapshot file name or backup name. `None` if it has no JSON file or was piped.
+    /// Reads only the backup with this snapshot file name or backup name. `None` if it has no JSON
+    /// file or was piped.
     pub fn backup_of(location: &Location, snapshot: &str) -> Result<Option<Backup>> {
         let Some(name) = BackupName::of_argument(snapshot) else {
             return Ok(None);
@@ -158,8 +165,9 @@ impl Catalog {
         self
     }
 
-    /// Returns those `backups` that another job's retention has removed since the listing. A backup counts as removed if one of
-    /// its listed files has vanished, its snapshot does not exist now, and its cluster has a newer backup.
+    /// Returns those `backups` that another job's retention has removed since the listing. A backup
+    /// counts as removed if one of its listed files has vanished, its snapshot does not exist now,
+    /// and its cluster has a newer backup.
     pub fn removed_since<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Vec<BackupName> {
         let mut backups = backups.peekable();
         let Some(Ok(now)) = backups.peek().map(|_| self.location.files()) else {
@@ -202,8 +210,8 @@ impl Catalog {
         self.problems_of(self.backups.iter())
     }
 
-    /// A warning about the problems of `backups`. Ignores archived backups, and snapshots from the last hour without a JSON file,
-    /// because another job may be about to write it.
+    /// A warning about the problems of `backups`. Ignores archived backups, and snapshots from the
+    /// last hour without a JSON file, because another job may be about to write it.
     fn problems_of<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Option<String> {
         let is_unfinished =
             |it: &Backup| !self.has_file(&it.name.record()) && it.name.age().as_secs() < 3600;
@@ -219,9 +227,11 @@ impl Catalog {
         })
     }
 
-    /// A warning for each backup up to a time that is newer than the chosen one, and cannot be used.
+    /// A warning for each backup up to a time that is newer than the chosen one, and cannot be
+    /// used.
     pub fn skipped(&self, chosen: BackupName, until: Option<i64>) -> Vec<String> {
-        // A good backup of the same cluster is skipped only if its revision is lower, so give that as the reason.
+        // A good backup of the same cluster is skipped only if its revision is lower, so give that
+        // as the reason.
         let reason = |cluster| (cluster == chosen.cluster).then_some("it has a lower revision");
         let listed = self.backups.iter();
         let listed = listed
@@ -232,7 +242,8 @@ impl Catalog {
         Vec::from_iter(newer.map(|(name, reason)| format!("skipping the newer {name}: {reason}")))
     }
 
-    /// The files that belong to no backup and may be snapshots, such as those of other programs. Their cluster is unknown.
+    /// The files that belong to no backup and may be snapshots, such as those of other programs.
+    /// Their cluster is unknown.
     fn unlisted(&self) -> Vec<&str> {
         let names = names(&self.location, &self.files);
         let is_listed = |file: &str| {
@@ -255,8 +266,8 @@ impl Catalog {
         self.unlisted().len().saturating_sub(MAX_OPENED)
     }
 
-    /// The snapshots among the unlisted files, the last name first. Encrypted files count as snapshots, and so do files that
-    /// cannot be read.
+    /// The snapshots among the unlisted files, the last name first. Encrypted files count as
+    /// snapshots, and so do files that cannot be read.
     pub fn foreign_snapshots(&self) -> Vec<&str> {
         let last = self.unlisted().into_iter().rev().take(MAX_OPENED);
         let mut is_answering = true;
@@ -271,7 +282,8 @@ impl Catalog {
         last.filter(is_snapshot).collect()
     }
 
-    /// The snapshots that may belong to the cluster's current history: all except those whose JSON file shows otherwise.
+    /// The snapshots that may belong to the cluster's current history: all except those whose JSON
+    /// file shows otherwise.
     pub fn snapshots(&self, cluster: u64, storage: &Storage) -> Snapshots {
         let history = self.timeline(cluster).history();
         let mut found = Snapshots::default();
@@ -318,8 +330,8 @@ pub struct Snapshots {
 
 /// The names of the backups, the oldest first.
 fn names(location: &Location, files: &Files) -> Vec<BackupName> {
-    // In a directory, ignore a compressed or encrypted file without a JSON file, because `--pipe` or another program may have
-    // written it.
+    // In a directory, ignore a compressed or encrypted file without a JSON file, because `--pipe`
+    // or another program may have written it.
     let is_ours = |file: &&String| {
         location.is_bucket() || [".db", ".json"].iter().any(|end| file.ends_with(end))
     };

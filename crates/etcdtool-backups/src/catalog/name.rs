@@ -1,4 +1,5 @@
-//! Backup names. A name contains the time and the cluster ID, so both are known without reading a file.
+//! Backup names. A name contains the time and the cluster ID, so both are known without reading a
+//! file.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,8 +10,8 @@ use etcdtool_client::base::time;
 use etcdtool_client::base::typed_time::TypedTime;
 use jiff::Timestamp;
 
-/// A name such as `etcd-20260801T120000Z-cdf818194e3a8c32`, without an extension. Names sort by time, and are valid in every
-/// file system and object store.
+/// A name such as `etcd-20260801T120000Z-cdf818194e3a8c32`, without an extension. Names sort by
+/// time, and are valid in every file system and object store.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BackupName {
     /// In whole seconds.
@@ -35,7 +36,8 @@ impl BackupName {
         Self { time, ..self }
     }
 
-    /// Whether its time is further ahead than clock skew explains: the clock was wrong then, or is wrong now.
+    /// Whether its time is further ahead than clock skew explains: the clock was wrong then, or is
+    /// wrong now.
     pub(super) fn is_in_future(self) -> bool {
         self.time.as_second() > time::now() + MAX_CLOCK_DIFFERENCE
     }

@@ -11,7 +11,8 @@ use crate::changes::{ChangeFile, ChangeListing, Changes};
 use crate::store::is_archived;
 
 pub enum PruneStep {
-    /// Verify this backup first: the plan depends on it, and it may have been damaged since it was made.
+    /// Verify this backup first: the plan depends on it, and it may have been damaged since it was
+    /// made.
     Verify(BackupName),
     Remove(PrunePlan),
 }
@@ -25,8 +26,8 @@ pub struct PrunePlan {
 }
 
 impl RetentionPolicy {
-    /// The next step of `backup prune`. The caller applies each verification result to `backups` and calls again, until
-    /// everything to be removed has a newer intact backup.
+    /// The next step of `backup prune`. The caller applies each verification result to `backups`
+    /// and calls again, until everything to be removed has a newer intact backup.
     pub fn prune(
         &self,
         backups: &[Backup],
@@ -35,14 +36,15 @@ impl RetentionPolicy {
     ) -> PruneStep {
         let mut backups = backups.to_vec();
         listing.number_histories(&mut backups);
-        // Verification also checks the pages of unchecked backups from earlier releases, which can make more backups removable.
-        // So also plan as if all were checked.
+        // Verification also checks the pages of unchecked backups from earlier releases, which can
+        // make more backups removable. So also plan as if all were checked.
         let as_checked = |backup: &Backup| Backup { checked: Some(0), ..backup.clone() };
         let if_checked = self.apply(backups.iter().map(as_checked).collect());
         let kept = self.apply(backups);
         let mut needed = Vec::from_iter(successors(&if_checked).chain(successors(&kept)));
         let plan = self.with_changes(kept, listing);
-        // Once a change file is removed, its revisions exist only in the next snapshot, so verify that snapshot too.
+        // Once a change file is removed, its revisions exist only in the next snapshot, so verify
+        // that snapshot too.
         let files = plan.changes.iter().filter(|file| file.last > file.after);
         needed.extend(files.filter_map(|file| {
             let mut good = plan.kept().filter(|it| it.problem.is_none() && !it.is_piped);
@@ -59,15 +61,16 @@ impl RetentionPolicy {
         }
     }
 
-    /// The plan after a `new` backup, whose pages have just been checked. `catalog` has only its cluster.
+    /// The plan after a `new` backup, whose pages have just been checked. `catalog` has only its
+    /// cluster.
     pub fn prune_after(
         &self,
         new: BackupName,
         catalog: &Catalog,
         listing: &ChangeListing,
     ) -> Result<PrunePlan> {
-        // Remove nothing if the store has lost or replaced the new backup. A newer backup is accepted instead, because its job's
-        // retention may have removed ours.
+        // Remove nothing if the store has lost or replaced the new backup. A newer backup is
+        // accepted instead, because its job's retention may have removed ours.
         if catalog.newest().is_none_or(|newest| newest.name < new) {
             let message = "no old backup was removed, because the new one cannot be read back";
             let list = Suggestion::local("backup list").operand(catalog.location().to_string());
@@ -76,7 +79,8 @@ impl RetentionPolicy {
         let mut backups = catalog.backups().to_vec();
         listing.number_histories(&mut backups);
         let mut plan = self.with_changes(self.apply(backups), listing);
-        // Always keep the new backup, because it is not the newest by name if the clock was set back.
+        // Always keep the new backup, because it is not the newest by name if the clock was set
+        // back.
         for kept in plan.backups.iter_mut().filter(|kept| kept.backup.name == new) {
             kept.reasons.push("new".to_owned());
         }
@@ -84,7 +88,8 @@ impl RetentionPolicy {
     }
 
     fn with_changes(&self, mut backups: Vec<Kept>, listing: &ChangeListing) -> PrunePlan {
-        // An archived snapshot can be brought back, so the changes after it are kept like those after a good one.
+        // An archived snapshot can be brought back, so the changes after it are kept like those
+        // after a good one.
         let mut judged = backups.clone();
         for Kept { backup, .. } in judged.iter_mut().filter(|it| it.backup.is_archived()) {
             (backup.problem, backup.failure) = (None, None);
@@ -98,7 +103,8 @@ impl RetentionPolicy {
     }
 }
 
-/// Confirms the predecessor of each kept backup that would look like a rollback once the backups before it are removed.
+/// Confirms the predecessor of each kept backup that would look like a rollback once the backups
+/// before it are removed.
 fn confirm_new_neighbours(backups: &mut [Kept]) {
     let kept = backups.iter_mut().filter(|it| !it.reasons.is_empty());
     let kept = Vec::from_iter(kept.map(|it| &mut it.backup));
@@ -117,7 +123,8 @@ fn confirm_new_neighbours(backups: &mut [Kept]) {
     }
 }
 
-/// For each snapshot that the plan removes, the same cluster's next good snapshot that the plan keeps.
+/// For each snapshot that the plan removes, the same cluster's next good snapshot that the plan
+/// keeps.
 fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
     let mut next = HashMap::new();
     let stored = plan.iter().rev().filter(|kept| !kept.backup.is_piped);
@@ -143,13 +150,14 @@ impl PrunePlan {
         kept.map(|kept| &kept.backup)
     }
 
-    /// A warning about kept backups that have a problem. Problems of backups that the policy removes anyway are ignored.
+    /// A warning about kept backups that have a problem. Problems of backups that the policy
+    /// removes anyway are ignored.
     pub fn problems(&self, catalog: &Catalog) -> Option<String> {
         catalog.problems_of(self.kept())
     }
 
-    /// Fails if the store failed to return a kept backup that is not archived, because the policy then cannot remove it, and
-    /// perhaps no older one either.
+    /// Fails if the store failed to return a kept backup that is not archived, because the policy
+    /// then cannot remove it, and perhaps no older one either.
     pub fn check_judged(&self) -> Result<()> {
         // Tolerate archived files, because Azure's lifecycle rules cannot exclude the JSON files.
         let failures = self.kept().filter_map(|backup| backup.failure.clone());
@@ -159,8 +167,8 @@ impl PrunePlan {
         }
     }
 
-    /// The kept backups whose JSON files must first record their history: the removed files may be the only ones that show a
-    /// restore of the cluster, or that rule one out.
+    /// The kept backups whose JSON files must first record their history: the removed files may be
+    /// the only ones that show a restore of the cluster, or that rule one out.
     pub fn unrecorded(&self) -> impl Iterator<Item = &Backup> {
         let removes_files = self.removed().next().is_some() || !self.changes.is_empty();
         self.kept().filter(move |backup| {

@@ -28,7 +28,8 @@ pub struct BackupRecord {
     pub endpoint: String,
     /// etcd version of that endpoint.
     pub etcd_version: String,
-    /// Revision of the snapshot. It can be higher in files that earlier releases wrote without `keys`.
+    /// Revision of the snapshot. It can be higher in files that earlier releases wrote without
+    /// `keys`.
     pub revision: i64,
     /// Number of keys; null if the snapshot was piped, uploaded, compressed or encrypted.
     pub keys: Option<u64>,
@@ -44,19 +45,24 @@ pub struct BackupRecord {
     /// Number of the cluster's history: it grows by one with each restore that was noticed.
     #[serde(default)]
     pub history: u32,
-    /// True if `history` comes from a comparison with the previous backup, or if there was none; absent otherwise.
+    /// True if `history` comes from a comparison with the previous backup, or if there was none;
+    /// absent otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub compared: bool,
-    /// Raft position just before the snapshot, used to detect a restore; null without a quorum. Earlier releases omit it.
+    /// Raft position just before the snapshot, used to detect a restore; null without a quorum.
+    /// Earlier releases omit it.
     #[serde(default)]
     pub(super) raft: Option<RaftPosition>,
-    /// Used to detect a restore that the revision and the raft position do not reveal. Earlier releases omit it.
+    /// Used to detect a restore that the revision and the raft position do not reveal. Earlier
+    /// releases omit it.
     #[serde(default)]
     pub last_writes: Option<LastWrites>,
-    /// The backup that this one continues; null for the first backup of a history, and in files of version 1.0.0.
+    /// The backup that this one continues; null for the first backup of a history, and in files of
+    /// version 1.0.0.
     #[serde(default)]
     pub predecessor: Option<Predecessor>,
-    /// Time of the last check of all pages, in UTC. Earlier releases did not record it, and checked only snapshots with `keys`.
+    /// Time of the last check of all pages, in UTC. Earlier releases did not record it, and checked
+    /// only snapshots with `keys`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checked: Option<String>,
     /// The damage that a check or a restore has found; absent without any.
@@ -89,7 +95,8 @@ pub struct Predecessor {
     pub(crate) name: String,
     /// Revision of the first backup of this history. No other history has the writes after it.
     pub(crate) history_start: i64,
-    /// Whether both backups are proven to share a history, by equal writes after `history_start` or by files between them.
+    /// Whether both backups are proven to share a history, by equal writes after `history_start` or
+    /// by files between them.
     pub(crate) is_confirmed: bool,
 }
 

@@ -1,5 +1,5 @@
-//! Jobs with retention on a bucket in memory, with random faults. The rules see only what the bucket returns, and the checks
-//! compare their plans with the recorded events.
+//! Jobs with retention on a bucket in memory, with random faults. The rules see only what the
+//! bucket returns, and the checks compare their plans with the recorded events.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -203,7 +203,8 @@ impl World<'_> {
         later.len() >= self.policy.last as usize && days.len() >= self.policy.daily as usize
     }
 
-    /// Checks a plan, and runs it up to an interruption. A job has a `new` backup, and `backup prune` none.
+    /// Checks a plan, and runs it up to an interruption. A job has a `new` backup, and
+    /// `backup prune` none.
     fn run(&mut self, plan: &PrunePlan, catalog: &Catalog, new: Option<BackupName>) {
         // A job relies on the store's confirmation, and `backup prune` on its own reading.
         let is_proven = |it: &Objects| {

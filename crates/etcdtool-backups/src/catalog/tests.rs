@@ -4,7 +4,8 @@ use etcdtool_client::base::error::{Error, Kind};
 
 use super::*;
 
-/// Each word is `HOUR:CLUSTER:REVISION:HISTORY`, perhaps with `:bad`, `:unread`, `:refused`, `:piped` or `:bare`, which has no JSON file.
+/// Each word is `HOUR:CLUSTER:REVISION:HISTORY`, perhaps with `:bad`, `:unread`, `:refused`,
+/// `:piped` or `:bare`, which has no JSON file.
 fn catalog(backups: &str) -> Catalog {
     let backup = |word: &str| {
         let fields = Vec::from_iter(word.split(':'));

@@ -1,4 +1,5 @@
-//! The good backups of one cluster. etcd stores no timestamps, but each backup links a time to a revision.
+//! The good backups of one cluster. etcd stores no timestamps, but each backup links a time to a
+//! revision.
 
 use etcdtool_client::base::error::Result;
 use etcdtool_client::cluster::Position;
@@ -42,7 +43,8 @@ pub struct ClusterSpan {
 }
 
 impl Catalog {
-    /// The time span of each cluster that has a backup that may be good, ordered by the cluster's first backup.
+    /// The time span of each cluster that has a backup that may be good, ordered by the cluster's
+    /// first backup.
     pub fn spans(&self) -> Vec<ClusterSpan> {
         let good = self.backups().iter().filter(|it| it.may_be_good());
         ClusterSpan::of(good.map(|it| (it.name.cluster, it.name.time.as_second())))
@@ -63,9 +65,10 @@ impl ClusterSpan {
     }
 }
 
-/// Chooses the cluster whose backups to use for time `at`, or for the latest state. Prefers the connected cluster if its backups
-/// had started by then. Next comes the last cluster to start by then, such as the one before a restore, unless its span overlaps
-/// another cluster's. The last resort is the connected cluster, if it has any backups.
+/// Chooses the cluster whose backups to use for time `at`, or for the latest state. Prefers the
+/// connected cluster if its backups had started by then. Next comes the last cluster to start by
+/// then, such as the one before a restore, unless its span overlaps another cluster's. The last
+/// resort is the connected cluster, if it has any backups.
 pub fn cluster_at(spans: &[ClusterSpan], connected: Option<u64>, at: Option<i64>) -> Option<u64> {
     let has_begun = |it: &&ClusterSpan| at.is_none_or(|at| it.first <= at);
     let is_alone = |span: &&ClusterSpan| {
@@ -90,8 +93,8 @@ impl Timeline {
             })
         });
         let mut times = Vec::from_iter(times);
-        // Drop a backup whose revision is below the previous one's: of two concurrent jobs, the later name can have the older
-        // state.
+        // Drop a backup whose revision is below the previous one's: of two concurrent jobs, the
+        // later name can have the older state.
         times.dedup_by(|later, earlier| {
             later.history == earlier.history && later.revision < earlier.revision
         });
@@ -115,8 +118,8 @@ impl Timeline {
         Some(Choice { chosen, earlier, next: after.first() })
     }
 
-    /// Whether the cluster was restored after `backup`, so that the same revision numbers now mean other changes. `now` is the
-    /// cluster's current position, if known.
+    /// Whether the cluster was restored after `backup`, so that the same revision numbers now mean
+    /// other changes. `now` is the cluster's current position, if known.
     pub fn is_before_restore(&self, backup: &KnownTime, now: Option<&Position>) -> bool {
         self.0.last().is_some_and(|newest| {
             newest.history != backup.history
@@ -124,7 +127,8 @@ impl Timeline {
         })
     }
 
-    /// The backups up to a Unix second. `history` limits them too, because the next history can begin in the same second.
+    /// The backups up to a Unix second. `history` limits them too, because the next history can
+    /// begin in the same second.
     #[must_use]
     pub fn until(&self, second: i64, history: Option<u32>) -> Self {
         let times = self.0.iter().filter(|it| {
@@ -146,7 +150,8 @@ impl Timeline {
         Some(first.name)
     }
 
-    /// For each history, the first snapshot at or after `revision`. It contains that revision unless it was compacted.
+    /// For each history, the first snapshot at or after `revision`. It contains that revision
+    /// unless it was compacted.
     pub fn reaching(&self, revision: i64) -> Vec<&KnownTime> {
         let times = self.0.iter();
         let mut found =
@@ -155,8 +160,8 @@ impl Timeline {
         found
     }
 
-    /// The backups since the last restore. `is_continued` is called for each of them, newest first, and returns false for a
-    /// backup that turns out to predate a restore too.
+    /// The backups since the last restore. `is_continued` is called for each of them, newest first,
+    /// and returns false for a backup that turns out to predate a restore too.
     pub fn since_last_restore(
         &self,
         mut is_continued: impl FnMut(&KnownTime) -> Result<bool>,

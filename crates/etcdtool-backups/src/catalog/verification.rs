@@ -24,8 +24,8 @@ pub enum Verdict {
 }
 
 impl Backup {
-    /// Verifies the whole snapshot. Checks its pages if they were never checked and are readable; otherwise checks only the
-    /// checksum, which needs neither a key nor a temporary file.
+    /// Verifies the whole snapshot. Checks its pages if they were never checked and are readable;
+    /// otherwise checks only the checksum, which needs neither a key nor a temporary file.
     pub fn verify(&self, location: &Location, storage: &Storage) -> Result<Verdict> {
         if self.checked.is_none() {
             let snapshot = self.snapshot(location, storage);
@@ -49,7 +49,8 @@ impl Backup {
         })
     }
 
-    /// Refines a decryption error. A damaged header looks like a wrong key, so this verifies the checksum to distinguish the two.
+    /// Refines a decryption error. A damaged header looks like a wrong key, so this verifies the
+    /// checksum to distinguish the two.
     pub fn explain(&self, error: Error, location: &Location) -> Error {
         if !lacks_key(&error) || !self.has_record {
             return error;
@@ -88,7 +89,8 @@ impl Backup {
         }
     }
 
-    /// Stores the verdict for later commands. A failed write, for example without write permission, only prints a message.
+    /// Stores the verdict for later commands. A failed write, for example without write permission,
+    /// only prints a message.
     pub fn record(&self, verdict: &Verdict, location: &Location, reporter: &Reporter) {
         let recorded = match verdict {
             Verdict::Good => location.record_check(self.name, None),
@@ -96,7 +98,8 @@ impl Backup {
             Verdict::Damaged(damage) => location.record_check(self.name, Some(damage)),
         };
         if let Err(error) = recorded {
-            // Some stores remove the old object when a write fails, so check that the JSON file still exists.
+            // Some stores remove the old object when a write fails, so check that the JSON file
+            // still exists.
             let record = self.name.record();
             if self.has_record && location.files().is_ok_and(|files| !files.contains_key(&record)) {
                 let warning =

@@ -20,7 +20,8 @@ const UNKNOWN_TTL: i64 = 60;
 
 type Built = (MappedFile, i64, Option<ReceivedRevision>);
 
-/// Whether to record a snapshot's damage in its JSON file, or only report it. Commands that only show keys write nothing.
+/// Whether to record a snapshot's damage in its JSON file, or only report it. Commands that only
+/// show keys write nothing.
 #[derive(Clone, Copy)]
 pub enum Damage {
     Record,
@@ -28,7 +29,8 @@ pub enum Damage {
 }
 
 impl Route {
-    /// Builds the database in a temporary file, and reports which state it has. Above `max_size` bytes it is compacted.
+    /// Builds the database in a temporary file, and reports which state it has. Above `max_size`
+    /// bytes it is compacted.
     pub fn open(&self, max_size: u64, damage: Damage, storage: &Storage) -> Result<Snapshot> {
         let reporter = storage.reporter();
         let base = match (self.read_base(damage, storage), &self.detour) {
@@ -68,7 +70,8 @@ impl Route {
         Ok(Snapshot::of_file(name.as_ref(), file, reporter))
     }
 
-    /// Builds the database. Also returns its revision, and the first revision beyond the target if the files contain it.
+    /// Builds the database. Also returns its revision, and the first revision beyond the target if
+    /// the files contain it.
     pub(super) fn build(&self, storage: &Storage) -> Result<Built> {
         self.extend(&self.read_base(Damage::Record, storage)?, storage)
     }
@@ -117,7 +120,8 @@ impl Route {
                 }
                 append(&revision, &mut extension).map_err(|it| self.failed(it.into()))?;
             }
-            // Drop ended leases only after the whole file, because they may still have been alive at a target within it.
+            // Drop ended leases only after the whole file, because they may still have been alive
+            // at a target within it.
             for (lease, _) in ended {
                 extension.keep_lease(lease, false);
             }
@@ -151,7 +155,8 @@ impl Route {
 }
 
 fn append(revision: &ReceivedRevision, extension: &mut Extension) -> std::io::Result<()> {
-    // A watch of all keys delivers a revision's events in database order, so the index is the sub-revision.
+    // A watch of all keys delivers a revision's events in database order, so the index is the
+    // sub-revision.
     for (sub, event) in (0..).zip(&revision.events) {
         let Some(kv) = &event.kv else { continue };
         extension.add(&Record {

@@ -16,7 +16,8 @@ const FORMAT: &[u8] = b"etcdtool-changes ";
 /// The format version, with its newline. Increase it when an older release would misread the file.
 const VERSION: &[u8] = b"1\n";
 
-/// The message in a change file. The first fields repeat the file name, because encryption does not protect the name.
+/// The message in a change file. The first fields repeat the file name, because encryption does not
+/// protect the name.
 #[derive(Clone, PartialEq, Message)]
 pub struct Content {
     #[prost(uint64, tag = "1")]
@@ -30,13 +31,16 @@ pub struct Content {
     /// The time of the snapshot that the file names, in Unix seconds; 0 for none.
     #[prost(int64, tag = "5")]
     snapshot: i64,
-    /// Each is a [`ReceivedRevision`]. Decoded ones need ten times the memory, so only one is decoded at a time.
+    /// Each is a [`ReceivedRevision`]. Decoded ones need ten times the memory, so only one is
+    /// decoded at a time.
     #[prost(bytes = "bytes", repeated, tag = "6")]
     revisions: Vec<Bytes>,
-    /// The granted TTLs of the leases in the events, for the leases that still existed at the lookup.
+    /// The granted TTLs of the leases in the events, for the leases that still existed at the
+    /// lookup.
     #[prost(btree_map = "int64, int64", tag = "7")]
     pub ttls: BTreeMap<i64, i64>,
-    /// The changes in the cluster's list of leases: the time to live of a new one, and 0 for one that has ended.
+    /// The changes in the cluster's list of leases: the time to live of a new one, and 0 for one
+    /// that has ended.
     #[prost(btree_map = "int64, int64", tag = "8")]
     pub listed: BTreeMap<i64, i64>,
 }
@@ -53,10 +57,12 @@ pub(super) struct SavedLeases {
 pub struct ReceivedRevision {
     #[prost(int64, tag = "1")]
     pub revision: i64,
-    /// When the revision was received, or an earlier time at which the cluster is known to have had it.
+    /// When the revision was received, or an earlier time at which the cluster is known to have had
+    /// it.
     #[prost(int64, tag = "2")]
     pub time: i64,
-    /// For a revision that was received late, the earliest time at which it can have been written; 0 otherwise.
+    /// For a revision that was received late, the earliest time at which it can have been written;
+    /// 0 otherwise.
     #[prost(int64, tag = "3")]
     pub late_since: i64,
     #[prost(message, repeated, tag = "4")]
@@ -75,7 +81,8 @@ impl Content {
         }
     }
 
-    /// Decodes a change file. Returns `None` if it has a newer format, and an error with the reason if it is damaged.
+    /// Decodes a change file. Returns `None` if it has a newer format, and an error with the reason
+    /// if it is damaged.
     pub fn parse(
         file: &ChangeFile,
         bytes: Bytes,
@@ -111,7 +118,8 @@ impl Content {
     }
 }
 
-/// A revision's events in encoded form. Decoded events need ten times the memory and keep the connection's buffers alive.
+/// A revision's events in encoded form. Decoded events need ten times the memory and keep the
+/// connection's buffers alive.
 #[derive(Default)]
 pub struct EncodedEvents(Vec<u8>);
 
@@ -120,8 +128,8 @@ impl EncodedEvents {
         prost::encoding::message::encode(4, event, &mut self.0);
     }
 
-    /// Computes the [`ChangeFile::fingerprint`]. `hides_values` is for encrypted files: their names are readable, so the hash
-    /// must not confirm a guessed value.
+    /// Computes the [`ChangeFile::fingerprint`]. `hides_values` is for encrypted files: their names
+    /// are readable, so the hash must not confirm a guessed value.
     pub fn fingerprint(&self, hides_values: bool) -> u32 {
         let (mut rest, mut hash) = (self.0.as_slice(), digest::Context::new(&SHA256));
         while rest.split_off_first().is_some()

@@ -1,4 +1,5 @@
-//! Records that a check found a change file damaged, so that code that reads only file names can see the damage.
+//! Records that a check found a change file damaged, so that code that reads only file names can
+//! see the damage.
 //!
 //! The record is an empty file beside the damaged one, whose revisions then count as a gap.
 

@@ -1,4 +1,5 @@
-//! Lists, reads and writes change files. They are in a separate folder, which earlier releases do not read.
+//! Lists, reads and writes change files. They are in a separate folder, which earlier releases do
+//! not read.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};
@@ -78,7 +79,8 @@ impl ChangeFolder {
         Ok(files_with_damage(names))
     }
 
-    /// Lists the files whose names begin with one of the sorted prefixes `starts`. In a directory, it lists all files.
+    /// Lists the files whose names begin with one of the sorted prefixes `starts`. In a directory,
+    /// it lists all files.
     pub(super) fn list_some(&self, starts: &[String]) -> Result<Vec<ChangeFile>> {
         let Location::Bucket(bucket) = &self.changes else {
             return self.list();
@@ -107,8 +109,8 @@ impl ChangeFolder {
         }
     }
 
-    /// Removes files, oldest first, because the store's object lock expires in that order and an interruption then leaves no
-    /// hole.
+    /// Removes files, oldest first, because the store's object lock expires in that order and an
+    /// interruption then leaves no hole.
     pub fn remove(&self, files: &[ChangeFile]) -> Result<()> {
         files.chunks(AT_ONCE).try_for_each(|files| {
             let removed = at_once(files, |file| {

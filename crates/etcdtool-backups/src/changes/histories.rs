@@ -1,4 +1,5 @@
-//! Groups change files into histories, using only their names. A restored cluster can keep its ID, and reuses revisions.
+//! Groups change files into histories, using only their names. A restored cluster can keep its ID,
+//! and reuses revisions.
 
 use std::collections::HashSet;
 
@@ -50,7 +51,8 @@ impl Changes {
     /// The file before this one in its history.
     fn before(&self, node: &Node) -> Option<&Node> {
         match node.parent {
-            // A follower cannot verify a link across missing revisions, so the snapshots can still show a restore there.
+            // A follower cannot verify a link across missing revisions, so the snapshots can still
+            // show a restore there.
             Some(parent) => self.node(parent).filter(|parent| {
                 parent.file.last == node.file.after || !self.backups_show_restore(parent, node)
             }),
@@ -58,21 +60,23 @@ impl Changes {
         }
     }
 
-    /// The preceding file, if a follower started a new chain at exactly its last revision. That happens when the revision has
-    /// only deletions and is compacted, so it cannot be verified. Both chains are shown together, with a warning, but never
-    /// restored together.
+    /// The preceding file, if a follower started a new chain at exactly its last revision. That
+    /// happens when the revision has only deletions and is compacted, so it cannot be verified.
+    /// Both chains are shown together, with a warning, but never restored together.
     fn before_resumption(&self, node: &Node) -> Option<&Node> {
         let before = self.node(self.index_of(node.file.id)?.checked_sub(1)?)?;
         (node.file.resumes(&before.file) && !self.is_restored_between(before, node))
             .then_some(before)
     }
 
-    /// Whether the file names or the backups show a restore between `last` and `first`, which has no parent.
+    /// Whether the file names or the backups show a restore between `last` and `first`, which has
+    /// no parent.
     fn is_restored_between(&self, last: &Node, first: &Node) -> bool {
         first.file.start().has_left(&last.file.position()) || self.backups_show_restore(last, first)
     }
 
-    /// Whether the only sign of a restore between two files is that the cluster has overtaken an abandoned history.
+    /// Whether the only sign of a restore between two files is that the cluster has overtaken an
+    /// abandoned history.
     fn is_rollback_assumed(&self, last: &Node, first: &Node) -> bool {
         let (before, after) = (last.file.position(), first.file.start());
         let mut ends = self.abandoned_positions().into_iter();
@@ -81,7 +85,8 @@ impl Changes {
 
     /// Whether the backups put two files into different histories.
     fn backups_show_restore(&self, last: &Node, first: &Node) -> bool {
-        // The snapshot that reveals a restore is named only after the new history's first file, so search forwards.
+        // The snapshot that reveals a restore is named only after the new history's first file, so
+        // search forwards.
         let mut later = self.nodes.iter().skip_while(|it| it.file.id != first.file.id);
         let history = later.find_map(|it| self.snapshot_of(it)).map(|it| it.history);
         self.history_of(last).is_some_and(|it| Some(it) < history)
@@ -140,7 +145,8 @@ impl Changes {
         route: &Route,
         position: Option<&Position>,
     ) -> Option<ChangeFile> {
-        // With two followers, the newest file may belong to the other follower, so compare times and not links.
+        // With two followers, the newest file may belong to the other follower, so compare times
+        // and not links.
         let present = self.present_lineage(position);
         if present.files.first().is_some_and(|it| it.until <= route.end.until) {
             return None;

@@ -55,8 +55,8 @@ pub struct SavedEvents {
 }
 
 impl SavedEvents {
-    /// Returns the first revision received at or after Unix second `at`, or the revision after the end of `route` if there is
-    /// none. `route` must be the route to `at`.
+    /// Returns the first revision received at or after Unix second `at`, or the revision after the
+    /// end of `route` if there is none. `route` must be the route to `at`.
     pub fn first_since(&self, at: i64, route: &Route) -> i64 {
         let mut receipts = self.receipts.range(..=route.end.last);
         let first = receipts.find(|(_, it)| it.time >= at.saturating_mul(1000));
@@ -72,8 +72,8 @@ fn warn_of_gap(after: i64, last: i64, reason: &str, reporter: &Reporter) {
 }
 
 impl Lineage {
-    /// Warns about gaps and unverified links after revision `after`. Unless `has_start` is set, also warns about the files that
-    /// were left out before this history.
+    /// Warns about gaps and unverified links after revision `after`. Unless `has_start` is set,
+    /// also warns about the files that were left out before this history.
     pub fn warn(&self, after: i64, has_start: bool, reporter: &Reporter) {
         if let Some((file, is_restored)) = self.left_out.filter(|_| !has_start) {
             let verb = if is_restored { "was" } else { "may have been" };
@@ -113,8 +113,8 @@ impl Lineage {
         Some(file.until / 1000 - 1)
     }
 
-    /// Where to start reading for `revision`: the last snapshot up to it with the files after that snapshot, or else the first
-    /// snapshot with all files.
+    /// Where to start reading for `revision`: the last snapshot up to it with the files after that
+    /// snapshot, or else the first snapshot with all files.
     pub fn start_for(&self, revision: i64) -> Option<(&Address, Self)> {
         match self.snapshots.iter().rfind(|(own, _)| *own <= revision) {
             Some((revision, address)) => Some((address, self.after(*revision))),
@@ -122,8 +122,8 @@ impl Lineage {
         }
     }
 
-    /// A revision that was certainly received before Unix second `at`, to which `route` leads. A file can contain revisions newer
-    /// than its own time, so this goes back two confirmed files.
+    /// A revision that was certainly received before Unix second `at`, to which `route` leads. A
+    /// file can contain revisions newer than its own time, so this goes back two confirmed files.
     pub fn revision_before(&self, at: i64, route: &Route) -> i64 {
         let pairs = self.files.iter().zip(self.files.iter().skip(1));
         let mut confirmed = pairs.rev().filter(|(before, file)| {
@@ -158,8 +158,8 @@ impl Lineage {
         self.file_with(revision).is_some()
     }
 
-    /// Passes each change of the range to `handle`, the oldest first. A damaged or removed file is a gap, with a warning.
-    /// Returns whether there was one.
+    /// Passes each change of the range to `handle`, the oldest first. A damaged or removed file is
+    /// a gap, with a warning. Returns whether there was one.
     pub fn each(
         &self,
         range: &KeyRange,
@@ -177,7 +177,8 @@ impl Lineage {
                         Receipt { time: revision.time, is_late: revision.late_since != 0 };
                     for mut event in revision.events {
                         if let Some(kv) = event.kv.take().filter(|it| range.contains(&it.key)) {
-                            // Copy the key and the value, because a slice would keep the whole file in memory.
+                            // Copy the key and the value, because a slice would keep the whole file
+                            // in memory.
                             event.kv = Some(KeyValue::from(Pair::from(&kv)));
                             handle(event, receipt)?;
                         }

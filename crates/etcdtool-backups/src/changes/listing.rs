@@ -13,7 +13,8 @@ use crate::catalog::Catalog;
 /// In seconds.
 const HOUR: i64 = 3600;
 const DAY: i64 = 24 * HOUR;
-/// If a time range needs more prefix requests than this, a coarser prefix is used, or else all names are listed.
+/// If a time range needs more prefix requests than this, a coarser prefix is used, or else all
+/// names are listed.
 const MAX_REQUESTS: i64 = 24;
 
 impl ChangeListing {
@@ -22,9 +23,9 @@ impl ChangeListing {
         Self::read(ChangeFolder::of(catalog.location()), is_followed(catalog))
     }
 
-    /// Lists only the files needed for the state at Unix second `at`, because a store takes about a second per 10,000 names.
-    /// Falls back to a full listing unless the location has one history and the nearby files form a single chain that reaches
-    /// `at`.
+    /// Lists only the files needed for the state at Unix second `at`, because a store takes about a
+    /// second per 10,000 names. Falls back to a full listing unless the location has one history
+    /// and the nearby files form a single chain that reaches `at`.
     pub fn around(catalog: &Catalog, at: i64) -> Result<Self> {
         let histories = catalog.backups().iter().map(|it| (it.name.cluster, it.history));
         let histories = Vec::from_iter(BTreeSet::from_iter(histories));
@@ -49,15 +50,18 @@ impl ChangeListing {
 }
 
 fn is_followed(catalog: &Catalog) -> bool {
-    // Also look for the folder, because a lifecycle rule removes the marker file first, as the oldest object.
+    // Also look for the folder, because a lifecycle rule removes the marker file first, as the
+    // oldest object.
     let names = [MARKER_FILE, FOLDER, &format!("{FOLDER}/")];
     names.iter().any(|name| catalog.has_file(name))
 }
 
-/// Returns the name prefixes (hours or days) of the change files needed to restore Unix second `at`.
+/// Returns the name prefixes (hours or days) of the change files needed to restore Unix second
+/// `at`.
 ///
-/// The range starts three snapshots before `at`, because a snapshot may first appear in a change file's name long after the
-/// snapshot began, and because a damaged snapshot requires a fallback to the previous one.
+/// The range starts three snapshots before `at`, because a snapshot may first appear in a change
+/// file's name long after the snapshot began, and because a damaged snapshot requires a fallback to
+/// the previous one.
 fn starts_around(catalog: &Catalog, at: i64) -> Option<Vec<String>> {
     let good = catalog.backups().iter().rev().filter(|it| it.problem.is_none() && !it.is_piped);
     let first = good.filter(|it| it.name.is_until(Some(at))).take(3).last();

@@ -1,8 +1,10 @@
-//! The files of `backup follow`: changes of keys that continue snapshots. docs/formats.md describes the format.
+//! The files of `backup follow`: changes of keys that continue snapshots. docs/formats.md describes
+//! the format.
 //!
-//! Revisions and IDs do not identify a history, since a restored cluster reuses them. So each file names the file before it, and
-//! some files name a snapshot. A follower writes such a link only after it has verified that the history is the same, and readers
-//! combine only linked files. Each follower writes its own branch.
+//! Revisions and IDs do not identify a history, since a restored cluster reuses them. So each file
+//! names the file before it, and some files name a snapshot. A follower writes such a link only
+//! after it has verified that the history is the same, and readers combine only linked files. Each
+//! follower writes its own branch.
 
 mod build;
 mod content;
@@ -69,7 +71,8 @@ pub struct Changes {
 /// A change file with its links. The `usize` fields are indexes into the vectors of [`Changes`].
 struct Node {
     file: ChangeFile,
-    /// The sort key for files and snapshots: the file's `until`, raised above its parent's `time` if the clock was set back.
+    /// The sort key for files and snapshots: the file's `until`, raised above its parent's `time`
+    /// if the clock was set back.
     time: i64,
     /// The parent file, if it is in the listing.
     parent: Option<usize>,
@@ -77,8 +80,8 @@ struct Node {
     previous: Option<usize>,
     /// The backup that the file names, if that backup is good and all changes since it exist.
     snapshot: Option<usize>,
-    /// The nearest file with a `snapshot`, starting at this one and following `previous`. Without it, the file cannot be
-    /// restored.
+    /// The nearest file with a `snapshot`, starting at this one and following `previous`. Without
+    /// it, the file cannot be restored.
     base: Option<usize>,
 }
 
@@ -92,14 +95,16 @@ pub struct Period {
 }
 
 impl Period {
-    /// The first and the last whole second. If the period contains no whole second, the first is after the last.
+    /// The first and the last whole second. If the period contains no whole second, the first is
+    /// after the last.
     pub fn seconds(&self) -> (i64, i64) {
         ((self.from + 999) / 1000, self.to / 1000)
     }
 }
 
 impl Changes {
-    /// Links the files of a cluster. Files from the future are left out: they would hide that a follower has stopped.
+    /// Links the files of a cluster. Files from the future are left out: they would hide that a
+    /// follower has stopped.
     pub fn new(listing: &ChangeListing, backups: &[Backup], cluster: u64) -> Self {
         let latest = (listing.time + MAX_CLOCK_DIFFERENCE) * 1000;
         let files = listing.files.iter().filter(|file| file.cluster == cluster);
@@ -115,7 +120,8 @@ impl Changes {
             backups: backups.cloned().collect(),
         };
         let ids = HashSet::<u64>::from_iter(files.iter().map(|file| file.id));
-        // After the clock was set back, a file can sort before its parent, so hold it back until the parent is linked.
+        // After the clock was set back, a file can sort before its parent, so hold it back until
+        // the parent is linked.
         let (mut indexes, mut waiting) = (HashMap::new(), HashMap::<u64, Vec<_>>::new());
         for file in files {
             if ids.contains(&file.parent) && !indexes.contains_key(&file.parent) {
@@ -209,7 +215,8 @@ impl Changes {
         self.nodes.is_empty()
     }
 
-    /// The times that can be restored, the oldest first. A clock that was set back begins a new period.
+    /// The times that can be restored, the oldest first. A clock that was set back begins a new
+    /// period.
     pub fn periods(&self) -> Vec<Period> {
         let jumps = self.nodes.iter().enumerate();
         let jumps = jumps.filter_map(|(index, node)| self.set_back_from(node).and(Some(index)));
@@ -228,8 +235,8 @@ impl Changes {
             }
             is_joined
         });
-        // Start no earlier than the first backup, because a restore needs a backup from before its target, and a backup's name
-        // can be ahead of the clock.
+        // Start no earlier than the first backup, because a restore needs a backup from before its
+        // target, and a backup's name can be ahead of the clock.
         let first = self.snapshots().next().map_or(0, |(second, _)| second * 1000);
         Vec::from_iter(
             spans.into_iter().map(|(_, period)| Period { from: period.from.max(first), ..period }),
@@ -247,8 +254,8 @@ impl Changes {
         ))
     }
 
-    /// Whether a stored file cannot be restored, because it, its snapshot or an earlier file is missing or damaged. False if the
-    /// listing is inconclusive.
+    /// Whether a stored file cannot be restored, because it, its snapshot or an earlier file is
+    /// missing or damaged. False if the listing is inconclusive.
     pub fn is_broken_at(&self, id: u64) -> bool {
         let Some(index) = self.nodes.iter().rposition(|node| node.file.id == id) else {
             return !self.future.contains(&id);

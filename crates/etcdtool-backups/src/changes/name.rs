@@ -1,4 +1,5 @@
-//! The name of a change file. It holds everything needed to choose files and to resume, so neither needs a private key.
+//! The name of a change file. It holds everything needed to choose files and to resume, so neither
+//! needs a private key.
 
 use std::fmt;
 
@@ -12,17 +13,18 @@ const EXTENSION: &str = ".changes";
 const NO_SNAPSHOT: &str = "none";
 /// Added to the parent's `until` to give a file's `until` if no later time was confirmed.
 pub(super) const UNCONFIRMED: i64 = 1;
-/// Like [`UNCONFIRMED`], for a file with revisions that were received late. This offset is the only way for readers without a
-/// private key to detect an outage.
+/// Like [`UNCONFIRMED`], for a file with revisions that were received late. This offset is the only
+/// way for readers without a private key to detect an outage.
 pub(super) const RECEIVED_LATE: i64 = 2;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChangeFile {
-    /// Unix milliseconds. All revisions that were made before then are in this file or in earlier ones. It is before the
-    /// parent's only if the clock was set back.
+    /// Unix milliseconds. All revisions that were made before then are in this file or in earlier
+    /// ones. It is before the parent's only if the clock was set back.
     pub until: i64,
     pub cluster: u64,
-    /// The file contains the revisions after `after` up to `last`. The two are equal in a heartbeat file, which has no revisions.
+    /// The file contains the revisions after `after` up to `last`. The two are equal in a heartbeat
+    /// file, which has no revisions.
     pub after: i64,
     pub last: i64,
     /// The `id` of the file before it; 0 at the start of a history.
@@ -31,12 +33,13 @@ pub struct ChangeFile {
     pub id: u64,
     /// A short hash of the events of revision `last`; 0 if they are unknown.
     pub fingerprint: u32,
-    /// A lower bound of (raft index - revision). That difference never decreases within one history, so a drop reveals a restore.
+    /// A lower bound of (raft index - revision). That difference never decreases within one
+    /// history, so a drop reveals a restore.
     pub surplus: i64,
     /// A snapshot of the same history that was complete before `until`.
     pub snapshot: Option<BackupName>,
-    /// The auth marker, a number that changes whenever users or roles change: the snapshot's if the file names one, otherwise the
-    /// cluster's. 0 if unknown.
+    /// The auth marker, a number that changes whenever users or roles change: the snapshot's if the
+    /// file names one, otherwise the cluster's. 0 if unknown.
     pub auth_marker: u64,
     pub form: Form,
     /// Whether a check has found damage. This is stored in a separate file; see `damage.rs`.
@@ -59,13 +62,14 @@ impl ChangeFile {
         }
     }
 
-    /// The position at which a history's first file begins. The follower has verified no link to an earlier file, so the lower
-    /// bound of the surplus can also serve as the upper bound.
+    /// The position at which a history's first file begins. The follower has verified no link to an
+    /// earlier file, so the lower bound of the surplus can also serve as the upper bound.
     pub(super) fn start(&self) -> Position {
         Position { revision: self.after, max_surplus: Some(self.surplus), ..self.position() }
     }
 
-    /// Whether this file starts a new chain at the last revision of `before`, with no evidence of different events there.
+    /// Whether this file starts a new chain at the last revision of `before`, with no evidence of
+    /// different events there.
     pub(super) fn resumes(&self, before: &Self) -> bool {
         let are_marked = ![before.fingerprint, self.fingerprint].contains(&0);
         let has_other_events =

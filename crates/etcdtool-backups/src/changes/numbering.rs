@@ -26,7 +26,8 @@ impl Catalog {
         self.backups().iter().rfind(|it| is_known(it))
     }
 
-    /// The newest recorded sample of last writes in the current history, and the backup that has it.
+    /// The newest recorded sample of last writes in the current history, and the backup that has
+    /// it.
     pub fn last_writes(&self) -> Option<(BackupName, &LastWrites)> {
         let history = self.last_known()?.history;
         let backups = self.backups().iter().rev();
@@ -34,9 +35,9 @@ impl Catalog {
         backups.find_map(|backup| Some((backup.name, backup.last_writes.as_ref()?)))
     }
 
-    /// Decides whether a new backup continues the current history or starts a new one. The catalog must hold one cluster's recent
-    /// backups, and both it and `changes` must have been read before `now`. `writes` is the new snapshot's sample of the
-    /// revisions in [`Catalog::last_writes`].
+    /// Decides whether a new backup continues the current history or starts a new one. The catalog
+    /// must hold one cluster's recent backups, and both it and `changes` must have been read before
+    /// `now`. `writes` is the new snapshot's sample of the revisions in [`Catalog::last_writes`].
     pub fn next_history(
         &self,
         changes: Option<&Changes>,
@@ -60,8 +61,8 @@ impl Catalog {
                 "{evidence}: {QUESTION}, or does another cluster have the same ID? {CONSEQUENCE}"
             ))
         });
-        // A cluster that was restored from the last snapshot is not behind that snapshot, so compare it with the later changes
-        // too.
+        // A cluster that was restored from the last snapshot is not behind that snapshot, so
+        // compare it with the later changes too.
         let by_changes = || {
             let since = last.or(self.backups().last())?.name;
             let left = changes?.files_since(since).filter(|file| now.has_left(&file.position()));
@@ -103,7 +104,8 @@ fn is_known(backup: &Backup) -> bool {
     backup.problem.is_none() || backup.has_revision_with_problem()
 }
 
-/// What a new backup records about the `last` one, which it continues. `writes` are as in [`Catalog::next_history`].
+/// What a new backup records about the `last` one, which it continues. `writes` are as in
+/// [`Catalog::next_history`].
 fn as_predecessor(last: &Backup, writes: Option<&LastWrites>) -> Option<Predecessor> {
     let recorded_start = last.predecessor.as_ref().map(|it| it.history_start);
     let history_start = recorded_start.or(last.revision)?;
@@ -123,7 +125,8 @@ impl Changes {
         breaks(&files).map(|(last, _)| last.position()).collect()
     }
 
-    /// The files after a backup. Files from the same second are excluded, because they may predate it.
+    /// The files after a backup. Files from the same second are excluded, because they may predate
+    /// it.
     fn files_since(&self, backup: BackupName) -> impl Iterator<Item = ChangeFile> {
         let files = self.nodes.iter().map(|node| node.file);
         files.filter(move |file| file.until / 1000 > backup.time.as_second())
@@ -131,8 +134,9 @@ impl Changes {
 }
 
 impl ChangeListing {
-    /// Corrects the history numbers using a follower's files: an unbroken chain of files rules out a rollback, and a new chain
-    /// shows a restore that no position shows. The backups are sorted by name.
+    /// Corrects the history numbers using a follower's files: an unbroken chain of files rules out
+    /// a rollback, and a new chain shows a restore that no position shows. The backups are sorted
+    /// by name.
     pub(crate) fn number_histories(&self, backups: &mut [Backup]) {
         let chained = self.chained_snapshots();
         if !chained.is_empty() {
@@ -150,7 +154,8 @@ impl ChangeListing {
         }
     }
 
-    /// Maps each snapshot to the previous one, if a chain of change files connects the two with no missing revisions.
+    /// Maps each snapshot to the previous one, if a chain of change files connects the two with no
+    /// missing revisions.
     fn chained_snapshots(&self) -> BTreeMap<BackupName, BackupName> {
         // The latest snapshot in each chain, keyed by a file's ID and last revision.
         let mut latest = HashMap::<(u64, i64), BackupName>::new();
@@ -166,25 +171,28 @@ impl ChangeListing {
     }
 }
 
-/// The last file of each history and the first file of the next one, among the files of one cluster.
+/// The last file of each history and the first file of the next one, among the files of one
+/// cluster.
 fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFile)> {
     let parents = HashSet::<u64>::from_iter(files.iter().map(|file| file.parent));
     let pairs = files.iter().zip(files.iter().skip(1));
-    // Two followers that start together also share no file. That is no break, because both chains continue.
+    // Two followers that start together also share no file. That is no break, because both chains
+    // continue.
     pairs.filter(move |(last, first)| {
         first.parent == 0 && !parents.contains(&last.id) && !first.resumes(last)
     })
 }
 
-/// Renumbers the backups so that those after `first`, the new history's first file, differ from those before `last`, the old
-/// history's last file. Backups in between could belong to either history, so they get their own number.
+/// Renumbers the backups so that those after `first`, the new history's first file, differ from
+/// those before `last`, the old history's last file. Backups in between could belong to either
+/// history, so they get their own number.
 fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) {
     let before = |second| backups.partition_point(|it| it.name.time.as_second() < second);
     let new = before(first.until / 1000);
     let unclear = before(last.until / 1000 + 1).min(new);
     let old = unclear.checked_sub(1).and_then(|index| backups.get(index));
-    // Require a raft position, because followers of earlier releases also started a new chain when they could not verify a
-    // revision.
+    // Require a raft position, because followers of earlier releases also started a new chain when
+    // they could not verify a revision.
     let is_missed = old
         .zip(backups.get(new))
         .is_some_and(|(old, new)| old.history == new.history && new.raft.is_some());

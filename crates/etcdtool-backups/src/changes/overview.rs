@@ -1,4 +1,5 @@
-//! For a location with several histories, describes which one a command reads and how to select the others.
+//! For a location with several histories, describes which one a command reads and how to select the
+//! others.
 
 use etcdtool_client::base::time::date_and_time;
 
@@ -23,8 +24,8 @@ pub enum Selection {
 type Span<'a> = (&'a Backup, &'a Backup);
 
 impl Catalog {
-    /// Describes the history that is read and how to select the others; empty if there is no other. `read` is a backup of the
-    /// history that is read, if it has one.
+    /// Describes the history that is read and how to select the others; empty if there is no other.
+    /// `read` is a backup of the history that is read, if it has one.
     pub fn describe_histories(
         &self,
         listing: &ChangeListing,

@@ -1,4 +1,5 @@
-//! Checks change files: each file by itself, and the files between two snapshots against the later snapshot.
+//! Checks change files: each file by itself, and the files between two snapshots against the later
+//! snapshot.
 
 use std::collections::HashSet;
 
@@ -23,8 +24,8 @@ struct Findings {
 }
 
 impl Changes {
-    /// Checks the changes that lead to these backups of a cluster, and all later ones, and records the damage. Returns the
-    /// problems; an error means that there is no result.
+    /// Checks the changes that lead to these backups of a cluster, and all later ones, and records
+    /// the damage. Returns the problems; an error means that there is no result.
     pub fn check(
         catalog: &Catalog,
         cluster: u64,
@@ -124,7 +125,8 @@ impl Changes {
         Ok(found)
     }
 
-    /// The files starting at the last named snapshot before `backups`. Empty if all files are older than the backups.
+    /// The files starting at the last named snapshot before `backups`. Empty if all files are older
+    /// than the backups.
     fn nodes_since(&self, backups: &[Backup]) -> Vec<&Node> {
         let oldest = backups.iter().map(|it| it.name).min().unwrap_or_default();
         let newest = self.nodes.last();
@@ -137,7 +139,8 @@ impl Changes {
         Vec::from_iter(self.nodes.iter().filter(|it| it.time >= start))
     }
 
-    /// Checks that the previous snapshot plus the saved changes equals the snapshot `next`. Skipped if no changes lead to it.
+    /// Checks that the previous snapshot plus the saved changes equals the snapshot `next`. Skipped
+    /// if no changes lead to it.
     fn prove(
         &self,
         end: usize,
@@ -174,8 +177,8 @@ impl Changes {
         Ok(())
     }
 
-    /// The file before the missing parent of a node. Retention removes only the oldest files of a history, so an earlier file
-    /// without a successor shows a loss.
+    /// The file before the missing parent of a node. Retention removes only the oldest files of a
+    /// history, so an earlier file without a successor shows a loss.
     pub(super) fn before_loss(&self, node: &Node) -> Option<&Node> {
         if node.parent.is_some() || node.file.parent == 0 || self.future.contains(&node.file.parent)
         {

@@ -24,7 +24,8 @@ pub struct RestorePlan {
 }
 
 impl<'a> ChosenBackup<'a> {
-    /// Chooses the backup; `None` if there is no good one. Fails if a better one may exist, or if the cluster is ambiguous.
+    /// Chooses the backup; `None` if there is no good one. Fails if a better one may exist, or if
+    /// the cluster is ambiguous.
     pub fn of(catalog: &'a Catalog, at: Option<i64>) -> Result<Option<Self>> {
         let timeline = catalog.restorable(at)?;
         let choice = timeline.last_before(None);
@@ -40,7 +41,8 @@ impl<'a> ChosenBackup<'a> {
         }))
     }
 
-    /// Plans the restore of `target`. `changes` must belong to the backup's cluster. Fails if the target is in a gap.
+    /// Plans the restore of `target`. `changes` must belong to the backup's cluster. Fails if the
+    /// target is in a gap.
     pub fn plan(&self, changes: &Changes, target: Target) -> Result<RestorePlan> {
         let (name, revision) = (self.backup.name, self.backup.revision.unwrap_or_default());
         let route = changes.route(target)?;
@@ -82,8 +84,8 @@ impl<'a> ChosenBackup<'a> {
                 last.choice()
             ));
         }
-        // Only warn, because the names do not show whether the snapshot is older than the last changes or comes from a restored
-        // cluster.
+        // Only warn, because the names do not show whether the snapshot is older than the last
+        // changes or comes from a restored cluster.
         if let Some(file) = changes.last_file_after(name)
             && route.is_none()
             && is_latest
@@ -94,7 +96,8 @@ impl<'a> ChosenBackup<'a> {
                 file.last, file.id
             ));
         }
-        // A follower that missed both a restore and its rollback continues its old chain, so point to those files.
+        // A follower that missed both a restore and its rollback continues its old chain, so point
+        // to those files.
         if let Some(file) = self.before_restore.and_then(|before| changes.last_file_after(before))
             && route.is_none()
             && is_latest

@@ -12,17 +12,20 @@ const KEY: &str = "the encryption key has changed";
 const USERS: &str = "users or roles have changed";
 /// In milliseconds.
 const HOUR: i64 = 3_600_000;
-/// Extra time, in milliseconds, to keep a file that has no successor yet, such as a follower's last file.
+/// Extra time, in milliseconds, to keep a file that has no successor yet, such as a follower's last
+/// file.
 const GRACE: i64 = 600_000;
-/// The `--keep-changes` period is split into this many parts, each of which keeps a snapshot. Otherwise the kept changes would
-/// always start at the same snapshot, and none could be removed.
+/// The `--keep-changes` period is split into this many parts, each of which keeps a snapshot.
+/// Otherwise the kept changes would always start at the same snapshot, and none could be removed.
 const PARTS: i64 = 7;
 
 impl Changes {
-    /// Returns the change files to remove, and updates `plan` to keep the snapshots that the remaining files need.
+    /// Returns the change files to remove, and updates `plan` to keep the snapshots that the
+    /// remaining files need.
     ///
-    /// By default, each history keeps the changes since its oldest kept snapshot. With a `limit`, the changes in that time window
-    /// are kept instead, plus the earlier ones back to the last snapshot before the window.
+    /// By default, each history keeps the changes since its oldest kept snapshot. With a `limit`,
+    /// the changes in that time window are kept instead, plus the earlier ones back to the last
+    /// snapshot before the window.
     pub fn retain(
         listing: &ChangeListing,
         plan: &mut [Kept],
@@ -45,20 +48,23 @@ impl Changes {
         plan: &mut [Kept],
         limit: Option<Duration>,
     ) -> Vec<ChangeFile> {
-        // The limit counts from the latest state that can be restored, so that it never removes that one.
+        // The limit counts from the latest state that can be restored, so that it never removes
+        // that one.
         let restorable = self.nodes.iter().rfind(|node| node.base.is_some());
         let Some(newest) = restorable.or(self.nodes.last()) else {
             return Vec::new();
         };
         let mut plan =
             Vec::from_iter(plan.iter_mut().filter(|it| it.backup.name.cluster == cluster));
-        // Keep all files if the store failed to return a backup, because that snapshot may be the only base for some changes.
+        // Keep all files if the store failed to return a backup, because that snapshot may be the
+        // only base for some changes.
         let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
         let starts = self.starts(&plan);
         let period = limit.map(|limit| i64::try_from(limit.as_millis()).unwrap_or(i64::MAX));
         let limit = period.map(|period| newest.time.saturating_sub(period));
         let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
-        // A file covers the time since the previous file's end, so keep the previous file of each recent one too.
+        // A file covers the time since the previous file's end, so keep the previous file of each
+        // recent one too.
         let recent = self.nodes.iter().filter(|node| Some(node.time) > limit);
         let before_recent = HashSet::<usize>::from_iter(recent.filter_map(|node| node.previous));
         let is_wanted = |index: usize, node: &Node| {
@@ -112,8 +118,9 @@ impl Changes {
         Vec::from_iter(old.map(|(_, it)| it.file))
     }
 
-    /// Given two consecutive snapshots with kept change files between them, adds any reasons to keep them to `needed`. `indexes`
-    /// are the indexes of the change files that name the two snapshots.
+    /// Given two consecutive snapshots with kept change files between them, adds any reasons to
+    /// keep them to `needed`. `indexes` are the indexes of the change files that name the two
+    /// snapshots.
     fn keep_further_start(
         &self,
         indexes: (usize, usize),
@@ -124,15 +131,16 @@ impl Changes {
             return;
         };
         let is_in_one = |part: i64| before.file.until / part == node.file.until / part;
-        // Change files do not contain users and roles, so keep a snapshot when they change, but at most one per hour to limit
-        // space.
+        // Change files do not contain users and roles, so keep a snapshot when they change, but at
+        // most one per hour to limit space.
         if before.file.auth_marker != node.file.auth_marker {
             if is_in_one(HOUR) && needed.get(&indexes.0) == Some(&USERS) {
                 needed.remove(&indexes.0);
             }
             needed.insert(indexes.1, USERS);
         }
-        // Keep the first snapshot with a new encryption key, so that later changes do not depend on the retired key.
+        // Keep the first snapshot with a new encryption key, so that later changes do not depend on
+        // the retired key.
         let recipients = |node| self.snapshot_of(node).map(|it| &it.recipients);
         if recipients(before) != recipients(node) {
             needed.insert(indexes.1, KEY);

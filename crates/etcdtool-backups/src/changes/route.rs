@@ -9,8 +9,9 @@ use super::{ChangeFile, ChangeFolder, Changes, Node, Period};
 use crate::catalog::{Backup, BackupName};
 
 const NEWER_USERS: &str = "the users and roles are those of that snapshot, and have changed since";
-/// A follower counts as stopped if the newest good snapshot is more than this many seconds newer than its last file. A follower
-/// writes a file much sooner, even if it is killed right after its snapshot.
+/// A follower counts as stopped if the newest good snapshot is more than this many seconds newer
+/// than its last file. A follower writes a file much sooner, even if it is killed right after its
+/// snapshot.
 const ABANDONED_AFTER: i64 = 600;
 
 /// The state that is asked for; the latest one by default.
@@ -34,12 +35,14 @@ pub struct Route {
     pub(super) files: Vec<ChangeFile>,
     pub end: ChangeFile,
     target: Target,
-    /// The last revision before the clock was set back. Times up to this revision cannot be compared with the target's time.
+    /// The last revision before the clock was set back. Times up to this revision cannot be
+    /// compared with the target's time.
     untimed: i64,
-    /// A fallback route from the snapshot before `base`, used if `base` is damaged or has been removed.
+    /// A fallback route from the snapshot before `base`, used if `base` is damaged or has been
+    /// removed.
     pub(super) detour: Option<Box<Route>>,
-    /// The snapshots after `base` up to the target's time. During a follower outage, one of them may be closer to the target than
-    /// the changes.
+    /// The snapshots after `base` up to the target's time. During a follower outage, one of them
+    /// may be closer to the target than the changes.
     later: Vec<Backup>,
     /// The ways in which the state can differ from the cluster's.
     pub(super) warnings: Vec<String>,
@@ -48,13 +51,14 @@ pub struct Route {
 /// The target's time is in an outage of the follower, whose revisions have no exact times.
 pub(super) struct Outage {
     pub(super) warning: String,
-    /// A route to a snapshot taken during the outage, if there is one. It gets closer to the target time than the change files.
+    /// A route to a snapshot taken during the outage, if there is one. It gets closer to the target
+    /// time than the change files.
     pub(super) nearer: Option<Route>,
 }
 
 impl Changes {
-    /// Finds the snapshot and the files that lead to `target`. Returns `None` if a snapshot alone is the best result. Fails if
-    /// the target is in a gap.
+    /// Finds the snapshot and the files that lead to `target`. Returns `None` if a snapshot alone
+    /// is the best result. Fails if the target is in a gap.
     pub fn route(&self, target: Target) -> Result<Option<Route>> {
         if self.snapshots().any(|(_, it)| Some(it.name) == target.backup) {
             return Ok(None);
@@ -153,8 +157,9 @@ impl Changes {
         })
     }
 
-    /// Finds the newest named snapshot in this or an earlier history, and the file with the highest revision that continues it.
-    /// Name order is not enough, because a follower's last file has revisions from after its `until`.
+    /// Finds the newest named snapshot in this or an earlier history, and the file with the highest
+    /// revision that continues it. Name order is not enough, because a follower's last file has
+    /// revisions from after its `until`.
     fn furthest(&self, history: u32) -> Option<(usize, &Node, &Backup)> {
         let restorable = || {
             let nodes = self.nodes.iter().enumerate();
@@ -167,7 +172,8 @@ impl Changes {
         let (since, (_, _, newest)) =
             restorable().max_by_key(|(_, (_, _, snapshot))| snapshot.name)?;
         let files = restorable().map(|(_, file)| file);
-        // After the clock was set back, times no longer order the files of two followers, so do not filter by time.
+        // After the clock was set back, times no longer order the files of two followers, so do not
+        // filter by time.
         let is_set_back = since.time > since.file.until;
         let files = files.filter(|(_, node, snapshot)| {
             snapshot.history == newest.history && (node.time >= since.time || is_set_back)
@@ -175,8 +181,8 @@ impl Changes {
         files.max_by_key(|(_, node, _)| node.file.last)
     }
 
-    /// The file with the latest state; `None` if a snapshot other than the file's own base is newer. A snapshot with the same
-    /// revision counts as newer, because it can have newer users.
+    /// The file with the latest state; `None` if a snapshot other than the file's own base is
+    /// newer. A snapshot with the same revision counts as newer, because it can have newer users.
     fn newest_file(&self) -> Option<usize> {
         let (second, snapshot) = self.snapshots().next_back()?;
         let (index, node, base) = self.furthest(snapshot.history)?;
@@ -184,7 +190,8 @@ impl Changes {
         (!is_newer || snapshot.name == base.name).then_some(index)
     }
 
-    /// The last file of a snapshot's history; `None` if the snapshot has a higher revision than that file.
+    /// The last file of a snapshot's history; `None` if the snapshot has a higher revision than
+    /// that file.
     pub fn last_file_after(&self, snapshot: BackupName) -> Option<ChangeFile> {
         let snapshot = self.backups.iter().find(|it| it.name == snapshot)?;
         let (_, node, base) = self.furthest(snapshot.history)?;
@@ -193,7 +200,8 @@ impl Changes {
         is_after.then_some(node.file)
     }
 
-    /// Whether snapshots were saved long after the last file: the location is used without a follower.
+    /// Whether snapshots were saved long after the last file: the location is used without a
+    /// follower.
     pub(crate) fn is_abandoned(&self) -> bool {
         let times = self.nodes.last().zip(self.snapshots().next_back());
         times.is_some_and(|(node, (second, _))| second > node.time / 1000 + ABANDONED_AFTER)
@@ -216,7 +224,8 @@ impl Changes {
     fn file_with_time(&self, at: i64) -> Result<Option<usize>> {
         let time = at.saturating_mul(1000);
         let spans = self.spans().filter(|(_, it)| (it.from..=it.to).contains(&time));
-        // If two followers cover the time, prefer the shorter span, because the other follower may have had an outage.
+        // If two followers cover the time, prefer the shorter span, because the other follower may
+        // have had an outage.
         if let Some((index, _)) = spans.min_by_key(|(_, it)| it.to - it.from) {
             return Ok(Some(index));
         }
@@ -229,7 +238,8 @@ impl Changes {
         if time < oldest.file.until || snapshot.is_some_and(is_outside) {
             return Ok(None);
         }
-        // If the store failed to return the last backup, report that error, because it is no proof of a gap.
+        // If the store failed to return the last backup, report that error, because it is no proof
+        // of a gap.
         let last = self.backups.iter().rfind(|it| it.name.is_until(Some(at)));
         if let Some(error) = last.and_then(|it| it.failure.clone()) {
             return Err(error);
@@ -264,8 +274,9 @@ impl Changes {
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
             return Err(self.gap(message, flags));
         };
-        // Several files can contain the revision. If two have no common ancestor file and their times do not overlap, the cluster
-        // may have been restored in between, so the user must choose one.
+        // Several files can contain the revision. If two have no common ancestor file and their
+        // times do not overlap, the cluster may have been restored in between, so the user must
+        // choose one.
         let root = |index| std::iter::successors(Some(index), |it| self.node(*it)?.parent).last();
         let is_other = |(at, it): &&(usize, Period)| it.to < last.from && root(*at) != root(index);
         let Some(other) = found.iter().find(is_other) else {
@@ -295,14 +306,16 @@ impl Changes {
     }
 }
 
-/// Whether a snapshot contains the late revision, and was started in a second that lies entirely within the outage.
+/// Whether a snapshot contains the late revision, and was started in a second that lies entirely
+/// within the outage.
 fn is_in_outage(snapshot: &Backup, late: &ReceivedRevision) -> bool {
     let start = snapshot.name.time.as_millisecond();
     snapshot.revision >= Some(late.revision) && late.late_since < start && start + 1000 <= late.time
 }
 
 impl Route {
-    /// The follower outage that contains the target's time, if any. `next` is the first revision beyond the target.
+    /// The follower outage that contains the target's time, if any. `next` is the first revision
+    /// beyond the target.
     pub(super) fn outage(&self, next: &ReceivedRevision) -> Option<Outage> {
         let at = self.target.at?;
         if !(1..at.saturating_mul(1000)).contains(&next.late_since) {
@@ -344,7 +357,8 @@ impl Route {
         )
     }
 
-    /// Adds a hint to a damaged file's error: how to restore `revision`, the last one before that file.
+    /// Adds a hint to a damaged file's error: how to restore `revision`, the last one before that
+    /// file.
     pub(super) fn name_last_state(&self, error: Error, revision: i64) -> Error {
         if error.kind() != Kind::Unhealthy {
             return error;

@@ -29,7 +29,8 @@ pub struct ChangeStatus {
     pub periods: Vec<Period>,
     /// The times whose states are not exact: the first and the last Unix second, and the cause.
     pub inexact: Vec<(i64, i64, Doubt)>,
-    /// How far the end of the last period is in the future, if it is. A stopped follower goes unnoticed for that long.
+    /// How far the end of the last period is in the future, if it is. A stopped follower goes
+    /// unnoticed for that long.
     pub ahead: Option<Duration>,
     /// Seconds since the end of the last period.
     pub lag: Option<u64>,
@@ -41,10 +42,12 @@ pub struct ChangeStatus {
 }
 
 impl Changes {
-    /// Evaluates the changes at Unix second `now`. Returns `None` if there are none and `max_lag` does not require any.
+    /// Evaluates the changes at Unix second `now`. Returns `None` if there are none and `max_lag`
+    /// does not require any.
     ///
-    /// Only file names are read, so damage counts only after `backup check` has found it. Times from a clock that was more than
-    /// 10 minutes ahead can go unreported once the clock is corrected and `backup follow` has restarted.
+    /// Only file names are read, so damage counts only after `backup check` has found it. Times
+    /// from a clock that was more than 10 minutes ahead can go unreported once the clock is
+    /// corrected and `backup follow` has restarted.
     pub fn status(&self, now: i64, max_lag: Option<Duration>) -> Option<ChangeStatus> {
         if self.is_empty() && max_lag.is_none() {
             return None;

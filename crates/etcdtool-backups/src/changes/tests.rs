@@ -22,7 +22,8 @@ struct Stored {
     listing: ChangeListing,
 }
 
-/// Each file is `ID<PARENT SECOND AFTER..LAST`, perhaps with `+` for a snapshot of that second and revision, and then its users.
+/// Each file is `ID<PARENT SECOND AFTER..LAST`, perhaps with `+` for a snapshot of that second and
+/// revision, and then its users.
 fn stored(files: &[&str]) -> Stored {
     let mut backups = Vec::new();
     let files = files.iter().map(|text| {
@@ -328,7 +329,8 @@ fn json_file_in_the_archive_of_azure_does_not_fail_a_prune() {
 fn limit_for_changes_keeps_its_period_beyond_the_other_options() {
     let location = stored(&THREE_SNAPSHOTS);
     assert_eq!(location.pruned(1, Some(100_000)), (vec![200], vec![]));
-    // The second snapshot is the last one of its part of the period, so the changes will begin with it.
+    // The second snapshot is the last one of its part of the period, so the changes will begin with
+    // it.
     assert_eq!(location.pruned(1, Some(700)), (vec![], vec![]));
     assert_eq!(location.pruned(1, Some(105)), (vec![100], vec![1, 2]));
 }

@@ -15,7 +15,8 @@ use super::{Fetched, Stream};
 use crate::catalog::Samples;
 use crate::store::Upload;
 
-/// Where a snapshot is written. Unless it is a stream, it appears only with [`Destination::finish`].
+/// Where a snapshot is written. Unless it is a stream, it appears only with
+/// [`Destination::finish`].
 pub enum Destination {
     Local(Target),
     Object(Box<Upload>),
@@ -37,13 +38,14 @@ impl Destination {
     }
 }
 
-/// The size and the last bytes of the written file. The last bytes include a checksum, whether it is plain, compressed or
-/// encrypted.
+/// The size and the last bytes of the written file. The last bytes include a checksum, whether it
+/// is plain, compressed or encrypted.
 #[derive(Clone, Debug, Default)]
 pub struct Stored {
     pub size: u64,
     pub end: Vec<u8>,
-    /// The SHA-256 of the bytes before `end`. Set only when a compressed or encrypted file was just written.
+    /// The SHA-256 of the bytes before `end`. Set only when a compressed or encrypted file was just
+    /// written.
     pub sha256: Vec<u8>,
 }
 
@@ -61,7 +63,8 @@ impl Stored {
 /// The checks of a snapshot while it is transferred.
 #[derive(Clone, Copy, Debug)]
 pub enum Check<'a> {
-    /// Verifies only the checksum. That proves an intact transfer, but the member's database may itself be damaged.
+    /// Verifies only the checksum. That proves an intact transfer, but the member's database may
+    /// itself be damaged.
     Checksum,
     /// Checks every page, too, and fills a copy of the samples. An error names the endpoint.
     Pages(&'a Endpoint, &'a Samples),
@@ -81,7 +84,8 @@ struct Stages {
     checksum: Checksum,
     pages: Option<(StreamCheck, Samples)>,
     encoder: Encoder,
-    /// The checksum of the encoded file; `None` for a plain file, because that is the snapshot's own checksum.
+    /// The checksum of the encoded file; `None` for a plain file, because that is the snapshot's
+    /// own checksum.
     of_file: Option<Checksum>,
 }
 
@@ -97,7 +101,8 @@ impl Stages {
     }
 }
 
-/// Fetches a snapshot and passes its encoded bytes to `write`. The last call follows the checks, and can have no bytes.
+/// Fetches a snapshot and passes its encoded bytes to `write`. The last call follows the checks,
+/// and can have no bytes.
 pub async fn encode(
     connection: &Connection,
     reporter: &Reporter,

@@ -117,11 +117,12 @@ fn damaged(damage: Damage, size: u64) -> Error {
         .etcdctl_message(etcdctl_message)
 }
 
-/// How many log entries a member may lag and still count as up to date, because members are not queried at the same moment.
+/// How many log entries a member may lag and still count as up to date, because members are not
+/// queried at the same moment.
 const NEAR: u64 = 1000;
 
-/// Chooses the member to take a snapshot from: one with a leader that is up to date, preferably a follower, which the
-/// work disturbs least. If no member has a leader, the one with the most data.
+/// Chooses the member to take a snapshot from: one with a leader that is up to date, preferably a
+/// follower, which the work disturbs least. If no member has a leader, the one with the most data.
 pub fn choose<'a, T>(
     answers: impl Iterator<Item = (T, &'a PbStatusResponse)> + Clone,
 ) -> Option<T> {

@@ -1,7 +1,8 @@
 //! Lets a member send its snapshot at its own speed to a slower receiver.
 //!
-//! An open snapshot blocks a defragmentation of the member, which in turn blocks all requests. So bytes that the receiver has not
-//! read yet are buffered in a temporary file, encrypted with a key that only this process has.
+//! An open snapshot blocks a defragmentation of the member, which in turn blocks all requests. So
+//! bytes that the receiver has not read yet are buffered in a temporary file, encrypted with a key
+//! that only this process has.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
@@ -31,7 +32,8 @@ enum Waiting {
     InFile(Arc<SpoolFile>, u64, usize),
 }
 
-/// Runs `fetch`, and passes its chunks to `write` in their order. The failure of either one ends both.
+/// Runs `fetch`, and passes its chunks to `write` in their order. The failure of either one ends
+/// both.
 pub async fn spooled<T>(
     reporter: &Reporter,
     fetch: impl AsyncFnOnce(&mut Spool) -> Result<T>,
@@ -55,7 +57,8 @@ pub async fn spooled<T>(
                     write(&file.read(position, length).map_err(unreadable)?).await?;
                 }
             }
-            // Yield, because a receiver that never blocks would otherwise starve `fetch` and keep the member waiting.
+            // Yield, because a receiver that never blocks would otherwise starve `fetch` and keep
+            // the member waiting.
             tokio::task::yield_now().await;
         }
         Ok(())
@@ -145,8 +148,8 @@ fn nonce(position: u64) -> Nonce {
     Nonce::assume_unique_for_key(nonce)
 }
 
-/// Fails if the free space is below a tenth of the file system or 1 GiB, whichever is less, because the member's data may be on
-/// the same disk.
+/// Fails if the free space is below a tenth of the file system or 1 GiB, whichever is less, because
+/// the member's data may be on the same disk.
 #[cfg(unix)]
 pub fn check_room(file: &File) -> io::Result<()> {
     let disk = rustix::fs::fstatvfs(file)?;

@@ -11,11 +11,13 @@ use tokio::sync::mpsc;
 
 use super::checksum::Checksum;
 
-/// Bytes that are passed to the thread at once: etcd's chunks are small, and switching threads for each is slow.
+/// Bytes that are passed to the thread at once: etcd's chunks are small, and switching threads for
+/// each is slow.
 pub(super) const BATCH: usize = 512 << 10;
 /// Batches that wait to be written.
 const WAITING: usize = 2;
-/// The file is synced after this many bytes, in the background, so that little is left to do at the end.
+/// The file is synced after this many bytes, in the background, so that little is left to do at the
+/// end.
 const SYNC: u64 = 32 << 20;
 
 pub(super) struct Writer<'a> {
@@ -39,7 +41,8 @@ impl<'a> Writer<'a> {
         })
     }
 
-    /// Queues a chunk. Returns false if the writer thread has failed; `finish` then returns its error.
+    /// Queues a chunk. Returns false if the writer thread has failed; `finish` then returns its
+    /// error.
     pub(super) async fn add(&mut self, chunk: Bytes) -> bool {
         self.size += chunk.len();
         self.batch.push(chunk);
@@ -83,7 +86,8 @@ fn write(mut file: File, mut batches: mpsc::Receiver<Vec<Bytes>>) -> io::Result<
     Ok(checksum)
 }
 
-/// Waits for a background sync and returns its error, because a later sync would not report that error again.
+/// Waits for a background sync and returns its error, because a later sync would not report that
+/// error again.
 fn wait(syncing: Option<JoinHandle<io::Result<()>>>) -> io::Result<()> {
     let synced = syncing.map_or(Ok(Ok(())), JoinHandle::join);
     synced.unwrap_or_else(|_| Err(io::Error::other("the thread has panicked")))

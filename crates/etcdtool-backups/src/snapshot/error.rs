@@ -18,7 +18,8 @@ pub fn cannot_read(path: &Path, error: &io::Error) -> Error {
     }
 }
 
-/// Suggests the last `.db` file by name when a directory has no member `database`, because it may be a backup directory.
+/// Suggests the last `.db` file by name when a directory has no member `database`, because it may
+/// be a backup directory.
 fn newest_snapshot(database: &Path) -> Option<PathBuf> {
     let directory = database.ancestors().nth(3)?;
     if !database.ends_with("member/snap/db") || database.exists() {

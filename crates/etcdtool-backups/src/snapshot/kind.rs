@@ -8,7 +8,8 @@ use etcdtool_client::base::{Message, Suggestion, message, printable, shell_word}
 /// bbolt's magic number, in the first page.
 const MAGIC: u32 = 0xED0C_DAED;
 
-/// File formats that can contain a snapshot: their first bytes, a description, and how to get at the snapshot.
+/// File formats that can contain a snapshot: their first bytes, a description, and how to get at
+/// the snapshot.
 const CONTAINERS: &[(&[u8], &str, Remedy)] = &[
     (
         b"SQLite format 3\0",
@@ -61,7 +62,8 @@ pub fn can_be_database(start: &[u8]) -> bool {
     container_of(start).is_some() || kind_of(start).is_none()
 }
 
-/// Detects a file that another program must unpack or decrypt. Returns a description and the remedy.
+/// Detects a file that another program must unpack or decrypt. Returns a description and the
+/// remedy.
 pub(super) fn container_of(start: &[u8]) -> Option<(String, Remedy)> {
     if is_database(start) {
         return None;
@@ -93,7 +95,8 @@ pub(super) fn kind_of(start: &[u8]) -> Option<(String, Remedy)> {
     if start.starts_with(EXPORT_START) {
         return Some(("an export of keys".to_owned(), Remedy::Import));
     }
-    // Accept invalid UTF-8 at the very end, because the sample can stop in the middle of a character.
+    // Accept invalid UTF-8 at the very end, because the sample can stop in the middle of a
+    // character.
     let chunk = start.utf8_chunks().next()?;
     let is_text = chunk.valid().len() + chunk.invalid().len() == start.len();
     let text = chunk.valid().trim_start_matches('\u{feff}').trim_start();

@@ -17,9 +17,11 @@ pub struct MissingWrites {
 }
 
 impl MissingWrites {
-    /// Returns `None` unless the file is the database of a stopped member. A running one saves each write within moments.
+    /// Returns `None` unless the file is the database of a stopped member. A running one saves each
+    /// write within moments.
     pub(super) fn find(database: &Path) -> Option<Self> {
-        // Resolve the path only if necessary, so that the printed command has the path that the user gave.
+        // Resolve the path only if necessary, so that the printed command has the path that the
+        // user gave.
         let database = if database.ends_with("snap/db") {
             database.to_owned()
         } else {
@@ -93,7 +95,8 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
         _ => member.to_owned(),
     };
     let member = member.as_os_str().as_encoded_bytes();
-    // Name the last entry, because etcd records a commit only with the next entry, and the default would drop the last write.
+    // Name the last entry, because etcd records a commit only with the next entry, and the default
+    // would drop the last write.
     let last_index = unapplied.log.last_index;
     let replay = Suggestion::local("snapshot replay")
         .bytes(member)

@@ -29,10 +29,11 @@ use crate::{Address, Storage};
 /// How many times to try reading a file that keeps changing.
 const ATTEMPTS: usize = 5;
 
-/// A snapshot, or a member's database. It is opened lazily and only once, because a pipe can be read only once and unpacking is
-/// slow.
+/// A snapshot, or a member's database. It is opened lazily and only once, because a pipe can be
+/// read only once and unpacking is slow.
 ///
-/// The first read warns of foreign bytes in the file, and of writes that are only in the member's write-ahead log.
+/// The first read warns of foreign bytes in the file, and of writes that are only in the member's
+/// write-ahead log.
 pub struct Snapshot {
     address: Address,
     /// The size that an object is known to have.
@@ -48,7 +49,8 @@ pub struct Snapshot {
 /// Which damage a read finds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verify {
-    /// Also verifies the checksum if the file has one, which detects changed values but reads the whole file.
+    /// Also verifies the checksum if the file has one, which detects changed values but reads the
+    /// whole file.
     Checksum,
     /// Only damage in the structure of the pages that are read.
     PagesRead,
@@ -81,7 +83,8 @@ impl<T> Inspected<T> {
     pub fn sound(self) -> Result<(Arc<MappedFile>, T)> {
         if let Some(damage) = &self.transfer.damage {
             let error = damaged(&self.path, &damage.to_string());
-            // Replace the usual hint, because `snapshot salvage` finds no keys in such a file either.
+            // Replace the usual hint, because `snapshot salvage` finds no keys in such a file
+            // either.
             return Err(error.hint("if that is not possible, use another snapshot"));
         }
         match (self.content, self.checksum) {
@@ -124,7 +127,8 @@ impl Snapshot {
         Self { missing_writes: OnceLock::from(None), ..self }
     }
 
-    /// The database of a member whose write-ahead log the caller reads itself. It is neither encrypted nor in a bucket.
+    /// The database of a member whose write-ahead log the caller reads itself. It is neither
+    /// encrypted nor in a bucket.
     pub fn of_member(database: &Path, reporter: &Reporter) -> Self {
         let address = Address::File(database.to_owned());
         Self::new(&address, &Storage::files_only(reporter)).without_log()
@@ -151,7 +155,8 @@ impl Snapshot {
         self.storage.reporter()
     }
 
-    /// The bytes, unchecked. The database of a running member is opened again each time, because it grows.
+    /// The bytes, unchecked. The database of a running member is opened again each time, because it
+    /// grows.
     pub fn file(&self) -> Result<Arc<MappedFile>> {
         Ok(self.opened()?.file)
     }
@@ -198,8 +203,8 @@ impl Snapshot {
         }
     }
 
-    /// Verifies the checksum, and caches the result while the file is unchanged: a command can read several ranges, and the
-    /// checksum takes longer than each read.
+    /// Verifies the checksum, and caches the result while the file is unchanged: a command can read
+    /// several ranges, and the checksum takes longer than each read.
     fn checksum(&self, file: &MappedFile) -> Checksum {
         if let Some(now) = file.changed_at().ok().filter(|_| !file.is_in_use()) {
             let (then, checksum) = *self.checksum.get_or_init(|| (now, Checksum::verify(file)));
@@ -210,7 +215,8 @@ impl Snapshot {
         Checksum::verify(file)
     }
 
-    /// Runs `read` on the database. Fails if the file is damaged, or if a running etcd changes it faster than it can be read.
+    /// Runs `read` on the database. Fails if the file is damaged, or if a running etcd changes it
+    /// faster than it can be read.
     pub fn read<T: Send>(&self, verify: Verify, read: impl ReadBackend<T>) -> Result<T> {
         Ok(self.inspect(verify, read)?.sound()?.1)
     }
@@ -222,7 +228,8 @@ impl Snapshot {
         read: impl ReadBackend<T>,
     ) -> Result<Inspected<T>> {
         let inspected = thread::scope(|scope| {
-            // Read the write-ahead log meanwhile, because that can take as long as reading the database.
+            // Read the write-ahead log meanwhile, because that can take as long as reading the
+            // database.
             if self.missing_writes.get().is_none() {
                 scope.spawn(|| self.missing_writes());
             }
@@ -234,7 +241,8 @@ impl Snapshot {
         Ok(inspected)
     }
 
-    /// Like [`Snapshot::inspect`], but without warnings, for a command whose output has the findings.
+    /// Like [`Snapshot::inspect`], but without warnings, for a command whose output has the
+    /// findings.
     pub fn inspect_silently<T: Send>(
         &self,
         verify: Verify,

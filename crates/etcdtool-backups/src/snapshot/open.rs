@@ -1,4 +1,5 @@
-//! Opens a snapshot from a file, a pipe or an object store, and decrypts and decompresses it if needed.
+//! Opens a snapshot from a file, a pipe or an object store, and decrypts and decompresses it if
+//! needed.
 
 use std::borrow::Cow;
 use std::fs::File;
@@ -47,8 +48,8 @@ impl Opened {
         Self { file: Arc::new(file), transfer }
     }
 
-    /// Hides a checksum that does not match. A member that runs on a plain copy of a snapshot changes the pages, but not the
-    /// checksum after them.
+    /// Hides a checksum that does not match. A member that runs on a plain copy of a snapshot
+    /// changes the pages, but not the checksum after them.
     pub(super) fn drop_outdated_checksum(&mut self) {
         self.transfer.hidden_checksum = None;
         if let Some(file) = Arc::get_mut(&mut self.file)
@@ -111,8 +112,8 @@ impl Content {
     }
 }
 
-/// Whether a command that accepts both text and snapshots should read this address as a snapshot. Objects always count as
-/// snapshots.
+/// Whether a command that accepts both text and snapshots should read this address as a snapshot.
+/// Objects always count as snapshots.
 pub fn is_snapshot(address: &Address, storage: &Storage) -> bool {
     match address.database() {
         Address::Object(_) => true,
@@ -121,7 +122,8 @@ pub fn is_snapshot(address: &Address, storage: &Storage) -> bool {
     }
 }
 
-/// Opens a file that may be damaged, or in use by etcd. `size` is the one that an object is known to have.
+/// Opens a file that may be damaged, or in use by etcd. `size` is the one that an object is known
+/// to have.
 pub fn open(address: &Address, size: Option<u64>, storage: &Storage) -> Result<Opened> {
     match open_start(address, size, storage)? {
         (file, None) => Ok(file),
@@ -144,7 +146,8 @@ pub(super) fn open_damaged(address: &Address, storage: &Storage) -> Result<Opene
     Ok(file)
 }
 
-/// Opens as much of the file as can be decoded. Also returns the error that stopped the decoding, if any.
+/// Opens as much of the file as can be decoded. Also returns the error that stopped the decoding,
+/// if any.
 fn open_start(
     address: &Address,
     size: Option<u64>,
@@ -161,8 +164,8 @@ fn open_start(
         return unpack(path, stdin, None, storage);
     }
     if let Some(object) = storage.bucket(address)? {
-        // Report a missing object as a usage error, like a missing file, because exit code 4 means that a key is not in the
-        // snapshot.
+        // Report a missing object as a usage error, like a missing file, because exit code 4 means
+        // that a key is not in the snapshot.
         let download = download(&object, address, storage);
         let mut download = download.map_err(|error| match error.kind() {
             Kind::NotFound => Error::usage(error.message()).because(&error),
@@ -191,7 +194,8 @@ fn open_start(
     Ok((Opened::new(&[], file), None))
 }
 
-/// Downloads the object. If it is missing and the address is a backup name, downloads that backup's snapshot.
+/// Downloads the object. If it is missing and the address is a backup name, downloads that backup's
+/// snapshot.
 fn download(object: &Bucket, address: &Address, storage: &Storage) -> Result<Download> {
     let is_missing =
         |it: &Result<Download>| it.as_ref().is_err_and(|it| it.kind() == Kind::NotFound);
@@ -207,7 +211,8 @@ fn download(object: &Bucket, address: &Address, storage: &Storage) -> Result<Dow
     exact
 }
 
-/// Fails if the download's size differs from the listed size, which means that the store is sending something else.
+/// Fails if the download's size differs from the listed size, which means that the store is sending
+/// something else.
 pub fn check_size(address: &Address, sent: u64, listed: u64) -> Result<()> {
     if sent == listed {
         return Ok(());
@@ -219,8 +224,8 @@ pub fn check_size(address: &Address, sent: u64, listed: u64) -> Result<()> {
         .hint("try again, and check a proxy in front of the store"))
 }
 
-/// Copies a stream to a temporary file, which has no name and so vanishes with the process. Decrypts and decompresses it if
-/// necessary, and drops text before the database.
+/// Copies a stream to a temporary file, which has no name and so vanishes with the process.
+/// Decrypts and decompresses it if necessary, and drops text before the database.
 fn unpack(
     path: &Path,
     input: impl Read + Send,
@@ -273,13 +278,15 @@ fn unpack(
 fn start_of<'r>(input: impl BufRead + Send + 'r) -> io::Result<(Vec<u8>, Input<'r>)> {
     let (start, mut input) = peek(input, LONG_SAMPLE)?;
     if start.is_empty() {
-        // Read again to surface a read error, because an empty sample does not prove that the content is empty.
+        // Read again to surface a read error, because an empty sample does not prove that the
+        // content is empty.
         input.fill_buf()?;
     }
     Ok((start, Box::new(input)))
 }
 
-/// Whether the error means that no key was given or none matches. A damaged file header causes the same error.
+/// Whether the error means that no key was given or none matches. A damaged file header causes the
+/// same error.
 pub(crate) fn lacks_key(error: &Error) -> bool {
     error.message().starts_with(CANNOT_DECRYPT)
 }

@@ -1,4 +1,5 @@
-//! Detects what a transfer has done to a snapshot: text around it, converted line ends, or a second compression.
+//! Detects what a transfer has done to a snapshot: text around it, converted line ends, or a second
+//! compression.
 
 use etcd_files::{Checksum, Damage, Database};
 use etcdtool_client::base::files::Compression;
@@ -25,7 +26,8 @@ pub struct Transfer {
 }
 
 impl Transfer {
-    /// Examines `content`, which followed the text `before` in its file. Also returns the length of the snapshot in `content`.
+    /// Examines `content`, which followed the text `before` in its file. Also returns the length of
+    /// the snapshot in `content`.
     pub(super) fn of(before: &[u8], content: &[u8]) -> (Self, usize) {
         let damage = problem_of(content).map(|problem| Damage {
             page: None,
@@ -55,7 +57,8 @@ impl Transfer {
     }
 }
 
-/// The text before the database, in the first bytes of a file. A database begins with a zero byte, which text does not contain.
+/// The text before the database, in the first bytes of a file. A database begins with a zero byte,
+/// which text does not contain.
 pub(super) fn leading_text(start: &[u8]) -> &[u8] {
     let length = start.iter().position(|byte| *byte == 0).unwrap_or(0);
     match start.split_at_checked(length) {
@@ -90,13 +93,15 @@ fn hidden_checksum(content: &[u8]) -> Option<&'static str> {
     None
 }
 
-/// Whether these bytes after the database begin the reserved pages of a member's file. The first one is empty, or has its own number.
+/// Whether these bytes after the database begin the reserved pages of a member's file. The first
+/// one is empty, or has its own number.
 fn is_reserved_page(bytes: &[u8], database: &Database<'_>) -> bool {
     let number = bytes.first_chunk().copied().map(u64::from_ne_bytes);
     number == Some(0) || number == Some(database.page_count())
 }
 
-/// Whether all line ends are CRLF. In an intact database, the record of each key begins with a bare LF.
+/// Whether all line ends are CRLF. In an intact database, the record of each key begins with a bare
+/// LF.
 fn is_crlf(content: &[u8]) -> bool {
     let mut has_crlf = false;
     for pair in content.windows(2) {
@@ -124,7 +129,8 @@ fn end_of_snapshot(content: &[u8]) -> usize {
         let end = content.len() - content.len() % page_size;
         return if is_text(from(end)) { end } else { content.len() };
     }
-    // An old checksum followed by whole pages is what remains when etcd runs on a copy of a snapshot.
+    // An old checksum followed by whole pages is what remains when etcd runs on a copy of a
+    // snapshot.
     let end = size.saturating_add(CHECKSUM);
     if is_text(from(end)) || Checksum::check_length(content).is_err() {
         return end.min(content.len());
@@ -132,7 +138,8 @@ fn end_of_snapshot(content: &[u8]) -> usize {
     content.len()
 }
 
-/// Whether the bytes are text. A few bytes of a checksum can look like text, so short text needs a line end.
+/// Whether the bytes are text. A few bytes of a checksum can look like text, so short text needs a
+/// line end.
 fn is_text(bytes: &[u8]) -> bool {
     // Stop at the first zero, because reserved space is valid UTF-8 and can be very large.
     if bytes.contains(&0) {

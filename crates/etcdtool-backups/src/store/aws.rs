@@ -14,7 +14,8 @@ use super::token_file::TokenFile;
 pub(super) const ENDPOINT: &str = "AWS_ENDPOINT_URL";
 pub(super) const CHECKSUM: &str = "AWS_CHECKSUM_ALGORITHM";
 
-/// The sources of credentials, each with the variables that it needs. The first one whose first variable is set applies.
+/// The sources of credentials, each with the variables that it needs. The first one whose first
+/// variable is set applies.
 #[rustfmt::skip]
 const CREDENTIALS: &[&[(&str, Setting)]] = &[
     &[("AWS_ACCESS_KEY_ID", Setting::AccessKeyId), ("AWS_SECRET_ACCESS_KEY", Setting::SecretAccessKey)],
@@ -47,8 +48,8 @@ pub(super) fn has_credentials(settings: &StoreSettings) -> Result<bool> {
         || is_metadata_service_on(settings)?)
 }
 
-/// A builder with the first configured source of credentials. Fails if there is no complete source, because the builder would
-/// otherwise silently query the metadata service.
+/// A builder with the first configured source of credentials. Fails if there is no complete source,
+/// because the builder would otherwise silently query the metadata service.
 pub(super) fn with_credentials(
     settings: &StoreSettings,
     region: &str,

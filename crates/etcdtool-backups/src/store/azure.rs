@@ -82,7 +82,8 @@ impl Azure {
         let credential = self.store.credentials().get_credential().await?;
         AzureAuthorizer::new(&credential, &self.account).try_authorize(&mut request)?;
         let response = self.http.call(request).await.map_err(wrap)?;
-        // Azure confirms a write with 201, so any other success status comes from a proxy, such as its login page.
+        // Azure confirms a write with 201, so any other success status comes from a proxy, such as
+        // its login page.
         if is_write && response.status() != StatusCode::CREATED {
             let error = unusable("it does not confirm the write");
             return Err(wrap(error.hint(DIALECT.address_hint)));
@@ -113,8 +114,8 @@ impl Client for Azure {
         number: usize,
         bytes: Vec<u8>,
     ) -> object_store::Result<PartId> {
-        // Keep block IDs 32 characters long, because all blocks of a blob need the same ID length, including blocks left by an
-        // earlier release.
+        // Keep block IDs 32 characters long, because all blocks of a blob need the same ID length,
+        // including blocks left by an earlier release.
         let content_id = format!("{id}{number:08x}");
         let query = form_urlencoded::Serializer::new(String::new())
             .extend_pairs([("comp", "block"), ("blockid", &BASE64_STANDARD.encode(&content_id))])
@@ -123,12 +124,14 @@ impl Client for Azure {
         Ok(PartId { content_id })
     }
 
-    /// Sends no request, because Azure blocks belong to no upload. The ID only keeps the blocks of two jobs apart.
+    /// Sends no request, because Azure blocks belong to no upload. The ID only keeps the blocks of
+    /// two jobs apart.
     async fn start_upload(&self, _: &Key, mark: &str) -> object_store::Result<String> {
         Ok(mark.chars().rev().take(24).collect())
     }
 
-    /// Builds the request by hand, because `object_store` cannot add the condition, which must be part of the signature.
+    /// Builds the request by hand, because `object_store` cannot add the condition, which must be
+    /// part of the signature.
     async fn complete_upload(&self, key: &Key, upload: Completion) -> object_store::Result<()> {
         let mut request = self.request(Method::PUT, key, Some("comp=blocklist"));
         request = request.header(format!("x-ms-meta-{MARK}"), upload.mark);
@@ -143,7 +146,8 @@ impl Client for Azure {
         self.send(request, (list + "</BlockList>").into_bytes()).await
     }
 
-    /// Sends a plain DELETE, because `object_store` would send a batch, whose response hides the reason for a failure.
+    /// Sends a plain DELETE, because `object_store` would send a batch, whose response hides the
+    /// reason for a failure.
     async fn remove(&self, key: &Key) -> object_store::Result<()> {
         let request = self.request(Method::DELETE, key, None);
         self.send(request, Vec::new()).await
@@ -191,7 +195,8 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
     Ok(Arc::new(Azure { store, http, container: url, account }))
 }
 
-/// Applies the connection string to the settings. Its fields take precedence over the corresponding variables.
+/// Applies the connection string to the settings. Its fields take precedence over the corresponding
+/// variables.
 fn with_connection_string(original: &StoreSettings) -> Result<StoreSettings> {
     let mut settings = original.clone();
     let Some(text) = original.get(CONNECTION_STRING) else {
@@ -237,8 +242,8 @@ fn unquoted(text: &str) -> &str {
     inside('"').or_else(|| inside('\'')).unwrap_or(text)
 }
 
-/// A builder with the first configured source of credentials. Fails if there is no complete source, because the builder would
-/// otherwise silently query the metadata service.
+/// A builder with the first configured source of credentials. Fails if there is no complete source,
+/// because the builder would otherwise silently query the metadata service.
 fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
     let builder = Builder::new();
     let key = |text: &str| BASE64_STANDARD.decode(text).ok().map(|_| text.to_owned());

@@ -1,5 +1,5 @@
-//! The thread for requests to object stores. Code that reads files synchronously can wait for it, and an upload hashes and
-//! encrypts there while the next bytes arrive.
+//! The thread for requests to object stores. Code that reads files synchronously can wait for it,
+//! and an upload hashes and encrypts there while the next bytes arrive.
 
 use std::sync::{OnceLock, mpsc};
 use std::thread;

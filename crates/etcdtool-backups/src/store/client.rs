@@ -11,14 +11,14 @@ use object_store::path::Path as Key;
 
 use super::http::Http;
 
-/// The name of the metadata entry that identifies an object's upload. It has no separator, because Azure forbids '-' and proxies
-/// drop names with '_'.
+/// The name of the metadata entry that identifies an object's upload. It has no separator, because
+/// Azure forbids '-' and proxies drop names with '_'.
 pub(super) const MARK: &str = "etcdtoolupload";
 /// Separates the label from the random part in that metadata value.
 pub(super) const LABEL_END: char = '.';
 
-/// The checksum header that is sent with every write, for the store to verify. It is needed because Azure has no other checksum
-/// by default, and rclone ignores the SHA-256 in the signature.
+/// The checksum header that is sent with every write, for the store to verify. It is needed because
+/// Azure has no other checksum by default, and rclone ignores the SHA-256 in the signature.
 pub(super) const CONTENT_MD5: &str = "content-md5";
 
 pub(super) fn content_md5(bytes: &[u8]) -> String {
@@ -37,7 +37,8 @@ pub(super) struct Completion {
     pub(super) may_replace: bool,
 }
 
-/// The client for a bucket, with the calls for which `object_store` has no provider-independent API.
+/// The client for a bucket, with the calls for which `object_store` has no provider-independent
+/// API.
 #[async_trait]
 pub(super) trait Client: Send + Sync {
     fn store(&self) -> &dyn Store;
@@ -56,7 +57,8 @@ pub(super) trait Client: Send + Sync {
         bytes: Vec<u8>,
     ) -> object_store::Result<PartId>;
 
-    /// Returns the ID of a new upload. This call or [`Client::complete_upload`] stores the mark as [`MARK`].
+    /// Returns the ID of a new upload. This call or [`Client::complete_upload`] stores the mark as
+    /// [`MARK`].
     async fn start_upload(&self, key: &Key, mark: &str) -> object_store::Result<String>;
 
     async fn complete_upload(&self, key: &Key, upload: Completion) -> object_store::Result<()>;

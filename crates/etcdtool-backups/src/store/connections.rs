@@ -21,7 +21,8 @@ type Sender = SendRequest<HttpRequestBody>;
 /// The failure of one attempt.
 pub(super) struct Failure {
     pub(super) error: Error,
-    /// Whether to retry. All our requests are safe to repeat: at worst, an empty upload is left behind.
+    /// Whether to retry. All our requests are safe to repeat: at worst, an empty upload is left
+    /// behind.
     pub(super) is_transient: bool,
     /// The HTTP status; `None` if there was no response.
     pub(super) status: Option<StatusCode>,
@@ -53,7 +54,8 @@ pub(super) struct Connections {
     pub(super) pool: Mutex<Vec<(String, Sender)>>,
 }
 
-/// The scheme and host of a URL, for error messages. The rest is left out because the query can contain a token.
+/// The scheme and host of a URL, for error messages. The rest is left out because the query can
+/// contain a token.
 pub(super) fn origin(uri: &Uri) -> String {
     let host = uri.authority().map_or("", |it| it.as_str());
     format!("{}://{host}", uri.scheme_str().unwrap_or_default())
@@ -100,7 +102,8 @@ impl Connections {
         let socket = open_http_socket(uri, &self.tls, self.proxy.as_ref(), self.timeout).await;
         let socket = socket.map_err(|error| self.not_connected(origin, error))?;
         let mut builder = http1::Builder::new();
-        // Use vectored writes, because otherwise each connection copies a whole part into its buffer.
+        // Use vectored writes, because otherwise each connection copies a whole part into its
+        // buffer.
         builder.writev(true);
         let handshake = builder.handshake(TokioIo::new(socket)).await;
         let (sender, connection) = handshake.map_err(|error| Failure::lost(origin, &error))?;

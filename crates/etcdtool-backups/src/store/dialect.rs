@@ -16,7 +16,8 @@ pub(super) struct Dialect {
     pub(super) prefix: &'static str,
     /// The hint for a server that is absent, or is no store.
     pub(super) address_hint: &'static str,
-    /// Returns why a response is not a usable listing page. Needed because `object_store` accepts any XML as the last page.
+    /// Returns why a response is not a usable listing page. Needed because `object_store` accepts
+    /// any XML as the last page.
     pub(super) page_problem: fn(&str) -> Option<&'static str>,
     /// The element of a listing that names a folder.
     pub(super) folder_element: &'static str,
@@ -31,8 +32,8 @@ pub(super) struct Dialect {
 }
 
 impl Dialect {
-    /// Removes entries with names like `Icon\r` from a listing page, because `object_store` would reject the whole page. No
-    /// backup has such a name.
+    /// Removes entries with names like `Icon\r` from a listing page, because `object_store` would
+    /// reject the whole page. No backup has such a name.
     pub(super) fn without_foreign_entries(&self, page: &str) -> String {
         let is_foreign = |key: xml::Element<'_>| {
             let text = xml::with_characters(key.text);

@@ -50,8 +50,8 @@ impl Download {
         self.size
     }
 
-    /// Returns the transfer's error, if any. Call it after decoding, because a decoder would misreport a failed transfer as
-    /// damage.
+    /// Returns the transfer's error, if any. Call it after decoding, because a decoder would
+    /// misreport a failed transfer as damage.
     pub fn check(&self) -> Result<()> {
         self.failure.clone().map_or(Ok(()), Err)
     }
@@ -109,7 +109,8 @@ impl Transfer {
                 Some(Err(error)) => error,
                 None => wrap(unusable("the response ends before the object")),
             };
-            // Resume only with an ETag, because otherwise the rest could come from a different object.
+            // Resume only with an ETag, because otherwise the rest could come from a different
+            // object.
             let Some(delay) = self.object.e_tag.as_ref().and(self.retries.next_delay()) else {
                 return Err(error);
             };

@@ -15,7 +15,8 @@ use super::xml;
 pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> Error {
     let chain = || successors(Some(error as &(dyn StdError + 'static)), |it| (*it).source());
     let ours = chain().find_map(|it| it.downcast_ref::<Error>()).cloned();
-    // Use only the innermost error, because the outer ones contain the URL, which can contain a token.
+    // Use only the innermost error, because the outer ones contain the URL, which can contain a
+    // token.
     let ours = ours
         .unwrap_or_else(|| unusable(&chain().last().map_or(String::new(), |it| it.to_string())));
     let error = Error::new(ours.kind(), format!("cannot {action} {url}")).because(&ours);
@@ -25,7 +26,8 @@ pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> E
     }
 }
 
-/// Whether the store has refused a read because the object is in an archive class. It can still be removed.
+/// Whether the store has refused a read because the object is in an archive class. It can still be
+/// removed.
 pub fn is_archived(error: &Error) -> bool {
     let codes = ["InvalidObjectState", "BlobArchived", "BlobBeingRehydrated"];
     let mut reasons = error.causes().iter().map(|cause| &cause.message);
@@ -49,7 +51,8 @@ fn first_words(text: &str) -> String {
     without_controls(words.trim_end_matches([':', ' ', '.']).as_bytes()).to_string()
 }
 
-/// An error response. The rest of its body is dropped, since it can repeat the request with its token.
+/// An error response. The rest of its body is dropped, since it can repeat the request with its
+/// token.
 pub(super) struct Refusal {
     pub(super) status: StatusCode,
     /// Empty if the response has none.

@@ -1,4 +1,5 @@
-//! Sends the requests of `object_store`, checks each response, and retries. Every failure is returned as our own [`Error`].
+//! Sends the requests of `object_store`, checks each response, and retries. Every failure is
+//! returned as our own [`Error`].
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -53,7 +54,8 @@ impl From<Purpose> for Extensions {
     }
 }
 
-/// Turns off the retries of `object_store`, because they consider neither progress nor the error code in a response.
+/// Turns off the retries of `object_store`, because they consider neither progress nor the error
+/// code in a response.
 pub(super) fn no_retries() -> RetryConfig {
     RetryConfig { max_retries: 0, ..RetryConfig::default() }
 }
@@ -64,7 +66,8 @@ pub(super) struct Http {
     /// The URL below which the objects are.
     pub(super) address: String,
     pub(super) max_attempts: Option<u64>,
-    /// Whether writes get `If-None-Match`, unsigned. `object_store` has no such option for uploads in parts.
+    /// Whether writes get `If-None-Match`, unsigned. `object_store` has no such option for uploads
+    /// in parts.
     pub(super) adds_condition: bool,
 }
 
@@ -121,7 +124,8 @@ impl Http {
         loop {
             let failure = match self.attempt(request.clone(), purpose).await {
                 Err(failure) if failure.is_transient => failure,
-                // The store may discard an upload after a conflict, so report the earlier conflict instead of the 404.
+                // The store may discard an upload after a conflict, so report the earlier conflict
+                // instead of the 404.
                 Err(failure) if failure.status == Some(StatusCode::NOT_FOUND) => {
                     return Err(conflict.map_or(failure, Failure::permanent));
                 }
@@ -154,7 +158,8 @@ impl Http {
         let body = body.map_err(|error| Failure::lost(&origin, &*error))?;
         let body = body.to_bytes();
         let text = String::from_utf8_lossy(&body);
-        // Check the body too, because S3 sends a success status for a completion before it has the result.
+        // Check the body too, because S3 sends a success status for a completion before it has the
+        // result.
         if !head.status.is_success() || xml::root(&text) == "Error" {
             let is_listing = purpose == Purpose::Listing;
             let refusal = Refusal::new(&head, &text, purpose.is_write(), is_listing);
@@ -181,7 +186,8 @@ impl Http {
     fn refused(&self, refusal: &Refusal, purpose: Purpose, origin: String) -> Failure {
         let advice = (self.connections.dialect.advice)(refusal);
         let is_transient = advice.is_none() && refusal.is_transient();
-        // After this conflict Amazon requires a new upload, but other stores accept a retry, so it stays transient.
+        // After this conflict Amazon requires a new upload, but other stores accept a retry, so it
+        // stays transient.
         let is_conflict =
             purpose == Purpose::Completion && refusal.code == "ConditionalRequestConflict";
         let advice = advice
@@ -193,7 +199,8 @@ impl Http {
             (None, 412) => Kind::ConditionNotMet,
             (None, _) => Kind::Failed,
         };
-        // Callers take `NotFound` as proof that an object is missing, so do not return it for other requests.
+        // Callers take `NotFound` as proof that an object is missing, so do not return it for other
+        // requests.
         let kind = match (kind, purpose) {
             (
                 Kind::NotFound,
@@ -215,8 +222,8 @@ impl Http {
     }
 }
 
-/// Whether a token response is safe to pass to `object_store`, which panics on a token that is no valid header value and on an
-/// expiry beyond the clock's range.
+/// Whether a token response is safe to pass to `object_store`, which panics on a token that is no
+/// valid header value and on an expiry beyond the clock's range.
 fn is_usable_token(response: &str) -> bool {
     let json: Value = serde_json::from_str(response).unwrap_or_default();
     json.as_object().into_iter().flatten().all(|(name, value)| {

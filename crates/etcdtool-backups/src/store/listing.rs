@@ -15,8 +15,8 @@ const MAX_PAGES: usize = 10_000;
 /// The maximum length of a page token, because `object_store` panics if the URL gets too long.
 const MAX_TOKEN: usize = 8192;
 
-/// Lists the objects directly below `key` whose names begin with `start`. Returns their names and sizes, sorted by name. A
-/// folder's name ends with a slash.
+/// Lists the objects directly below `key` whose names begin with `start`. Returns their names and
+/// sizes, sorted by name. A folder's name ends with a slash.
 pub(super) async fn list(
     client: Arc<dyn Client>,
     key: Key,

@@ -1,4 +1,5 @@
-//! Object stores. `object_store` signs requests and parses responses; the connections and the retries are ours.
+//! Object stores. `object_store` signs requests and parses responses; the connections and the
+//! retries are ours.
 
 mod aws;
 mod azure;
@@ -51,7 +52,8 @@ pub(crate) fn settings_warning(url: &str, settings: &StoreSettings) -> Option<St
     }
 }
 
-/// Whether a URL's query contains a signature or a token. A user name needs no check, because it makes the bucket name invalid.
+/// Whether a URL's query contains a signature or a token. A user name needs no check, because it
+/// makes the bucket name invalid.
 fn has_credentials(url: &str) -> bool {
     let parameters = url.split(['?', '&']).skip(1);
     parameters.filter_map(|it| it.split_once('=')).any(|(name, _)| {
@@ -61,7 +63,8 @@ fn has_credentials(url: &str) -> bool {
     })
 }
 
-/// An object or a prefix in a bucket. Except for uploads, the calls block the thread, like file I/O.
+/// An object or a prefix in a bucket. Except for uploads, the calls block the thread, like file
+/// I/O.
 #[derive(Clone)]
 pub struct Bucket {
     client: Arc<dyn Client>,
@@ -109,7 +112,8 @@ impl Bucket {
         url.trim_end_matches('/').to_owned()
     }
 
-    /// The names and sizes of all objects directly below this prefix. An incomplete listing is an error.
+    /// The names and sizes of all objects directly below this prefix. An incomplete listing is an
+    /// error.
     pub fn list(&self) -> Result<Vec<(String, u64)>> {
         self.list_from("")
     }
@@ -131,8 +135,8 @@ impl Bucket {
         }
     }
 
-    /// The label that was passed to [`Upload::start_with_label`]; `None` for an object from another program or an earlier
-    /// release.
+    /// The label that was passed to [`Upload::start_with_label`]; `None` for an object from another
+    /// program or an earlier release.
     pub fn label(&self) -> Result<Option<String>> {
         let object = self.call("read", |client, key| async move {
             let options = GetOptions { head: true, ..GetOptions::default() };

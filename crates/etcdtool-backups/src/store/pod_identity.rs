@@ -1,5 +1,5 @@
-//! Gets keys from the EKS Pod Identity agent. The client in `object_store` is not used, because it panics if the token file ends
-//! with a newline.
+//! Gets keys from the EKS Pod Identity agent. The client in `object_store` is not used, because it
+//! panics if the token file ends with a newline.
 
 use std::fmt;
 use std::sync::Arc;
@@ -37,7 +37,8 @@ pub(super) enum Token {
 }
 
 impl Token {
-    /// Finds the token; the file takes precedence, as in Amazon's tools. `source` is the variable that requires a token.
+    /// Finds the token; the file takes precedence, as in Amazon's tools. `source` is the variable
+    /// that requires a token.
     pub(super) fn new(settings: &StoreSettings, source: &str) -> Result<Self> {
         if settings.get(TOKEN_FILE).is_some() {
             return TokenFile::new(settings, TOKEN_FILE).map(Self::File);

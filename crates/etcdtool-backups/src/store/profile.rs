@@ -13,10 +13,12 @@ type Section = BTreeMap<String, String>;
 
 const KEY_ID: &str = "aws_access_key_id";
 
-/// Settings with which the AWS CLI gets keys from another source, even if the credentials file has keys.
+/// Settings with which the AWS CLI gets keys from another source, even if the credentials file has
+/// keys.
 const BEFORE_KEYS: [(&str, &str); 3] =
     [("role_arn", "a role"), ("sso_session", "SSO"), ("sso_start_url", "SSO")];
-/// Settings for key sources that the AWS CLI tries after the credentials file but before the config file.
+/// Settings for key sources that the AWS CLI tries after the credentials file but before the config
+/// file.
 const AFTER_KEYS: [(&str, &str); 2] =
     [("login_session", "a login"), ("credential_process", "a process")];
 
@@ -54,7 +56,8 @@ fn value<'a>(section: &'a Section, key: &str) -> &'a str {
 /// The profile that the variables name.
 fn chosen(settings: &StoreSettings) -> Result<Option<String>> {
     match ["AWS_PROFILE", "AWS_DEFAULT_PROFILE"].map(|it| settings.get(it)) {
-        // Reject a conflict, because Amazon's own tools disagree on which variable takes precedence.
+        // Reject a conflict, because Amazon's own tools disagree on which variable takes
+        // precedence.
         [Some(one), Some(other)] if one != other => {
             let error = Error::usage("AWS_PROFILE and AWS_DEFAULT_PROFILE name different profiles");
             Err(error.hint("unset one of them"))
@@ -63,7 +66,8 @@ fn chosen(settings: &StoreSettings) -> Result<Option<String>> {
     }
 }
 
-/// Sets the variables that the profile has values for. Nothing is set if there is no default profile.
+/// Sets the variables that the profile has values for. Nothing is set if there is no default
+/// profile.
 pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
     let chosen = chosen(settings)?;
     let name = chosen.as_deref().unwrap_or("default");
@@ -88,7 +92,8 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         return Err(refused(&reason));
     }
     let source = |key: &str| format!("{key} of the AWS profile {name}");
-    // A session token is valid only with its own access key, so overwrite AWS_SESSION_TOKEN even if the profile has no token.
+    // A session token is valid only with its own access key, so overwrite AWS_SESSION_TOKEN even if
+    // the profile has no token.
     for key in [KEY_ID, "aws_secret_access_key", "aws_session_token"] {
         let value = value(&profile.keys, key);
         if value.is_empty() && key != "aws_session_token" {
@@ -96,7 +101,8 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         }
         settings.set(&key.to_uppercase(), value, &source(key));
     }
-    // Set only unset variables, so that the environment wins. Each of these has the lowest precedence for its setting.
+    // Set only unset variables, so that the environment wins. Each of these has the lowest
+    // precedence for its setting.
     for (variable, key, value) in profile.other_settings() {
         if settings.get(variable).is_none() {
             settings.set(variable, value, &source(key));
@@ -130,8 +136,8 @@ pub(super) fn ignored(settings: &StoreSettings) -> Option<String> {
 fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
     let file = |variable: &str, default: &str| match path(settings, variable, default) {
         Some(path) if path.exists() => sections(&path),
-        // Fail, because without this file's endpoint the backup would go to Amazon. Do not print the value, since it may be the
-        // file's content.
+        // Fail, because without this file's endpoint the backup would go to Amazon. Do not print
+        // the value, since it may be the file's content.
         _ if settings.get(variable).is_some() => {
             let error = Error::usage(format!("the file in {variable} does not exist"));
             Err(error.hint("correct the path, or set it to /dev/null to read no file"))
@@ -154,7 +160,8 @@ fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
     let keys = parts.iter().copied().rfind(has_keys).cloned();
     let mut merged: Section = parts.into_iter().flat_map(Section::clone).collect();
     if let Some(services) = merged.get("services").filter(|it| !it.is_empty()) {
-        // A missing section is an error, because without its endpoint the backup would go to Amazon.
+        // A missing section is an error, because without its endpoint the backup would go to
+        // Amazon.
         let section = format!("services {services}");
         let missing = || Error::usage(format!("the AWS profile {name} needs [{section}]"));
         let services = config.get(&section).ok_or_else(missing)?.clone();
@@ -175,7 +182,8 @@ fn path(settings: &StoreSettings, variable: &str, default: &str) -> Option<PathB
     }
 }
 
-/// Parses an AWS config file into sections. Errors do not quote the line, because it may contain a secret.
+/// Parses an AWS config file into sections. Errors do not quote the line, because it may contain a
+/// secret.
 fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
     let invalid = |line: u64, reason: &str| {
         Error::usage(format!("line {line} of {} {reason}", path.display()))

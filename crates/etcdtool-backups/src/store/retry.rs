@@ -2,7 +2,8 @@
 
 use std::time::{Duration, Instant};
 
-/// The retry time for most requests. It is short because the store may be down, or an old object lost for good.
+/// The retry time for most requests. It is short because the store may be down, or an old object
+/// lost for good.
 pub(super) const SHORT: Duration = Duration::from_secs(10);
 /// The retry time for uploads, and for downloads that have begun.
 pub(super) const LONG: Duration = Duration::from_secs(60);

@@ -54,8 +54,8 @@ struct S3 {
 }
 
 impl S3 {
-    /// A client for one write of these bytes, with their MD5 header, because `object_store` has no other way to add a signed
-    /// header.
+    /// A client for one write of these bytes, with their MD5 header, because `object_store` has no
+    /// other way to add a signed header.
     fn for_writing(&self, bytes: &[u8]) -> object_store::Result<AmazonS3> {
         let mut headers = HeaderMap::new();
         headers.insert(CONTENT_MD5, HeaderValue::try_from(content_md5(bytes)).map_err(wrap)?);
@@ -111,8 +111,8 @@ impl Client for S3 {
 
 pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn Client>> {
     let mut settings = settings.clone();
-    // Read the profile only without credentials in the environment, so that a job that has them never picks up an endpoint from a
-    // file.
+    // Read the profile only without credentials in the environment, so that a job that has them
+    // never picks up an endpoint from a file.
     if !has_credentials(&settings)? {
         profile::apply(&mut settings)?;
     }
@@ -153,13 +153,15 @@ fn upload_conflict(settings: &StoreSettings) -> Result<Option<Error>> {
     let method = settings.get(ENCRYPTION).unwrap_or_default().to_lowercase();
     let has_kms = method.starts_with("aws:kms") || has(KMS_KEY);
     let (reason, hint) = if has(CUSTOMER_KEY) && has(CHECKSUM) {
-        // With a checksum, completing the upload needs the customer key, which `object_store` does not send.
+        // With a checksum, completing the upload needs the customer key, which `object_store` does
+        // not send.
         (
             format!("uploads do not support {CUSTOMER_KEY} with {CHECKSUM}"),
             format!("unset {CHECKSUM}, or encrypt with {KMS_KEY} or --encrypt-to"),
         )
     } else if settings.switch(BUCKET_KEY)? == Some(true) && !has_kms {
-        // Do not switch on KMS implicitly, because that would replace the bucket's default key with Amazon's.
+        // Do not switch on KMS implicitly, because that would replace the bucket's default key with
+        // Amazon's.
         (
             format!("{BUCKET_KEY} needs encryption with KMS"),
             format!("set {KMS_KEY}, or unset {BUCKET_KEY} to use the settings of the bucket"),
@@ -179,7 +181,8 @@ fn invalid(error: object_store::Error) -> Error {
 /// The URL below which the objects are.
 fn bucket_address(settings: &StoreSettings, bucket: &str, region: &str) -> Result<Url> {
     let own = settings.url(&["AWS_ENDPOINT_URL_S3", ENDPOINT])?;
-    // Default to path style for a bucket name with dots, because Amazon's certificates do not cover such host names.
+    // Default to path style for a bucket name with dots, because Amazon's certificates do not cover
+    // such host names.
     let is_path_style = settings.switch("AWS_S3_FORCE_PATH_STYLE")?;
     let is_path_style = is_path_style.unwrap_or(own.is_some() || bucket.contains('.'));
     let amazon = || amazon_url("s3", region);
@@ -260,18 +263,21 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
         && (refusal.code.starts_with("KMS.") || refusal.message.to_lowercase().contains("encrypt"));
     #[rustfmt::skip]
     let advice = match refusal.code.as_str() {
-        // Mention encryption too, because a bucket policy that requires it also returns just `AccessDenied`.
+        // Mention encryption too, because a bucket policy that requires it also returns just
+        // `AccessDenied`.
         "AccessDenied" if refusal.is_of_write => (Kind::Refused, message!("`{}` lists the permissions; if the bucket demands encryption, set AWS_SERVER_SIDE_ENCRYPTION", &help)),
         "AccessDenied" => (Kind::Refused, message!("`{}` lists the permissions", &help)),
         "AuthorizationHeaderMalformed" => (Kind::Usage, REGION.into()),
         "ExpiredToken" | "InvalidAccessKeyId" | "InvalidToken" | "SignatureDoesNotMatch" => (Kind::Refused, KEYS.into()),
         "NoSuchBucket" => (Kind::Usage, "create the bucket, or check its name and AWS_ENDPOINT_URL".into()),
-        // A listing names no object, so the store has read a part of the address as a key, or the server is no store.
+        // A listing names no object, so the store has read a part of the address as a key, or the
+        // server is no store.
         "NoSuchKey" | "" if refusal.is_of_listing && refusal.status == 404 => (Kind::Failed, SERVER_ONLY.into()),
         "NoSuchKey" => (Kind::NotFound, message!("`{}` shows the backups below a path", list)),
         "NoSuchUpload" => (Kind::Failed, "the store has discarded the upload: try again".into()),
         "RequestTimeTooSkewed" => (Kind::Refused, "correct this machine's clock".into()),
-        // A store explains its redirection with a code, except in a response to HEAD. A proxy in front of it sends none.
+        // A store explains its redirection with a code, except in a response to HEAD. A proxy in
+        // front of it sends none.
         "" if refusal.status.is_redirection() => (Kind::Failed, REDIRECTED.into()),
         _ if refusal.status.is_redirection() => (Kind::Failed, REGION.into()),
         _ if is_about_encryption && refusal.status == 403 => (Kind::Refused, method()),

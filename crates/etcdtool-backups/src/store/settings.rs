@@ -1,4 +1,5 @@
-//! Reads and validates the environment variables of object stores. Each provider's module defines their names.
+//! Reads and validates the environment variables of object stores. Each provider's module defines
+//! their names.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -18,8 +19,8 @@ use super::http::Http;
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The environment variables of object stores. They are validated only when a store is used, so that invalid values do not break
-/// other commands.
+/// The environment variables of object stores. They are validated only when a store is used, so
+/// that invalid values do not break other commands.
 #[derive(Clone, Debug)]
 pub struct StoreSettings {
     /// The values that are not empty, each with its source for errors.
@@ -28,7 +29,8 @@ pub struct StoreSettings {
     proxy: Option<Proxy>,
 }
 
-/// Whether the text can be the name of a bucket, a region or an account, which become parts of addresses.
+/// Whether the text can be the name of a bucket, a region or an account, which become parts of
+/// addresses.
 pub(super) fn is_name(text: &str) -> bool {
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || ['.', '-', '_'].contains(&c);
     text.starts_with(|c: char| c.is_ascii_alphanumeric()) && text.chars().all(is_allowed)
@@ -43,7 +45,8 @@ impl StoreSettings {
         settings
     }
 
-    /// Gives a variable the value of a source, such as a line of a profile. An empty value unsets the variable.
+    /// Gives a variable the value of a source, such as a line of a profile. An empty value unsets
+    /// the variable.
     pub(super) fn set(&mut self, name: &str, value: &str, source: &str) {
         // Trim the value, because Kubernetes secrets often end with a newline.
         match value.trim() {
@@ -88,7 +91,8 @@ impl StoreSettings {
         self.parsed(&[name], "true or false", boolean::parse)
     }
 
-    /// Reads a name, such as a region or an account. Only a few characters are allowed, because the name becomes part of a URL.
+    /// Reads a name, such as a region or an account. Only a few characters are allowed, because the
+    /// name becomes part of a URL.
     pub(super) fn name(&self, names: &[&str]) -> Result<Option<String>> {
         let name = |text: &str| is_name(text).then(|| text.to_owned());
         self.parsed(names, "letters, digits, '.', '-' and '_'", name)
@@ -101,7 +105,8 @@ impl StoreSettings {
         self.parsed(&[name], "one line of ASCII", text)
     }
 
-    /// The first of these variables that is set. The error does not repeat the value, which may be a secret.
+    /// The first of these variables that is set. The error does not repeat the value, which may be
+    /// a secret.
     pub(super) fn parsed<T>(
         &self,
         names: &[&str],
@@ -151,7 +156,8 @@ pub(super) fn require_tls(url: &Url, secret: &str, variable: &str) -> Result<()>
     Err(error.hint(format!("set {variable} to an address with https://")))
 }
 
-/// Parses a plain HTTP(S) URL. Both `url` and `http` must accept it, because `object_store` uses both and panics if either fails.
+/// Parses a plain HTTP(S) URL. Both `url` and `http` must accept it, because `object_store` uses
+/// both and panics if either fails.
 fn parse_url(text: &str) -> Option<Url> {
     let url = Url::parse(text).ok()?;
     let is_plain = !text.contains(['@', '?', '#']) && ["http", "https"].contains(&url.scheme());

@@ -1,5 +1,5 @@
-//! Reads an identity token from a file whose path is in an environment variable. Errors show the variable's name but not its
-//! value, because the user may have set it to the token itself.
+//! Reads an identity token from a file whose path is in an environment variable. Errors show the
+//! variable's name but not its value, because the user may have set it to the token itself.
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -9,7 +9,8 @@ use etcdtool_client::base::files::{SMALL, SavedFile};
 
 use super::settings::StoreSettings;
 
-/// The token size limit of Amazon's token service. It is checked here because `object_store` panics if the URL gets too long.
+/// The token size limit of Amazon's token service. It is checked here because `object_store` panics
+/// if the URL gets too long.
 const MAX_SIZE: usize = 20_000;
 
 pub(super) struct TokenFile {

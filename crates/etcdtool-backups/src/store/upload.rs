@@ -16,7 +16,8 @@ use super::background::{spawn, wait};
 use super::client::{Client, Completion, LABEL_END, MARK};
 use super::error::explain;
 
-/// The part size. It is fixed because some stores require equal parts; with at most 10,000 parts, the limit is 78 GiB.
+/// The part size. It is fixed because some stores require equal parts; with at most 10,000 parts,
+/// the limit is 78 GiB.
 const PART: usize = 8 << 20;
 /// Parts that are sent at the same time.
 const SENDING: usize = 3;
@@ -36,7 +37,8 @@ enum Occupant {
 pub struct Upload {
     bucket: Bucket,
     id: String,
-    /// The label plus a random text. It is stored in the metadata, so that the upload can recognize its own object.
+    /// The label plus a random text. It is stored in the metadata, so that the upload can recognize
+    /// its own object.
     mark: String,
     may_replace: bool,
     size: u64,
@@ -47,8 +49,8 @@ pub struct Upload {
 }
 
 impl Upload {
-    /// Starts an upload. Unless `may_replace` is set, [`Upload::finish`] fails with `Kind::ConditionNotMet` if the object exists
-    /// by then.
+    /// Starts an upload. Unless `may_replace` is set, [`Upload::finish`] fails with
+    /// `Kind::ConditionNotMet` if the object exists by then.
     pub async fn start(bucket: &Bucket, may_replace: bool) -> Result<Self> {
         Self::start_with_label(bucket, may_replace, "").await
     }
@@ -94,13 +96,14 @@ impl Upload {
             self.send_part().await?;
         }
         self.wait_for_parts(0).await?;
-        // Check first, because some stores ignore the completion's condition. Ignore a failed check, because the user may have
-        // only write permission.
+        // Check first, because some stores ignore the completion's condition. Ignore a failed
+        // check, because the user may have only write permission.
         if !self.may_replace && matches!(self.occupant().await, Ok(Occupant::Foreign)) {
             return Err(self.exists());
         }
         if let Err(error) = self.complete().await {
-            // If the response to a completion is lost, the retry fails although the object is there.
+            // If the response to a completion is lost, the retry fails although the object is
+            // there.
             match self.occupant().await {
                 Ok(Occupant::Own) => {}
                 Ok(Occupant::Foreign) if !self.may_replace => return Err(self.exists()),

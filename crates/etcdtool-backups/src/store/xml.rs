@@ -1,5 +1,5 @@
-//! Looks into the XML responses of stores. Text search is enough, since a `<` in a name or a message is escaped.
-//! Elements are matched by their local name, as `object_store` does.
+//! Looks into the XML responses of stores. Text search is enough, since a `<` in a name or a
+//! message is escaped. Elements are matched by their local name, as `object_store` does.
 
 use std::ops::Range;
 
@@ -47,7 +47,8 @@ pub(super) fn text<'a>(xml: &'a str, name: &str) -> Option<&'a str> {
     Some(element(xml, name)?.text.trim()).filter(|text| !text.is_empty())
 }
 
-/// The document without the elements of this name that `is_dropped` selects. An element without its end is kept.
+/// The document without the elements of this name that `is_dropped` selects. An element without its
+/// end is kept.
 pub(super) fn without(xml: &str, name: &str, is_dropped: impl Fn(&str) -> bool) -> String {
     let (mut kept, mut copied, mut start) = (String::new(), 0, None);
     for tag in tags(xml).filter(|tag| tag.name == name) {

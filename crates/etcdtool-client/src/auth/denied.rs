@@ -73,7 +73,8 @@ pub struct Denied {
     /// The missing permission, as in `write 'k'`.
     pub needs: String,
     pub user: Option<DeniedUser>,
-    /// Whether the cluster is a copy's destination. The hint then suggests no commands, because they would go to the source.
+    /// Whether the cluster is a copy's destination. The hint then suggests no commands, because
+    /// they would go to the source.
     pub is_destination: bool,
 }
 

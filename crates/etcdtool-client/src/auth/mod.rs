@@ -36,7 +36,8 @@ pub async fn auth_status(connection: &Connection) -> Result<AuthStatusResponse> 
     connection.call(rpc::AUTH_STATUS, ()).await
 }
 
-/// Whether authentication is on. Tries a login without a name, because etcd 3.4 has no call for the auth status.
+/// Whether authentication is on. Tries a login without a name, because etcd 3.4 has no call for the
+/// auth status.
 pub async fn has_authentication(connection: &Connection) -> Result<bool> {
     // Bypasses etcd-client, because only the connection's own error tells a refusal from a failure.
     match connection.try_call::<_, ()>(rpc::AUTHENTICATE, ()).await {
@@ -56,7 +57,8 @@ struct PasswordHashRequest {
     hash_base64: String,
 }
 
-/// Sets the bcrypt hash of a user's password. Every member must have etcd 3.5 or later: 3.4 sets the empty password.
+/// Sets the bcrypt hash of a user's password. Every member must have etcd 3.5 or later: 3.4 sets
+/// the empty password.
 pub async fn set_password_hash(
     connection: &Connection,
     user: &str,

@@ -1,5 +1,5 @@
-//! Adds the missing permission and the user to the error of a denied call: the server reports only that
-//! permission is denied.
+//! Adds the missing permission and the user to the error of a denied call: the server reports only
+//! that permission is denied.
 
 use etcd_client::proto::{PbAuthUserGetResponse, PbTxnOpRequest, PbTxnRequest, PbTxnRequestOp};
 use prost::Message;
@@ -18,12 +18,14 @@ use crate::rpc::{self, FRAME_HEAD, Rpc};
 const MAX_LISTED: usize = 4;
 
 impl Connection {
-    /// Adds permission and user to an error, if it is a missing permission. `body` is the framed request.
+    /// Adds permission and user to an error, if it is a missing permission. `body` is the framed
+    /// request.
     pub(crate) async fn explain_denial(&self, error: CallError, body: &[u8]) -> CallError {
         let Failure::Status(status) = &error.failure else {
             return error;
         };
-        // Calls that need the root role report an unknown caller as "user not found", so that may be a denial too.
+        // Calls that need the root role report an unknown caller as "user not found", so that may
+        // be a denial too.
         let is_unknown = !error.rpc.names_user() && error.is(ServerError::UserNotFound);
         if !is_unknown && !error.is(ServerError::PermissionDenied) {
             return error;
@@ -88,7 +90,8 @@ fn needs(rpc: Rpc, message: &[u8]) -> String {
         _ => return format!("do this: {} needs the role root", rpc.doing),
     };
     let mut needs = Vec::new();
-    // Wrap the request as a transaction operation to decode it, because etcd-client has a public type only for those.
+    // Wrap the request as a transaction operation to decode it, because etcd-client has a public
+    // type only for those.
     let mut bytes = Vec::new();
     encode_key(field, WireType::LengthDelimited, &mut bytes);
     encode_varint(message.len() as u64, &mut bytes);

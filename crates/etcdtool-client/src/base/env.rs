@@ -9,7 +9,8 @@ pub const OURS: &str = "ETCDTOOL_";
 /// Prefix of etcdctl's variables.
 pub const ETCDCTLS: &str = "ETCDCTL_";
 
-/// The variable of a setting: `dial-timeout` has `ETCDTOOL_DIAL_TIMEOUT` and perhaps `ETCDCTL_DIAL_TIMEOUT`.
+/// The variable of a setting: `dial-timeout` has `ETCDTOOL_DIAL_TIMEOUT` and perhaps
+/// `ETCDCTL_DIAL_TIMEOUT`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Variable {
     setting: &'static str,
@@ -103,7 +104,8 @@ const PAGER: &str = "PAGER";
 const RUNTIME_FOLDER: &str = "XDG_RUNTIME_DIR";
 const HOME: &str = if cfg!(unix) { "HOME" } else { "USERPROFILE" };
 
-/// Where the platform has config files and caches: a variable, and the default below the home folder.
+/// Where the platform has config files and caches: a variable, and the default below the home
+/// folder.
 #[cfg(all(unix, not(target_os = "macos")))]
 const FOLDERS: [(&str, &str); 2] = [("XDG_CONFIG_HOME", ".config"), ("XDG_CACHE_HOME", ".cache")];
 #[cfg(target_os = "macos")]
@@ -116,7 +118,8 @@ const FOLDERS: [(&str, &str); 2] =
 /// A snapshot of the environment, with the mode that decides which variables apply.
 #[derive(Clone, Default)]
 pub struct Environment {
-    /// The `ETCDTOOL_` and `ETCDCTL_` variables. Kept apart from the rest, because each command looks up every setting in them.
+    /// The `ETCDTOOL_` and `ETCDCTL_` variables. Kept apart from the rest, because each command
+    /// looks up every setting in them.
     settings: Vec<(String, String)>,
     /// Settings that this command ignores, but other commands use.
     unused: Vec<(String, String)>,
@@ -152,7 +155,8 @@ impl Environment {
         Self::new(mode, variables)
     }
 
-    /// Ignores all settings variables, such as endpoints and credentials, except those in `WITHOUT_CLUSTER`.
+    /// Ignores all settings variables, such as endpoints and credentials, except those in
+    /// `WITHOUT_CLUSTER`.
     pub fn without_cluster(mut self) -> Self {
         let is_unused = |(name, _): &mut (String, String)| {
             let ours = [OURS, ETCDCTLS].iter().find_map(|prefix| name.strip_prefix(prefix));
@@ -162,7 +166,8 @@ impl Environment {
         self
     }
 
-    /// The name of the variable that would provide this setting, including variables that this command ignores.
+    /// The name of the variable that would provide this setting, including variables that this
+    /// command ignores.
     pub fn for_other_commands(&self, variable: Variable) -> Option<String> {
         let all = Self {
             settings: [self.unused.as_slice(), &self.settings].concat(),
@@ -182,8 +187,8 @@ impl Environment {
         })
     }
 
-    /// How long shell completion waits for the cluster. Unlike [`Self::get`], this reads etcdtool's own variable in drop-in mode
-    /// too, because that mode also uses etcdtool's completion.
+    /// How long shell completion waits for the cluster. Unlike [`Self::get`], this reads etcdtool's
+    /// own variable in drop-in mode too, because that mode also uses etcdtool's completion.
     pub fn completion_timeout(&self) -> Option<&str> {
         let (_, value) = find(&self.settings, |name| COMPLETION_TIMEOUT.has_name(name))?;
         Some(value)
@@ -195,7 +200,8 @@ impl Environment {
         names.find(|name| VIA.is_named(name, OURS) || VIA.is_named(name, ETCDCTLS))
     }
 
-    /// The variables with the prefix of this program or of etcdctl, known or not, that have a value.
+    /// The variables with the prefix of this program or of etcdctl, known or not, that have a
+    /// value.
     pub fn with_prefix(&self) -> impl Iterator<Item = (&str, &str)> {
         let set = self.settings.iter().filter(|(_, value)| !value.is_empty());
         set.map(|(name, value)| (name.as_str(), value.as_str()))
@@ -207,7 +213,8 @@ impl Environment {
         variable.etcdctl.then(|| name.clone())
     }
 
-    /// Reads [`LOCK_KEY`] or [`LOCK_REV`], which are set when this process runs under a lock. An empty value counts as set.
+    /// Reads [`LOCK_KEY`] or [`LOCK_REV`], which are set when this process runs under a lock. An
+    /// empty value counts as set.
     pub fn of_enclosing_lock(&self, name: &str) -> Option<&str> {
         let (_, value) = find(&self.others, |it| it == name)?;
         Some(value)
@@ -217,7 +224,8 @@ impl Environment {
         self.plain(CI).is_some_and(|value| !matches!(value, "" | "0" | "false"))
     }
 
-    /// Folders for cached tokens, best first: the runtime folder, which is cleared with the session, then the cache folder.
+    /// Folders for cached tokens, best first: the runtime folder, which is cleared with the
+    /// session, then the cache folder.
     pub fn token_folders(&self) -> Vec<PathBuf> {
         let [_, cache] = FOLDERS;
         let folders = [self.absolute(RUNTIME_FOLDER), self.folder(cache)];

@@ -254,7 +254,8 @@ impl Error {
         self.kind() == Kind::OutcomeUnknown || self.is(ServerError::NoSpace)
     }
 
-    /// Adds the number of keys already written. If any were, the error must not claim that nothing changed.
+    /// Adds the number of keys already written. If any were, the error must not claim that nothing
+    /// changed.
     #[must_use]
     pub fn after_writing(self, keys: u64) -> Self {
         if (self.kind() == Kind::Usage || self.is(ServerError::Kine)) && keys == 0 {
@@ -262,7 +263,8 @@ impl Error {
             return self;
         }
         if self.kind() == Kind::OutcomeUnknown {
-            // Replace the usual "check before you try again" hint, because a rerun is harmless and finishes the work.
+            // Replace the usual "check before you try again" hint, because a rerun is harmless and
+            // finishes the work.
             return self.hint(format!(
                 "keys written: {keys}, perhaps more; run the command again to write the others, which --dry-run counts"
             ));
@@ -285,7 +287,8 @@ impl Error {
         self
     }
 
-    /// Sets the message that etcdctl would print. Call it where the error arises, because only that code has the details.
+    /// Sets the message that etcdctl would print. Call it where the error arises, because only that
+    /// code has the details.
     #[must_use]
     pub fn etcdctl_message(mut self, message: impl Into<String>) -> Self {
         self.0.etcdctl_message = Some(message.into());
@@ -365,7 +368,8 @@ impl Error {
         self.0.hint.as_ref()
     }
 
-    /// The hint without connection flags, for tests. Code that prints or extends a hint uses [`Error::hint_message`].
+    /// The hint without connection flags, for tests. Code that prints or extends a hint uses
+    /// [`Error::hint_message`].
     pub fn hint_text(&self) -> Option<&str> {
         self.hint_message().map(Message::without_flags)
     }
@@ -421,8 +425,8 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// Formats an operating system error for use inside a sentence: with a lower-case first letter, without Rust's
-/// `(os error N)`, and without the temporary path that `tempfile` adds.
+/// Formats an operating system error for use inside a sentence: with a lower-case first letter,
+/// without Rust's `(os error N)`, and without the temporary path that `tempfile` adds.
 pub fn system_reason(error: &std::io::Error) -> String {
     as_ours(error.to_string())
 }

@@ -9,7 +9,8 @@ use super::suggestion::{ConnectionFlags, Suggestion};
 
 /// Like `format!`, but returns a [`Message`].
 ///
-/// Each `{}` takes a [`Suggestion`], another `Message` or a string. Other values are named in the braces: `{count}`.
+/// Each `{}` takes a [`Suggestion`], another `Message` or a string. Other values are named in the
+/// braces: `{count}`.
 #[macro_export]
 macro_rules! message {
     ($template:literal $(, $part:expr)* $(,)?) => {{
@@ -20,7 +21,8 @@ macro_rules! message {
 
 /// The text of a hint, a warning or a finding, with the commands that it suggests.
 ///
-/// The commands are stored separately instead of being found by searching the text, because the text can contain arbitrary keys.
+/// The commands are stored separately instead of being found by searching the text, because the
+/// text can contain arbitrary keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Message {
     /// The whole text, with each command as it reads without connection flags.
@@ -125,7 +127,8 @@ impl<T: AsRef<str> + ?Sized> Render for T {
     }
 }
 
-/// The state of one `message!`. The formatter writes text and parts in their order, and both append to the message.
+/// The state of one `message!`. The formatter writes text and parts in their order, and both append
+/// to the message.
 #[derive(Default)]
 pub struct MessageBuilder(RefCell<Message>);
 

@@ -1,5 +1,5 @@
-//! What every other folder uses: errors, exit codes, environment variables, files, processes, prompts,
-//! messages on stderr, and Go's text formats.
+//! What every other folder uses: errors, exit codes, environment variables, files, processes,
+//! prompts, messages on stderr, and Go's text formats.
 
 pub mod env;
 pub mod error;

@@ -1,6 +1,7 @@
 //! Guesses for mistyped names.
 
-/// A suggestion must be more similar than this, from 0 to 1. It allows one wrong letter in a three-letter word.
+/// A suggestion must be more similar than this, from 0 to 1. It allows one wrong letter in a
+/// three-letter word.
 const SIMILAR: f64 = 0.6;
 
 /// The name that was most likely meant, if one is similar enough.

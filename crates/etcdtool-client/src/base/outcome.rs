@@ -18,8 +18,8 @@ impl Outcome {
         self.0
     }
 
-    /// The outcome of a command whose exit code is a verdict: `failure`, or none for success. The verdict counts even if the
-    /// reader of the output has closed the pipe.
+    /// The outcome of a command whose exit code is a verdict: `failure`, or none for success. The
+    /// verdict counts even if the reader of the output has closed the pipe.
     pub fn of_verdict(shown: Result<()>, failure: Option<Kind>) -> Result<Self> {
         match (shown, failure) {
             (Err(error), _) if error.kind() != Kind::ClosedPipe => Err(error),

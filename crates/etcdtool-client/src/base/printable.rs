@@ -40,7 +40,8 @@ pub fn to_hex(bytes: &[u8]) -> String {
     digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
 }
 
-/// The text with control characters, invisible ones and invalid UTF-8 escaped (`\n`, `\x00`, `\u200b`).
+/// The text with control characters, invisible ones and invalid UTF-8 escaped (`\n`, `\x00`,
+/// `\u200b`).
 pub fn printable(bytes: &[u8]) -> Cow<'_, str> {
     match std::str::from_utf8(bytes) {
         Ok(text) if is_printable_ascii(bytes) || text.chars().all(is_printable) => {
@@ -59,8 +60,8 @@ fn is_printable_ascii(bytes: &[u8]) -> bool {
     bytes.iter().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
-/// Makes text safe for a terminal by escaping invalid UTF-8, text direction marks, and control characters other than newline
-/// and tab. Valid JSON stays valid.
+/// Makes text safe for a terminal by escaping invalid UTF-8, text direction marks, and control
+/// characters other than newline and tab. Valid JSON stays valid.
 pub fn without_controls(bytes: &[u8]) -> Cow<'_, str> {
     let is_shown = |c: char| match c {
         '\n' | '\t' => true,
@@ -94,8 +95,8 @@ pub fn shell_word(text: &str) -> Cow<'_, str> {
     if cfg!(windows) { windows_word(text) } else { unix_word(text) }
 }
 
-/// Like [`shell_word`], but unprintable bytes use the `$'...'` notation of bash and zsh. Inside plain quotes, a message would
-/// escape them, which would change the word.
+/// Like [`shell_word`], but unprintable bytes use the `$'...'` notation of bash and zsh. Inside
+/// plain quotes, a message would escape them, which would change the word.
 pub fn shell_bytes(bytes: &[u8]) -> String {
     // Windows shells have no `$'...'` notation, so avoid it there except for control characters.
     let is_plain = |c: char| is_printable(c) || cfg!(windows) && !c.is_control();
@@ -114,7 +115,8 @@ pub fn unix_word(text: &str) -> Cow<'_, str> {
     format!("'{}'", text.replace('\'', r"'\''")).into()
 }
 
-/// The text as one word for PowerShell and cmd. Only PowerShell understands it if it has `$` or a backtick.
+/// The text as one word for PowerShell and cmd. Only PowerShell understands it if it has `$` or a
+/// backtick.
 fn windows_word(text: &str) -> Cow<'_, str> {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"/\\.:_-=+".contains(&byte);
     if !text.is_empty() && text.bytes().all(is_plain) {
@@ -143,8 +145,8 @@ pub fn printable_lines(text: impl Into<String>) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Leaves out the middle of a message that quotes a very long line of input. The end stays, because it has the rest of the
-/// sentence.
+/// Leaves out the middle of a message that quotes a very long line of input. The end stays, because
+/// it has the rest of the sentence.
 pub fn shortened(message: String) -> String {
     const MAX_LINE: usize = 1_500;
     const KEPT: usize = 200;

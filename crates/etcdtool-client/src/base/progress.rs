@@ -19,7 +19,8 @@ pub enum Unit {
 /// How long work must run before its progress bar appears.
 pub const BAR_DELAY: Duration = Duration::from_millis(500);
 
-/// A progress bar, which appears after [`BAR_DELAY`] if stderr is a terminal. Dropping it removes it from the screen.
+/// A progress bar, which appears after [`BAR_DELAY`] if stderr is a terminal. Dropping it removes
+/// it from the screen.
 #[derive(Debug)]
 pub struct Progress {
     bar: ProgressBar,
@@ -35,7 +36,8 @@ impl Progress {
             bar.set_style(style.with_key("rate", write_rate));
         }
         if is_visible {
-            // Use a thread, so that the bar also appears for stuck work. If the thread cannot start, the bar stays hidden.
+            // Use a thread, so that the bar also appears for stuck work. If the thread cannot
+            // start, the bar stays hidden.
             let bar = bar.downgrade();
             let _ = thread::Builder::new().spawn(move || {
                 thread::sleep(BAR_DELAY);
@@ -76,7 +78,8 @@ impl Progress {
         self.bar.wrap_read(input)
     }
 
-    /// Counts work from an earlier run as done, without affecting the rate, and shows the bar at once.
+    /// Counts work from an earlier run as done, without affecting the rate, and shows the bar at
+    /// once.
     pub fn skip(&self, done: u64) {
         self.bar.inc(done);
         self.bar.reset_eta();
@@ -84,7 +87,8 @@ impl Progress {
     }
 
     pub fn advance(&self, by: u64) {
-        // Even a hidden bar reads the clock, which is noticeable if it happens for each of a million keys.
+        // Even a hidden bar reads the clock, which is noticeable if it happens for each of a
+        // million keys.
         if self.is_visible {
             self.bar.inc(by);
         }

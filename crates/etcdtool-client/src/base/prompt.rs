@@ -12,7 +12,8 @@ use crate::base::{files, shell_word};
 
 /// What Ctrl-C sends while the terminal is in the mode of [`Hidden`].
 const INTERRUPT: u8 = 3;
-/// Maximum length of a password or token line, in bytes. A longer line means that the wrong file was given.
+/// Maximum length of a password or token line, in bytes. A longer line means that the wrong file
+/// was given.
 const MAX_SECRET: u64 = 64 << 10;
 
 /// Reads a secret from the terminal, even if standard input is redirected. Calls `ask` to print the
@@ -61,10 +62,12 @@ pub fn from_stdin(stdin: &mut dyn Read, is_terminal: bool) -> Result<SecretStrin
     read_line(stdin)
 }
 
-/// Reads the first line of a file or a pipe, in UTF-8 or UTF-16. The rest stays for the next reader.
+/// Reads the first line of a file or a pipe, in UTF-8 or UTF-16. The rest stays for the next
+/// reader.
 pub fn first_line(input: &mut dyn Read) -> Result<SecretString> {
     let mut limited = input.take(MAX_SECRET + 1);
-    // Read one byte at a time, because a larger buffer would consume input meant for the next reader.
+    // Read one byte at a time, because a larger buffer would consume input meant for the next
+    // reader.
     let line = files::read_line(&mut BufReader::with_capacity(1, &mut limited));
     let mut line = line.map_err(unreadable)?;
     if limited.limit() == 0 {
@@ -125,7 +128,8 @@ fn is_public(_: &Path) -> bool {
     false
 }
 
-/// Reads a word as Go's `Scanf` does: blanks before it are skipped, the character after it is consumed.
+/// Reads a word as Go's `Scanf` does: blanks before it are skipped, the character after it is
+/// consumed.
 pub fn word(input: &mut dyn Read) -> Result<SecretString> {
     let mut word = Vec::new();
     let mut byte = [0];

@@ -16,7 +16,8 @@ use crate::base::mode::Mode;
 
 /// Maximum number of keys that a message lists.
 pub const MAX_LISTED_KEYS: usize = 10;
-/// Maximum number of warnings to keep for an output document. The limit is needed because some commands run for months.
+/// Maximum number of warnings to keep for an output document. The limit is needed because some
+/// commands run for months.
 const MAX_WARNINGS: usize = 100;
 
 /// Writes to stderr as `--quiet` and `-v` allow. Cheap to clone.
@@ -71,7 +72,8 @@ impl Reporter {
         self.terminal
     }
 
-    /// Sets whether output is structured. If so, stderr gets only warnings and the error as JSON, and details from `-v`.
+    /// Sets whether output is structured. If so, stderr gets only warnings and the error as JSON,
+    /// and details from `-v`.
     #[must_use]
     pub fn structured(mut self, structured: bool) -> Self {
         self.structured = structured;
@@ -133,8 +135,8 @@ impl Reporter {
         }
     }
 
-    /// Warns that a secret is visible in the process list. Printed as a status, because scripts that log in this way parse stderr
-    /// as a single JSON error.
+    /// Warns that a secret is visible in the process list. Printed as a status, because scripts
+    /// that log in this way parse stderr as a single JSON error.
     pub fn warn_of_visible(&self, secret: &str, flag: &str) {
         self.status(&format!("warning: a {secret} given as {flag} is visible in the process list"));
     }
@@ -150,7 +152,8 @@ impl Reporter {
         }
     }
 
-    /// Prints `LABEL: TEXT` in every format, unless `--quiet` forbids it. The text is a command or names, and is never wrapped.
+    /// Prints `LABEL: TEXT` in every format, unless `--quiet` forbids it. The text is a command or
+    /// names, and is never wrapped.
     pub fn labelled(&self, label: &str, text: &str) {
         if !self.quiet {
             self.write_labelled(label, text);
@@ -178,7 +181,8 @@ impl Reporter {
         warnings.unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Prints a partial failure, even with `--quiet`. With structured output the answer contains it.
+    /// Prints a partial failure, even with `--quiet`. With structured output the answer contains
+    /// it.
     pub fn problem(&self, message: &(impl Render + ?Sized)) {
         if !self.structured {
             self.line(message);
@@ -191,8 +195,8 @@ impl Reporter {
         }
     }
 
-    /// Prints a line even with `--quiet`. On a terminal it is wrapped, and control characters are escaped, since keys
-    /// and names may contain them; etcdctl does neither.
+    /// Prints a line even with `--quiet`. On a terminal it is wrapped, and control characters are
+    /// escaped, since keys and names may contain them; etcdctl does neither.
     pub fn line(&self, message: &(impl Render + ?Sized)) {
         let message = message.rendered(&self.connection_flags);
         self.prompt(&format!("{message}\n"));
@@ -236,7 +240,8 @@ impl Reporter {
         }
     }
 
-    /// Turns all messages off or on again, for example so that they do not overwrite a full-screen view.
+    /// Turns all messages off or on again, for example so that they do not overwrite a full-screen
+    /// view.
     pub fn set_silent(&self, is_silent: bool) {
         self.is_silent.store(is_silent, Ordering::Relaxed);
     }
@@ -262,7 +267,8 @@ impl Reporter {
         }
     }
 
-    /// Wraps stdout for a terminal that also shows the progress bar, so that the bar is hidden while lines are written.
+    /// Wraps stdout for a terminal that also shows the progress bar, so that the bar is hidden
+    /// while lines are written.
     pub fn beside_bar(&self, out: Box<dyn Write + Send>) -> Box<dyn Write + Send> {
         let reporter = self.clone();
         // Buffer whole lines, because the bar would erase a partly written one.

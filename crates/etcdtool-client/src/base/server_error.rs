@@ -1,4 +1,5 @@
-//! The server errors that commands handle. `connection/refusals.rs` maps the server's messages to them.
+//! The server errors that commands handle. `connection/refusals.rs` maps the server's messages to
+//! them.
 
 /// Why the server refused a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +24,8 @@ pub enum ServerError {
     DuplicateKey,
     Compacted,
     FutureRevision,
-    /// The database has reached its quota. etcd applies the write that exceeds the quota, but still returns this error for it.
+    /// The database has reached its quota. etcd applies the write that exceeds the quota, but still
+    /// returns this error for it.
     NoSpace,
     TooLarge,
     TooManyOperations,

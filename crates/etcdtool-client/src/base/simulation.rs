@@ -1,13 +1,13 @@
-//! Runs the seeded simulations of the rules that can lose data. The tests of several crates use this module, so it has no
-//! `cfg(test)`.
+//! Runs the seeded simulations of the rules that can lose data. The tests of several crates use
+//! this module, so it has no `cfg(test)`.
 
 use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use fastrand::Rng;
 
-/// Calls `simulate` with `count` seeds, and names the seed of a failure. `SIMULATION_RUNS` replaces the count, and
-/// `SIMULATION_SEED` is tried before all others.
+/// Calls `simulate` with `count` seeds, and names the seed of a failure. `SIMULATION_RUNS` replaces
+/// the count, and `SIMULATION_SEED` is tried before all others.
 pub fn for_each_seed(count: u64, mut simulate: impl FnMut(&mut Rng)) {
     for seed in seeds(count) {
         run(seed, &mut simulate);

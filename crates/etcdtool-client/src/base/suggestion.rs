@@ -1,7 +1,8 @@
 //! Commands of this program that a hint, a warning or a finding suggests.
 //!
-//! A [`Suggestion`] is plain data: the arguments of a command, and which connection flags it needs. The flags are added
-//! when it is printed, so that it reaches the same cluster as the command that printed it.
+//! A [`Suggestion`] is plain data: the arguments of a command, and which connection flags it needs.
+//! The flags are added when it is printed, so that it reaches the same cluster as the command that
+//! printed it.
 //!
 //! ```text
 //! Suggestion::on_cluster("user add").operand(name)                      // gets --endpoints, --context, --cacert, ...
@@ -10,7 +11,8 @@
 //! Suggestion::local("help restore")                                     // gets no flags
 //! ```
 //!
-//! [`message!`](crate::base::message) puts suggestions into a sentence, and returns a [`Message`](crate::base::Message):
+//! [`message!`](crate::base::message) puts suggestions into a sentence, and returns a
+//! [`Message`](crate::base::Message):
 //!
 //! ```text
 //! let reclaim = Suggestion::on_cluster("space reclaim");
@@ -103,7 +105,8 @@ impl Suggestion {
         words.split_whitespace().fold(self, Self::bytes)
     }
 
-    /// Appends one argument, such as a number or the value of a flag. It must not be quoted or escaped.
+    /// Appends one argument, such as a number or the value of a flag. It must not be quoted or
+    /// escaped.
     #[must_use]
     pub fn arg(self, value: impl Display) -> Self {
         self.bytes(value.to_string())
@@ -115,8 +118,8 @@ impl Suggestion {
         self.with(value.as_ref().to_vec(), false)
     }
 
-    /// Appends a positional argument that can be any bytes, such as a key or the name of a user. If one looks like a flag, all
-    /// of them move to the end, behind `--`.
+    /// Appends a positional argument that can be any bytes, such as a key or the name of a user. If
+    /// one looks like a flag, all of them move to the end, behind `--`.
     #[must_use]
     pub fn operand(self, value: impl AsRef<[u8]>) -> Self {
         self.with(value.as_ref().to_vec(), true)
@@ -127,7 +130,8 @@ impl Suggestion {
         self
     }
 
-    /// Leaves out the credentials of the running command: they were refused, and this command needs others.
+    /// Leaves out the credentials of the running command: they were refused, and this command needs
+    /// others.
     #[must_use]
     pub(crate) fn for_other_user(self) -> Self {
         self.without(FlagRole::Credentials)
@@ -144,7 +148,8 @@ impl Suggestion {
         self
     }
 
-    /// The command line for a shell: the program, the flags that the command needs, and the quoted arguments.
+    /// The command line for a shell: the program, the flags that the command needs, and the quoted
+    /// arguments.
     pub fn render(&self, flags: &ConnectionFlags) -> String {
         let needed = flags.0.iter().filter(|(role, _)| self.roles.contains(role));
         let mut words = vec!["etcdtool".to_owned()];
@@ -170,8 +175,9 @@ impl Suggestion {
     }
 }
 
-/// Whether this is a path that a shell has made up for `<(COMMAND)`, such as `/dev/fd/63`. No later command can open it.
-/// Descriptors below 10 do not count, because users choose those numbers themselves, and can open them again.
+/// Whether this is a path that a shell has made up for `<(COMMAND)`, such as `/dev/fd/63`. No later
+/// command can open it. Descriptors below 10 do not count, because users choose those numbers
+/// themselves, and can open them again.
 pub fn is_shell_pipe(path: &[u8]) -> bool {
     let number = path.strip_prefix(b"/dev/fd/");
     let number = number.or(path.strip_prefix(b"/proc/self/fd/"));

@@ -39,7 +39,8 @@ pub fn date_and_time(seconds: i64) -> String {
     format!("{}T{hour:02}:{minute:02}:{second:02}Z", date(seconds))
 }
 
-/// Reads a time such as `2027-01-31 12:00`, `10 minutes ago` or `10m`. Without an offset, it is in UTC.
+/// Reads a time such as `2027-01-31 12:00`, `10 minutes ago` or `10m`. Without an offset, it is in
+/// UTC.
 pub fn parse(text: &str) -> Result<i64, String> {
     parse_at(text, now())
 }
@@ -119,7 +120,8 @@ fn age(text: &str) -> Option<i64> {
     number.parse::<i64>().ok()?.checked_mul(length)
 }
 
-/// Parses an RFC 2822 date. Unknown zone names, such as CEST and `local`, are rejected, because `rfc2822` reads them as UTC.
+/// Parses an RFC 2822 date. Unknown zone names, such as CEST and `local`, are rejected, because
+/// `rfc2822` reads them as UTC.
 fn of_mail(text: &str) -> Option<Timestamp> {
     const NAMES: &str = "UT UTC GMT Z EST EDT CST CDT MST MDT PST PDT";
     let zone = text.split('(').next()?.split_whitespace().next_back()?;

@@ -1,4 +1,5 @@
-//! A time on the command line. Without a zone it is in UTC, although people often mean the zone of their machine.
+//! A time on the command line. Without a zone it is in UTC, although people often mean the zone of
+//! their machine.
 
 use jiff::Timestamp;
 use jiff::tz::{AmbiguousOffset, TimeZone};
@@ -7,7 +8,8 @@ use super::env;
 use super::time::{self, date_and_time};
 
 const DAY: i64 = 86_400;
-/// Allowed clock skew in seconds, because the time may come from another machine whose clock is ahead.
+/// Allowed clock skew in seconds, because the time may come from another machine whose clock is
+/// ahead.
 const CLOCK_SKEW: i64 = 60;
 const LOCAL: &str = "local";
 /// The names of UTC, which need no database.
@@ -17,7 +19,8 @@ const UTC: [&str; 4] = ["UTC", "Etc/UTC", "GMT", "Etc/GMT"];
 pub struct TypedTime {
     /// The Unix time.
     pub seconds: i64,
-    /// A warning if the time is in the future, or has no zone and would be a different time in the machine's zone.
+    /// A warning if the time is in the future, or has no zone and would be a different time in the
+    /// machine's zone.
     pub warning: Option<String>,
     /// The backup name from `etcd-` on, if the time was given as one.
     pub name: Option<String>,
@@ -128,7 +131,8 @@ fn in_zone(text: &str, now: i64, zone: &TimeZone) -> Result<Reading, String> {
     let wall = time::parse_at(text, wall_now)?;
     let mut found = readings(wall)?;
     if time::is_time_of_day(text) {
-        // Also try the next day, because after the clocks are set back, a later wall time can be in the past.
+        // Also try the next day, because after the clocks are set back, a later wall time can be in
+        // the past.
         let mut next = readings(wall + DAY)?;
         next.retain(|(seconds, _)| *seconds <= now);
         found.retain(|(seconds, _)| *seconds <= now);

@@ -1,4 +1,5 @@
-//! Breaks sentences between words. Text in backticks or single quotes is a command or a key, and stays whole.
+//! Breaks sentences between words. Text in backticks or single quotes is a command or a key, and
+//! stays whole.
 
 use unicode_width::UnicodeWidthStr;
 
@@ -6,7 +7,8 @@ const QUOTES: [char; 2] = ['`', '\''];
 /// Maximum width of a label, such as `critical:`, for continuation lines to be aligned after it.
 const MAX_LABEL: usize = 9;
 
-/// Breaks a paragraph into lines of at most `width` columns. A longer word or command has a line of its own.
+/// Breaks a paragraph into lines of at most `width` columns. A longer word or command has a line of
+/// its own.
 pub fn wrap(text: &str, width: usize) -> Vec<String> {
     let text = Vec::from_iter(text.split_whitespace()).join(" ");
     if text.is_empty() {
@@ -15,7 +17,8 @@ pub fn wrap(text: &str, width: usize) -> Vec<String> {
     fill(words(&text), width, 0)
 }
 
-/// Breaks each line of a message, with a hanging indent. Indented lines below the first are quotations or shell steps, and stay.
+/// Breaks each line of a message, with a hanging indent. Indented lines below the first are
+/// quotations or shell steps, and stay.
 pub fn wrap_message(message: &str, width: usize) -> String {
     let lines = message.split('\n').enumerate().map(|(index, line)| {
         if index > 0 && line.starts_with(' ') {
@@ -27,7 +30,8 @@ pub fn wrap_message(message: &str, width: usize) -> String {
     Vec::from_iter(lines).join("\n")
 }
 
-/// The indent for continuation lines: the column after the line's label, or else the line's own indent plus two.
+/// The indent for continuation lines: the column after the line's label, or else the line's own
+/// indent plus two.
 fn hanging_indent(line: &str) -> usize {
     let text = line.trim_start();
     let label = text.split_once(' ').map(|(word, _)| word);
@@ -62,7 +66,8 @@ pub fn words(line: &str) -> Vec<&str> {
     words
 }
 
-/// Fills lines with words, each of which includes its trailing space. Returns at least one line; later lines get `indent`.
+/// Fills lines with words, each of which includes its trailing space. Returns at least one line;
+/// later lines get `indent`.
 pub fn fill<'a>(
     words: impl IntoIterator<Item = &'a str>,
     width: usize,

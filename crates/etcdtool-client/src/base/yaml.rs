@@ -1,6 +1,7 @@
 //! Reads YAML or JSON configuration files the way Go programs do.
 //!
-//! Errors give only the line and column, because the parser's messages quote the text, which can contain secrets.
+//! Errors give only the line and column, because the parser's messages quote the text, which can
+//! contain secrets.
 
 use serde_json::Value;
 use serde_saphyr::{DuplicateKeyPolicy, Options};

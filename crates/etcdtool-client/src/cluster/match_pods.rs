@@ -1,4 +1,5 @@
-//! Finds out which member runs in each pod of `--via kube://`, so that advertised addresses are routed to the right pods.
+//! Finds out which member runs in each pod of `--via kube://`, so that advertised addresses are
+//! routed to the right pods.
 
 use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
 use futures_util::future::join_all;
@@ -9,7 +10,8 @@ use crate::dial::tunnel::Tunnel;
 use crate::rpc;
 
 impl Connection {
-    /// Asks each unmatched pod for its member ID. Runs after every member list, because advertised addresses come from that list.
+    /// Asks each unmatched pod for its member ID. Runs after every member list, because advertised
+    /// addresses come from that list.
     pub(crate) async fn match_pods(&self, tunnel: &Tunnel, list: &PbMemberListResponse) {
         let pods = tunnel.unmatched_pods(list).await;
         let ask = pods.iter().map(async |pod| {

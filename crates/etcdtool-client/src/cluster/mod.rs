@@ -28,7 +28,8 @@ pub(crate) struct MemberListRequest {
     linearizable: bool,
 }
 
-/// Lists the members: the cluster's current list if `linearizable`, otherwise the connected member's local view.
+/// Lists the members: the cluster's current list if `linearizable`, otherwise the connected
+/// member's local view.
 pub async fn list_members(
     connection: &Connection,
     linearizable: bool,
@@ -42,7 +43,8 @@ pub async fn list_members(
     Ok(list)
 }
 
-/// Whether the list comes from etcd's gRPC proxy, which lists itself instead of the members and sends no header.
+/// Whether the list comes from etcd's gRPC proxy, which lists itself instead of the members and
+/// sends no header.
 pub fn is_of_proxy(list: &PbMemberListResponse) -> bool {
     list.header.is_none() && !list.members.is_empty()
 }

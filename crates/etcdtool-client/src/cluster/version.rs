@@ -6,8 +6,8 @@ pub fn version_numbers(version: &str) -> Vec<u32> {
     numbers.map_while(Result::ok).collect()
 }
 
-/// Whether a version has a fix. `fixed_since` lists the first patch of each minor version with the fix, in
-/// order; older minor versions lack it.
+/// Whether a version has a fix. `fixed_since` lists the first patch of each minor version with the
+/// fix, in order; older minor versions lack it.
 pub fn has_fix(version: &str, fixed_since: &[[u32; 3]]) -> bool {
     let [major, minor, patch, ..] = version_numbers(version)[..] else {
         return false;

@@ -25,7 +25,8 @@ pub async fn observe(
     while let Some(leader) = leaders.message().await? {
         show(leader.0)?;
     }
-    // The server ends the stream without a reason, so make another call to find out whether access was refused.
+    // The server ends the stream without a reason, so make another call to find out whether access
+    // was refused.
     match leader(connection, name).await {
         Err(error) if error.kind() == Kind::Refused => Err(error),
         _ => Err(Error::new(Kind::Unreachable, "the server closed the election stream")),

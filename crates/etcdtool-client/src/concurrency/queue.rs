@@ -24,12 +24,14 @@ pub struct QueueEntry {
     pub create_revision: i64,
     /// The revision at which this entry joined the queue, or reached its front.
     pub revision: i64,
-    /// The key at the front of the queue when this entry joined; `None` once this entry is at the front.
+    /// The key at the front of the queue when this entry joined; `None` once this entry is at the
+    /// front.
     pub holder: Option<PbKeyValue>,
     prefix: Vec<u8>,
 }
 
-/// Joins the queue for `name`. The request is retried until it is answered, and finds a key that an earlier attempt created.
+/// Joins the queue for `name`. The request is retried until it is answered, and finds a key that an
+/// earlier attempt created.
 pub async fn join(session: &Session, name: &[u8], value: &[u8]) -> Result<QueueEntry> {
     let prefix = [name, b"/"].concat();
     let key = [&prefix, format!("{:x}", session.id()).as_bytes()].concat();
@@ -94,8 +96,8 @@ fn queue_entry(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<Q
 }
 
 impl QueueEntry {
-    /// Waits until this entry is at the front of the queue, failing over between members. Does not notice a lost session, but
-    /// returns [`Kind::NotFound`] if the key is gone.
+    /// Waits until this entry is at the front of the queue, failing over between members. Does not
+    /// notice a lost session, but returns [`Kind::NotFound`] if the key is gone.
     pub async fn wait(&mut self, session: &Session) -> Result<()> {
         self.wait_behind(session, |_| ()).await
     }
@@ -198,8 +200,8 @@ async fn get(connection: &Connection, request: &GetRequest) -> Result<(Option<Pb
     Ok((answer.0.kvs.into_iter().next(), revision))
 }
 
-/// Waits until the key is deleted, or its history is compacted. The key must have existed at `revision`, because older servers do
-/// not send a deletion at the compacted revision.
+/// Waits until the key is deleted, or its history is compacted. The key must have existed at
+/// `revision`, because older servers do not send a deletion at the compacted revision.
 async fn wait_for_deletion(connection: &Connection, key: &[u8], revision: i64) -> Result<()> {
     let request = WatchRequest {
         range: KeyRange::single(key),

@@ -18,7 +18,8 @@ const TIMEOUT: Duration = Duration::from_secs(1);
 /// How long to wait for an unanswered grant to reach the server before revoking the lease.
 const GRANT_DELAY: Duration = Duration::from_millis(250);
 
-/// A contender's lease. Any operation that uses it can be cancelled safely, because [`Session::close`] removes its result.
+/// A contender's lease. Any operation that uses it can be cancelled safely, because
+/// [`Session::close`] removes its result.
 pub struct Session {
     connection: Connection,
     id: i64,
@@ -32,13 +33,14 @@ enum State {
 }
 
 impl Session {
-    /// The connection should have no deadline. The lease gets a random ID, so that it can be revoked even if the answer
-    /// to its grant is lost.
+    /// The connection should have no deadline. The lease gets a random ID, so that it can be
+    /// revoked even if the answer to its grant is lost.
     pub fn new(connection: Connection) -> Result<Self> {
         Ok(Self { connection, id: new_id()?, state: State::New })
     }
 
-    /// Grants the lease. After the lease was lost, grants the same ID again, or renews the lease if it still exists.
+    /// Grants the lease. After the lease was lost, grants the same ID again, or renews the lease if
+    /// it still exists.
     pub async fn open(&mut self, ttl: i64) -> Result<()> {
         let is_new = matches!(self.state, State::New);
         self.connection.confirm("granting the lease").await?;
@@ -78,8 +80,8 @@ impl Session {
         }
     }
 
-    /// Revokes the lease, which deletes its key. Requests in flight under the lease then fail. Returns false if
-    /// the lease was lost before.
+    /// Revokes the lease, which deletes its key. Requests in flight under the lease then fail.
+    /// Returns false if the lease was lost before.
     pub async fn close(self) -> Result<bool> {
         if matches!(self.state, State::New) {
             return Ok(true);
@@ -89,7 +91,8 @@ impl Session {
         drop(self.state);
         let (connection, id) = (self.connection.with_command_timeout(), self.id);
         if !is_granted {
-            // Wait first, because the last grant may still be in flight and would create the lease again.
+            // Wait first, because the last grant may still be in flight and would create the lease
+            // again.
             time::sleep(GRANT_DELAY).await;
         }
         match time::timeout(TIMEOUT, crate::lease::revoke_lease(&connection, id)).await {

@@ -1,7 +1,8 @@
 //! Makes sure that all responses of a command come from one cluster.
 //!
-//! The first response sets the cluster. A response from another cluster is an error, and before a write a
-//! member that has not responded yet is queried for its cluster. The ID 0, which the gRPC proxy and kine send, is unknown.
+//! The first response sets the cluster. A response from another cluster is an error, and before a
+//! write a member that has not responded yet is queried for its cluster. The ID 0, which the gRPC
+//! proxy and kine send, is unknown.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -55,7 +56,8 @@ impl ExpectedCluster {
         self.lock().first = None;
     }
 
-    /// Records that a warning about another cluster is being printed. Returns true only the first time.
+    /// Records that a warning about another cluster is being printed. Returns true only the first
+    /// time.
     pub(crate) fn warns_first_time(&self) -> bool {
         !std::mem::replace(&mut self.lock().has_warned, true)
     }

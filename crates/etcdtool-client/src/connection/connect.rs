@@ -1,4 +1,5 @@
-//! Connects: dials, logs in, and checks that the member is the expected one, and of the expected cluster.
+//! Connects: dials, logs in, and checks that the member is the expected one, and of the expected
+//! cluster.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, MutexGuard, PoisonError};
@@ -26,7 +27,8 @@ use crate::dial::error::{DialError, MAX_CLOSED};
 use crate::dial::trace::Trace;
 use crate::rpc::{self, Access, Rpc};
 
-/// The command timeout is divided by this to get the time after which a request is also sent to another member.
+/// The command timeout is divided by this to get the time after which a request is also sent to
+/// another member.
 const HEDGES: u32 = 4;
 const REDIAL_INTERVAL: Duration = Duration::from_millis(50);
 const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout to see the reason";
@@ -101,7 +103,8 @@ impl Connection {
         }))
     }
 
-    /// Opens a session that is ready for the call. Concurrent calls to the same endpoint wait, and then share the session.
+    /// Opens a session that is ready for the call. Concurrent calls to the same endpoint wait, and
+    /// then share the session.
     async fn open(
         &self,
         rpc: Rpc,
@@ -204,9 +207,11 @@ impl Connection {
         Ok(token)
     }
 
-    /// Tests a user's password at the member of the last call, and discards the token. Returns false if authentication is off.
+    /// Tests a user's password at the member of the last call, and discards the token. Returns
+    /// false if authentication is off.
     pub async fn try_log_in(&self, name: &str, password: &SecretString) -> Result<bool> {
-        // Reuse the current session. A new one would first log in as the command's user, and that refusal would look the same.
+        // Reuse the current session. A new one would first log in as the command's user, and that
+        // refusal would look the same.
         let live = self.current().ok_or_else(|| Error::failed("there is no connection"))?;
         let (password, deadline) = (password.expose_secret(), self.deadline_of_step());
         let token = authenticate(&live.session, name, password, deadline).await?;
@@ -238,12 +243,14 @@ impl Connection {
         sessions.push(live);
     }
 
-    /// Drops the sessions that were opened before `before`, so that the next call reconnects instead of using them.
+    /// Drops the sessions that were opened before `before`, so that the next call reconnects
+    /// instead of using them.
     pub(crate) fn drop_sessions(&self, before: Instant) {
         self.sessions().retain(|live| live.since >= before);
     }
 
-    /// Whether a call that was refused for its token, or because users have changed, may succeed now.
+    /// Whether a call that was refused for its token, or because users have changed, may succeed
+    /// now.
     pub(crate) fn can_log_in_again(&self, error: &CallError, retries: u32) -> bool {
         error.is(ServerError::UsersChanged) && (retries == 0 || !self.has_fixed_token())
             || error.server_error().is_some_and(ServerError::is_about_token)
@@ -317,7 +324,8 @@ impl Connection {
 
     pub(crate) fn dialer(&self) -> Result<Dialer> {
         let (shared, tls) = (&self.shared, &self.shared.settings.tls);
-        // Load TLS files even if no endpoint needs them, so that an unusable file is always an error.
+        // Load TLS files even if no endpoint needs them, so that an unusable file is always an
+        // error.
         let is_needed =
             shared.endpoints.iter().any(Endpoint::is_tls) || tls.settings().names_files();
         Ok(Dialer {

@@ -1,4 +1,5 @@
-//! Makes the connections of a command. They share the log-in, the expected cluster and the deadline.
+//! Makes the connections of a command. They share the log-in, the expected cluster and the
+//! deadline.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -36,7 +37,8 @@ impl Connector {
         &self.reporter
     }
 
-    /// The command's deadline. It starts on first use, so that time spent at earlier prompts does not count.
+    /// The command's deadline. It starts on first use, so that time spent at earlier prompts does
+    /// not count.
     pub fn deadline(&self) -> Deadline {
         *self.deadline.get_or_init(|| self.settings.deadline())
     }
@@ -72,7 +74,8 @@ impl Connector {
         self.settings.command_timeout
     }
 
-    /// A connection without a deadline, for streams and long work. [`Connection::with_command_timeout`] limits a single call.
+    /// A connection without a deadline, for streams and long work.
+    /// [`Connection::with_command_timeout`] limits a single call.
     pub fn endless_connection(&self) -> Connection {
         self.connection_within(Deadline::never())
     }
@@ -94,14 +97,16 @@ impl Connector {
             self.log_in.get_or_init(|| Login::with_cache(&settings, self.reporter.clone()).into());
         let (log_in, reporter) = (Arc::clone(log_in), self.reporter.clone());
         let home = match endpoints.len() {
-            // A single endpoint was chosen on purpose, so do not require it to be in the command's cluster.
+            // A single endpoint was chosen on purpose, so do not require it to be in the command's
+            // cluster.
             1 => Arc::default(),
             _ => Arc::clone(&self.home),
         };
         Connection::sharing(log_in, home, endpoints, settings, deadline, reporter)
     }
 
-    /// Like [`Connector::ask_each_within`] with the command's deadline. Warns if the endpoints belong to different clusters.
+    /// Like [`Connector::ask_each_within`] with the command's deadline. Warns if the endpoints
+    /// belong to different clusters.
     pub async fn ask_each<T, F: Future<Output = T>>(
         &self,
         endpoints: &[Endpoint],

@@ -28,7 +28,8 @@ impl Deadline {
         Self { is_soft: true, ..Self::after(allowed) }
     }
 
-    /// Restarts an expired soft deadline for the next call. Any other deadline is returned unchanged.
+    /// Restarts an expired soft deadline for the next call. Any other deadline is returned
+    /// unchanged.
     pub fn renewed(self) -> Self {
         if self.is_soft && self.left().is_some_and(|left| left.is_zero()) {
             Self::soft(self.allowed)

@@ -15,7 +15,8 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::DialError;
 use crate::rpc;
 
-/// After this many responses in a row from the right member, assume that no load balancer picks a member per request.
+/// After this many responses in a row from the right member, assume that no load balancer picks a
+/// member per request.
 const SAME_ANSWERS: usize = 16;
 
 impl Connection {
@@ -25,7 +26,8 @@ impl Connection {
         dialer: &Dialer,
         endpoint: &Endpoint,
     ) -> std::result::Result<OpenSession, Failure> {
-        // With a single endpoint, redial a slow connection: that is the only way past a frozen member behind a load balancer.
+        // With a single endpoint, redial a slow connection: that is the only way past a frozen
+        // member behind a load balancer.
         let is_hedged = self.is_native() && self.shared.endpoints.len() == 1;
         let attempt = async || {
             let dial = || self.dial(dialer, endpoint);
@@ -61,9 +63,9 @@ impl Connection {
         })
     }
 
-    /// Makes a call whose response has a header, so that the session checks the member's ID. Prefers the member
-    /// list, which needs neither the store nor the disk. Falls back to the status, because learners refuse the
-    /// list and the gRPC proxy's list has no header.
+    /// Makes a call whose response has a header, so that the session checks the member's ID.
+    /// Prefers the member list, which needs neither the store nor the disk. Falls back to the
+    /// status, because learners refuse the list and the gRPC proxy's list has no header.
     async fn identify(&self, live: &OpenSession) -> std::result::Result<(), CallError> {
         let (session, token) = (&live.session, live.token.value.clone());
         let request = MemberListRequest::default();
@@ -75,8 +77,8 @@ impl Connection {
         }
     }
 
-    /// Fails if a load balancer picks a member per request, as nginx and etcd's gRPC proxy do. Use it before a call whose
-    /// response does not identify the member.
+    /// Fails if a load balancer picks a member per request, as nginx and etcd's gRPC proxy do. Use
+    /// it before a call whose response does not identify the member.
     pub(crate) async fn require_one_member(&self) -> Result<()> {
         let live = self.live(rpc::STATUS, &self.endpoints()).await?;
         for _ in 0..SAME_ANSWERS {

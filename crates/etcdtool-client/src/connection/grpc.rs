@@ -1,10 +1,11 @@
 //! Sends gRPC calls without etcd-client. Responses keep the received bytes where possible.
 //!
-//! Each caller has a comment on why it bypasses etcd-client. The connection's own probes (login, `ping`, finding a member) do so
-//! because they need one particular session, or the [`CallError`] itself.
+//! Each caller has a comment on why it bypasses etcd-client. The connection's own probes (login,
+//! `ping`, finding a member) do so because they need one particular session, or the [`CallError`]
+//! itself.
 //!
-//! prost encodes a plain value like a message with that value in field 1, and `()` like an empty message, so most requests need
-//! no type of their own.
+//! prost encodes a plain value like a message with that value in field 1, and `()` like an empty
+//! message, so most requests need no type of their own.
 
 use std::marker::PhantomData;
 
@@ -51,8 +52,8 @@ impl Connection {
         answer.map_err(|error| *error)
     }
 
-    /// Opens a stream in both directions. It is open once the server has responded to the first request. `adapt` gets the
-    /// bytes of the responses before they are decoded.
+    /// Opens a stream in both directions. It is open once the server has responded to the first
+    /// request. `adapt` gets the bytes of the responses before they are decoded.
     pub(crate) async fn open_messages<Q, A>(
         &self,
         rpc: Rpc,
@@ -110,10 +111,12 @@ where
     Ok(answer.into_inner())
 }
 
-/// tonic's message for a response that ends without a gRPC status. A member with TLS ends its streams this way when it stops.
+/// tonic's message for a response that ends without a gRPC status. A member with TLS ends its
+/// streams this way when it stops.
 const WITHOUT_END: &str = "missing grpc-status trailer";
 
-/// Like tonic's codec, but decodes a message from one buffer, so that its `Bytes` fields are not copied.
+/// Like tonic's codec, but decodes a message from one buffer, so that its `Bytes` fields are not
+/// copied.
 struct ProstBytes<Q, A>(PhantomData<(Q, A)>);
 
 impl<Q, A> Default for ProstBytes<Q, A> {
@@ -159,7 +162,8 @@ impl CallError {
         }
     }
 
-    /// Extracts the session's error from the status, or converts an error that tonic itself raised about the response.
+    /// Extracts the session's error from the status, or converts an error that tonic itself raised
+    /// about the response.
     pub(crate) fn from_status(rpc: Rpc, status: Status) -> Self {
         let inner = std::error::Error::source(&status).and_then(|source| source.downcast_ref());
         if let Some(error) = inner {

@@ -1,4 +1,5 @@
-//! A response with an HTTP status other than 200. etcd sends none to a gRPC call: it is from a proxy, or from another server.
+//! A response with an HTTP status other than 200. etcd sends none to a gRPC call: it is from a
+//! proxy, or from another server.
 
 use std::fmt;
 
@@ -23,7 +24,8 @@ impl HttpStatus {
         })
     }
 
-    /// Whether this is a 5xx status, so the proxy may have forwarded the request. With any other status it refused the request.
+    /// Whether this is a 5xx status, so the proxy may have forwarded the request. With any other
+    /// status it refused the request.
     pub(crate) fn is_failure(&self) -> bool {
         self.code.is_server_error()
     }

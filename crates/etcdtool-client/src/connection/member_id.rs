@@ -1,8 +1,9 @@
 //! Makes sure that a request for one member is answered by that member.
 //!
-//! An address does not identify a member: behind a load balancer each connection can reach a different one, and a member that has
-//! lost its data can start a new cluster with its old member ID. So an [`Endpoint`](crate::Endpoint) can name the member that
-//! must answer. The endpoint is redialled until that member answers, and `session.rs` checks the header of each response.
+//! An address does not identify a member: behind a load balancer each connection can reach a
+//! different one, and a member that has lost its data can start a new cluster with its old member
+//! ID. So an [`Endpoint`](crate::Endpoint) can name the member that must answer. The endpoint is
+//! redialled until that member answers, and `session.rs` checks the header of each response.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -15,10 +16,12 @@ use tokio::time::timeout;
 
 use crate::rpc::FRAME_HEAD;
 
-/// How many attempts start together in each round. The groups grow so that concurrent searches do not keep alternating at a
-/// round-robin balancer. With seven members picked at random, one search in 19,000 misses its member.
+/// How many attempts start together in each round. The groups grow so that concurrent searches do
+/// not keep alternating at a round-robin balancer. With seven members picked at random, one search
+/// in 19,000 misses its member.
 const GROUPS: [usize; 4] = [1, 3, 12, 48];
-/// How long to wait for an attempt before starting the next group, because it may have reached a frozen member.
+/// How long to wait for an attempt before starting the next group, because it may have reached a
+/// frozen member.
 const SLOW: Duration = Duration::from_millis(500);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,8 +47,8 @@ impl MemberId {
         Self::new(list.header?.cluster_id, member)
     }
 
-    /// Reads the IDs from the first bytes of a response, where they are the first fields of the header. The header is nested
-    /// `depth` messages deep. The member ID can be 0.
+    /// Reads the IDs from the first bytes of a response, where they are the first fields of the
+    /// header. The header is nested `depth` messages deep. The member ID can be 0.
     pub(crate) fn in_response(frame: &[u8], depth: usize) -> Option<Self> {
         let mut rest = frame.get(FRAME_HEAD..)?;
         let mut field = |number: u32, kind: WireType| {
@@ -71,7 +74,8 @@ pub struct WrongMember {
 impl WrongMember {
     pub(crate) const HINT: &str = "add the member's own address to --endpoints, or map its advertised one with --endpoint-map";
 
-    /// Whether the wrong member is in the right cluster, so that a load balancer may have picked it.
+    /// Whether the wrong member is in the right cluster, so that a load balancer may have picked
+    /// it.
     pub(crate) fn is_of_same_cluster(self) -> bool {
         self.wanted.cluster == self.found.cluster
     }
@@ -87,8 +91,9 @@ impl WrongMember {
     }
 }
 
-/// Repeats `attempt` while the wrong members answer, or once if it hangs. `other` returns the wrong member's ID for an error.
-/// Gives up early if the same member always answers, because then there is no load balancer.
+/// Repeats `attempt` while the wrong members answer, or once if it hangs. `other` returns the wrong
+/// member's ID for an error. Gives up early if the same member always answers, because then there
+/// is no load balancer.
 pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
     attempt: impl Fn() -> F,
     other: impl Fn(&E) -> Option<u64>,
@@ -119,12 +124,13 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
                 Err(error) => error,
             };
             let member = other(&error);
-            // The first attempt failed, and no attempt has reached a wrong member. Give up without waiting for the later
-            // attempts, which have already had time to succeed.
+            // The first attempt failed, and no attempt has reached a wrong member. Give up without
+            // waiting for the later attempts, which have already had time to succeed.
             if round == 0 && member.is_none() && others.is_empty() {
                 return Err(error);
             }
-            // Prefer a wrong member's answer as the error, because it explains more than a plain failure.
+            // Prefer a wrong member's answer as the error, because it explains more than a plain
+            // failure.
             if member.is_some() || others.is_empty() {
                 failure = Some(error);
             }
@@ -163,7 +169,8 @@ mod tests {
     const DOWN: u64 = 100;
     const FROZEN: u64 = 101;
 
-    /// Searches at a balancer that takes these members in turn. Returns the result and the number of attempts.
+    /// Searches at a balancer that takes these members in turn. Returns the result and the number
+    /// of attempts.
     async fn search_among(members: &[u64]) -> (Result<(), u64>, usize) {
         let count = Cell::new(0);
         let attempt = || {

@@ -16,7 +16,8 @@ pub enum MemberState {
     NoLeader,
     /// The member is the leader, but no majority confirms its requests.
     LeadsAlone,
-    /// The member has a leader, but the cluster has not confirmed the request. `behind` counts unapplied log entries.
+    /// The member has a leader, but the cluster has not confirmed the request. `behind` counts
+    /// unapplied log entries.
     Undecided {
         behind: u32,
         /// The low bits of the index of the last applied entry.
@@ -42,13 +43,15 @@ impl MemberState {
             leader if member != Some(leader) => {
                 Self::Undecided { behind, applied: status.raft_applied_index as u32 }
             }
-            // A majority has confirmed these entries, so the leader has a quorum and is only busy applying them.
+            // A majority has confirmed these entries, so the leader has a quorum and is only busy
+            // applying them.
             _ if behind > 0 => Self::Busy,
             _ => Self::LeadsAlone,
         }
     }
 
-    /// Whether the slow call can still be expected to finish. `before` is the state at the previous probe.
+    /// Whether the slow call can still be expected to finish. `before` is the state at the previous
+    /// probe.
     pub(crate) fn is_progress(self, before: Option<Self>, access: Access) -> bool {
         match self {
             Self::Busy => true,
@@ -57,7 +60,8 @@ impl MemberState {
             Self::Undecided { applied, .. } => {
                 !matches!(before, Some(Self::Undecided { applied: earlier, .. }) if earlier == applied)
             }
-            // These states can last for minutes, and another member may be able to answer, so do not wait.
+            // These states can last for minutes, and another member may be able to answer, so do
+            // not wait.
             Self::NoLeader
             | Self::LeadsAlone
             | Self::Defragmenting

@@ -1,10 +1,13 @@
-//! The connection that commands use. It dials on the first call, and then uses any endpoint that responds.
+//! The connection that commands use. It dials on the first call, and then uses any endpoint that
+//! responds.
 //!
-//! 1. `call/` sends a call. Its `attempts.rs` decides where and when, and its `retry.rs` which failures are retried.
+//! 1. `call/` sends a call. Its `attempts.rs` decides where and when, and its `retry.rs` which
+//!    failures are retried.
 //! 2. `connect.rs` provides the session: `dial/` dials the endpoints, and `login/` logs in.
-//! 3. `session.rs` sends the call over HTTP/2, and checks that the response is from the expected cluster and member.
-//! 4. `call/classify.rs` turns a failure into the error for the user. `call/slow_call.rs` and `auth/permission.rs` add why a call
-//!    is not answered or not allowed.
+//! 3. `session.rs` sends the call over HTTP/2, and checks that the response is from the expected
+//!    cluster and member.
+//! 4. `call/classify.rs` turns a failure into the error for the user. `call/slow_call.rs` and
+//!    `auth/permission.rs` add why a call is not answered or not allowed.
 //!
 //! `rpc.rs` lists the properties of each RPC that these steps need.
 
@@ -114,7 +117,8 @@ impl Connection {
         Self { shared: Arc::new(shared), deadline }
     }
 
-    /// A new connection to other endpoints with the same log-in. `avoided` is dialled only if all others fail.
+    /// A new connection to other endpoints with the same log-in. `avoided` is dialled only if all
+    /// others fail.
     pub(crate) fn with_endpoints(&self, endpoints: Vec<Endpoint>, avoided: Option<String>) -> Self {
         let shared = &self.shared;
         let shared = Shared {
@@ -138,7 +142,8 @@ impl Connection {
         self.with_endpoints(self.shared.endpoints.clone(), failed.map(str::to_owned))
     }
 
-    /// A new connection to just this endpoint, to learn its cluster ID. `None` if the ID is known or there is only one endpoint.
+    /// A new connection to just this endpoint, to learn its cluster ID. `None` if the ID is known
+    /// or there is only one endpoint.
     pub fn only(&self, endpoint: &str) -> Option<Self> {
         let all = &self.shared.endpoints;
         let chosen = all.iter().find(|one| one.as_str() == endpoint)?;
@@ -146,7 +151,8 @@ impl Connection {
         is_needed.then(|| self.with_endpoints(vec![chosen.clone()], None))
     }
 
-    /// An etcd-client that makes its calls through this connection. Each module has a method that returns its part of this client.
+    /// An etcd-client that makes its calls through this connection. Each module has a method that
+    /// returns its part of this client.
     pub(crate) async fn client(&self) -> Result<etcd_client::Client> {
         let this = self.clone();
         let service = tower::service_fn(move |request| {
@@ -162,13 +168,15 @@ impl Connection {
         Ok(client.await?)
     }
 
-    /// The protection that applies to the endpoints of the settings. The first call may look up host names.
+    /// The protection that applies to the endpoints of the settings. The first call may look up
+    /// host names.
     pub async fn protection(&self) -> Option<&Protection> {
         let settings = &self.shared.settings;
         settings.protected.as_ref()?.find(&settings.endpoints, self.via()).await
     }
 
-    /// Prompts now for a protected context, so that the prompt does not delay writes that are timed or have a short deadline.
+    /// Prompts now for a protected context, so that the prompt does not delay writes that are timed
+    /// or have a short deadline.
     pub async fn confirm(&self, doing: &str) -> Result<()> {
         match self.protection().await {
             Some(protection) => protection.confirm(doing, &self.shared.reporter).await,
@@ -182,7 +190,8 @@ impl Connection {
         self.with_stall_timeout(self.command_timeout())
     }
 
-    /// Like [`Connection::with_command_timeout`], with a custom timeout for reads that may take longer.
+    /// Like [`Connection::with_command_timeout`], with a custom timeout for reads that may take
+    /// longer.
     #[must_use]
     pub fn with_stall_timeout(&self, time: Duration) -> Self {
         Self {
@@ -197,7 +206,8 @@ impl Connection {
         Self { shared: Arc::clone(&self.shared), deadline: Deadline::after(time) }
     }
 
-    /// Like [`Connection::with_fixed_timeout`], at most the command timeout: for a quick additional call.
+    /// Like [`Connection::with_fixed_timeout`], at most the command timeout: for a quick additional
+    /// call.
     #[must_use]
     pub fn with_capped_timeout(&self, allowed: Duration) -> Self {
         self.with_fixed_timeout(allowed.min(self.command_timeout()))
@@ -243,7 +253,8 @@ impl Connection {
         self.shared.cluster.id()
     }
 
-    /// Whether the connection for the next call is open. A frozen server keeps it open for some seconds.
+    /// Whether the connection for the next call is open. A frozen server keeps it open for some
+    /// seconds.
     pub fn is_open(&self) -> bool {
         self.current().is_some_and(|live| live.session.is_open())
     }
@@ -253,7 +264,8 @@ impl Connection {
         self.drop_sessions(Instant::now());
     }
 
-    /// Warnings about certificates that have expired or will soon: the client's and the connected server's.
+    /// Warnings about certificates that have expired or will soon: the client's and the connected
+    /// server's.
     pub async fn expiry_warnings(&self) -> Vec<String> {
         let endpoint = self.endpoint().unwrap_or_default();
         match self.certificates().await {
@@ -262,7 +274,8 @@ impl Connection {
         }
     }
 
-    /// The certificate of the connected server, and the client's if there is one; `None` without TLS.
+    /// The certificate of the connected server, and the client's if there is one; `None` without
+    /// TLS.
     pub async fn certificates(&self) -> Option<(Certificate, Option<Certificate>)> {
         let chain = self.current()?.session.certificates;
         let own = self.shared.settings.tls.own_certificate();
@@ -287,7 +300,8 @@ impl Connection {
         self.shared.login.has_user()
     }
 
-    /// Whether the connection has credentials or a client certificate, so that the server may check permissions.
+    /// Whether the connection has credentials or a client certificate, so that the server may check
+    /// permissions.
     pub(crate) fn has_identity(&self) -> bool {
         self.shared.settings.identity.is_some() || self.shared.settings.tls.has_certificate()
     }
@@ -317,7 +331,8 @@ impl Connection {
         self.shared.settings.retries
     }
 
-    /// The deadline for a short step: the connection's fixed deadline, or else the command timeout from now.
+    /// The deadline for a short step: the connection's fixed deadline, or else the command timeout
+    /// from now.
     pub(crate) fn deadline_of_step(&self) -> Deadline {
         if self.deadline.is_soft() {
             Deadline::after(self.command_timeout())
@@ -359,7 +374,8 @@ impl Connection {
         }
     }
 
-    /// Records a message so that repeats can be suppressed. Returns false if it was already recorded recently.
+    /// Records a message so that repeats can be suppressed. Returns false if it was already
+    /// recorded recently.
     pub(crate) fn record_message(&self, message: &str) -> bool {
         let messages = self.shared.messages.lock();
         let mut messages = messages.unwrap_or_else(PoisonError::into_inner);

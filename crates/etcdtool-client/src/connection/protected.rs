@@ -13,10 +13,11 @@ use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::tunnel::{is_same_host, outside_endpoints};
 use crate::dial::via::Via;
 
-/// Timeout for all host name lookups together. A protected context's name server may be unreachable, for example without a VPN,
-/// and that must not delay writes to other clusters.
+/// Timeout for all host name lookups together. A protected context's name server may be
+/// unreachable, for example without a VPN, and that must not delay writes to other clusters.
 const LOOKUP_TIMEOUT: Duration = Duration::from_millis(200);
-/// Timeout for ssh to print its configuration for a context that is not in use. A `Match exec` there can need the network.
+/// Timeout for ssh to print its configuration for a context that is not in use. A `Match exec`
+/// there can need the network.
 const CONFIG_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The protected contexts. They are compared with the endpoints only before the first write.
@@ -24,7 +25,8 @@ const CONFIG_TIMEOUT: Duration = Duration::from_secs(2);
 pub struct ProtectedContexts {
     /// Each context's name and endpoints.
     contexts: Vec<(String, Vec<Endpoint>)>,
-    /// The contexts that use a tunnel. Their endpoints can be loopback addresses on the tunnel's host.
+    /// The contexts that use a tunnel. Their endpoints can be loopback addresses on the tunnel's
+    /// host.
     tunneled: Vec<(String, Vec<Endpoint>, Via)>,
     /// `--confirm-context`.
     confirmed: Option<String>,
@@ -50,7 +52,8 @@ impl ProtectedContexts {
         Self { tunneled, ..self }
     }
 
-    /// Creates the protection for a protected context that the user selected. It applies whatever the endpoints are.
+    /// Creates the protection for a protected context that the user selected. It applies whatever
+    /// the endpoints are.
     pub fn in_use(protection: Protection) -> Self {
         Self { found: Some(protection).into(), ..Self::new(Vec::new(), None) }
     }
@@ -76,8 +79,9 @@ impl ProtectedContexts {
         self.found.get_or_init(search).await.as_ref()
     }
 
-    /// Finds a protected context that reaches one of `endpoints` through the same SSH host as `via`. That host's own addresses
-    /// are unknown, so two endpoints also match if they have the same port and either is a loopback address.
+    /// Finds a protected context that reaches one of `endpoints` through the same SSH host as
+    /// `via`. That host's own addresses are unknown, so two endpoints also match if they have the
+    /// same port and either is a loopback address.
     async fn search_on_host(
         &self,
         endpoints: &[Endpoint],
@@ -107,8 +111,8 @@ impl ProtectedContexts {
         similar
     }
 
-    /// Searches by address. A server on an SSH host's loopback usually listens on the host's own address too, so that address is
-    /// added for both the given endpoints and the contexts.
+    /// Searches by address. A server on an SSH host's loopback usually listens on the host's own
+    /// address too, so that address is added for both the given endpoints and the contexts.
     async fn search_by_address(
         &self,
         endpoints: &[Endpoint],
@@ -146,7 +150,8 @@ impl ProtectedContexts {
         if protected.is_empty() {
             return None;
         }
-        // Try exact matches first: they need no lookup, and pick the right context if several have the same server.
+        // Try exact matches first: they need no lookup, and pick the right context if several have
+        // the same server.
         for (name, own) in &protected {
             if let Some(given) = endpoints.iter().find(|it| it.address() == own.address()) {
                 return Some(protection(name, given));
@@ -197,8 +202,9 @@ async fn locations(endpoint: &Endpoint, limit: Deadline) -> Vec<Location> {
     found.chain([Location::Name(name, port)]).collect()
 }
 
-/// Whether `ip` belongs to this machine, where one server usually listens on several addresses. IPv4 loopback addresses other
-/// than 127.0.0.1 do not count, because they are used to tell local servers apart.
+/// Whether `ip` belongs to this machine, where one server usually listens on several addresses.
+/// IPv4 loopback addresses other than 127.0.0.1 do not count, because they are used to tell local
+/// servers apart.
 fn is_this_machine(ip: IpAddr, port: u16) -> bool {
     if ip.is_loopback() || ip.is_unspecified() {
         return ip.is_ipv6() || ip.is_unspecified() || ip == Ipv4Addr::LOCALHOST;
@@ -207,7 +213,8 @@ fn is_this_machine(ip: IpAddr, port: u16) -> bool {
         IpAddr::V4(_) => Ipv4Addr::UNSPECIFIED.into(),
         IpAddr::V6(_) => Ipv6Addr::UNSPECIFIED.into(),
     };
-    // Connecting a UDP socket sends nothing, but picks a source address, which equals `ip` if `ip` is local.
+    // Connecting a UDP socket sends nothing, but picks a source address, which equals `ip` if `ip`
+    // is local.
     let source = UdpSocket::bind((any, 0)).and_then(|socket| {
         socket.connect((ip, port))?;
         socket.local_addr()

@@ -38,12 +38,14 @@ impl Protection {
         Self { state: "may lead to another cluster", ..Self::new(context, None, confirmed) }
     }
 
-    /// When the user confirmed it at the terminal. The time at the prompt does not count towards the deadline.
+    /// When the user confirmed it at the terminal. The time at the prompt does not count towards
+    /// the deadline.
     pub(crate) fn answered(&self) -> Option<Instant> {
         self.since.get().copied()
     }
 
-    /// Allows a write, or prompts for the context's name first, once per command. `doing` describes the write.
+    /// Allows a write, or prompts for the context's name first, once per command. `doing` describes
+    /// the write.
     pub(crate) async fn confirm(&self, doing: &str, reporter: &Reporter) -> Result<()> {
         match &self.confirmed {
             Some(confirmed) if *confirmed == self.context => return Ok(()),
@@ -60,7 +62,8 @@ impl Protection {
         Ok(())
     }
 
-    /// The context name that must still be typed before the first write, for full-screen views that prompt by themselves.
+    /// The context name that must still be typed before the first write, for full-screen views that
+    /// prompt by themselves.
     pub fn wanted_name(&self) -> Option<&str> {
         let is_open = self.confirmed.is_none() && self.answered().is_none();
         is_open.then_some(&self.context)

@@ -1,5 +1,5 @@
-//! The server's error messages. Only this file matches their text; other code checks the type, as in
-//! `error.is(ServerError::Compacted)`.
+//! The server's error messages. Only this file matches their text; other code checks the type, as
+//! in `error.is(ServerError::Compacted)`.
 
 use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::{Message, Suggestion, message};
@@ -32,7 +32,8 @@ pub fn identify(message: &str) -> Option<ServerError> {
     find(message)?.1
 }
 
-/// How to report the message; `None` if its gRPC code decides. `path` is the call's gRPC path, or empty.
+/// How to report the message; `None` if its gRPC code decides. `path` is the call's gRPC path, or
+/// empty.
 pub(crate) fn report_of(message: &str, path: &str) -> Option<(Kind, Stage, Option<Message>)> {
     let (pattern, _, report) = find(message)?;
     let (kind, stage, hint) = (*report)?;

@@ -18,15 +18,18 @@ pub struct Rpc {
     pub access: Access,
     /// Whether the call is an open-ended stream, so that no deadline applies.
     pub endless: bool,
-    /// Whether the response is streamed to the caller after its first message, instead of being buffered.
+    /// Whether the response is streamed to the caller after its first message, instead of being
+    /// buffered.
     pub in_chunks: bool,
-    /// Whether a member without a leader must refuse the call. Otherwise the call would hang without an error.
+    /// Whether a member without a leader must refuse the call. Otherwise the call would hang
+    /// without an error.
     pub needs_leader: bool,
     /// The first minor version of etcd 3 with this RPC, if some supported versions lack it.
     pub since_minor: Option<u8>,
     /// Whether this write may be sent again although it may have been applied.
     pub is_repeatable: bool,
-    /// Whether the member passes this small read on to the leader, so that it is lost if the leader fails.
+    /// Whether the member passes this small read on to the leader, so that it is lost if the leader
+    /// fails.
     pub is_forwarded: bool,
     /// Whether the call scans the whole database, which can take many minutes.
     pub is_long: bool,
@@ -45,13 +48,15 @@ impl Rpc {
         if services.iter().any(|it| self.path.starts_with(it)) { usize::MAX } else { 64 << 20 }
     }
 
-    /// Whether the request names a user: "user name not found" may then be about that user, not the caller.
+    /// Whether the request names a user: "user name not found" may then be about that user, not the
+    /// caller.
     pub(crate) fn names_user(&self) -> bool {
         let call = self.path.strip_prefix("/etcdserverpb.Auth/User");
         call.is_some_and(|call| !matches!(call, "Add" | "List"))
     }
 
-    /// The access to assume after a failure. An unsent write counts as a read, because it cannot have been applied.
+    /// The access to assume after a failure. An unsent write counts as a read, because it cannot
+    /// have been applied.
     pub(crate) fn access_if(&self, sent: bool) -> Access {
         if sent { self.access } else { Access::Read }
     }
@@ -148,7 +153,8 @@ pub(crate) const MEMBER_LIST: Rpc = read("/etcdserverpb.Cluster/MemberList", "li
 pub(crate) const STATUS_WITH_LEADER: Rpc =
     read("/etcdserverpb.Maintenance/Status", "reading the status").needing_a_leader();
 pub const WATCH: Rpc = read("/etcdserverpb.Watch/Watch", "watching").endless().needing_a_leader();
-/// Has the same path as [`ALARM`]. A request to that path without an explicit RPC is treated as [`ALARM`].
+/// Has the same path as [`ALARM`]. A request to that path without an explicit RPC is treated as
+/// [`ALARM`].
 pub(crate) const ALARM_LIST: Rpc =
     read("/etcdserverpb.Maintenance/Alarm", "listing the alarms").forwarded();
 pub const ALARM: Rpc = write("/etcdserverpb.Maintenance/Alarm", "changing the alarm");

@@ -1,5 +1,5 @@
-//! The second cluster of a command, such as the destination of `mirror`. The usual flags and variables select the first cluster,
-//! so a hint about the second one must not name them.
+//! The second cluster of a command, such as the destination of `mirror`. The usual flags and
+//! variables select the first cluster, so a hint about the second one must not name them.
 
 use std::sync::Arc;
 
@@ -31,7 +31,8 @@ pub struct SecondCluster {
 }
 
 impl SecondCluster {
-    /// Makes the hint's commands go to this cluster, and its other words name this cluster's settings.
+    /// Makes the hint's commands go to this cluster, and its other words name this cluster's
+    /// settings.
     pub(crate) fn adapt_hint(&self, hint: &Message) -> String {
         let replacements = if self.is_destination { FOR_DESTINATION } else { FOR_ARGUMENT };
         let hint = hint.render(&self.flags);

@@ -1,5 +1,6 @@
-//! One HTTP/2 connection to one member. It sends calls and turns every failure, also one in the middle of a
-//! response, into a [`CallError`] with the call, the endpoint, and whether the call may have been processed.
+//! One HTTP/2 connection to one member. It sends calls and turns every failure, also one in the
+//! middle of a response, into a [`CallError`] with the call, the endpoint, and whether the call may
+//! have been processed.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -109,7 +110,8 @@ impl Session {
         if deadline.left().is_some_and(|left| left.is_zero()) {
             return Err(self.timeout(rpc, deadline, false));
         }
-        // A streamed response has no overall deadline, because its reader times out each wait itself.
+        // A streamed response has no overall deadline, because its reader times out each wait
+        // itself.
         let whole = unlimited(rpc.endless || rpc.in_chunks);
         self.set_origin(&mut request);
         let headers = request.headers_mut();
@@ -147,7 +149,8 @@ impl Session {
         tower::service_fn(move |request| self.call(request, token.clone(), deadline))
     }
 
-    /// Adds the scheme and the authority, because tonic sets only the path and HTTP/2 needs the full URI.
+    /// Adds the scheme and the authority, because tonic sets only the path and HTTP/2 needs the
+    /// full URI.
     fn set_origin(&self, request: &mut Request<TonicBody>) {
         let path = request.uri().path_and_query().cloned();
         let mut parts = self.origin.clone().into_parts();
@@ -169,7 +172,8 @@ impl Session {
         if let Some(status) = HttpStatus::of(&response) {
             return Err(self.error(rpc, Failure::Http(status)));
         }
-        // Put the call and the endpoint into the headers, because tonic's own errors carry only the response headers.
+        // Put the call and the endpoint into the headers, because tonic's own errors carry only the
+        // response headers.
         let headers = response.headers_mut();
         headers.insert(CALL, HeaderValue::from_static(rpc.path));
         if let Ok(endpoint) = HeaderValue::from_str(&self.endpoint) {
@@ -209,8 +213,8 @@ impl Session {
     }
 }
 
-/// Whether the server reports that it did not process the call. A server that is shutting down refuses the stream, or sends a
-/// GOAWAY that excludes it.
+/// Whether the server reports that it did not process the call. A server that is shutting down
+/// refuses the stream, or sends a GOAWAY that excludes it.
 fn is_unprocessed(error: &hyper::Error) -> bool {
     let source = std::error::Error::source(error);
     let source = source.and_then(|source| source.downcast_ref::<h2::Error>());

@@ -39,26 +39,30 @@ pub struct ConnectionSettings {
     pub token_cache: Option<TokenCache>,
     pub endpoint_map: EndpointMap,
     pub protected: Option<Arc<ProtectedContexts>>,
-    /// False in drop-in mode. That mode makes no extra calls to explain a slow or refused call, prints no warnings, has fixed
-    /// deadlines, and accepts advertised addresses without TLS.
+    /// False in drop-in mode. That mode makes no extra calls to explain a slow or refused call,
+    /// prints no warnings, has fixed deadlines, and accepts advertised addresses without TLS.
     pub is_native: bool,
     /// Whether this is a command's destination cluster, whose TLS flags begin with `--dest-`.
     pub is_destination: bool,
-    /// The flags that reach this cluster, if it is a command's second one. Suggested commands would otherwise go to the first.
+    /// The flags that reach this cluster, if it is a command's second one. Suggested commands would
+    /// otherwise go to the first.
     pub own_flags: Option<Arc<ConnectionFlags>>,
-    /// Whether to retry the first connection until the deadline, because the server may be starting.
+    /// Whether to retry the first connection until the deadline, because the server may be
+    /// starting.
     pub redials: bool,
 }
 
 impl ConnectionSettings {
-    /// Discovers endpoints in DNS and opens the tunnel, if configured. It can prompt, so call it before any deadline starts.
+    /// Discovers endpoints in DNS and opens the tunnel, if configured. It can prompt, so call it
+    /// before any deadline starts.
     pub async fn discover(&mut self, reporter: &Reporter) -> Result<()> {
         self.discover_in_dns(reporter).await?;
         self.open_tunnel(self.wait_for_server, reporter).await
     }
 
-    /// Opens the tunnel: the second step of [`ConnectionSettings::discover`]. If it fails, later dials report the failure too.
-    /// `timeout` is how long to wait for a host or pods that are not up yet.
+    /// Opens the tunnel: the second step of [`ConnectionSettings::discover`]. If it fails, later
+    /// dials report the failure too. `timeout` is how long to wait for a host or pods that are not
+    /// up yet.
     pub async fn open_tunnel(&mut self, timeout: Duration, reporter: &Reporter) -> Result<()> {
         let Some(tunnel) = &self.tunnel else {
             return Ok(());
@@ -66,7 +70,8 @@ impl ConnectionSettings {
         let opened = Box::pin(tunnel.open(timeout, reporter)).await;
         self.wait_for_server = self.wait_for_server.saturating_sub(tunnel.waited());
         if let Some(protection) = tunnel.protection().filter(|_| reporter.is_terminal()) {
-            // Keep the prompt of a matching protected context, because the tunnel may still lead to that cluster.
+            // Keep the prompt of a matching protected context, because the tunnel may still lead to
+            // that cluster.
             let is_protected = match &self.protected {
                 Some(contexts) => {
                     contexts.find(&self.endpoints, Some(tunnel.via())).await.is_some()
@@ -112,8 +117,8 @@ impl ConnectionSettings {
         Ok(())
     }
 
-    /// Whether to refuse advertised addresses without TLS, because all of the user's endpoints use TLS. As etcdctl, they are
-    /// refused only if they would receive a password or a token.
+    /// Whether to refuse advertised addresses without TLS, because all of the user's endpoints use
+    /// TLS. As etcdctl, they are refused only if they would receive a password or a token.
     pub(crate) fn requires_tls(&self) -> bool {
         let may_refuse = self.is_native || self.identity.is_some();
         may_refuse && self.endpoints.iter().all(Endpoint::is_tls)
@@ -124,7 +129,8 @@ impl ConnectionSettings {
         self.deadline_after(self.command_timeout)
     }
 
-    /// Like `deadline`, with a custom timeout. A timeout shorter than the command timeout is never soft.
+    /// Like `deadline`, with a custom timeout. A timeout shorter than the command timeout is never
+    /// soft.
     pub(crate) fn deadline_after(&self, allowed: Duration) -> Deadline {
         let is_default = self.is_native && self.long_timeout.is_none();
         if is_default && allowed >= self.command_timeout {

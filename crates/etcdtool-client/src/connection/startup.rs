@@ -10,7 +10,8 @@ use crate::maintenance;
 
 const INTERVAL: Duration = Duration::from_millis(100);
 
-/// Returns once a member responds and has a leader. When the time is up, the error is that of the last attempt.
+/// Returns once a member responds and has a leader. When the time is up, the error is that of the
+/// last attempt.
 pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     loop {
         let error = match maintenance::status(connection).await {
@@ -30,7 +31,8 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     }
 }
 
-/// Whether the error may go away once the server has started. A TLS error, such as an untrusted certificate, will not.
+/// Whether the error may go away once the server has started. A TLS error, such as an untrusted
+/// certificate, will not.
 pub fn can_pass(error: &Error) -> bool {
     let causes = error.causes();
     let is_tls = !causes.is_empty() && causes.iter().all(|cause| cause.stage == Stage::Tls);

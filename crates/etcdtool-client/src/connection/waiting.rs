@@ -16,14 +16,16 @@ impl Connection {
         }
     }
 
-    /// Like [`Connection::report_wait`], but prints only problems with credentials, and not members that are down.
+    /// Like [`Connection::report_wait`], but prints only problems with credentials, and not members
+    /// that are down.
     pub(crate) fn report_refused_credentials(&self, error: &Error) {
         for cause in self.lasting_causes(error).iter().filter(|it| is_about_credentials(it)) {
             self.report_cause(self.reporter(), cause);
         }
     }
 
-    /// The causes worth printing. An expired token is left out, because that is routine and the next attempt logs in again.
+    /// The causes worth printing. An expired token is left out, because that is routine and the
+    /// next attempt logs in again.
     fn lasting_causes<'a>(&self, error: &'a Error) -> &'a [Cause] {
         let is_expiry =
             self.has_user() && error.server_error().is_some_and(ServerError::is_about_token);
@@ -43,8 +45,8 @@ impl Connection {
     }
 }
 
-/// Whether the cause is about credentials. It needs a person to fix it, so it is printed in every format and
-/// mode, even with `--quiet`.
+/// Whether the cause is about credentials. It needs a person to fix it, so it is printed in every
+/// format and mode, even with `--quiet`.
 fn is_about_credentials(cause: &Cause) -> bool {
     match cause.stage {
         // A handshake also fails when a member stops or hangs, so count only certificate errors.

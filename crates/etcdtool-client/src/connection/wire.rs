@@ -15,8 +15,8 @@ impl From<prost::DecodeError> for Malformed {
     }
 }
 
-/// The field at the start of `rest`, in a message with `left` more bytes: its number, the offset of its content, and
-/// its end, which may be beyond `rest`. `None` if more bytes are needed.
+/// The field at the start of `rest`, in a message with `left` more bytes: its number, the offset of
+/// its content, and its end, which may be beyond `rest`. `None` if more bytes are needed.
 pub(crate) fn field(rest: &[u8], left: usize) -> Result<Option<(u32, usize, usize)>, Malformed> {
     let message = rest.get(..left.min(rest.len())).unwrap_or_default();
     let mut cursor = message;

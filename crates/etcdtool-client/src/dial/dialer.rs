@@ -84,7 +84,8 @@ impl Dialer {
         error
     }
 
-    /// Opens a socket to the endpoint, with TLS if the endpoint uses it, for protocols other than HTTP/2.
+    /// Opens a socket to the endpoint, with TLS if the endpoint uses it, for protocols other than
+    /// HTTP/2.
     pub(crate) async fn connect(&self, endpoint: &Endpoint) -> Result<Box<dyn Stream>, DialError> {
         let limit = Deadline::after(self.settings.dial_timeout);
         let tls = self.tls.as_ref().filter(|_| endpoint.is_tls());
@@ -93,7 +94,8 @@ impl Dialer {
         socket.await.map_err(|error| error.at(endpoint))
     }
 
-    /// Tries the other scheme after a failure, and returns a better error if the scheme was the problem.
+    /// Tries the other scheme after a failure, and returns a better error if the scheme was the
+    /// problem.
     async fn scheme_mismatch(&self, endpoint: &Endpoint, limit: Deadline) -> Option<DialError> {
         let trace = &mut Trace::default();
         if endpoint.is_tls() {
@@ -253,7 +255,8 @@ impl Dialer {
     }
 }
 
-/// Whether the server answers a TLS handshake, with any certificate. None if it does not respond in time.
+/// Whether the server answers a TLS handshake, with any certificate. None if it does not respond in
+/// time.
 pub(crate) async fn uses_tls(
     socket: Box<dyn Stream>,
     name: ServerName<'static>,
@@ -264,7 +267,8 @@ pub(crate) async fn uses_tls(
     Some(!result.is_err_and(|error| tls::is_no_tls(&error)))
 }
 
-/// The error for an address without TLS that a member advertised and the user did not choose. Nothing is sent to it.
+/// The error for an address without TLS that a member advertised and the user did not choose.
+/// Nothing is sent to it.
 fn plain_address(endpoint: &Endpoint) -> DialError {
     let message = format!("{endpoint} was not used: it has no TLS, but all of --endpoints have it");
     let hint = if endpoint.is_advertised() {

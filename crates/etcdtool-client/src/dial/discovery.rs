@@ -16,7 +16,8 @@ pub struct Discovery {
     pub service_name: Option<String>,
     pub insecure: bool,
     pub dns_server: Option<SocketAddr>,
-    /// Whether to behave like etcdctl: host names keep their final dot, and finding only endpoints without TLS is not an error.
+    /// Whether to behave like etcdctl: host names keep their final dot, and finding only endpoints
+    /// without TLS is not an error.
     pub is_lenient: bool,
 }
 

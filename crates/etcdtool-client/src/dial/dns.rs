@@ -41,7 +41,8 @@ impl Resolver {
         Self::of_config(&std::fs::read("/etc/resolv.conf").unwrap_or_default())
     }
 
-    /// Parses `resolv.conf`. As in libc, unknown lines are ignored, and the default server is this machine.
+    /// Parses `resolv.conf`. As in libc, unknown lines are ignored, and the default server is this
+    /// machine.
     fn of_config(text: &[u8]) -> Self {
         let (config, _) = resolv_conf::Config::parse_with_errors(text);
         let servers = config.get_nameservers_or_local().into_iter();
@@ -59,7 +60,8 @@ impl Resolver {
                 let response = self.query(*server, name).await;
                 let response = response.map_err(|error| system_reason(&error))?;
                 match header_buffer::rcode(&response) {
-                    // Treat "no such name" as final, because other servers would not find the name either.
+                    // Treat "no such name" as final, because other servers would not find the name
+                    // either.
                     Ok(RCODE::NoError | RCODE::NameError) => Ok(records(&response)),
                     _ => records(&response).map(Ok),
                 }
@@ -134,7 +136,8 @@ async fn over_tcp(server: SocketAddr, query: &Packet<'_>) -> io::Result<Vec<u8>>
     Ok(response)
 }
 
-/// Whether the packet answers `query`. A missing or unreadable question is accepted, as in refusals and truncated responses.
+/// Whether the packet answers `query`. A missing or unreadable question is accepted, as in refusals
+/// and truncated responses.
 fn is_response(packet: &[u8], query: &Packet<'_>) -> bool {
     let has_other_name = Packet::parse(packet).is_ok_and(|response| {
         let mut questions = response.questions.iter().zip(&query.questions);
@@ -145,7 +148,8 @@ fn is_response(packet: &[u8], query: &Packet<'_>) -> bool {
         && !has_other_name
 }
 
-/// Whether to retry over TCP: the response was truncated, or the server rejected the EDNS size option.
+/// Whether to retry over TCP: the response was truncated, or the server rejected the EDNS size
+/// option.
 fn needs_tcp(response: &[u8]) -> bool {
     header_buffer::has_flags(response, PacketFlag::TRUNCATION) == Ok(true)
         || header_buffer::rcode(response) == Ok(RCODE::FormatError)

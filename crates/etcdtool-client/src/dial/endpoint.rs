@@ -38,15 +38,17 @@ pub struct Endpoint {
     tls: bool,
     /// The host in the server's certificate, if it differs from the address.
     stands_for: Option<String>,
-    /// Whether the scheme (TLS or plain) came from a member's advertisement rather than from the user.
+    /// Whether the scheme (TLS or plain) came from a member's advertisement rather than from the
+    /// user.
     has_advertised_scheme: bool,
     /// The member that must answer; `None` for any.
     member: Option<MemberId>,
 }
 
 impl Endpoint {
-    /// Parses `host:port`, `http://…`, `https://…`, `unix://…` or `unixs://…`. A port alone, such as `:2379`, is one of
-    /// this machine. Without a scheme, and for `unix://`, `secure` decides on TLS.
+    /// Parses `host:port`, `http://…`, `https://…`, `unix://…` or `unixs://…`. A port alone, such
+    /// as `:2379`, is one of this machine. Without a scheme, and for `unix://`, `secure` decides on
+    /// TLS.
     pub fn parse(text: &str, secure: bool) -> Result<Self> {
         let (scheme, rest) = scheme_and_rest(text);
         let scheme = scheme.to_ascii_lowercase();
@@ -74,8 +76,8 @@ impl Endpoint {
         })
     }
 
-    /// Marks this endpoint as a replacement for `other`, so the certificate must match `other`'s host. `has_its_scheme` is true
-    /// if the scheme was copied from `other`.
+    /// Marks this endpoint as a replacement for `other`, so the certificate must match `other`'s
+    /// host. `has_its_scheme` is true if the scheme was copied from `other`.
     #[must_use]
     pub(crate) fn standing_for(self, other: &Self, has_its_scheme: bool) -> Self {
         Self {
@@ -92,7 +94,8 @@ impl Endpoint {
         Self { stands_for, ..self }
     }
 
-    /// Whether the address is local to whichever machine dials it: loopback, unspecified, or a Unix socket.
+    /// Whether the address is local to whichever machine dials it: loopback, unspecified, or a Unix
+    /// socket.
     pub fn is_local(&self) -> bool {
         let Address::Tcp(host, _) = &self.address else {
             return true;
@@ -167,8 +170,8 @@ impl Endpoint {
         self.tls
     }
 
-    /// The host name that the server's certificate must have. For a socket it is the file's name up to a
-    /// colon, as in etcdctl: etcd names sockets after their address.
+    /// The host name that the server's certificate must have. For a socket it is the file's name up
+    /// to a colon, as in etcdctl: etcd names sockets after their address.
     pub fn server_name(&self) -> &str {
         match &self.address {
             _ if self.stands_for.is_some() => self.stands_for.as_deref().unwrap_or_default(),
@@ -181,7 +184,8 @@ impl Endpoint {
         }
     }
 
-    /// Scheme and authority of requests. For a socket the authority is the file's name, as in etcdctl.
+    /// Scheme and authority of requests. For a socket the authority is the file's name, as in
+    /// etcdctl.
     pub fn origin(&self) -> Result<Uri> {
         let authority = match &self.address {
             Address::Tcp(host, port) if host.contains(':') => {

@@ -20,13 +20,14 @@ impl EndpointMap {
         Ok(Self(pairs.map(pair).collect::<Result<_>>()?))
     }
 
-    /// The endpoint for an advertised URL. Its scheme is kept unless the map has another one, and the
-    /// certificate must be for the advertised host.
+    /// The endpoint for an advertised URL. Its scheme is kept unless the map has another one, and
+    /// the certificate must be for the advertised host.
     pub fn reach(&self, advertised: &str) -> Result<Endpoint> {
         Ok(self.reached(Endpoint::parse(advertised, false)?.advertised()))
     }
 
-    /// The client URLs of a listed member as they are reached from here. Only that member can answer at them.
+    /// The client URLs of a listed member as they are reached from here. Only that member can
+    /// answer at them.
     pub fn client_urls(
         &self,
         list: &PbMemberListResponse,
@@ -37,7 +38,8 @@ impl EndpointMap {
         urls.map(move |url| Ok(self.reach(url)?.for_member(id)))
     }
 
-    /// Returns `endpoints` plus the members' advertised client addresses, mapped and without duplicates.
+    /// Returns `endpoints` plus the members' advertised client addresses, mapped and without
+    /// duplicates.
     pub fn with_advertised<'a>(
         &self,
         endpoints: &[Endpoint],

@@ -5,11 +5,12 @@ use std::fmt;
 use crate::base::error::Stage;
 use crate::dial::endpoint::Endpoint;
 
-/// The hint for an address such as `::1:2379`, where the intended port is parsed as part of the address.
+/// The hint for an address such as `::1:2379`, where the intended port is parsed as part of the
+/// address.
 const BRACKETS: &str = "an IPv6 address needs brackets if a port follows, as in [::1]:2379";
 
-/// Maximum number of dials while the connection keeps being closed. A load balancer closes it if it picked a dead member, and the
-/// next dial may reach another one.
+/// Maximum number of dials while the connection keeps being closed. A load balancer closes it if it
+/// picked a dead member, and the next dial may reach another one.
 pub(crate) const MAX_CLOSED: u32 = 10;
 
 pub(crate) const NOT_ETCD: &str =
@@ -24,9 +25,11 @@ pub struct DialError {
     pub(crate) hint: Option<String>,
     /// Whether the endpoint may have the wrong scheme: `http` for a port with TLS, or the reverse.
     pub(crate) is_scheme_suspect: bool,
-    /// Whether the connection was accepted and then closed, as by a balancer that has chosen a dead member.
+    /// Whether the connection was accepted and then closed, as by a balancer that has chosen a dead
+    /// member.
     pub(crate) is_closed: bool,
-    /// Whether a server has accepted and kept the connection, so that the address is not the problem.
+    /// Whether a server has accepted and kept the connection, so that the address is not the
+    /// problem.
     pub(crate) is_accepted: bool,
 }
 

@@ -1,8 +1,8 @@
 //! Waits for the first byte of a server.
 //!
-//! The kernel of a frozen process still accepts connections. etcd sends first (its HTTP/2 settings), so its
-//! first byte shows that it is alive. With TLS 1.3 this is also where a server reports that it refuses the
-//! client certificate.
+//! The kernel of a frozen process still accepts connections. etcd sends first (its HTTP/2
+//! settings), so its first byte shows that it is alive. With TLS 1.3 this is also where a server
+//! reports that it refuses the client certificate.
 
 use std::io;
 use std::pin::Pin;
@@ -38,8 +38,8 @@ impl<S> FirstByte<S> {
         }
     }
 
-    /// Hides write errors until something has been read, so that the server's reason for closing the connection
-    /// can still be read.
+    /// Hides write errors until something has been read, so that the server's reason for closing
+    /// the connection can still be read.
     fn hide_early_failure<T>(
         &self,
         written: Poll<io::Result<T>>,

@@ -26,7 +26,8 @@ pub enum SocketError {
     Lost(String),
 }
 
-/// Connects to the server of a URL. `timeout` is the limit for connecting, and for silence afterwards.
+/// Connects to the server of a URL. `timeout` is the limit for connecting, and for silence
+/// afterwards.
 pub async fn open_http_socket(
     url: &Uri,
     tls: &Tls,

@@ -1,4 +1,5 @@
-//! From an endpoint to a stream of bytes: discovery, host name lookup, proxies, tunnels and sockets.
+//! From an endpoint to a stream of bytes: discovery, host name lookup, proxies, tunnels and
+//! sockets.
 
 pub(crate) mod dialer;
 pub(crate) mod discovery;

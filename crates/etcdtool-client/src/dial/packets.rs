@@ -1,7 +1,7 @@
 //! Combines concurrent writes into one packet.
 //!
-//! hyper flushes a request's headers before it writes the message. Each extra packet costs both sides a system
-//! call, and wakes the server.
+//! hyper flushes a request's headers before it writes the message. Each extra packet costs both
+//! sides a system call, and wakes the server.
 
 use std::io;
 use std::pin::Pin;
@@ -25,8 +25,8 @@ impl<S: AsyncWrite + Unpin> Packets<S> {
     }
 }
 
-/// Yields twice, so that ready tasks and the tasks that they wake can write too. The first request is written two steps after the
-/// acknowledgement of the server's settings.
+/// Yields twice, so that ready tasks and the tasks that they wake can write too. The first request
+/// is written two steps after the acknowledgement of the server's settings.
 async fn other_tasks() {
     yield_now().await;
     yield_now().await;

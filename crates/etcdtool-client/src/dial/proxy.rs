@@ -22,7 +22,8 @@ const DEFAULT_PORT: u16 = 80;
 const NO_PROXY: &str = "check HTTPS_PROXY, or set NO_PROXY=HOST to connect without the proxy";
 const CREDENTIALS: &str = "set HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT";
 
-/// The proxy, and the endpoints that are reached without it: those on this machine and in `NO_PROXY`.
+/// The proxy, and the endpoints that are reached without it: those on this machine and in
+/// `NO_PROXY`.
 #[derive(Clone)]
 pub struct Proxy {
     matcher: Arc<Matcher>,
@@ -36,7 +37,8 @@ impl Proxy {
     /// `proxy` may begin with `http://`; `except` lists names, domains, addresses and networks.
     pub fn new(proxy: &str, except: &str) -> Self {
         let address = address_of(proxy);
-        // Use a placeholder for an invalid proxy, so that it causes an error only for endpoints that would use it.
+        // Use a placeholder for an invalid proxy, so that it causes an error only for endpoints
+        // that would use it.
         let proxy = match address {
             Some(_) => proxy,
             None => "http://unreadable.invalid",

@@ -1,7 +1,8 @@
 //! A read buffer that is large only for large responses.
 //!
-//! HTTP/2 asks for half a frame at a time, and a large response has many frames. But a buffer is zeroed before its first use,
-//! which takes longer than everything else that a short command does with its connection.
+//! HTTP/2 asks for half a frame at a time, and a large response has many frames. But a buffer is
+//! zeroed before its first use, which takes longer than everything else that a short command does
+//! with its connection.
 
 use std::io;
 use std::pin::Pin;

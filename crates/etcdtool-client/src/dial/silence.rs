@@ -1,4 +1,5 @@
-//! An idle timeout for a connection. A timeout for whole requests would also abort large ones on slow links.
+//! An idle timeout for a connection. A timeout for whole requests would also abort large ones on
+//! slow links.
 
 use std::io;
 use std::pin::Pin;

@@ -20,7 +20,8 @@ const UNREACHABLE: &str = "a firewall or a route drops the packets, or the machi
 const NO_ROUTE: &str = "check the address, and this machine's network: its routes, a VPN";
 const NO_NAME: &str = "check the name in --endpoints, /etc/hosts and the name server";
 
-/// Runs a dial step, such as the TLS handshake, until `limit`. A timeout is reported as an open connection to a silent server.
+/// Runs a dial step, such as the TLS handshake, until `limit`. A timeout is reported as an open
+/// connection to a silent server.
 pub(crate) async fn wait<T>(
     limit: Deadline,
     stage: Stage,
@@ -36,7 +37,8 @@ fn timeout(limit: Deadline, stage: Stage, detail: &str, hint: &str) -> DialError
     DialError::new(stage, message).hint(hint)
 }
 
-/// Connects to a port of a member. With a tunnel, nothing is dialled or looked up from this machine.
+/// Connects to a port of a member. With a tunnel, nothing is dialled or looked up from this
+/// machine.
 pub(crate) async fn connect_to_member(
     endpoint: &Endpoint,
     settings: &ConnectionSettings,
@@ -122,7 +124,8 @@ async fn tcp(
     Ok(stream)
 }
 
-/// Strips the zone unless the address is link-local, because the system rejects an interface name on other addresses.
+/// Strips the zone unless the address is link-local, because the system rejects an interface name
+/// on other addresses.
 fn without_needless_zone(host: &str) -> &str {
     let address = host.split('%').next().unwrap_or(host);
     match address.parse::<Ipv6Addr>() {

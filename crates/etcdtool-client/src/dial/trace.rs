@@ -106,7 +106,8 @@ impl Trace {
         }
     }
 
-    /// Why kubectl closed the socket. kubectl accepts a connection before it connects inside the pod, so failures show up late.
+    /// Why kubectl closed the socket. kubectl accepts a connection before it connects inside the
+    /// pod, so failures show up late.
     pub(crate) async fn forwarding_error(&self) -> Option<String> {
         let (log, since) = self.forwarder.as_ref()?;
         // kubectl has already printed the reason, but give the reader thread time to collect it.
@@ -126,7 +127,8 @@ impl Trace {
     }
 }
 
-/// The reason in a line of kubectl. Newer versions print the ports after it, and older ones before it.
+/// The reason in a line of kubectl. Newer versions print the ports after it, and older ones before
+/// it.
 fn forwarding_reason(line: &str) -> Option<&str> {
     if let Some((_, rest)) = line.split_once("forwarding\" err=\"") {
         return Some(rest.rsplit_once('"').map_or(rest, |(reason, _)| reason));

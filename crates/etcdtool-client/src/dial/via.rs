@@ -49,7 +49,8 @@ impl Via {
         matches!(self.target, Target::Kube(_))
     }
 
-    /// Whether both lead to the same host or namespace, perhaps as different users or through different objects.
+    /// Whether both lead to the same host or namespace, perhaps as different users or through
+    /// different objects.
     pub fn is_same_site(&self, other: &Self) -> bool {
         match (&self.target, &other.target) {
             (Target::Ssh(one), Target::Ssh(other)) => one.host.eq_ignore_ascii_case(&other.host),
@@ -108,7 +109,8 @@ fn with_port(text: &str) -> Result<(&str, Option<u16>), String> {
     }
 }
 
-/// Checks that a name is safe as an argument, and in the shell command that ssh builds from a `ProxyCommand`.
+/// Checks that a name is safe as an argument, and in the shell command that ssh builds from a
+/// `ProxyCommand`.
 fn name(part: &str, text: &str, also_allowed: &str) -> Result<String, String> {
     let is_allowed =
         |c: char| c.is_ascii_alphanumeric() || "._-".contains(c) || also_allowed.contains(c);

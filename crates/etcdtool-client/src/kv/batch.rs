@@ -16,10 +16,11 @@ use crate::connection::call::call_error::CallError;
 use crate::kv::{Compare, GetRequest, KeyRange};
 use crate::rpc;
 
-/// The servers' default limit on a transaction's operations, and on its conditions. With nesting, the counts of all
-/// levels are added up.
+/// The servers' default limit on a transaction's operations, and on its conditions. With nesting,
+/// the counts of all levels are added up.
 pub const OPERATIONS: usize = 128;
-/// How many writes a nested [`Batch`] can have under the default limit: one at the top level, and 63 groups of 64.
+/// How many writes a nested [`Batch`] can have under the default limit: one at the top level, and
+/// 63 groups of 64.
 pub const NESTED_OPERATIONS: usize = 1 + 63 * 64;
 
 /// The fields of etcd's `RequestOp`.
@@ -54,7 +55,8 @@ impl<'a> Write<'a> {
         }
     }
 
-    /// The write as etcd's `RequestOp`. etcd-client would copy the key and the value into several allocations first.
+    /// The write as etcd's `RequestOp`. etcd-client would copy the key and the value into several
+    /// allocations first.
     fn encode(&self) -> Vec<u8> {
         let (number, key, value, lease) = match *self {
             Self::Put { key, value, lease } => (PUT, key, value, lease),
@@ -99,7 +101,8 @@ impl From<&Write<'_>> for TxnOp {
     }
 }
 
-/// etcd's `TxnRequest` with pre-encoded writes, so that each write is copied in one go and its size is computed once.
+/// etcd's `TxnRequest` with pre-encoded writes, so that each write is copied in one go and its size
+/// is computed once.
 #[derive(Clone, PartialEq, Message)]
 struct WriteRequest {
     #[prost(message, repeated, tag = "1")]
@@ -129,7 +132,8 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Creates a batch with conditions that apply to all entries. Both halves keep them when the batch is split.
+    /// Creates a batch with conditions that apply to all entries. Both halves keep them when the
+    /// batch is split.
     pub fn guarded(conditions: &[Compare]) -> Self {
         let mut batch = Self::default();
         batch.append(conditions, &[]);
@@ -169,7 +173,8 @@ impl Batch {
         self.bytes
     }
 
-    /// The operation count that etcd would check against its limit after adding these conditions and writes.
+    /// The operation count that etcd would check against its limit after adding these conditions
+    /// and writes.
     pub fn operations_with(&self, conditions: usize, writes: usize) -> usize {
         let WriteRequest { compare, success } = &self.txn;
         (compare.len() + conditions).max(success.len() + writes)
@@ -190,14 +195,16 @@ impl Batch {
         Self { guard: self.guard, entries, bytes: txn.encoded_len(), txn }
     }
 
-    /// Whether nesting brings the writes below the servers' default limit. Conditions cannot be nested.
+    /// Whether nesting brings the writes below the servers' default limit. Conditions cannot be
+    /// nested.
     fn wants_nesting(&self) -> bool {
         let writes = self.txn.success.len();
         writes > OPERATIONS && self.txn.compare.len() <= writes / 2
     }
 
-    /// Groups the writes into nested transactions. The first write, which should be a put, stays at the top level, because many
-    /// etcd versions skip the quota and the NOSPACE alarm if all puts are nested.
+    /// Groups the writes into nested transactions. The first write, which should be a put, stays at
+    /// the top level, because many etcd versions skip the quota and the NOSPACE alarm if all puts
+    /// are nested.
     fn nested(&self) -> WriteRequest {
         let mut txn = self.txn.clone();
         let writes = txn.success.split_off(1);
@@ -225,13 +232,14 @@ impl Connection {
         self.write_txn(batch.txn.clone()).await
     }
 
-    /// Like `write`, but nests the writes if they would exceed the servers' limit. The first write must be a put.
+    /// Like `write`, but nests the writes if they would exceed the servers' limit. The first write
+    /// must be a put.
     pub async fn write_atomically(&self, batch: &Batch) -> Result<BatchAnswer, CallError> {
         self.write_txn(self.atomic_txn(batch).await).await
     }
 
-    /// Has the server validate the transaction of [`Self::write_atomically`] without applying it. The first condition is replaced
-    /// by one on `key` that never holds.
+    /// Has the server validate the transaction of [`Self::write_atomically`] without applying it.
+    /// The first condition is replaced by one on `key` that never holds.
     pub async fn check_atomically(&self, batch: &Batch, key: &[u8]) -> Result<(), CallError> {
         let mut txn = self.atomic_txn(batch).await;
         let never = etcd_client::Compare::mod_revision(key, CompareOp::Equal, -1);
@@ -242,8 +250,8 @@ impl Connection {
         Ok(())
     }
 
-    /// Whether the server is `etcd grpc-proxy --namespace`. A member refuses a condition on the empty key, but that proxy adds
-    /// its prefix to the key, so the request succeeds.
+    /// Whether the server is `etcd grpc-proxy --namespace`. A member refuses a condition on the
+    /// empty key, but that proxy adds its prefix to the key, so the request succeeds.
     pub async fn has_namespace(&self) -> Result<bool, CallError> {
         let condition = etcd_client::Compare::version("", CompareOp::Equal, 0);
         let txn = PbTxnRequest::from(Txn::new().when([condition]));
@@ -306,7 +314,8 @@ impl Connection {
         })
     }
 
-    /// Sends a transaction. One without writes counts as a read: it is retried, and its outcome is never unknown.
+    /// Sends a transaction. One without writes counts as a read: it is retried, and its outcome is
+    /// never unknown.
     pub async fn txn(&self, txn: Txn) -> Result<PbTxnResponse, Error> {
         let request = PbTxnRequest::from(txn.clone());
         let mut operations = request.success.iter().chain(&request.failure);
@@ -337,7 +346,8 @@ mod tests {
         batch
     }
 
-    /// The number that etcd compares with its limit: that of the first level and of the largest nested one.
+    /// The number that etcd compares with its limit: that of the first level and of the largest
+    /// nested one.
     fn counted(txn: &PbTxnRequest) -> usize {
         let nested = txn.success.iter().map(|write| match &write.request {
             Some(PbTxnOpRequest::RequestTxn(txn)) => counted(txn),

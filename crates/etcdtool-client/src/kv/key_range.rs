@@ -82,7 +82,8 @@ impl KeyRange {
         is_common.then(|| Self::between(second.key.clone(), first.end.clone().unwrap_or_default()))
     }
 
-    /// This range with an empty start key replaced by the lowest key, because only a watch accepts the empty key.
+    /// This range with an empty start key replaced by the lowest key, because only a watch accepts
+    /// the empty key.
     #[must_use]
     pub fn for_reading(&self) -> Self {
         Self { key: non_empty(self.key.clone()), end: self.end.clone() }

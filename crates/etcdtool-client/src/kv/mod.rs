@@ -1,8 +1,8 @@
 //! etcd's KV module: reading, writing and deleting keys, transactions and compaction.
 //!
-//! A single request goes through [`Connection::kv`]. Two types bypass etcd-client, for work on many keys: [`RangeCall`] decodes a
-//! response while it arrives, so that its size does not matter, and [`Batch`] encodes writes once, so that a transaction that is too
-//! large can be split.
+//! A single request goes through [`Connection::kv`]. Two types bypass etcd-client, for work on many
+//! keys: [`RangeCall`] decodes a response while it arrives, so that its size does not matter, and
+//! [`Batch`] encodes writes once, so that a transaction that is too large can be split.
 
 mod batch;
 mod key_range;
@@ -44,7 +44,8 @@ pub async fn read_from_majority(connection: &Connection) -> Result<()> {
     // Bypasses etcd-client, because the user's size limits must not apply to this check.
     let read = connection.call(rpc::RANGE, RangeRequest::for_health_key(false));
     match read.await {
-        // A missing permission counts as success, because it is detected only after a majority has confirmed the read.
+        // A missing permission counts as success, because it is detected only after a majority has
+        // confirmed the read.
         Err(error) if !error.is(ServerError::PermissionDenied) => Err(error),
         Ok(()) | Err(_) => Ok(()),
     }

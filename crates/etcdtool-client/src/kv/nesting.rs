@@ -9,8 +9,8 @@ use crate::base::error::{Kind, Result};
 use crate::cluster::{self, has_fix, version_numbers};
 use crate::{Connection, maintenance};
 
-/// Patches with the fix of CVE-2026-33343. Before them, every user can read and write all keys in nested
-/// transactions. Older minor versions have no fix.
+/// Patches with the fix of CVE-2026-33343. Before them, every user can read and write all keys in
+/// nested transactions. Older minor versions have no fix.
 const FIXED_IN: [[u32; 3]; 3] = [[3, 4, 42], [3, 5, 28], [3, 6, 9]];
 
 impl Connection {
@@ -20,7 +20,8 @@ impl Connection {
             return true;
         }
         let ask = async || match Box::pin(self.all_check_nested()).await {
-            // Treat errors as "unsafe", but do not cache that for an unreachable member, so that it is queried again next time.
+            // Treat errors as "unsafe", but do not cache that for an unreachable member, so that it
+            // is queried again next time.
             Err(error) if error.kind() != Kind::Unreachable => Ok(false),
             answer => answer,
         };
@@ -28,7 +29,8 @@ impl Connection {
         checks.is_ok_and(|checks| *checks)
     }
 
-    /// All members must have the fix, since each one checks a transaction by itself when it applies it.
+    /// All members must have the fix, since each one checks a transaction by itself when it applies
+    /// it.
     async fn all_check_nested(&self) -> Result<bool> {
         let first = maintenance::status(&self.with_command_timeout()).await?;
         if !is_fixed(&first.version) {

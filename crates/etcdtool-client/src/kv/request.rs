@@ -41,7 +41,8 @@ pub struct Sort {
 }
 
 impl Sort {
-    /// Makes the default order explicit. Otherwise etcd applies the limit first, and sorts only the remaining keys.
+    /// Makes the default order explicit. Otherwise etcd applies the limit first, and sorts only the
+    /// remaining keys.
     #[must_use]
     pub fn explicit(self) -> Self {
         let order = match self.order {
@@ -51,8 +52,8 @@ impl Sort {
         Self { order, ..self }
     }
 
-    /// The order to send. Ascending by key is omitted: it is the natural order, and a sort makes the server
-    /// read the whole range whatever the limit.
+    /// The order to send. Ascending by key is omitted: it is the natural order, and a sort makes
+    /// the server read the whole range whatever the limit.
     pub(crate) fn order_on_the_wire(self) -> SortOrder {
         match (self.target, self.order) {
             (SortTarget::Key, SortOrder::Ascend) => SortOrder::None,
@@ -90,8 +91,8 @@ impl GetRequest {
         Self { range, ..Self::default() }
     }
 
-    /// Whether `RangeStream` supports the request. It ignores a sort target without an order, which `Range` sorts in
-    /// ascending order.
+    /// Whether `RangeStream` supports the request. It ignores a sort target without an order, which
+    /// `Range` sorts in ascending order.
     pub fn is_streamable(&self) -> bool {
         self.sort.target == client::SortTarget::Key
             && self.sort.order != client::SortOrder::Descend

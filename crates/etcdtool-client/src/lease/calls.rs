@@ -41,8 +41,8 @@ struct LeaseGrantRequest {
     id: i64,
 }
 
-/// Grants a lease with a given ID, and repeats the call until it is answered. If an earlier attempt was
-/// applied, the server reports that the lease exists.
+/// Grants a lease with a given ID, and repeats the call until it is answered. If an earlier attempt
+/// was applied, the server reports that the lease exists.
 pub(crate) async fn grant_lease_repeatedly(
     connection: &Connection,
     ttl: i64,
@@ -81,7 +81,8 @@ pub async fn time_to_live(
     id: i64,
     keys: bool,
 ) -> Result<PbLeaseTimeToLiveResponse> {
-    // Bypasses etcd-client, whose limit of 4 MiB for a response is too low for a lease with many keys.
+    // Bypasses etcd-client, whose limit of 4 MiB for a response is too low for a lease with many
+    // keys.
     let request = LeaseTimeToLiveRequest { id, keys };
     let mut left: PbLeaseTimeToLiveResponse =
         connection.call(rpc::LEASE_TIME_TO_LIVE, request).await?;
@@ -97,12 +98,14 @@ pub async fn list_leases(connection: &Connection) -> Result<PbLeaseLeasesRespons
     connection.call(rpc::LEASE_LEASES, ()).await
 }
 
-/// Renews each lease whose ID is received, once. The TTL in the response is 0 if the lease does not exist.
+/// Renews each lease whose ID is received, once. The TTL in the response is 0 if the lease does not
+/// exist.
 pub(crate) async fn keep_leases(
     connection: &Connection,
     mut ids: Receiver<i64>,
 ) -> Result<Streaming<PbLeaseKeepAliveResponse>> {
-    // Bypasses etcd-client, which keeps the first response to itself, and turns a TTL of 0 in it into an error.
+    // Bypasses etcd-client, which keeps the first response to itself, and turns a TTL of 0 in it
+    // into an error.
     let requests = stream::poll_fn(move |cx| ids.poll_recv(cx));
     let opened = connection.open_messages(rpc::LEASE_KEEP_ALIVE, requests, usize::MAX, identity);
     Ok(opened.await?)

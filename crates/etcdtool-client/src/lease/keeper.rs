@@ -20,8 +20,9 @@ const PAUSE: Duration = Duration::from_millis(500);
 
 /// Keeps a lease alive until the keeper is dropped or the lease is lost.
 ///
-/// The lease is renewed after each third of its TTL. If the stream breaks or its member does not respond, other members are tried
-/// until one TTL after the last successful renewal was sent. Until then the lease cannot have expired.
+/// The lease is renewed after each third of its TTL. If the stream breaks or its member does not
+/// respond, other members are tried until one TTL after the last successful renewal was sent. Until
+/// then the lease cannot have expired.
 pub struct Keeper {
     id: i64,
     state: watch::Receiver<State>,
@@ -36,7 +37,8 @@ enum State {
 }
 
 impl Keeper {
-    /// Keeps a new lease that was requested at `requested_at`. The connection should have no deadline.
+    /// Keeps a new lease that was requested at `requested_at`. The connection should have no
+    /// deadline.
     pub fn granted(
         connection: Connection,
         granted: PbLeaseGrantResponse,
@@ -47,14 +49,16 @@ impl Keeper {
         Self::start(connection, as_renewed, requested_at)
     }
 
-    /// Renews and keeps an existing lease; [`Kind::NotFound`] if there is none. The connection should have no deadline.
+    /// Renews and keeps an existing lease; [`Kind::NotFound`] if there is none. The connection
+    /// should have no deadline.
     pub async fn keep(connection: Connection, id: i64) -> Result<Self> {
         let requested_at = Instant::now();
         let renewed = renew(&connection, id).await?;
         Ok(Self::start(connection, renewed, requested_at))
     }
 
-    /// Starts the background task. `requested_at` is when the request that returned `renewed` was sent.
+    /// Starts the background task. `requested_at` is when the request that returned `renewed` was
+    /// sent.
     fn start(
         connection: Connection,
         renewed: PbLeaseKeepAliveResponse,
@@ -80,8 +84,8 @@ impl Keeper {
         }
     }
 
-    /// Waits until the lease is lost: [`Kind::NotFound`] if it has expired or was revoked, [`Kind::Unreachable`] if no
-    /// member renewed it in time.
+    /// Waits until the lease is lost: [`Kind::NotFound`] if it has expired or was revoked,
+    /// [`Kind::Unreachable`] if no member renewed it in time.
     pub async fn lost(&self) -> Error {
         let mut state = self.state.clone();
         let lost = state.wait_for(|state| matches!(state, State::Lost(_))).await;
@@ -112,7 +116,8 @@ struct Clock {
 
 impl Clock {
     fn new(requested_at: Instant, ttl: Duration) -> Self {
-        // Count from the request, which is safe because the server starts counting later. A TTL that overflows never expires.
+        // Count from the request, which is safe because the server starts counting later. A TTL
+        // that overflows never expires.
         let after = |time| requested_at.checked_add(time).unwrap_or_else(far);
         Self { ttl, due: after(ttl / 3), end: after(ttl) }
     }

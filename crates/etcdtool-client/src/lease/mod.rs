@@ -12,7 +12,8 @@ pub use renewals::{Renewals, renew};
 use crate::base::error::{Error, Kind, Result};
 use crate::base::golang::integer;
 
-/// A random ID for a new lease. Choosing it on the client lets us find the lease even if the grant's response is lost.
+/// A random ID for a new lease. Choosing it on the client lets us find the lease even if the
+/// grant's response is lost.
 pub fn new_id() -> Result<i64> {
     let random = getrandom::u64().map_err(|error| {
         let error = error.to_string();

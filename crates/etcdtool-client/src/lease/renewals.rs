@@ -43,7 +43,8 @@ impl Renewals {
         Ok((this, renewed))
     }
 
-    /// Renews another lease, which the stream keeps from then on. After [`Kind::NotFound`] the stream is still usable.
+    /// Renews another lease, which the stream keeps from then on. After [`Kind::NotFound`] the
+    /// stream is still usable.
     pub async fn renew_other(&mut self, id: i64) -> Result<PbLeaseKeepAliveResponse> {
         self.id = id;
         self.renew().await

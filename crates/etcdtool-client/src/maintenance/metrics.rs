@@ -25,7 +25,8 @@ const DEFRAGMENTS: &str = "etcd_disk_defrag_inflight 1";
 pub struct MetricsResponse {
     /// In Prometheus's text format.
     pub text: String,
-    /// The server's clock minus this machine's, in seconds: the lowest and the highest possible value.
+    /// The server's clock minus this machine's, in seconds: the lowest and the highest possible
+    /// value.
     pub clock_difference: Option<[f64; 2]>,
 }
 
@@ -38,8 +39,8 @@ impl MetricsResponse {
 }
 
 impl Connection {
-    /// Returns if the member at the first endpoint reports that it is defragmenting, and otherwise waits forever. A defragmenting
-    /// member answers neither reads nor status requests.
+    /// Returns if the member at the first endpoint reports that it is defragmenting, and otherwise
+    /// waits forever. A defragmenting member answers neither reads nor status requests.
     pub async fn defragmentation(&self) {
         if let Ok(endpoint) = self.first_endpoint() {
             self.defragmentation_at(endpoint.as_str()).await;
@@ -137,7 +138,8 @@ fn unread(endpoint: &Endpoint, stage: Stage, reason: String) -> Error {
     error.cause(stage, Some(endpoint.as_str().to_owned()), reason)
 }
 
-/// Bounds of the clock difference. The server sets `date`, in whole seconds, sometime between `sent` and `received`.
+/// Bounds of the clock difference. The server sets `date`, in whole seconds, sometime between
+/// `sent` and `received`.
 fn difference(date: SystemTime, sent: SystemTime, received: SystemTime) -> [f64; 2] {
     let seconds = |time: SystemTime| {
         let since = time.duration_since(UNIX_EPOCH);

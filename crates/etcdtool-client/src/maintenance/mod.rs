@@ -1,4 +1,5 @@
-//! etcd's Maintenance module: a member's status, alarms, snapshots, defragmentation and downgrades, and probes of a member.
+//! etcd's Maintenance module: a member's status, alarms, snapshots, defragmentation and downgrades,
+//! and probes of a member.
 
 mod gateway;
 mod metrics;
@@ -60,7 +61,8 @@ const DEACTIVATE: i32 = 2;
 
 /// The alarms of all members. The call needs a majority.
 pub async fn list_alarms(connection: &Connection) -> Result<PbAlarmResponse> {
-    // Bypasses etcd-client, because one RPC lists and changes alarms, so the list would count as a write and not be retried.
+    // Bypasses etcd-client, because one RPC lists and changes alarms, so the list would count as a
+    // write and not be retried.
     connection.call(rpc::ALARM_LIST, ()).await
 }
 
@@ -79,7 +81,8 @@ pub async fn status(connection: &Connection) -> Result<PbStatusResponse> {
     Ok(Box::pin(client.status()).await?.0)
 }
 
-/// Checks that the member's process responds, with a call that needs neither the disk nor other members.
+/// Checks that the member's process responds, with a call that needs neither the disk nor other
+/// members.
 pub async fn check_process(connection: &Connection) -> Result<()> {
     // etcd-client lacks this call, which belongs to gRPC's health service.
     match connection.try_call::<_, ()>(rpc::PROCESS_CHECK, ()).await {
@@ -124,7 +127,8 @@ pub async fn cancel_downgrade(connection: &Connection) -> Result<PbDowngradeResp
     downgrade(connection, rpc::DOWNGRADE_CANCEL, 2, "").await
 }
 
-/// Bypasses etcd-client, because the three actions share one RPC, so a validation would count as a write and not be retried.
+/// Bypasses etcd-client, because the three actions share one RPC, so a validation would count as a
+/// write and not be retried.
 async fn downgrade(
     connection: &Connection,
     rpc: Rpc,

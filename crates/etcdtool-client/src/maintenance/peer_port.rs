@@ -1,5 +1,5 @@
-//! Probes the port at which a member serves the other members. Only the start of a TLS handshake is sent: it needs no
-//! certificate, and a port without TLS answers it, too.
+//! Probes the port at which a member serves the other members. Only the start of a TLS handshake is
+//! sent: it needs no certificate, and a port without TLS answers it, too.
 
 use tokio_rustls::rustls::pki_types::ServerName;
 
@@ -17,7 +17,8 @@ pub enum PeerPort {
     Responds,
     /// The machine is up, but nothing listens on the port.
     Closed,
-    /// No response, with the reason. The machine may be down, the process frozen, or a firewall in the way.
+    /// No response, with the reason. The machine may be down, the process frozen, or a firewall in
+    /// the way.
     Silent(String),
 }
 
@@ -43,7 +44,8 @@ impl Connection {
         uses_tls.is_none_or(|uses_tls| uses_tls == endpoint.is_tls())
     }
 
-    /// Whether a process responds at the first endpoint. Connecting is not enough: the kernel also accepts for a frozen process.
+    /// Whether a process responds at the first endpoint. Connecting is not enough: the kernel also
+    /// accepts for a frozen process.
     pub async fn is_running(&self) -> bool {
         self.probe().await.flatten().is_some()
     }
@@ -56,8 +58,8 @@ impl Connection {
         trace.forwarding_error().await.is_none().then_some(uses_tls)
     }
 
-    /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing is verified.
-    /// The member logs this probe as a rejected connection.
+    /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing
+    /// is verified. The member logs this probe as a rejected connection.
     pub async fn presented_certificates(&self) -> Result<Vec<Certificate>> {
         let (socket, name) = self.socket(&mut Trace::default()).await?;
         let presented = self.shared.settings.tls.presented_by(socket, name);

@@ -114,7 +114,8 @@ pub async fn ping(connection: &Connection, with_gateway: bool) -> Result<PingRep
     let balanced = |other: &MemberId| (other.cluster == wanted.cluster).then_some(other.member);
     match Box::pin(search(attempt, balanced)).await {
         Ok(report) => report,
-        // The member was not found. Ping once more with its ID required, so that the report shows why.
+        // The member was not found. Ping once more with its ID required, so that the report shows
+        // why.
         Err(_) => Box::pin(ping_at(endpoint, connection, with_gateway)).await,
     }
 }
@@ -128,8 +129,8 @@ async fn ping_at(
         retries: Some(0),
         ..ConnectionSettings::clone(&connection.shared.settings)
     };
-    // Use a separate, silent connection: a login at another member proves nothing about this one, and the member's state belongs
-    // in the report rather than on stderr.
+    // Use a separate, silent connection: a login at another member proves nothing about this one,
+    // and the member's state belongs in the report rather than on stderr.
     let connection = Connection::new(
         vec![endpoint.clone()],
         Arc::new(settings),
@@ -156,7 +157,8 @@ async fn ping_at(
             Box::pin(ping.call_gateway()).await;
         }
     } else if with_gateway && ping.steps.contains_key(&Step::Http2) {
-        // Still test the gateway, because an address from --listen-client-http-urls serves HTTP but no gRPC.
+        // Still test the gateway, because an address from --listen-client-http-urls serves HTTP but
+        // no gRPC.
         Box::pin(ping.call_gateway()).await;
     }
     Ok(ping.report(with_gateway))
@@ -198,10 +200,12 @@ impl Ping<'_> {
         });
         let steps = self.trace.steps().to_vec();
         let failed = dialled.as_ref().err().map(|error| {
-            // Blame the TLS step even if it has finished, because a server may refuse the client certificate after the handshake.
+            // Blame the TLS step even if it has finished, because a server may refuse the client
+            // certificate after the handshake.
             let is_tls = error.stage == Stage::Tls && steps.iter().any(|(it, _)| *it == Step::Tls);
             let last = steps.last().map_or(Step::Dns, |(step, _)| *step);
-            // Blame the connect step, because kubectl reports a refused connection only after the first bytes.
+            // Blame the connect step, because kubectl reports a refused connection only after the
+            // first bytes.
             let is_unforwarded = self.trace.forwarder.is_some() && !self.trace.is_tunneled;
             match () {
                 () if is_unforwarded => Step::Connect,
@@ -305,7 +309,8 @@ impl Ping<'_> {
     }
 
     async fn call_gateway(&mut self) {
-        // Use a new deadline, because without a quorum the linearizable read has used up the old one.
+        // Use a new deadline, because without a quorum the linearizable read has used up the old
+        // one.
         let connection = self.connection.with_fixed_timeout(self.connection.command_timeout());
         let start = Instant::now();
         let (outcome, detail) = match connection.test_gateway().await {
@@ -315,7 +320,8 @@ impl Ping<'_> {
         self.note(Step::Gateway, start.elapsed(), outcome, detail);
     }
 
-    /// Records a failed step. A call that is refused for the user counts as a failure of the authentication step.
+    /// Records a failed step. A call that is refused for the user counts as a failure of the
+    /// authentication step.
     fn fail(&mut self, step: Step, start: Instant, error: CallError) {
         let error = Error::from(error);
         let (step, detail) = match (error.kind(), self.steps.get(&Step::Authentication)) {

@@ -1,7 +1,8 @@
-//! Adapts certificates for webpki, which enforces the public web's rules and cannot be configured to follow Go's.
+//! Adapts certificates for webpki, which enforces the public web's rules and cannot be configured
+//! to follow Go's.
 //!
-//! An adapted copy differs from its original only in the extensions. webpki runs every check on the copy, but verifies the
-//! signature against the original's bytes.
+//! An adapted copy differs from its original only in the extensions. webpki runs every check on the
+//! copy, but verifies the signature against the original's bytes.
 
 use tokio_rustls::rustls::pki_types::{
     AlgorithmIdentifier, CertificateDer, InvalidSignature, SignatureVerificationAlgorithm,
@@ -26,7 +27,8 @@ pub(super) struct Adapted {
 }
 
 impl Adapted {
-    /// Adapts the server's certificate. Its basic constraints are dropped, because the end of a chain signs nothing.
+    /// Adapts the server's certificate. Its basic constraints are dropped, because the end of a
+    /// chain signs nothing.
     pub(super) fn server(original: &CertificateDer<'_>) -> Self {
         Self::new(original, |extensions| {
             extensions.retain(|it| it.extn_id != BasicConstraints::OID && !allows_all(it));
@@ -41,7 +43,8 @@ impl Adapted {
         })
     }
 
-    /// A copy with other extensions. A certificate that cannot be edited stays as it is, for webpki to check.
+    /// A copy with other extensions. A certificate that cannot be edited stays as it is, for webpki
+    /// to check.
     pub(super) fn new(
         original: &CertificateDer<'_>,
         edit: impl FnOnce(&mut Vec<Extension>) -> Option<()>,

@@ -58,7 +58,8 @@ static RSA_1024_SHA512: Verification = Verification {
     },
 };
 
-/// The algorithms for certificates. Ours come first, because webpki uses only the first one that fits.
+/// The algorithms for certificates. Ours come first, because webpki uses only the first one that
+/// fits.
 static ALL: LazyLock<Vec<Algorithm>> = LazyLock::new(|| {
     let ours: [Algorithm; 7] = [
         &P256_SHA512,
@@ -72,8 +73,8 @@ static ALL: LazyLock<Vec<Algorithm>> = LazyLock::new(|| {
     [&ours, of_rustls().all].concat()
 });
 
-/// The algorithms for handshakes, in order of preference. In TLS 1.3 a scheme fixes the hash and the curve of its first
-/// algorithm; in TLS 1.2 it fixes only the hash.
+/// The algorithms for handshakes, in order of preference. In TLS 1.3 a scheme fixes the hash and
+/// the curve of its first algorithm; in TLS 1.2 it fixes only the hash.
 static MAPPING: LazyLock<Vec<(SignatureScheme, &[Algorithm])>> = LazyLock::new(|| {
     let extended = of_rustls().mapping.iter().map(|(scheme, algorithms)| {
         let ours: Option<Algorithm> = match scheme {

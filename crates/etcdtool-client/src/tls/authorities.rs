@@ -1,4 +1,5 @@
-//! Finds the authorities behind a server's certificate, for messages. Whether they are trusted is not decided here.
+//! Finds the authorities behind a server's certificate, for messages. Whether they are trusted is
+//! not decided here.
 
 use tokio_rustls::rustls::pki_types::CertificateDer;
 
@@ -22,7 +23,8 @@ pub(super) fn path(chain: &[CertificateDer<'_>], roots: &[CertificateDer<'_>]) -
     path
 }
 
-/// Finds the certificate's issuer by name and key ID. If several candidates match, picks the one that expires last.
+/// Finds the certificate's issuer by name and key ID. If several candidates match, picks the one
+/// that expires last.
 fn issuer_of<'a>(
     certificate: &Certificate,
     candidates: &'a [Certificate],

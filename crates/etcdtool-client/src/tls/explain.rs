@@ -26,7 +26,8 @@ const RSA_BITS: usize = 2048;
 /// Maximum number of names of a certificate in a message.
 const MAX_NAMES: usize = 8;
 
-/// Turns a TLS error into a message and a hint; `None` for other errors. `own` is the client certificate.
+/// Turns a TLS error into a message and a hint; `None` for other errors. `own` is the client
+/// certificate.
 pub(crate) fn explain(error: &io::Error, own: Option<&Certificate>) -> Option<DialError> {
     let error: &Error = error.get_ref()?.downcast_ref()?;
     let (message, hint) = match error {
@@ -67,7 +68,8 @@ fn refusal(message: String, hint: &'static str) -> Error {
     CertificateError::Other(OtherError(Arc::new(Refusal((message, Some(hint)))))).into()
 }
 
-/// Adds the name of the authority that caused a chain error, if any, because rustls does not report which certificate failed.
+/// Adds the name of the authority that caused a chain error, if any, because rustls does not report
+/// which certificate failed.
 pub(super) fn with_authority(error: Error, authorities: &[Certificate]) -> Error {
     let Error::InvalidCertificate(reason) = &error else {
         return error;
@@ -98,7 +100,8 @@ pub(super) fn of_authority(name: &str, fault: &str) -> Error {
     )
 }
 
-/// Explains a rejected handshake signature, which rustls reports as if it were a certificate's signature.
+/// Explains a rejected handshake signature, which rustls reports as if it were a certificate's
+/// signature.
 pub(super) fn of_handshake(error: Error, certificate: &Certificate) -> Error {
     let bits = certificate.contents.as_ref().ok().and_then(|it| it.rsa_bits);
     let message = match (&error, bits.filter(|bits| *bits < RSA_BITS)) {
@@ -270,7 +273,8 @@ fn incompatible(reason: &str) -> Explained {
     (message, Some("TLS 1.2 with an ECDHE cipher is the minimum"))
 }
 
-/// Formats a certificate's names for a message. rustls lists them as `DnsName("a.b")` and `IpAddress(127.0.0.1)`.
+/// Formats a certificate's names for a message. rustls lists them as `DnsName("a.b")` and
+/// `IpAddress(127.0.0.1)`.
 fn names(presented: &[String]) -> String {
     let bare = presented.iter().map(|name| {
         let inside = name.split_once('(').map_or(name.as_str(), |(_, name)| name);

@@ -16,7 +16,8 @@ use crate::base::shell_word;
 /// A PKCS#12 file has this after its length: version 3, and the start of a sequence.
 const PKCS12: &[u8] = b"\x02\x01\x03\x30";
 
-/// Normalizes a file's content to PEM or DER. With `is_pem_only`, only plain PEM is accepted, as in etcdctl.
+/// Normalizes a file's content to PEM or DER. With `is_pem_only`, only plain PEM is accepted, as in
+/// etcdctl.
 pub(super) fn decoded(file: &Path, saved: &SavedFile, is_pem_only: bool) -> Result<Vec<u8>> {
     // Decode lossily, because comments around PEM can be in any encoding.
     let text = saved.lossy_text();
@@ -36,7 +37,8 @@ pub(super) fn decoded(file: &Path, saved: &SavedFile, is_pem_only: bool) -> Resu
     Ok(bytes)
 }
 
-/// Decodes base64 as found in a kubeconfig, and removes YAML indentation and the byte-order marks of concatenated files.
+/// Decodes base64 as found in a kubeconfig, and removes YAML indentation and the byte-order marks
+/// of concatenated files.
 fn cleaned(text: &str) -> Vec<u8> {
     let text = text.replace('\u{feff}', "");
     from_base64(&text).unwrap_or_else(|| {
@@ -73,7 +75,8 @@ pub(super) fn section<T: PemObject>(file: &Path, bytes: &[u8]) -> Result<Option<
     }
 }
 
-/// The error for invalid PEM. The parser's own error is dropped, because it quotes a line that may be part of a key.
+/// The error for invalid PEM. The parser's own error is dropped, because it quotes a line that may
+/// be part of a key.
 fn damaged(file: &Path) -> Error {
     unreadable(file, "a PEM section is incomplete or damaged")
 }

@@ -1,4 +1,5 @@
-//! Records the certificates and requests of a server in the TLS handshake, even if the handshake fails.
+//! Records the certificates and requests of a server in the TLS handshake, even if the handshake
+//! fails.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 

@@ -1,6 +1,8 @@
-//! Go's rules for issuer certificates. webpki checks none of them for a root, and never checks the key usage.
+//! Go's rules for issuer certificates. webpki checks none of them for a root, and never checks the
+//! key usage.
 //!
-//! Only the fields that the rules need are decoded, because old roots have other fields that a strict parser rejects.
+//! Only the fields that the rules need are decoded, because old roots have other fields that a
+//! strict parser rejects.
 
 use tokio_rustls::rustls::pki_types::UnixTime;
 use x509_cert::der::asn1::{AnyRef, BitStringRef, ObjectIdentifier};
@@ -37,11 +39,13 @@ const SUPPORTED: [ObjectIdentifier; 10] = [
 /// An issuer that is not allowed to sign the chain.
 pub(super) struct Unfit {
     pub(super) subject: String,
-    /// What is wrong with the issuer, as a phrase for the error message, such as `has expired on 2020-01-01`.
+    /// What is wrong with the issuer, as a phrase for the error message, such as
+    /// `has expired on 2020-01-01`.
     pub(super) fault: String,
 }
 
-/// Checks an issuer, and returns its defect if it has one. `below` counts the intermediates between it and the server.
+/// Checks an issuer, and returns its defect if it has one. `below` counts the intermediates between
+/// it and the server.
 pub(super) fn check(der: &[u8], below: usize, now: UnixTime) -> Option<Unfit> {
     let fields = signed_fields(der).unwrap_or_default();
     // Version 1 has no field for the version, and no extensions.
@@ -86,7 +90,8 @@ fn fault_of_dates(validity: &[u8], now: UnixTime) -> Option<String> {
 }
 
 fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'static str>> {
-    // Decode extensions by hand, because `Extension` rejects unusual IDs. Each has an ID, an optional critical flag and a value.
+    // Decode extensions by hand, because `Extension` rejects unusual IDs. Each has an ID, an
+    // optional critical flag and a value.
     let extensions = match fields.last().filter(|last| last.tag() == EXTENSIONS) {
         Some(last) => Vec::<Vec<AnyRef<'_>>>::from_der(last.value())?,
         None => Vec::new(),

@@ -63,7 +63,8 @@ fn encrypted(bytes: &[u8]) -> Option<Vec<u8>> {
     files::from_base64(rest.split_once("-----END")?.0)
 }
 
-/// Parses an encrypted key if it uses PBKDF2. scrypt is refused, because the file would control how much memory is allocated.
+/// Parses an encrypted key if it uses PBKDF2. scrypt is refused, because the file would control how
+/// much memory is allocated.
 fn decryptable(der: &[u8]) -> Option<EncryptedPrivateKeyInfoRef<'_>> {
     let key = EncryptedPrivateKeyInfoRef::from_der(der).ok()?;
     let scheme = &key.encryption_algorithm;

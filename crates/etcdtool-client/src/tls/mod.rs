@@ -87,7 +87,8 @@ impl TlsSettings {
     }
 }
 
-/// The TLS configuration of the process. Each new connection reads the files again, since they may have been renewed.
+/// The TLS configuration of the process. Each new connection reads the files again, since they may
+/// have been renewed.
 #[derive(Clone, Debug)]
 pub struct Tls {
     settings: TlsSettings,
@@ -180,8 +181,9 @@ impl Tls {
         passphrase.take_if(|it| !matches!(it, Passphrase::Known(_)));
     }
 
-    /// The intermediates of `chain`, which starts with the server's certificate, and then its root in `--cacert`.
-    /// Of several certificates that fit, the one that expires last is returned. If servers are not verified, only `chain` is searched.
+    /// The intermediates of `chain`, which starts with the server's certificate, and then its root
+    /// in `--cacert`. Of several certificates that fit, the one that expires last is returned. If
+    /// servers are not verified, only `chain` is searched.
     pub(crate) fn authorities_of(&self, chain: &[CertificateDer<'_>]) -> Vec<Certificate> {
         let built = self.built();
         let roots = built.as_ref().map(|built| built.verifier.trusted.as_slice());
@@ -211,7 +213,8 @@ impl Tls {
         self.latest.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The configuration of the current files. While they are unusable, as in the middle of a renewal, the last one is returned.
+    /// The configuration of the current files. While they are unusable, as in the middle of a
+    /// renewal, the last one is returned.
     fn built(&self) -> Result<Arc<Built>> {
         let mut latest = self.lock();
         let last = latest.built.clone();
@@ -231,7 +234,8 @@ impl Tls {
         Ok(built)
     }
 
-    /// Reads all TLS files. A missing file, and a pipe, which can be read only once, keep their previous content.
+    /// Reads all TLS files. A missing file, and a pipe, which can be read only once, keep their
+    /// previous content.
     fn read_all(&self, last: Option<&Built>) -> Result<Contents> {
         let settings = &self.settings;
         let cacert = settings.cacert.iter().filter(|_| !settings.skip_verify);
@@ -273,7 +277,8 @@ impl Tls {
         match &self.settings.cacert {
             Some(file) => {
                 let mut certificates = certificates_in(file, content(contents, file))?;
-                // Keep trusting the earlier CAs, because clients can get a new CA file before the members get new certificates.
+                // Keep trusting the earlier CAs, because clients can get a new CA file before the
+                // members get new certificates.
                 for earlier in last.iter().flat_map(|it| &it.verifier.trusted) {
                     if !certificates.contains(earlier) {
                         certificates.push(earlier.clone());
@@ -311,7 +316,8 @@ impl Tls {
             matched => matched,
         };
         match matched {
-            // Accept a certificate that rustls cannot parse, because servers accept version 1 certificates.
+            // Accept a certificate that rustls cannot parse, because servers accept version 1
+            // certificates.
             Ok(()) | Err(rustls::Error::InvalidCertificate(_)) => Ok(pair),
             Err(rustls::Error::InconsistentKeys(InconsistentKeys::Unknown)) => Ok(pair),
             Err(rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) => Err(unusable(
@@ -339,7 +345,8 @@ impl Tls {
     }
 }
 
-/// Whether the certificate is for a different key. Avoids the usual parser, which rejects version 1 certificates.
+/// Whether the certificate is for a different key. Avoids the usual parser, which rejects version 1
+/// certificates.
 fn has_other_key(pair: &CertifiedKey) -> bool {
     let certified = pair.cert.first().and_then(|it| issuers::public_key(it));
     let keys = certified.zip(pair.key.public_key());
@@ -350,7 +357,8 @@ fn content<'a>(contents: &'a Contents, file: &Path) -> &'a [u8] {
     contents.get(file).map_or(&[], ExposeSecret::expose_secret)
 }
 
-/// A configuration for detecting whether a server uses TLS. It verifies nothing and sends no client certificate.
+/// A configuration for detecting whether a server uses TLS. It verifies nothing and sends no client
+/// certificate.
 pub(super) fn for_diagnosis() -> Result<Arc<ClientConfig>> {
     client_config(Verifier::trusting_all(), None)
 }

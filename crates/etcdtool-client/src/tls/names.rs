@@ -1,7 +1,7 @@
 //! Checks the name of a server.
 //!
-//! rustls rejects `*.etcd` and names that end in a number. Appending the same suffix to the expected name and to the
-//! certificate's names makes it compare them as Go does.
+//! rustls rejects `*.etcd` and names that end in a number. Appending the same suffix to the
+//! expected name and to the certificate's names makes it compare them as Go does.
 
 use std::net::IpAddr;
 
@@ -63,7 +63,8 @@ fn matches_with_suffix(certificate: &CertificateDer<'_>, name: &str) -> bool {
         let extension = extensions.find(|it| it.extn_id == SubjectAltName::OID)?;
         let mut names = SubjectAltName::from_der(extension.extn_value.as_bytes()).ok()?;
         for name in &mut names.0 {
-            // Do not append the suffix to a lone `*`. That would make it a valid wildcard, but in Go it matches no host name.
+            // Do not append the suffix to a lone `*`. That would make it a valid wildcard, but in
+            // Go it matches no host name.
             if let GeneralName::DnsName(name) = name
                 && name.as_bytes() != b"*"
             {

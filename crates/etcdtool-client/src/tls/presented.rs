@@ -7,8 +7,8 @@ use super::{Certificate, Recorder, Tls, Verifier, client_config};
 use crate::dial::stream::Stream;
 
 impl Tls {
-    /// Reads the server's certificate and its authorities; empty if it sends none. This needs no client certificate, because the
-    /// server sends its own first.
+    /// Reads the server's certificate and its authorities; empty if it sends none. This needs no
+    /// client certificate, because the server sends its own first.
     pub(crate) async fn presented_by(
         &self,
         socket: Box<dyn Stream>,

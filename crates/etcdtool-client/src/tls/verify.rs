@@ -22,7 +22,8 @@ use super::issuers::{self, Unfit};
 use super::{algorithms, authorities, explain, names};
 use crate::dial::error::DialError;
 
-/// Like Go, trusts not only what the authorities signed, but also the certificates in the CA file themselves.
+/// Like Go, trusts not only what the authorities signed, but also the certificates in the CA file
+/// themselves.
 #[derive(Clone, Debug)]
 pub(super) struct Verifier {
     /// `None` if every certificate is accepted.
@@ -100,8 +101,8 @@ impl Verifier {
         };
         let server = Adapted::server(certificate);
         if roots.certificates.contains(certificate) {
-            // The certificate itself is trusted. Verify it without roots, because webpki checks dates and
-            // purpose before the issuer.
+            // The certificate itself is trusted. Verify it without roots, because webpki checks
+            // dates and purpose before the issuer.
             match verify_chain(&server, &[], &Roots::new(Vec::new()), now) {
                 Err(Error::InvalidCertificate(CertificateError::UnknownIssuer)) => {}
                 other => other?,
@@ -121,7 +122,8 @@ impl Verifier {
         certificate: &CertificateDer<'_>,
         verify: impl FnOnce(&CertificateDer<'_>) -> Result<HandshakeSignatureValid, Error>,
     ) -> Result<HandshakeSignatureValid, Error> {
-        // Skip the check if certificates are not verified, because the signature would prove nothing.
+        // Skip the check if certificates are not verified, because the signature would prove
+        // nothing.
         if self.roots.is_none() {
             return Ok(HandshakeSignatureValid::assertion());
         }
@@ -130,7 +132,8 @@ impl Verifier {
     }
 }
 
-/// Checks signatures, dates, purposes and constraints, from the server's certificate up to one of the roots.
+/// Checks signatures, dates, purposes and constraints, from the server's certificate up to one of
+/// the roots.
 fn verify_chain(
     server: &Adapted,
     intermediates: &[CertificateDer<'_>],
@@ -145,7 +148,8 @@ fn verify_chain(
     let algorithms: Vec<_> = algorithms.iter().map(|it| it as _).collect();
     let intermediates: Vec<_> = intermediates.iter().map(|it| it.der.clone()).collect();
     let unfit = OnceCell::new();
-    // Remember the first unfit issuer for the error message, because webpki goes on to try other paths.
+    // Remember the first unfit issuer for the error message, because webpki goes on to try other
+    // paths.
     let check = |path: &VerifiedPath<'_>| match roots.unfit_issuer(path, now) {
         Some(issuer) => {
             unfit.get_or_init(|| issuer);
@@ -172,7 +176,8 @@ fn verify_chain(
     if let Some(Unfit { subject, fault }) = unfit.get() {
         return Err(explain::of_authority(subject, fault));
     }
-    // Verify again through rustls, because that is the only way to get webpki's error converted to a rustls error.
+    // Verify again through rustls, because that is the only way to get webpki's error converted to
+    // a rustls error.
     let server = ParsedCertificate::try_from(&server.der)?;
     verify_server_cert_signed_by_trust_anchor(
         &server,
@@ -227,7 +232,8 @@ impl ServerCertVerifier for Verifier {
     }
 }
 
-/// Verifies a certificate without a server, for the fuzzer. `None` is an error without an explanation.
+/// Verifies a certificate without a server, for the fuzzer. `None` is an error without an
+/// explanation.
 pub fn judge_certificate(der: &[u8], is_trusted: bool) -> Result<(), Option<DialError>> {
     let certificate = CertificateDer::from(der);
     let authorities = is_trusted.then(|| certificate.clone().into_owned());

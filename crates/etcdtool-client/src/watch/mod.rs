@@ -1,6 +1,8 @@
-//! etcd's Watch module. [`Watcher`] runs watches on one stream, and `watcher/reconnect.rs` resumes them after a failure.
+//! etcd's Watch module. [`Watcher`] runs watches on one stream, and `watcher/reconnect.rs` resumes
+//! them after a failure.
 //!
-//! This module bypasses etcd-client, whose stream cannot resume at another member, and holds a large response in memory as a whole.
+//! This module bypasses etcd-client, whose stream cannot resume at another member, and holds a
+//! large response in memory as a whole.
 
 mod request;
 mod splitter;

@@ -1,7 +1,8 @@
 //! Splits large watch messages into fragments as they arrive.
 //!
-//! A member sends the events of 1,000 revisions in one message, which can be gigabytes in size. etcd's own fragmentation is not
-//! used, because its time per fragment is quadratic in the number of events.
+//! A member sends the events of 1,000 revisions in one message, which can be gigabytes in size.
+//! etcd's own fragmentation is not used, because its time per fragment is quadratic in the number
+//! of events.
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
@@ -55,7 +56,8 @@ impl Splitter {
         self.output.split().freeze()
     }
 
-    /// Processes the next part of the input and returns the new state; `None` if more bytes are needed.
+    /// Processes the next part of the input and returns the new state; `None` if more bytes are
+    /// needed.
     fn step(&mut self) -> Option<SplitterState> {
         match self.state {
             SplitterState::Frame => {
@@ -76,7 +78,8 @@ impl Splitter {
             }
             SplitterState::Split(left) => {
                 let Ok(found) = field(&self.input, left) else {
-                    // Pass the rest through: either no field is left, or the decoder will report the malformed one.
+                    // Pass the rest through: either no field is left, or the decoder will report
+                    // the malformed one.
                     self.begin_message(left);
                     return Some(SplitterState::Whole(left));
                 };

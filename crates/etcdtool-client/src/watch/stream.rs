@@ -113,8 +113,8 @@ pub struct WatchStream {
 }
 
 impl Connection {
-    /// Opens a stream with its first watch. If `fragment_bytes` is set, a message above that size or above the configured receive
-    /// limit arrives in fragments.
+    /// Opens a stream with its first watch. If `fragment_bytes` is set, a message above that size
+    /// or above the configured receive limit arrives in fragments.
     pub async fn watch(
         &self,
         request: &WatchRequest,

@@ -21,7 +21,8 @@ pub(crate) const MEMBER_DOWN: &str = "member-down";
 /// The cause ID for a cluster without a majority.
 pub(crate) const NO_QUORUM: &str = "no-quorum";
 
-/// The remedy for overload. On Kubernetes all requests come from the API servers, which must keep running.
+/// The remedy for overload. On Kubernetes all requests come from the API servers, which must keep
+/// running.
 const THROTTLE: &str = "throttle the client; if it is a Kubernetes API server, leave that running and throttle its caller";
 
 /// A reason why the cluster is slow, or why a member does not work.
@@ -46,7 +47,8 @@ pub struct Cause {
 pub enum Step {
     /// A command of this program.
     Tool(Suggestion),
-    /// A command of this program whose preconditions were not all checked. It is printed in a form that does nothing if pasted.
+    /// A command of this program whose preconditions were not all checked. It is printed in a form
+    /// that does nothing if pasted.
     Unchecked(Suggestion),
     /// Any other command, quoted for the shell.
     Shell(String),
@@ -136,7 +138,8 @@ pub enum NoteKind {
     Incident,
     /// A repeated warning or error for which there is no rule.
     RepeatedMessage,
-    /// A request to a peer that failed during an unfinished start, or a failed transfer of the database.
+    /// A request to a peer that failed during an unfinished start, or a failed transfer of the
+    /// database.
     FailedRequest,
 }
 
@@ -153,12 +156,14 @@ pub struct Diagnosis {
 }
 
 impl Diagnosis {
-    /// Diagnoses a cluster from its measurements. `seen.members` is an error if the cluster was not reached.
+    /// Diagnoses a cluster from its measurements. `seen.members` is an error if the cluster was not
+    /// reached.
     pub fn of(seen: &Observation) -> Self {
         live::diagnose(seen)
     }
 
-    /// Returns the `health` findings that need attention and are not already covered by a cause or a gap.
+    /// Returns the `health` findings that need attention and are not already covered by a cause or
+    /// a gap.
     pub fn further_findings(&self) -> Vec<Finding> {
         let is_named = |finding: &Finding| {
             let restates = |cause: &Cause| match cause.id {
@@ -184,7 +189,8 @@ impl Diagnosis {
     }
 }
 
-/// Whether the voters other than `id`, in hex, were seen to be a working majority. Only then may a remedy discard the data of `id`.
+/// Whether the voters other than `id`, in hex, were seen to be a working majority. Only then may a
+/// remedy discard the data of `id`.
 pub(crate) fn others_have_quorum(members: &[Member], id: &str) -> bool {
     let voters = members.iter().filter(|it| !it.is_learner);
     let serving = voters.clone().filter(|it| it.id != id && it.read_seconds.is_ok());

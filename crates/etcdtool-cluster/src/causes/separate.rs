@@ -9,12 +9,14 @@ use crate::survey::OTHER_CLUSTER;
 
 pub(super) const ID: &str = "separate-clusters";
 
-/// Returns a cause if the endpoints lead to several clusters and the checked cluster has a single member.
+/// Returns a cause if the endpoints lead to several clusters and the checked cluster has a single
+/// member.
 pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
     let [member] = seen.members.as_deref().ok()? else {
         return None;
     };
-    // Include servers with equal IDs, because restores with the same name and peer URL produce the same IDs.
+    // Include servers with equal IDs, because restores with the same name and peer URL produce the
+    // same IDs.
     let copies = seen.copies.iter().map(|[_, other]| other.as_str());
     let others = Vec::from_iter(seen.other_clusters.iter().map(String::as_str).chain(copies));
     if others.is_empty() {
@@ -30,7 +32,8 @@ pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
     Some(with_remedy(cause))
 }
 
-/// Returns a cause if a server of another cluster responds at the address of this member, which is missing from its own cluster.
+/// Returns a cause if a server of another cluster responds at the address of this member, which is
+/// missing from its own cluster.
 pub(super) fn of_member(member: &Member) -> Option<Cause> {
     let reason = &member.status.as_ref().err()?.reason;
     if member.is_unreached() || !reason.contains(OTHER_CLUSTER) {
@@ -48,7 +51,8 @@ pub(super) fn of_member(member: &Member) -> Option<Cause> {
     Some(with_remedy(cause))
 }
 
-/// Returns a cause if a member runs without peers, although its flags list another member that also runs alone.
+/// Returns a cause if a member runs without peers, although its flags list another member that also
+/// runs alone.
 pub(super) fn of_logs(logs: &[LogOutput]) -> Option<Cause> {
     let alone = logs.iter().filter(|log| log.has(LogEvent::Ready) && log.others().next().is_none());
     let alone =

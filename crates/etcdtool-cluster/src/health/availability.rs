@@ -224,7 +224,8 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         return Finding::new(Level::Warn, LEADER, message)
             .command(Suggestion::on_cluster("endpoint status --cluster"));
     }
-    // Metrics have no timestamps, so the rate is known only for a recently started process. Subtract the initial election.
+    // Metrics have no timestamps, so the rate is known only for a recently started process.
+    // Subtract the initial election.
     let young = metrics().filter_map(|it| Some((it.leader_changes? - 1.0, it.started?)));
     let young = young.filter(|(_, started)| seen.taken as f64 - started < UNSTABLE_WITHIN);
     let most = young.max_by(|one, other| one.0.total_cmp(&other.0));

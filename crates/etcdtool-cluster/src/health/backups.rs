@@ -6,7 +6,8 @@ use super::findings::{Finding, Level};
 use super::observation::{Backups, Observation};
 
 pub(crate) const BACKUPS: &str = "backups";
-/// Maximum backup age in seconds: a day, plus time for the backup itself. `backup status` has the same default.
+/// Maximum backup age in seconds: a day, plus time for the backup itself. `backup status` has the
+/// same default.
 const MAX_AGE: i64 = 26 * 3600;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {

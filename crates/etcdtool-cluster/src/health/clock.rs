@@ -1,7 +1,8 @@
 //! Checks the difference between the members' clocks.
 //!
-//! A member's time comes from the `Date` header of its metrics response, which has whole seconds. So each clock is known to about
-//! a second, and a difference of more than three seconds is always found.
+//! A member's time comes from the `Date` header of its metrics response, which has whole seconds.
+//! So each clock is known to about a second, and a difference of more than three seconds is always
+//! found.
 
 use super::findings::{Finding, Level};
 use super::observation::{Member, Observation};
@@ -19,7 +20,8 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     compare(&clocks.collect::<Vec<_>>()).into_iter().collect()
 }
 
-/// Compares clocks, each with its lowest and highest possible difference from the clock of this machine.
+/// Compares clocks, each with its lowest and highest possible difference from the clock of this
+/// machine.
 fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
     if clocks.len() < 2 {
         return None;

@@ -34,8 +34,8 @@ pub struct Scope {
     pub data: bool,
     /// Where the cluster's backups are stored.
     pub backups: Option<Location>,
-    /// Whether to add the measurements that only `diagnose` needs: writes that change no key, and the metrics of members that
-    /// accept connections but do not respond.
+    /// Whether to add the measurements that only `diagnose` needs: writes that change no key, and
+    /// the metrics of members that accept connections but do not respond.
     pub causes: bool,
 }
 
@@ -51,8 +51,8 @@ pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation
 }
 
 impl Observation {
-    /// Replaces a failed observation with the tunnel's error if the tunnel is broken, because then nothing is
-    /// known about the members.
+    /// Replaces a failed observation with the tunnel's error if the tunnel is broken, because then
+    /// nothing is known about the members.
     pub async fn unless_tunnel_is_broken(self, connector: &Connector) -> Self {
         let works = self.members.as_deref().is_ok_and(has_quorum);
         let Some(tunnel) = connector.settings().tunnel.as_ref().filter(|_| !works) else {
@@ -122,8 +122,8 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
     Ok(seen)
 }
 
-/// Returns endpoint pairs with equal IDs that may be separate servers. Both must be in --endpoints, because otherwise a load
-/// balancer without metrics would be paired with an advertised URL.
+/// Returns endpoint pairs with equal IDs that may be separate servers. Both must be in --endpoints,
+/// because otherwise a load balancer without metrics would be paired with an advertised URL.
 fn undecided(survey: &Survey, connector: &Connector) -> Vec<[String; 2]> {
     let given = &connector.settings().endpoints;
     let twins = survey.twins.iter().filter(|it| !it.are_separate);
@@ -151,8 +151,8 @@ impl Target<'_> {
         self.0.endpoint().map_err(|error| Problem::from(&error))
     }
 
-    /// Times a linearizable read, in seconds. Skips a member without a leader, because it would count each retry
-    /// as a failed request.
+    /// Times a linearizable read, in seconds. Skips a member without a leader, because it would
+    /// count each retry as a failed request.
     pub async fn time_of_read(&self, connection: &Connection) -> Reading<f64> {
         if self.0.status().is_some_and(|status| status.leader == 0) {
             let (kind, reason) = (ProblemKind::NoQuorum, "quorum: no leader".to_owned());
@@ -180,7 +180,8 @@ impl Target<'_> {
         };
         let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
         let leads = self.0.status().is_some_and(|it| it.leader == self.0.member.id);
-        // Use a fixed timeout, because a read normally waits longer for a busy member, which is exactly the case to diagnose.
+        // Use a fixed timeout, because a read normally waits longer for a busy member, which is
+        // exactly the case to diagnose.
         let bounded = connection.with_fixed_timeout(connection.command_timeout());
         let probes = Probes {
             reads: !self.0.member.is_learner && self.0.is_healthy(),
@@ -241,8 +242,9 @@ impl Target<'_> {
     }
 }
 
-/// The index of the last entry that a member has applied. After catching up from a raft snapshot, a member reports its old index
-/// until the next write, so the leader's index counts if both have the same log and the same revision.
+/// The index of the last entry that a member has applied. After catching up from a raft snapshot, a
+/// member reports its old index until the next write, so the leader's index counts if both have the
+/// same log and the same revision.
 fn applied_index(status: &PbStatusResponse, leader: Option<&PbStatusResponse>) -> u64 {
     let state = |it: &PbStatusResponse| (it.raft_index, it.header.map(|it| it.revision));
     let leader = leader.filter(|leader| state(leader) == state(status));
@@ -282,7 +284,8 @@ async fn late_twins(survey: &Survey, connector: &Connector) -> Vec<Endpoint> {
     join_all(found).await.into_iter().flatten().collect()
 }
 
-/// Compares the data of the voters and their twins. Any two responses can prove a difference, but equality needs all of them.
+/// Compares the data of the voters and their twins. Any two responses can prove a difference, but
+/// equality needs all of them.
 async fn data(survey: &Survey, connector: &Connector) -> Data {
     let voters = survey.members.iter().filter(|it| !it.member.is_learner);
     let endpoints = voters.clone().filter_map(|it| it.endpoint().ok());

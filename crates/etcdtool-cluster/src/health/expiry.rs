@@ -1,5 +1,5 @@
-//! Reads when certificates expire. Open connections outlive their certificates, so an expiry may go unnoticed
-//! until the next restart.
+//! Reads when certificates expire. Open connections outlive their certificates, so an expiry may go
+//! unnoticed until the next restart.
 
 use std::time::Duration;
 

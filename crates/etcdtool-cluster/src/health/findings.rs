@@ -144,8 +144,8 @@ impl Finding {
     }
 }
 
-/// Selects which of one check's per-member findings to report: all that need attention, or else the one with the
-/// highest measured value.
+/// Selects which of one check's per-member findings to report: all that need attention, or else the
+/// one with the highest measured value.
 pub(super) fn notable(findings: impl Iterator<Item = (f64, Finding)>) -> Vec<Finding> {
     let (good, bad): (Vec<_>, Vec<_>) = findings.partition(|(_, it)| it.level == Level::Ok);
     let highest = good.into_iter().max_by(|one, other| one.0.total_cmp(&other.0));

@@ -1,4 +1,5 @@
-//! The health of kine, which has no members, no quorum and no alarms. A read shows that its database works.
+//! The health of kine, which has no members, no quorum and no alarms. A read shows that its
+//! database works.
 
 use std::time::{Duration, Instant};
 

@@ -9,8 +9,8 @@ use crate::metrics::Sample;
 const LEADER_CHANGES: &str = "etcd_server_leader_changes_seen_total";
 const IN_USE: &str = "etcd_mvcc_db_total_size_in_use_in_bytes";
 
-/// Values from the last sample, and changes since the first one. A field is `None` if the member lacks the metric; a change is
-/// also `None` if there was only one sample.
+/// Values from the last sample, and changes since the first one. A field is `None` if the member
+/// lacks the metric; a change is also `None` if there was only one sample.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Metrics {
     /// Unix time at which the process started.

@@ -1,7 +1,8 @@
 //! The health of a cluster.
 //!
-//! [`collect`] makes an [`Observation`], the only step that needs the cluster. [`judge`] turns it into findings: each check
-//! is a function of the observation alone, so that a saved one can be judged on another machine.
+//! [`collect`] makes an [`Observation`], the only step that needs the cluster. [`judge`] turns it
+//! into findings: each check is a function of the observation alone, so that a saved one can be
+//! judged on another machine.
 
 mod availability;
 mod backups;
@@ -66,8 +67,9 @@ pub fn judge(seen: &Observation) -> Vec<Finding> {
     findings
 }
 
-/// Like [`judge`], but marks the findings of the `excluded` checks. The quorum check cannot be excluded. Neither can a failed
-/// read of kine, which has no quorum, or endpoints of another cluster, whose quorum was not checked.
+/// Like [`judge`], but marks the findings of the `excluded` checks. The quorum check cannot be
+/// excluded. Neither can a failed read of kine, which has no quorum, or endpoints of another
+/// cluster, whose quorum was not checked.
 pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> {
     let mut findings = judge(seen);
     for finding in &mut findings {
@@ -79,8 +81,8 @@ pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> 
     findings
 }
 
-/// Summarizes what was checked, as in `3 members: quorum, leader`. Counts the members that responded, and lists the checks that
-/// completed and are not `excluded`.
+/// Summarizes what was checked, as in `3 members: quorum, leader`. Counts the members that
+/// responded, and lists the checks that completed and are not `excluded`.
 pub fn describe_checks(seen: &Observation, excluded: &[String]) -> String {
     let mut findings = judge_excluding(seen, excluded);
     findings.retain(|finding| !finding.is_excluded);

@@ -28,7 +28,8 @@ pub struct Observation {
     pub sample_seconds: f64,
     #[serde(with = "ReadingForm")]
     pub members: Reading<Vec<Member>>,
-    /// The endpoint of the gRPC proxy, if one hides the members. `members` then holds only the member that answered through it.
+    /// The endpoint of the gRPC proxy, if one hides the members. `members` then holds only the
+    /// member that answered through it.
     #[serde(default)]
     pub proxy: Option<String>,
     /// Whether the server is kine. `members` then holds only kine.
@@ -37,13 +38,16 @@ pub struct Observation {
     /// The given endpoints that belong to another cluster than the one that was checked.
     #[serde(default)]
     pub other_clusters: Vec<String>,
-    /// Pairs of endpoints that have the same IDs, but are separate servers. The first one was checked.
+    /// Pairs of endpoints that have the same IDs, but are separate servers. The first one was
+    /// checked.
     #[serde(default)]
     pub copies: Vec<[String; 2]>,
-    /// Pairs of given endpoints that have the same IDs, and may be one server or two. Empty if their data was compared.
+    /// Pairs of given endpoints that have the same IDs, and may be one server or two. Empty if
+    /// their data was compared.
     #[serde(default)]
     pub undecided: Vec<[String; 2]>,
-    /// A warning for each given endpoint that did not return its status and is not covered by a finding.
+    /// A warning for each given endpoint that did not return its status and is not covered by a
+    /// finding.
     #[serde(skip)]
     pub unanswered: Vec<String>,
     /// If the members could not be listed: the failure at each endpoint, with its address.
@@ -93,7 +97,8 @@ pub struct Member {
     pub confirmation_seconds: Option<f64>,
     #[serde(default)]
     pub latency: Latency,
-    /// Whether the member appears to be up according to another member, if it does not respond here.
+    /// Whether the member appears to be up according to another member, if it does not respond
+    /// here.
     #[serde(default)]
     pub presence: Presence,
 }
@@ -151,8 +156,8 @@ impl Observation {
     }
 }
 
-/// Whether the cluster has a quorum. One successful linearizable read proves it, no matter how many members are
-/// reachable from here.
+/// Whether the cluster has a quorum. One successful linearizable read proves it, no matter how many
+/// members are reachable from here.
 pub fn has_quorum(members: &[Member]) -> bool {
     members.iter().any(|member| member.read_seconds.is_ok())
 }

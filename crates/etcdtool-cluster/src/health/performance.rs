@@ -101,8 +101,8 @@ fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, 
     Some((failed / all.max(1.0), finding.command(Suggestion::on_cluster("diagnose"))))
 }
 
-/// Rates the failed requests over `seconds`. Learners are exempt, because they reject requests by design and
-/// clients then try another member.
+/// Rates the failed requests over `seconds`. Learners are exempt, because they reject requests by
+/// design and clients then try another member.
 pub fn failure_level(member: &Member, activity: &Activity, seconds: f64) -> Level {
     let all = activity.requests_per_second.unwrap_or_default();
     let failed = activity.failed_requests_per_second.unwrap_or_default();

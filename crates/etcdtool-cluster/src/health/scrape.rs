@@ -19,7 +19,8 @@ pub(super) struct Scrape<'a> {
     pub(super) addresses: &'a [Endpoint],
     /// Time between the samples; zero for one sample.
     pub(super) pause: Duration,
-    /// Whether to try members that do not return their status. The metrics need neither the disk nor the database.
+    /// Whether to try members that do not return their status. The metrics need neither the disk
+    /// nor the database.
     pub(super) includes_silent: bool,
 }
 

@@ -1,7 +1,8 @@
-//! Finds members that slow requests down. Each finding names a cause that was measured separately: CPU, disk or network. The
-//! rules of `diagnose` use the same comparisons.
+//! Finds members that slow requests down. Each finding names a cause that was measured separately:
+//! CPU, disk or network. The rules of `diagnose` use the same comparisons.
 //!
-//! Every write waits for the leader, so a slow leader is a warning. A follower slows only its own clients.
+//! Every write waits for the leader, so a slow leader is a warning. A follower slows only its own
+//! clients.
 
 use etcdtool_client::base::Suggestion;
 
@@ -10,8 +11,8 @@ use super::observation::{Member, Observation};
 use super::replication;
 use crate::thresholds::{DELAY, PEER_ROUND_TRIP, Severity, WAL_FSYNC_MEAN};
 
-/// A member is an outlier if it is this many times slower than every other. This is a ratio because all members
-/// are slow if they share a busy machine.
+/// A member is an outlier if it is this many times slower than every other. This is a ratio because
+/// all members are slow if they share a busy machine.
 const MIN_RATIO: f64 = 4.0;
 /// The number of unapplied log entries above which reads are assumed to wait for them.
 const MAX_BACKLOG: u64 = 100;
@@ -41,8 +42,8 @@ pub(crate) struct Compared<'a> {
 }
 
 impl Compared<'_> {
-    /// Returns the member's response delay and the others' median if it is short of CPU. Uses the median because two of five
-    /// members can be slow at once.
+    /// Returns the member's response delay and the others' median if it is short of CPU. Uses the
+    /// median because two of five members can be slow at once.
     pub(crate) fn cpu_shortage(&self) -> Option<[f64; 2]> {
         let mut others: Vec<_> = self.others(CPU).map(|(_, it)| it).collect();
         others.sort_by(f64::total_cmp);
@@ -55,7 +56,8 @@ impl Compared<'_> {
         is_short.then_some([delay, others])
     }
 
-    /// Returns the member's mean sync time if it is slow, and whether it is an outlier among the members.
+    /// Returns the member's mean sync time if it is slow, and whether it is an outlier among the
+    /// members.
     pub(crate) fn slow_syncs(&self) -> Option<(f64, bool)> {
         let sync = DISK(self.member).filter(|it| *it >= WAL_FSYNC_MEAN.warning)?;
         let stands_out = self.slowest_sync_of_others().is_some_and(|it| sync > it * MIN_RATIO);
@@ -66,8 +68,9 @@ impl Compared<'_> {
         self.slowest_other(DISK)
     }
 
-    /// Estimates the round-trip time from read times, and names the other end. The leader confirms a read with one round trip to
-    /// a majority, and a follower asks the leader. etcd's own metric is updated only every 30 seconds.
+    /// Estimates the round-trip time from read times, and names the other end. The leader confirms
+    /// a read with one round trip to a majority, and a follower asks the leader. etcd's own metric
+    /// is updated only every 30 seconds.
     pub(crate) fn round_trip(&self) -> Option<(f64, &'static str)> {
         let own = self.member.confirmation_seconds?;
         Some(if self.leads() {

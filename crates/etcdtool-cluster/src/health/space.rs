@@ -11,18 +11,20 @@ const ALARMS: &str = "alarms";
 const SPACE: &str = "space";
 const FRAGMENTATION: &str = "fragmentation";
 
-/// The largest acceptable unused fraction of a database file, if more than `SMALL` bytes are in use.
+/// The largest acceptable unused fraction of a database file, if more than `SMALL` bytes are in
+/// use.
 const MAX_UNUSED: f64 = 0.5;
 const SMALL: u64 = 100 << 20;
 
-/// The largest write with etcd's default limit. One such write raises the alarm in a small database that is far from full.
+/// The largest write with etcd's default limit. One such write raises the alarm in a small database
+/// that is far from full.
 const LARGE_WRITE: f64 = 1.5 * 1024.0 * 1024.0;
 
 /// The fraction of the quota above which a disarmed alarm would soon return.
 const NEARLY_FULL: f64 = 0.9;
 
-/// Forecast at most `HORIZON` seconds ahead, and at most `EXTRAPOLATION` times the sample's length, because a
-/// short burst of writes is not a trend.
+/// Forecast at most `HORIZON` seconds ahead, and at most `EXTRAPOLATION` times the sample's length,
+/// because a short burst of writes is not a trend.
 const HORIZON: f64 = 4.0 * 3600.0;
 const EXTRAPOLATION: f64 = 50.0;
 
@@ -73,7 +75,8 @@ fn alarms<'a>(member: &'a Member, all: &'a [Member]) -> impl Iterator<Item = Fin
     })
 }
 
-/// Whether the member's database is known to be well below its quota, for example because the quota was raised or turned off.
+/// Whether the member's database is known to be well below its quota, for example because the quota
+/// was raised or turned off.
 fn has_room(member: &Member) -> bool {
     match (&member.status, member.reported_quota()) {
         (Ok(_), Some(..0.0)) => true,
@@ -82,8 +85,9 @@ fn has_room(member: &Member) -> bool {
     }
 }
 
-/// Reports an alarm of an unlisted member. Behind the gRPC proxy, that member may just be hidden. Otherwise the alarm still
-/// blocks writes, but its cause is gone, because a member that is really full raises its own alarm.
+/// Reports an alarm of an unlisted member. Behind the gRPC proxy, that member may just be hidden.
+/// Otherwise the alarm still blocks writes, but its cause is gone, because a member that is really
+/// full raises its own alarm.
 fn stray_alarm(StrayAlarm { member, name }: &StrayAlarm, seen: &Observation) -> Finding {
     if seen.proxy.is_some() {
         let message =

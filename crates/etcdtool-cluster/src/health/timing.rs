@@ -8,8 +8,8 @@ use etcdtool_client::kv;
 use etcdtool_client::maintenance;
 use serde::{Deserialize, Serialize};
 
-/// The upper limit for a random pause between requests. A fixed pause would synchronize with the 100 ms period of a CPU limit,
-/// and make all requests equally slow.
+/// The upper limit for a random pause between requests. A fixed pause would synchronize with the
+/// 100 ms period of a CPU limit, and make all requests equally slow.
 const MAX_PAUSE_MS: u64 = 100;
 /// Writes pause for longer, because each one adds an entry to every member's log.
 const MAX_WRITE_PAUSE_MS: u64 = 200;
@@ -22,7 +22,8 @@ const RETRANSMISSION: f64 = 0.2;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Probes {
     pub(super) reads: bool,
-    /// Whether to time `alarm list` as a write: it passes through raft and all disks, but changes no key.
+    /// Whether to time `alarm list` as a write: it passes through raft and all disks, but changes
+    /// no key.
     pub(super) writes: bool,
 }
 

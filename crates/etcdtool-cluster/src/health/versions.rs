@@ -10,7 +10,8 @@ use super::observation::Observation;
 /// The date of the newest releases that were searched for faults: 3.5.37, 3.6.18 and 3.7.5.
 const KNOWN_UNTIL: &str = "2026-12-16";
 
-/// Known faults, worst first: the first fixed patch of each minor version, the level, and a description.
+/// Known faults, worst first: the first fixed patch of each minor version, the level, and a
+/// description.
 const FAULTS: &[(&[[u32; 3]], Level, &str)] = &[
     (&[[3, 5, 3], [3, 6, 0]], Level::Warn, "can corrupt its data if it crashes under load"),
     (
@@ -28,7 +29,8 @@ const FAULTS: &[(&[[u32; 3]], Level, &str)] = &[
         Level::Warn,
         "can send events of keys to a watch whose user may not read them",
     ),
-    // An explicitly empty `range_end` means all later keys, but the permission is checked only for the first.
+    // An explicitly empty `range_end` means all later keys, but the permission is checked only for
+    // the first.
     (
         &[[3, 5, 37], [3, 6, 18]],
         Level::Note,

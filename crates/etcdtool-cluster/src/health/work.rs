@@ -1,4 +1,5 @@
-//! The work of a member between two samples of its metrics: for its clients, for other members and on its disk.
+//! The work of a member between two samples of its metrics: for its clients, for other members and
+//! on its disk.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +14,8 @@ const MIN_SECONDS: f64 = 0.9;
 const SNAPSHOT_CHUNK: f64 = 32768.0;
 const START: &str = "process_start_time_seconds";
 
-/// A member's workload during the sample. Rates are per second. A metric that the member lacks counts as 0.
+/// A member's workload during the sample. Rates are per second. A metric that the member lacks
+/// counts as 0.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Work {

@@ -4,7 +4,8 @@ use etcdtool_client::base::printable;
 
 use super::tail::{Change, Source, Write};
 
-/// The cluster's state of a written key at one revision. For a range deletion, the first key in the range is read.
+/// The cluster's state of a written key at one revision. For a range deletion, the first key in the
+/// range is read.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reading {
     pub revision: i64,
@@ -15,7 +16,8 @@ pub(super) struct Reading {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Readings {
     pub current: Reading,
-    /// The reading at [`earlier_revision`]; `None` if it is not needed or that revision was compacted.
+    /// The reading at [`earlier_revision`]; `None` if it is not needed or that revision was
+    /// compacted.
     pub earlier: Option<Reading>,
 }
 
@@ -36,8 +38,8 @@ pub(super) enum Outcome {
     Hidden,
 }
 
-/// Returns the revision to read when the key's current state is inconclusive. This is the earliest revision at which a matching
-/// state cannot come from an earlier write.
+/// Returns the revision to read when the key's current state is inconclusive. This is the earliest
+/// revision at which a matching state cannot come from an earlier write.
 pub(super) fn earlier_revision(write: &Write, current: Reading) -> Option<i64> {
     let is_open = outcome(write, current) == Outcome::Hidden;
     let earlier = write.max_revision.filter(|max| *max < current.revision);
@@ -107,7 +109,8 @@ impl<'a> Comparison<'a> {
         is_applied && self.outcome == Outcome::Missing
     }
 
-    /// Whether the write is missing, or its key is absent at a revision no higher than the write's `max_revision`, if known.
+    /// Whether the write is missing, or its key is absent at a revision no higher than the write's
+    /// `max_revision`, if known.
     pub(crate) fn seems_missing(&self) -> bool {
         let is_absent = self.readings.map(Readings::nearest).is_some_and(|reading| {
             reading.found.is_none() && Some(reading.revision) <= self.write.max_revision

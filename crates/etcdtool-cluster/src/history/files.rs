@@ -5,7 +5,8 @@ use etcd_files::{Action, Backend, LogContent, MappedFile, Request, V2Data};
 use super::tail::{LoggedWrites, NewestRecords, Tail};
 use crate::member_files::{MemberFiles, State};
 
-/// Reads the member's newest writes. Returns `None` if neither the database nor the write-ahead log is intact.
+/// Reads the member's newest writes. Returns `None` if neither the database nor the write-ahead log
+/// is intact.
 pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     let is_damaged = matches!(files.state, State::DatabaseDamaged(_));
     let mut tail =
@@ -26,7 +27,8 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     tail.has_unread_entries = log.damage.is_some() || log.early_end.is_some();
     let (after, revision) =
         if has_database { (files.applied_index, tail.revision) } else { (0, 0) };
-    // A restored member's log starts at the first entry but not at the first revision, so it is not a full history.
+    // A restored member's log starts at the first entry but not at the first revision, so it is not
+    // a full history.
     let is_continuous = log.start_index <= after && (after > 0 || log.restore_index().is_none());
     let may_refuse = has_auth == Some(true) || !files.alarms.is_empty();
     let mut writes = LoggedWrites::new(revision, is_continuous, may_refuse);
@@ -41,7 +43,8 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     (read.is_ok() || log.damage.is_some()).then_some(tail)
 }
 
-/// Whether the files hold data that creates no revision: v2 keys, users, roles or leases. `None` if they cannot be read.
+/// Whether the files hold data that creates no revision: v2 keys, users, roles or leases. `None` if
+/// they cannot be read.
 pub(super) fn has_other_data(files: &MemberFiles) -> Option<bool> {
     let v2 = V2Data::find(&files.data_dir, files.wal_dir.as_deref()).ok()?;
     let file = MappedFile::open(files.database()).ok()?;
@@ -59,8 +62,8 @@ pub(super) fn has_other_data(files: &MemberFiles) -> Option<bool> {
     Some(v2.in_snapshot || v2.in_log || is_stored || is_logged)
 }
 
-/// Adds the database's revision and newest writes to `tail`, and returns whether authentication is enabled. Returns `None` if the
-/// database is missing or damaged.
+/// Adds the database's revision and newest writes to `tail`, and returns whether authentication is
+/// enabled. Returns `None` if the database is missing or damaged.
 fn read_database(files: &MemberFiles, is_damaged: bool, tail: &mut Tail) -> Option<bool> {
     let file = MappedFile::open(files.database()).ok()?;
     let backend = Backend::parse(&file).ok()?;

@@ -1,7 +1,8 @@
 //! Checks that a cluster has the writes in the files of a stopped member.
 //!
-//! Equal IDs do not prove this, because a restore with the same peer URLs and token produces the same IDs. `files.rs` reads the
-//! newest writes into a `Tail`, this file reads their keys from the cluster, and `verdict.rs` decides.
+//! Equal IDs do not prove this, because a restore with the same peer URLs and token produces the
+//! same IDs. `files.rs` reads the newest writes into a `Tail`, this file reads their keys from the
+//! cluster, and `verdict.rs` decides.
 
 mod comparison;
 mod files;
@@ -41,8 +42,8 @@ pub async fn compare(files: &MemberFiles, cluster_id: &str, connection: &Connect
     })
 }
 
-/// Whether the database and the write-ahead log are both readable and contain no writes: no v2 or v3 keys, users, roles or
-/// leases.
+/// Whether the database and the write-ahead log are both readable and contain no writes: no v2 or
+/// v3 keys, users, roles or leases.
 ///
 /// Debian's package leaves such data when it starts etcd during the installation.
 pub fn is_unwritten(files: &MemberFiles) -> bool {

@@ -1,8 +1,9 @@
 //! Decides whether writes that cannot be verified are a reason to refuse.
 //!
-//! A member that merely lags often has unverifiable writes: the cluster has overwritten and compacted them, or a transaction has
-//! failed. They cause only a warning if the newest puts look like part of the cluster's history. This is a heuristic that scripts
-//! depend on: a stricter rule would stop them, and a looser one would move data that is protected today.
+//! A member that merely lags often has unverifiable writes: the cluster has overwritten and
+//! compacted them, or a transaction has failed. They cause only a warning if the newest puts look
+//! like part of the cluster's history. This is a heuristic that scripts depend on: a stricter rule
+//! would stop them, and a looser one would move data that is protected today.
 
 use std::collections::HashSet;
 
@@ -11,10 +12,12 @@ use etcdtool_client::base::printable;
 use super::comparison::{Comparison, Outcome, outcome};
 use super::tail::{Change, Source, Tail};
 
-/// Stop comparing after this many matching keys. One match is too few, because it may be a heartbeat with a constant value.
+/// Stop comparing after this many matching keys. One match is too few, because it may be a
+/// heartbeat with a constant value.
 const ENOUGH_MATCHES: usize = 16;
 
-/// Returns a reason to suspect that the cluster has a different history. `comparisons` must be ordered newest first.
+/// Returns a reason to suspect that the cluster has a different history. `comparisons` must be
+/// ordered newest first.
 pub(super) fn find(tail: &Tail, comparisons: &[Comparison<'_>]) -> Option<String> {
     let (stored, logged) = (stored_puts(comparisons), logged_puts(comparisons));
     match (count_matches(&stored), count_matches(&logged)) {
@@ -31,7 +34,8 @@ fn stored_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
     stored.filter(|own| own.write.is_put()).collect()
 }
 
-/// Returns the committed puts in the write-ahead log whose keys are not deleted later. Assumes that every request succeeded.
+/// Returns the committed puts in the write-ahead log whose keys are not deleted later. Assumes that
+/// every request succeeded.
 fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>> {
     let (mut puts, mut deletions) = (Vec::new(), Vec::new());
     for own in comparisons {
@@ -47,8 +51,8 @@ fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
     puts
 }
 
-/// Counts the puts that the cluster has, or returns a reason to refuse. Only a put that is newer than the newest
-/// match can count as lost.
+/// Counts the puts that the cluster has, or returns a reason to refuse. Only a put that is newer
+/// than the newest match can count as lost.
 fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
     let (mut matches, mut overwritten) = (0, HashSet::new());
     for put in puts {
@@ -56,7 +60,8 @@ fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
         let Some(readings) = put.readings else {
             return Err(format!("this user may not read the key {}", printable(key)));
         };
-        // Log entries carry no revisions, so judge a logged put by its order and the key's current state.
+        // Log entries carry no revisions, so judge a logged put by its order and the key's current
+        // state.
         let reading = if put.write.is_stored() { readings.nearest() } else { readings.current };
         let is_equal = outcome(put.write, reading) == Outcome::Present;
         let has_lease = matches!(put.write.change, Change::Put { has_lease, .. } if has_lease);

@@ -6,7 +6,8 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use etcd_files::{Action, Operation, Record, Request};
 use etcdtool_client::kv::KeyRange;
 
-/// How many writes to take from the database, and how many from the write-ahead log. Repeated writes count once.
+/// How many writes to take from the database, and how many from the write-ahead log. Repeated
+/// writes count once.
 const MAX_WRITES: usize = 2000;
 
 /// The most recent part of the history in a member's files.
@@ -32,9 +33,11 @@ pub(super) struct Write {
     pub keys: KeyRange,
     pub change: Change,
     pub source: Source,
-    /// If the write was applied, any different state of its key must have begun after this revision.
+    /// If the write was applied, any different state of its key must have begun after this
+    /// revision.
     pub min_revision: i64,
-    /// An upper bound for the write's revision, if it was applied; `None` if the files give no bound.
+    /// An upper bound for the write's revision, if it was applied; `None` if the files give no
+    /// bound.
     pub max_revision: Option<i64>,
 }
 
@@ -55,11 +58,13 @@ pub(super) enum Source {
     Stored(i64),
     /// A committed entry that cannot fail.
     Committed,
-    /// A committed entry that may have failed, because it depends on a condition, a lease, a permission or an alarm.
+    /// A committed entry that may have failed, because it depends on a condition, a lease, a
+    /// permission or an alarm.
     Conditional,
     /// The branch of a committed transaction that runs only if a condition fails.
     Fallback,
-    /// An entry after the saved commit index. etcd saves that index late, so the write may still have been acknowledged.
+    /// An entry after the saved commit index. etcd saves that index late, so the write may still
+    /// have been acknowledged.
     Uncommitted,
 }
 
@@ -80,7 +85,8 @@ impl Write {
     }
 }
 
-/// Keeps the newest `MAX_WRITES` items of a stream in bounded memory. An item replaces an earlier one with the same ID.
+/// Keeps the newest `MAX_WRITES` items of a stream in bounded memory. An item replaces an earlier
+/// one with the same ID.
 struct Newest<T> {
     /// Ordered oldest first.
     items: Vec<(u64, T)>,
@@ -153,8 +159,8 @@ impl<'a> NewestRecords<'a> {
 
 /// Collects the writes in the entries of a write-ahead log.
 ///
-/// The log stores requests but not their results. Any request may have failed, so a write replaces an earlier one only if both
-/// are identical and have the same source.
+/// The log stores requests but not their results. Any request may have failed, so a write replaces
+/// an earlier one only if both are identical and have the same source.
 pub(super) struct LoggedWrites {
     writes: Newest<Write>,
     /// Lower and upper bound for the revision after the last added entry.
@@ -165,8 +171,8 @@ pub(super) struct LoggedWrites {
 }
 
 impl LoggedWrites {
-    /// Starts at the database's `revision`, or at 0 without a database. `is_continuous` is false if there may be unseen revisions
-    /// between `revision` and the first entry.
+    /// Starts at the database's `revision`, or at 0 without a database. `is_continuous` is false if
+    /// there may be unseen revisions between `revision` and the first entry.
     pub(super) fn new(revision: i64, is_continuous: bool, may_refuse: bool) -> Self {
         // A new cluster has revision 1.
         let revision = revision.max(1);
@@ -193,7 +199,8 @@ impl LoggedWrites {
                 };
                 self.add_unknown();
                 self.add_operation(operation, source);
-                // Only a put is sure to create a revision, because a deletion creates none if it finds no key.
+                // Only a put is sure to create a revision, because a deletion creates none if it
+                // finds no key.
                 if source == Source::Committed && matches!(operation, Operation::Put { .. }) {
                     self.min_revision = self.min_revision.saturating_add(1);
                 }

@@ -1,8 +1,9 @@
 //! Decides whether a cluster has the writes of a [`Tail`].
 //!
-//! The cluster has a write if the key has the written state at the write's revision or later. Each write must be verified
-//! separately: a match proves nothing about earlier writes, because two histories can repeat the same value. If some writes
-//! cannot be verified but none is provably lost, `suspicion.rs` decides whether to refuse or to warn.
+//! The cluster has a write if the key has the written state at the write's revision or later. Each
+//! write must be verified separately: a match proves nothing about earlier writes, because two
+//! histories can repeat the same value. If some writes cannot be verified but none is provably
+//! lost, `suspicion.rs` decides whether to refuse or to warn.
 
 use etcdtool_client::base::printable;
 
@@ -18,7 +19,8 @@ pub(super) struct Position {
     pub index: u64,
 }
 
-/// Returns the verdict if the files alone decide it. `is_foreign` means that they carry another cluster's ID.
+/// Returns the verdict if the files alone decide it. `is_foreign` means that they carry another
+/// cluster's ID.
 pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<History> {
     if tail.may_have_keys() {
         is_foreign.then(|| History::Differs("its files have keys of another cluster".to_owned()))
@@ -29,7 +31,8 @@ pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<History> {
     }
 }
 
-/// Returns `Differs` if the cluster's revision and raft index cannot be a continuation of the files.
+/// Returns `Differs` if the cluster's revision and raft index cannot be a continuation of the
+/// files.
 pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
     let (own, Position { revision, index }) = (tail.revision, position);
     if revision < own {
@@ -37,8 +40,8 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
             "its files have revision {own}, and the cluster only {revision}"
         )));
     }
-    // Each revision needs a log entry, so too low an index reveals a restore, which keeps the revision but
-    // restarts the index at 1.
+    // Each revision needs a log entry, so too low an index reveals a restore, which keeps the
+    // revision but restarts the index at 1.
     let since = if own > 0 { revision.abs_diff(own) } else { 0 };
     let own_index = tail.commit_index.max(tail.applied_index);
     (index < own_index.max(tail.applied_index.saturating_add(since))).then(|| {
@@ -48,8 +51,8 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
     })
 }
 
-/// Returns the verdict from the cluster's `readings`, one per write in `tail`. A reading is `None` if the user
-/// may not read the key.
+/// Returns the verdict from the cluster's `readings`, one per write in `tail`. A reading is `None`
+/// if the user may not read the key.
 pub(super) fn of_readings(
     tail: &Tail,
     position: Position,

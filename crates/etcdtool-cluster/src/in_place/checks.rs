@@ -17,7 +17,8 @@ fn subdirectories(directory: &Path) -> Vec<PathBuf> {
     paths
 }
 
-/// Lists the data directories inside `directory` for a message. Debian, for example, keeps the data in `default`.
+/// Lists the data directories inside `directory` for a message. Debian, for example, keeps the data
+/// in `default`.
 fn members_below(directory: &Path) -> Option<String> {
     let found = subdirectories(directory).into_iter();
     let found = found.filter(|path| path.join("member/snap").is_dir());
@@ -30,7 +31,8 @@ pub fn wrong_level(directory: &Path) -> Option<Error> {
     inside_data_dir(directory).or_else(|| member_below(directory))
 }
 
-/// Returns an error if `directory` is the `member` of a data directory, or a copy of it such as `member.old`.
+/// Returns an error if `directory` is the `member` of a data directory, or a copy of it such as
+/// `member.old`.
 pub fn inside_data_dir(directory: &Path) -> Option<Error> {
     if !is_member_dir(directory) {
         return None;
@@ -50,7 +52,8 @@ pub fn inside_data_dir(directory: &Path) -> Option<Error> {
     Some(Error::usage(message).hint(hint))
 }
 
-/// Returns an error if `directory` has no `member`, but one of its subdirectories is a data directory.
+/// Returns an error if `directory` has no `member`, but one of its subdirectories is a data
+/// directory.
 fn member_below(directory: &Path) -> Option<Error> {
     let found = members_below(directory).filter(|_| !exists(&directory.join("member")))?;
     Some(Error::usage(format!("{} is not an etcd data directory", directory.display())).hint(format!(
@@ -58,8 +61,9 @@ fn member_below(directory: &Path) -> Option<Error> {
     )))
 }
 
-/// Rejects directories in which etcd would start on other data, or on a mix of old and new files. `inside` is the log's default
-/// directory. Returns a warning if the layout is accepted but suspicious.
+/// Rejects directories in which etcd would start on other data, or on a mix of old and new files.
+/// `inside` is the log's default directory. Returns a warning if the layout is accepted but
+/// suspicious.
 pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<String>> {
     let Layout { data_dir, wal_dir } = layout;
     let (data, wal) = (data_dir.display(), wal_dir.display());
@@ -101,8 +105,8 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
     Ok(doubt.map(|doubt| format!("{doubt}: check that etcd has {data} as its --data-dir")))
 }
 
-/// Fails with `WouldBlock` if etcd is using the log or any database in the data directory. Other databases are checked too,
-/// because etcd keeps using a file after it is renamed.
+/// Fails with `WouldBlock` if etcd is using the log or any database in the data directory. Other
+/// databases are checked too, because etcd keeps using a file after it is renamed.
 pub(super) fn check_unused(layout: &Layout) -> io::Result<()> {
     check_stopped(&layout.snap_dir().join("db"))?;
     let others = subdirectories(&layout.data_dir).into_iter();
@@ -123,10 +127,11 @@ fn check_stopped(database: &Path) -> io::Result<()> {
     }
 }
 
-/// Like [`check_stopped`], but also fails if a process has the database open for writing. An etcd that stalled before taking the
-/// lock would later serve that file, wherever it was moved.
+/// Like [`check_stopped`], but also fails if a process has the database open for writing. An etcd
+/// that stalled before taking the lock would later serve that file, wherever it was moved.
 ///
-/// A database that is open but not locked yet is detected only on Linux, and not from another container.
+/// A database that is open but not locked yet is detected only on Linux, and not from another
+/// container.
 pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
     #[cfg(target_os = "linux")]
     if let Ok(wanted) = database.metadata() {
@@ -134,8 +139,8 @@ pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
 
         let processes = subdirectories(Path::new("/proc")).into_iter();
         let mut descriptors = processes.flat_map(|process| subdirectories(&process.join("fd")));
-        // The link's permissions show how the file was opened. Compare the link's target name first, because reading the file's
-        // metadata would block on a hung mount.
+        // The link's permissions show how the file was opened. Compare the link's target name
+        // first, because reading the file's metadata would block on a hung mount.
         let is_writer = |link: PathBuf| {
             link.read_link().is_ok_and(|it| it.file_name() == database.file_name())
                 && link.symlink_metadata().is_ok_and(|it| it.mode() & 0o200 != 0)

@@ -23,11 +23,12 @@ use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
 use self::swap::exists;
 use crate::member_files::{read_ids, read_members};
 
-/// How long to wait before checking the database. A waiting etcd retries the lock every 50 ms, and must get it
-/// while the blocker is still there.
+/// How long to wait before checking the database. A waiting etcd retries the lock every 50 ms, and
+/// must get it while the blocker is still there.
 const LOCK_RETRY: Duration = Duration::from_millis(120);
 
-/// The directories of a member whose data is going to be replaced. Dropping it removes the files that were only staged.
+/// The directories of a member whose data is going to be replaced. Dropping it removes the files
+/// that were only staged.
 #[derive(Debug)]
 pub struct InPlace {
     layout: Layout,
@@ -44,7 +45,8 @@ pub struct InPlace {
 }
 
 impl InPlace {
-    /// Rolls back an interrupted replacement, and checks that the directories are unused or belong to a single stopped member.
+    /// Rolls back an interrupted replacement, and checks that the directories are unused or belong
+    /// to a single stopped member.
     pub fn open(data_dir: &Path, wal_dir: Option<&Path>, reporter: &Reporter) -> Result<Self> {
         let fail = |error| refusal(data_dir, &error);
         let real = |path: &Path| path.canonicalize().or_else(|_| absolute(path));
@@ -77,7 +79,8 @@ impl InPlace {
         Backend::parse(&file).ok()?.revision().ok()
     }
 
-    /// Fails if writing member `name` here would break the cluster. May return a note on how to get the earlier data back.
+    /// Fails if writing member `name` here would break the cluster. May return a note on how to get
+    /// the earlier data back.
     pub fn check_new(&self, cluster: &NewCluster, name: &str) -> Result<Option<&'static str>> {
         let (data_dir, wal_dir) = (self.layout.data_dir.display(), &self.layout.wal_dir);
         let old_name = self.member.as_ref().map(|it| it.name.as_str());
@@ -94,7 +97,8 @@ impl InPlace {
                 "the replaced data is that of an earlier restore, and has never run: to go back to the data before it, use the line that the earlier run has printed",
             ));
         }
-        // Refuse to reuse the cluster ID, because the member would rejoin the others with a different history.
+        // Refuse to reuse the cluster ID, because the member would rejoin the others with a
+        // different history.
         let is_same = read_ids(wal_dir).is_some_and(|ids| ids.cluster == cluster.id());
         if !is_same || cluster.members().len() == 1 {
             return Ok(None);
@@ -108,13 +112,14 @@ impl InPlace {
         ))
     }
 
-    /// Writes the new data to staging directories, leaving the member's files unchanged. `write` receives a data directory and a
-    /// log directory, and must create both.
+    /// Writes the new data to staging directories, leaving the member's files unchanged. `write`
+    /// receives a data directory and a log directory, and must create both.
     pub fn stage(&mut self, write: impl FnOnce(&Path, &Path) -> Result<()>) -> Result<()> {
         let (data_dir, new) = (self.layout.data_dir.clone(), self.layout.new_data());
         let fail = |error| refusal(&data_dir, &error);
         let places = [self.layout.snap_dir().join("db"), data_dir.join("member"), data_dir.clone()];
-        // Prefer an owner other than root, because a manual restore may have left root's files in another user's directory.
+        // Prefer an owner other than root, because a manual restore may have left root's files in
+        // another user's directory.
         let owners = places.iter().filter_map(|path| path.metadata().ok());
         let owner = owners.min_by_key(is_of_root);
         for directory in [data_dir.join("member"), self.layout.wal_dir.clone()] {
@@ -145,7 +150,8 @@ impl InPlace {
         })
     }
 
-    /// Puts the staged data in the place of the old data. The caller must have closed the old database.
+    /// Puts the staged data in the place of the old data. The caller must have closed the old
+    /// database.
     pub fn swap(self) -> Result<Option<OldData>> {
         let data_dir = &self.layout.data_dir;
         let plan = swap::prepare(&self.layout).map_err(|it| refusal(data_dir, &it))?;
@@ -156,8 +162,8 @@ impl InPlace {
         let Err(error) = swap::run(&plan, &mut swap::rename, check) else {
             return Ok(plan.old);
         };
-        // If the blocker is not in the log directory, either the first rename or the final sync failed. In the second case the
-        // new data is already in place.
+        // If the blocker is not in the log directory, either the first rename or the final sync
+        // failed. In the second case the new data is already in place.
         if exists(&plan.layout.block().from) && !exists(&plan.layout.new_data().snap_dir()) {
             let message =
                 format!("{} has the new data, which may not be on the disk", data_dir.display());
@@ -179,8 +185,8 @@ impl Drop for InPlace {
     }
 }
 
-/// Returns the member and all members of its cluster. Fails if a separate log belongs to a member that the
-/// database does not list.
+/// Returns the member and all members of its cluster. Fails if a separate log belongs to a member
+/// that the database does not list.
 fn old_members(layout: &Layout) -> Result<(Option<Member>, Vec<Member>)> {
     let Layout { data_dir, wal_dir } = layout;
     let file = MappedFile::open(layout.snap_dir().join("db")).ok();
@@ -198,8 +204,8 @@ fn old_members(layout: &Layout) -> Result<(Option<Member>, Vec<Member>)> {
     Ok((members.iter().find(|it| is_own(it)).cloned(), members))
 }
 
-/// Locks the data directory against a concurrent run. Returns `None` if the directory does not exist yet, or on
-/// Windows, which cannot open directories.
+/// Locks the data directory against a concurrent run. Returns `None` if the directory does not
+/// exist yet, or on Windows, which cannot open directories.
 fn lock(data_dir: &Path) -> Result<Option<File>> {
     let directory = File::open(data_dir).ok();
     if let Some(Err(TryLockError::WouldBlock)) = directory.as_ref().map(File::try_lock) {
@@ -219,7 +225,8 @@ fn create_private(path: &Path) -> io::Result<()> {
 #[cfg(unix)]
 fn set_owner(path: &Path, owner: &fs::Metadata) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt, PermissionsExt, lchown};
-    // Keep group access, because a pod with fsGroup or with a changing user has access only through the group.
+    // Keep group access, because a pod with fsGroup or with a changing user has access only through
+    // the group.
     if owner.mode() & 0o060 == 0o060 {
         let mode = if path.is_dir() { 0o770 } else { 0o660 };
         fs::set_permissions(path, fs::Permissions::from_mode(mode))?;

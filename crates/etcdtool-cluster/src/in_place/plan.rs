@@ -1,7 +1,8 @@
 //! Plans the renames that replace a member's data, and their undo.
 //!
-//! The database and the write-ahead log can be on different disks, so no single rename replaces both. The first rename therefore
-//! puts a blocker into the log directory, which keeps etcd from starting, and the last rename removes it.
+//! The database and the write-ahead log can be on different disks, so no single rename replaces
+//! both. The first rename therefore puts a blocker into the log directory, which keeps etcd from
+//! starting, and the last rename removes it.
 
 use std::path::{Path, PathBuf};
 
@@ -10,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::set_aside::free_name;
 
-/// A directory that is named like a log file. etcd can neither read nor repair it, and does not bootstrap a new
-/// cluster while it exists.
+/// A directory that is named like a log file. etcd can neither read nor repair it, and does not
+/// bootstrap a new cluster while it exists.
 const BLOCKER: &str = "ffffffffffffffff-ffffffffffffffff.wal";
 pub(super) const STAGING: &str = ".in-place";
 const LOG_STAGING: &str = ".in-place-wal";
@@ -39,7 +40,8 @@ pub(super) struct Move {
     pub to: PathBuf,
 }
 
-/// The renames of one replacement. The plan is saved before the first rename, so that a later run can undo them.
+/// The renames of one replacement. The plan is saved before the first rename, so that a later run
+/// can undo them.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Plan {
     pub layout: Layout,
@@ -51,9 +53,11 @@ pub(super) struct Plan {
 /// The data that was replaced.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct OldData {
-    /// The first directory holds `snap`. If the log is on another disk, a second directory holds the log.
+    /// The first directory holds `snap`. If the log is on another disk, a second directory holds
+    /// the log.
     pub directories: Vec<PathBuf>,
-    /// A Unix shell command that brings the old data back. It deletes nothing and is safe to repeat.
+    /// A Unix shell command that brings the old data back. It deletes nothing and is safe to
+    /// repeat.
     pub undo: String,
 }
 
@@ -90,8 +94,9 @@ impl Layout {
 }
 
 impl Plan {
-    /// Plans the renames. `exists` checks whether a path is taken. Expects an empty `old` in each staging directory; on a single
-    /// mount, the log's `old` must already have been moved to `old/wal` in the other staging directory.
+    /// Plans the renames. `exists` checks whether a path is taken. Expects an empty `old` in each
+    /// staging directory; on a single mount, the log's `old` must already have been moved to
+    /// `old/wal` in the other staging directory.
     pub(super) fn new(layout: &Layout, content: &Content, exists: impl Fn(&Path) -> bool) -> Self {
         let mut moves = Vec::new();
         let mut add = |from: PathBuf, to: PathBuf| moves.push(Move { from, to });
@@ -121,7 +126,8 @@ impl Plan {
         Self { layout, moves, old }
     }
 
-    /// Returns the renames that undo one move, or none if the move never happened. All later moves must be undone first.
+    /// Returns the renames that undo one move, or none if the move never happened. All later moves
+    /// must be undone first.
     pub(super) fn undo(
         &self,
         Move { from, to }: &Move,
@@ -132,8 +138,8 @@ impl Plan {
             (_, false) => Vec::new(),
             (false, true) => vec![renamed(to, from)],
             (true, true) if self.layout.is_staged(from) => Vec::new(),
-            // Move whatever is in the way aside first: etcd creates an empty database before it finds the blocker, and a user may
-            // have put something there.
+            // Move whatever is in the way aside first: etcd creates an empty database before it
+            // finds the blocker, and a user may have put something there.
             (true, true) => vec![renamed(from, &free_name(from, &exists)), renamed(to, from)],
         }
     }

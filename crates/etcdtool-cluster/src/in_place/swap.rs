@@ -63,8 +63,8 @@ pub(super) fn prepare(layout: &Layout) -> io::Result<Plan> {
     Ok(plan)
 }
 
-/// Carries out the plan. `check` receives the old database's path before the first move and after the last, while etcd is blocked
-/// from starting, and can abort the run.
+/// Carries out the plan. `check` receives the old database's path before the first move and after
+/// the last, while etcd is blocked from starting, and can abort the run.
 pub(super) fn run(
     plan: &Plan,
     rename: Rename<'_>,
@@ -83,7 +83,8 @@ pub(super) fn run(
     rename(&block.to, &block.from)
 }
 
-/// Brings the old data back, unless the plan is complete or has not begun. It can be interrupted and repeated.
+/// Brings the old data back, unless the plan is complete or has not begun. It can be interrupted
+/// and repeated.
 pub(super) fn roll_back(plan: &Plan, rename: Rename<'_>) -> io::Result<()> {
     let block = plan.layout.block();
     if !exists(&block.to) {
@@ -103,7 +104,8 @@ pub(super) fn interrupted(data_dir: &Path) -> io::Result<Option<Plan>> {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
         journal => journal?,
     };
-    // Trust only a journal of the current user. Otherwise etcd's user could make root rename arbitrary files.
+    // Trust only a journal of the current user. Otherwise etcd's user could make root rename
+    // arbitrary files.
     #[cfg(unix)]
     if std::os::unix::fs::MetadataExt::uid(&journal.metadata()?)
         != rustix::process::geteuid().as_raw()
@@ -127,7 +129,8 @@ pub(super) fn interrupted(data_dir: &Path) -> io::Result<Option<Plan>> {
     Ok(exists(&plan.layout.block().to).then_some(plan))
 }
 
-/// Removes the staging directories. Only `new` is removed recursively, because it never held a member's live data.
+/// Removes the staging directories. Only `new` is removed recursively, because it never held a
+/// member's live data.
 pub(super) fn clean_up(layout: &Layout) -> io::Result<()> {
     if exists(&layout.block().to) {
         return Err(io::Error::other(format!(

@@ -1,4 +1,5 @@
-//! Replacements in real directories, which are killed at random renames while a supervisor restarts etcd.
+//! Replacements in real directories, which are killed at random renames while a supervisor restarts
+//! etcd.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -1,7 +1,7 @@
 //! Detects a new member that is certainly not listening at its peer URL.
 //!
-//! The member still catches up, because it opens connections to the others. But two members with this fault cannot reach each
-//! other, so the cluster would stop when one other member fails.
+//! The member still catches up, because it opens connections to the others. But two members with
+//! this fault cannot reach each other, so the cluster would stop when one other member fails.
 
 use std::net::IpAddr;
 
@@ -17,14 +17,15 @@ const FLAG: &str = "listen-peer-urls";
 pub struct ClosedPeerPort<'a> {
     pub urls: &'a [String],
     pub settings: &'a Settings,
-    /// Whether anything listens at etcd's default peer URL. This is needed because a setting that the file lacks
-    /// may be given elsewhere.
+    /// Whether anything listens at etcd's default peer URL. This is needed because a setting that
+    /// the file lacks may be given elsewhere.
     pub has_default_listener: bool,
 }
 
 impl ClosedPeerPort<'_> {
-    /// Explains why other members cannot connect either. Returns `None` if they might, as behind NAT, where only this machine may
-    /// be refused. `is_own` checks whether an IP address belongs to this machine.
+    /// Explains why other members cannot connect either. Returns `None` if they might, as behind
+    /// NAT, where only this machine may be refused. `is_own` checks whether an IP address belongs
+    /// to this machine.
     pub fn reason(&self, is_own: impl Fn(IpAddr) -> bool) -> Option<String> {
         let configured = self.settings.value(FLAG);
         let is_default = self.settings.leaves_unset(FLAG) && self.has_default_listener;

@@ -1,5 +1,5 @@
-//! Rules for running `member replace` on the member's own machine: which member to replace, what to do with its old files, and
-//! which settings to change.
+//! Rules for running `member replace` on the member's own machine: which member to replace, what to
+//! do with its old files, and which settings to change.
 
 mod listener;
 mod settings;
@@ -40,11 +40,14 @@ pub struct Facts<'a> {
 pub enum OldData {
     /// Nothing to move: there are no files, or they belong to the new member.
     Stays,
-    /// Files without any write, such as those left by a failed start or by the first start of Debian's package.
+    /// Files without any write, such as those left by a failed start or by the first start of
+    /// Debian's package.
     Blank,
-    /// Files of another cluster, which a recovery may have replaced with this one. Their writes cannot be compared, so the user must confirm.
+    /// Files of another cluster, which a recovery may have replaced with this one. Their writes
+    /// cannot be compared, so the user must confirm.
     OfEarlierCluster,
-    /// Files of the member with this ID. The checks of `member set-aside` decide whether they may be moved.
+    /// Files of the member with this ID. The checks of `member set-aside` decide whether they may
+    /// be moved.
     OfMember(u64),
 }
 
@@ -74,7 +77,8 @@ impl Facts<'_> {
         }
         let others = self.members.iter().filter(|it| ![old, new].contains(&Some(it)));
         peer_urls::check_unused(self.urls, others)?;
-        // The settings list only the members at the time of the first start, so also check the later ones in the files.
+        // The settings list only the members at the time of the first start, so also check the
+        // later ones in the files.
         let stored = self.files.iter().flat_map(|it| &it.members);
         let stored = Vec::from_iter(stored.flat_map(|it| &it.peer_urls));
         let mut configured =
@@ -100,8 +104,9 @@ impl Facts<'_> {
         Some(ids?.member)
     }
 
-    /// Whether `member` is the replacement that an earlier run added. A learner can resume from its own files. A voter counts
-    /// only while it is running on them, because otherwise it is the dead member.
+    /// Whether `member` is the replacement that an earlier run added. A learner can resume from its
+    /// own files. A voter counts only while it is running on them, because otherwise it is the dead
+    /// member.
     fn is_new(&self, member: &PbMember) -> bool {
         let state =
             self.files.filter(|_| self.owner() == Some(member.id)).map(|files| &files.state);
@@ -151,7 +156,8 @@ impl Facts<'_> {
         })
     }
 
-    /// Builds the error for files that belong to another member, whether of this cluster or of another one.
+    /// Builds the error for files that belong to another member, whether of this cluster or of
+    /// another one.
     fn other_member(&self, reason: &str, files: &MemberFiles) -> Error {
         let name = printable(self.name.as_bytes());
         let error = Error::new(Kind::ConditionNotMet, format!("{reason}; nothing was changed"))
@@ -180,8 +186,8 @@ impl Facts<'_> {
         ))
     }
 
-    /// Whether this cluster can be the successor of the cluster in the files: one of the old machines is a voter in it, and it
-    /// has reached the files' revision.
+    /// Whether this cluster can be the successor of the cluster in the files: one of the old
+    /// machines is a voter in it, and it has reached the files' revision.
     fn is_successor_of(&self, files: &MemberFiles) -> bool {
         let known = files.members.iter().flat_map(|it| &it.peer_urls).chain(&self.configured_urls);
         let known = BTreeSet::from_iter(known.filter(|url| !self.urls.contains(url)));

@@ -1,7 +1,7 @@
 //! Finds a member's settings in a file, and works out the changes needed to join a cluster.
 //!
-//! An environment file is edited line by line, so that everything else is preserved. Other files, such as a manifest, a systemd
-//! unit or etcd's own YAML, are only read.
+//! An environment file is edited line by line, so that everything else is preserved. Other files,
+//! such as a manifest, a systemd unit or etcd's own YAML, are only read.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,8 @@ const PEER_URLS: &str = "initial-advertise-peer-urls";
 const FORCE: &str = "force-new-cluster";
 /// Text that can precede a variable in a script, a systemd unit or `docker run`.
 const VARIABLE_PREFIXES: [&str; 5] = ["export ", "Environment=", "-e ", "--env ", "--env="];
-/// Settings to remove before joining: etcd rejects them together with --initial-cluster, or they make it leave the cluster.
+/// Settings to remove before joining: etcd rejects them together with --initial-cluster, or they
+/// make it leave the cluster.
 const CONFLICTING_FLAGS: [&str; 5] =
     ["discovery", "discovery-srv", "discovery-endpoints", "discovery-token", FORCE];
 
@@ -48,7 +49,8 @@ enum Syntax {
     Variable,
     /// `ETCD_NAME: value`, as in a Compose file.
     VariableInYaml,
-    /// `name: ETCD_NAME`, as in a pod's `env`, with the value on the next line or in the same braces.
+    /// `name: ETCD_NAME`, as in a pod's `env`, with the value on the next line or in the same
+    /// braces.
     NamedVariable,
     Yaml,
 }
@@ -67,7 +69,8 @@ fn assignment(line: &str) -> Option<&str> {
     let name = left.trim().trim_start_matches("export ").trim_start();
     let is_name =
         !name.is_empty() && name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_');
-    // Reject a value that continues on the next line: it has an open quote or ends with a backslash, so splitting fails.
+    // Reject a value that continues on the next line: it has an open quote or ends with a
+    // backslash, so splitting fails.
     let mut others = shlex::split(value.trim_end())?.into_iter().skip(1);
     // Reject a line with a second variable or a command, because editing the line would lose it.
     let is_lost =
@@ -80,7 +83,8 @@ fn without_comment(line: &str) -> &str {
     before(before(line, " #"), "\t#")
 }
 
-/// Returns the first word, without surrounding quotes or trailing commas, closing brackets and backslashes.
+/// Returns the first word, without surrounding quotes or trailing commas, closing brackets and
+/// backslashes.
 fn first_word(text: &str) -> &str {
     let text = text.trim_start_matches(['"', '\'']);
     let mut words = text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'');
@@ -88,8 +92,8 @@ fn first_word(text: &str) -> &str {
 }
 
 impl Occurrence<'_> {
-    /// Whether the setting is certainly off. An empty value proves nothing for a flag, which needs no value, or for a pod's
-    /// variable, whose value may be elsewhere.
+    /// Whether the setting is certainly off. An empty value proves nothing for a flag, which needs
+    /// no value, or for a pod's variable, whose value may be elsewhere.
     fn is_off(&self) -> bool {
         yaml::boolean(self.value.as_bytes()) == Some(false)
             || self.value.is_empty()
@@ -167,7 +171,8 @@ impl Settings {
         Some(first_word(text.trim_start())).filter(|value| !value.starts_with('-'))
     }
 
-    /// Returns the indexes of the lines that set `flag` in any syntax, except lines that certainly turn it off.
+    /// Returns the indexes of the lines that set `flag` in any syntax, except lines that certainly
+    /// turn it off.
     fn lines_that_set(&self, flag: &str) -> Vec<usize> {
         let pattern = Regex::new(&format!(
             r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{}\b)",
@@ -180,7 +185,8 @@ impl Settings {
                 occurrences.iter().filter(|occurrence| occurrence.line == *line).peekable();
             match own.peek() {
                 Some(_) => !own.all(Occurrence::is_off),
-                // The line has none of the known syntaxes. Fall back to the looser pattern only for `FORCE`.
+                // The line has none of the known syntaxes. Fall back to the looser pattern only for
+                // `FORCE`.
                 None => {
                     flag == FORCE
                         && pattern.as_ref().is_some_and(|it| it.is_match(without_comment(text)))
@@ -190,11 +196,13 @@ impl Settings {
         lines.map(|(line, _)| line).collect()
     }
 
-    /// Returns the occurrences that keep the setting from having `value`, or `None` if the file never sets it.
+    /// Returns the occurrences that keep the setting from having `value`, or `None` if the file
+    /// never sets it.
     fn wrong_occurrences(&self, flag: &str, value: &str) -> Option<Vec<Occurrence<'_>>> {
         let parts = |text: &'_ str| BTreeSet::from_iter(text.split(',').map(str::to_owned));
         let mut occurrences = self.occurrences(flag);
-        // In an environment file only the last occurrence counts. In other files, any of them may be the one that etcd gets.
+        // In an environment file only the last occurrence counts. In other files, any of them may
+        // be the one that etcd gets.
         if self.is_editable() {
             occurrences.drain(..occurrences.len().saturating_sub(1));
         }
@@ -222,15 +230,17 @@ impl Settings {
         is_bare && words.peek().is_some() && !words.any(|word| word == name)
     }
 
-    /// Returns the occurrence that takes effect, normally the last one. A variable wins over a flag: etcd rejects having both, so
-    /// the flag must belong to another program, such as Docker. Both win over a YAML key, which then belongs to Compose.
+    /// Returns the occurrence that takes effect, normally the last one. A variable wins over a
+    /// flag: etcd rejects having both, so the flag must belong to another program, such as Docker.
+    /// Both win over a YAML key, which then belongs to Compose.
     fn occurrence(&self, flag: &str) -> Option<Occurrence<'_>> {
         self.occurrences(flag)
             .into_iter()
             .max_by_key(|it| (it.syntax != Syntax::Yaml, it.syntax != Syntax::Flag, it.line))
     }
 
-    /// Returns the setting's value, or `None` if it is missing, empty, or expanded by a shell or systemd.
+    /// Returns the setting's value, or `None` if it is missing, empty, or expanded by a shell or
+    /// systemd.
     pub fn value(&self, flag: &str) -> Option<&str> {
         let occurrence = self.occurrence(flag).filter(Occurrence::is_literal)?;
         Some(occurrence.value).filter(|value| !value.is_empty())
@@ -321,11 +331,12 @@ impl Settings {
         refuse(format!("the settings are for {own}, not for {given}"), hint)
     }
 
-    /// Returns the changes that make the member join the cluster. `members` is the value for --initial-cluster.
+    /// Returns the changes that make the member join the cluster. `members` is the value for
+    /// --initial-cluster.
     pub fn changes(&self, name: &str, urls: &[String], members: &str) -> Vec<Change> {
         let mut wanted = vec![(MEMBERS, members.to_owned()), (STATE, "existing".to_owned())];
-        // If --initial-cluster already lists the member, its name and URLs are set elsewhere (Debian's unit sets
-        // the name), so do not add them.
+        // If --initial-cluster already lists the member, its name and URLs are set elsewhere
+        // (Debian's unit sets the name), so do not add them.
         if !self.members().any(|(own, url)| own == name && urls.iter().any(|it| it == url)) {
             let own = [(NAME, name.to_owned()), (PEER_URLS, urls.join(","))].into_iter();
             wanted.extend(own.filter(|(flag, _)| self.occurrence(flag).is_none()));
@@ -367,7 +378,8 @@ impl Settings {
         lines.concat()
     }
 
-    /// Describes how to make a change by hand, in the syntax that the file uses for this setting or for a similar one.
+    /// Describes how to make a change by hand, in the syntax that the file uses for this setting or
+    /// for a similar one.
     pub fn instruction(&self, Change { flag, value }: &Change) -> String {
         let Some(value) = value else {
             let lines =

@@ -199,7 +199,8 @@ fn member(id: u64, name: &str, host: &str, is_learner: bool) -> PbMember {
     }
 }
 
-/// The files of the member with this ID in a cluster, which can have lost their log or their list of members.
+/// The files of the member with this ID in a cluster, which can have lost their log or their list
+/// of members.
 fn files(cluster: u64, id: u64, members: &[PbMember], rng: &mut Rng) -> MemberFiles {
     let members = members.iter().map(|it| Member {
         id: it.id,

@@ -8,7 +8,8 @@ use etcdtool_client::maintenance;
 
 use super::Load;
 
-/// The timeout for one clean-up step, as a multiple of the command timeout. Deleting thousands of keys is slow.
+/// The timeout for one clean-up step, as a multiple of the command timeout. Deleting thousands of
+/// keys is slow.
 const TIMEOUTS: u32 = 6;
 
 #[derive(Clone, Debug, Default)]
@@ -24,8 +25,8 @@ pub struct Cleaned {
 }
 
 impl Load<'_> {
-    /// Runs the clean-up `work`, which returns the revision at which the keys were gone. Another signal cancels it. `left` turns
-    /// a failure into an error that names what remains.
+    /// Runs the clean-up `work`, which returns the revision at which the keys were gone. Another
+    /// signal cancels it. `left` turns a failure into an error that names what remains.
     pub async fn clean_up(
         &mut self,
         work: impl Future<Output = Result<i64>>,
@@ -83,7 +84,8 @@ impl Cleaned {
     }
 }
 
-/// Limits the time of one step of a clean-up, so that a cluster that is gone doesn't block the command.
+/// Limits the time of one step of a clean-up, so that a cluster that is gone doesn't block the
+/// command.
 pub(super) async fn step<T>(
     connector: &Connector,
     work: impl Future<Output = Result<T>>,

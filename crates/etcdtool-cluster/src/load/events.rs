@@ -12,7 +12,8 @@ use super::{Measured, Part};
 const TIMEOUT: Duration = Duration::from_secs(10);
 const PAUSE: Duration = Duration::from_millis(5);
 
-/// Counts events and measures their latencies. Each value starts with the time when its put was sent.
+/// Counts events and measures their latencies. Each value starts with the time when its put was
+/// sent.
 #[derive(Debug)]
 pub struct Events {
     start: Instant,

@@ -84,7 +84,8 @@ impl Keys {
         self.key(self.next_number())
     }
 
-    /// Chooses `wanted` different keys; a key that was chosen already is replaced by the one after it.
+    /// Chooses `wanted` different keys; a key that was chosen already is replaced by the one after
+    /// it.
     pub fn next_distinct(&self, wanted: u32) -> Vec<Vec<u8>> {
         let mut numbers = BTreeSet::new();
         for _ in 0..self.count.min(u64::from(wanted)) {

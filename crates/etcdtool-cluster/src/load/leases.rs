@@ -27,7 +27,8 @@ impl Leases {
         Self { ttl, open: RefCell::default() }
     }
 
-    /// Grants a lease with an ID that is chosen here, so that it is known even if the response is lost.
+    /// Grants a lease with an ID that is chosen here, so that it is known even if the response is
+    /// lost.
     pub async fn grant(&self, connection: &Connection) -> Result<i64> {
         let id = new_id()?;
         self.open.borrow_mut().insert(id);

@@ -90,8 +90,8 @@ impl Measured {
         self.latencies.max() as f64 * MICROSECOND
     }
 
-    /// Returns a histogram with power-of-two buckets, as pairs of upper limit in seconds and count. Leading
-    /// empty buckets are omitted.
+    /// Returns a histogram with power-of-two buckets, as pairs of upper limit in seconds and count.
+    /// Leading empty buckets are omitted.
     pub fn buckets(&self) -> Vec<(f64, u64)> {
         let buckets = self.latencies.iter_log(1, 2.0).map(|bucket| {
             let limit = bucket.value_iterated_to().saturating_add(1);
@@ -117,7 +117,8 @@ impl Step {
         Ok(Self(RefCell::new(Measured::new()?)))
     }
 
-    /// Runs `step` and records its latency. An error is returned but not recorded here; it is counted for the whole request.
+    /// Runs `step` and records its latency. An error is returned but not recorded here; it is
+    /// counted for the whole request.
     pub async fn time<T>(&self, step: impl Future<Output = Result<T>>) -> Result<T> {
         let start = Instant::now();
         let answer = step.await?;

@@ -1,4 +1,5 @@
-//! Load tests: clients send requests at a given rate, every request is measured, and all data is removed at the end.
+//! Load tests: clients send requests at a given rate, every request is measured, and all data is
+//! removed at the end.
 
 mod clean_up;
 mod events;
@@ -29,9 +30,11 @@ use etcdtool_client::{Connection, Connector};
 use futures_util::future::{LocalBoxFuture, join_all};
 use tokio::time::{self, Instant};
 
-/// How long to wait for requests in flight when a load ends. This is longer than a dead server or connection takes to fail.
+/// How long to wait for requests in flight when a load ends. This is longer than a dead server or
+/// connection takes to fail.
 const GRACE: Duration = Duration::from_secs(10);
-/// One connection carries many requests at once, so more connections would load this machine rather than the cluster.
+/// One connection carries many requests at once, so more connections would load this machine rather
+/// than the cluster.
 const MAX_CONNECTIONS: usize = 100;
 
 /// The connections that the clients of a load share.
@@ -69,7 +72,8 @@ impl From<Error> for Stop {
 }
 
 impl<'a> Load<'a> {
-    /// Opens `count` connections, spread over the endpoints that respond, and warns about the others.
+    /// Opens `count` connections, spread over the endpoints that respond, and warns about the
+    /// others.
     pub async fn connect(connector: &'a Connector, count: usize) -> Result<Self> {
         connector.connection().confirm("running a load test").await?;
         let endpoints = &connector.settings().endpoints;
@@ -133,10 +137,12 @@ impl<'a> Load<'a> {
         }
     }
 
-    /// Has each client send one request after the other, and returns the signal that ended the load early, if one did.
+    /// Has each client send one request after the other, and returns the signal that ended the load
+    /// early, if one did.
     ///
     /// # Errors
-    /// If the cluster can't be reached any more and the load has no time limit. Failed requests are part of the result.
+    /// If the cluster can't be reached any more and the load has no time limit. Failed requests are
+    /// part of the result.
     pub async fn run(
         &mut self,
         plan: Plan,
@@ -183,7 +189,8 @@ impl<'a> Load<'a> {
                 error = unreachable(self.connector, &last_answer), if gives_up => return Err(error),
                 signal = self.signals.next() => {
                     schedule.stop();
-                    // Wait for requests in flight, because they may still write keys that the clean-up must remove.
+                    // Wait for requests in flight, because they may still write keys that the
+                    // clean-up must remove.
                     let _ = time::timeout(GRACE, clients).await;
                     Some(signal)
                 }
@@ -221,7 +228,8 @@ fn unanswered() -> Error {
     Error::new(Kind::Unreachable, "the request timed out").cause(Stage::Timeout, None, cause)
 }
 
-/// Waits until neither the load's requests nor a test read get a response within the command timeout, then returns the error.
+/// Waits until neither the load's requests nor a test read get a response within the command
+/// timeout, then returns the error.
 async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Error {
     let read = async || -> Result<()> {
         let mut kv = connector.connection_within(connector.fresh_deadline()).kv().await?;
@@ -240,8 +248,8 @@ async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Erro
     }
 }
 
-/// Counts the cluster's keys, or returns `None` if the user may not count them. Warns that other clients will slow down, unless
-/// the cluster is known to be empty.
+/// Counts the cluster's keys, or returns `None` if the user may not count them. Warns that other
+/// clients will slow down, unless the cluster is known to be empty.
 pub async fn count_all_keys(connector: &Connector) -> Result<Option<i64>> {
     let mut kv = connector.connection().kv().await?;
     let count = GetOptions::new().with_count_only().with_all_keys();

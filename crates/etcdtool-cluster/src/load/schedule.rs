@@ -16,8 +16,9 @@ pub struct Plan {
     /// Requests per second; without a limit if `None`.
     pub rate: Option<u32>,
     pub until: Until,
-    /// What to do with late requests when a rate is set. If true, they are still sent, and their latency counts from when they
-    /// were due, so a hung cluster is measured as slow. If false, requests without a free client are skipped.
+    /// What to do with late requests when a rate is set. If true, they are still sent, and their
+    /// latency counts from when they were due, so a hung cluster is measured as slow. If false,
+    /// requests without a free client are skipped.
     pub catches_up: bool,
 }
 
@@ -70,7 +71,8 @@ impl Schedule {
         self.is_stopped.get() || self.end.is_some_and(|end| Instant::now() >= end)
     }
 
-    /// Waits until the next request may start, and returns when it was due; `None` at the end of the load.
+    /// Waits until the next request may start, and returns when it was due; `None` at the end of
+    /// the load.
     pub(super) async fn next(&self) -> Option<Instant> {
         let mut due = None;
         if let Some(interval) = self.interval {
@@ -110,8 +112,8 @@ impl Schedule {
 mod tests {
     use super::*;
 
-    /// Starts 20 requests at 100 per second; all clients are busy during the first 100 ms. Returns the time that the
-    /// start took, and the longest delay of a request.
+    /// Starts 20 requests at 100 per second; all clients are busy during the first 100 ms. Returns
+    /// the time that the start took, and the longest delay of a request.
     async fn after_a_pause(catches_up: bool) -> (Duration, Duration) {
         let started = Instant::now();
         let schedule = Schedule::new(Plan {

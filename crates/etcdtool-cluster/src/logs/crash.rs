@@ -26,7 +26,8 @@ impl Crash {
         self.lines < MAX_LINES && self.goroutines < 2
     }
 
-    /// Reads the next stack line. Classifies the crash once the stack reaches a function of etcd or bbolt.
+    /// Reads the next stack line. Classifies the crash once the stack reaches a function of etcd or
+    /// bbolt.
     pub(super) fn read(&mut self, entry: &Entry<'_>, is_ready: bool) -> Option<LogEvent> {
         let line = entry.message.as_str();
         self.lines += 1;
@@ -38,7 +39,8 @@ impl Crash {
         if !is_function || !has_any(line, &["go.etcd.io/", "coreos/etcd/", "bolt."]) {
             return None;
         }
-        // Blame the files for a runtime error only during startup, because a running member can also crash from a bug.
+        // Blame the files for a runtime error only during startup, because a running member can
+        // also crash from a bug.
         let is_bad_read = self.text.ends_with("fatal error: fault")
             || (!is_ready
                 && self.text.contains("runtime error")

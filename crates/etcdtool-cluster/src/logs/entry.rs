@@ -1,6 +1,7 @@
 //! Parses one log line, without the prefix that the log collector added.
 //!
-//! Fields are found by searching rather than by parsing the whole line, so the line may be truncated and may have any prefix.
+//! Fields are found by searching rather than by parsing the whole line, so the line may be
+//! truncated and may have any prefix.
 
 use std::borrow::Cow;
 use std::sync::LazyLock;
@@ -27,7 +28,8 @@ const PACKAGES: &[&str] = &[
 const JSON_START: &str = r#"{"level":"#;
 /// Words that show that a k3s or RKE2 line is about etcd.
 const OF_ETCD: [&str; 4] = ["etcd", "managed database", "wal: ", "walpb: "];
-/// Text that identifies lines of etcd's client library, which logs in the same format as the server.
+/// Text that identifies lines of etcd's client library, which logs in the same format as the
+/// server.
 const CLIENTS: [&str; 2] = [r#""logger":"etcd-client""#, "retry_interceptor.go"];
 /// The processes in which etcd runs, as the kernel names them.
 const PROCESSES: [&str; 3] = ["(etcd)", "(k3s)", "(k3s-server)"];
@@ -96,7 +98,8 @@ pub(super) struct Entry<'a> {
     pub origin: Origin,
     /// The program that the collector names.
     pub program: Option<String>,
-    /// Whether the line has a journal prefix, which means that the program is a service on the host.
+    /// Whether the line has a journal prefix, which means that the program is a service on the
+    /// host.
     pub is_of_service: bool,
     /// Whether a pager has truncated the message or the reason of a fatal error.
     pub is_cut: bool,
@@ -170,7 +173,8 @@ impl<'a> Entry<'a> {
         Some(Self::with_fields(json, message, &level, &caller, time))
     }
 
-    /// Parses a JSON line that is truncated before its message. journalctl's pager marks the cut with `>`.
+    /// Parses a JSON line that is truncated before its message. journalctl's pager marks the cut
+    /// with `>`.
     fn of_cut(line: &str, program: Option<&str>) -> Option<Self> {
         let line = line.get(line.find(JSON_START)?..)?.trim_end();
         let level = Level::of(&string(line, JSON_START)?);
@@ -229,7 +233,8 @@ impl<'a> Entry<'a> {
         })
     }
 
-    /// Parses a line that has none of etcd's formats. Under systemd, etcd 3.4 omits the time, the level and the package.
+    /// Parses a line that has none of etcd's formats. Under systemd, etcd 3.4 omits the time, the
+    /// level and the package.
     fn of_plain(line: &str, program: Option<&str>) -> Option<Self> {
         if let Some(found) = OTHER_FORMS.as_ref()?.captures(line) {
             let level = found.iter().skip(1).flatten().next()?.as_str();
@@ -260,7 +265,8 @@ impl<'a> Entry<'a> {
     /// A line of k3s or RKE2 about the etcd that runs in it.
     fn of_host(rest: &str, level: &str) -> Option<Self> {
         let message = value(rest).unwrap_or_else(|| rest.to_owned());
-        // Ignore lost leader elections, because losing a lock in etcd is only a symptom of a slow cluster.
+        // Ignore lost leader elections, because losing a lock in etcd is only a symptom of a slow
+        // cluster.
         if !has_any(&message, &OF_ETCD) || message.contains("leaderelection") {
             return None;
         }
@@ -286,7 +292,8 @@ impl<'a> Entry<'a> {
         self.field_ending(&format!("\"{name}"))
     }
 
-    /// Returns the first field whose name ends with `end`. etcd uses many different names for a peer's ID.
+    /// Returns the first field whose name ends with `end`. etcd uses many different names for a
+    /// peer's ID.
     pub(super) fn field_ending<T: DeserializeOwned>(&self, end: &str) -> Option<T> {
         value(after(&self.json, &format!("{end}\":"))?)
     }
@@ -355,8 +362,8 @@ fn after<'t>(text: &'t str, start: &str) -> Option<&'t str> {
     text.get(memmem::find(text.as_bytes(), start.as_bytes())? + start.len()..)
 }
 
-/// Returns the string value after `key`, which includes its quotes and colon. The key cannot match inside a string, because
-/// quotes are escaped there.
+/// Returns the string value after `key`, which includes its quotes and colon. The key cannot match
+/// inside a string, because quotes are escaped there.
 fn string(json: &str, key: &str) -> Option<String> {
     let rest = after(json, key)?;
     let cut_off = || value(&format!("{}\"", rest.trim_end().trim_end_matches('\\')));

@@ -331,14 +331,16 @@ const PHRASES: &[(&str, LogEvent)] = &[
     ("sync duration of", LogEvent::SlowSync),
     ("send out heartbeat on time", LogEvent::LateHeartbeat),
     ("request took too long", LogEvent::SlowRequest),
-    // This text precedes a request's keys, so matching it first keeps a key from matching another phrase.
+    // This text precedes a request's keys, so matching it first keeps a key from matching another
+    // phrase.
     ("request \"", LogEvent::SlowRequest),
     ("request stats", LogEvent::RequestStats),
 ];
 
 const NO_SOCKET: &str = "socket: too many open files";
 
-/// Phrases that name the failed step. They are used only if no phrase in the message gives the reason.
+/// Phrases that name the failed step. They are used only if no phrase in the message gives the
+/// reason.
 const STEPS: &[(&str, LogEvent)] = &[
     ("failed to recover v3 backend from snapshot", LogEvent::DatabaseBehind),
     ("recovering backend from snapshot error", LogEvent::DatabaseBehind),
@@ -352,8 +354,8 @@ const STEPS: &[(&str, LogEvent)] = &[
     ("error setting up initial cluster", LogEvent::BadFlags),
 ];
 
-/// More text that makes a line worth parsing: words in warnings and errors, with or without a level; database transfers; and slow
-/// requests of etcd 3.4 whose quotes Docker has escaped.
+/// More text that makes a line worth parsing: words in warnings and errors, with or without a
+/// level; database transfers; and slow requests of etcd 3.4 whose quotes Docker has escaped.
 const OTHER_MARKERS: [&str; 16] = [
     "database snapshot",
     "Failed with result",
@@ -381,7 +383,8 @@ fn phrases() -> impl Iterator<Item = &'static str> {
     PHRASES.iter().map(|(phrase, _)| *phrase)
 }
 
-/// Returns the byte offset of the first text in `lines` that may belong to an event. Only matching lines are parsed.
+/// Returns the byte offset of the first text in `lines` that may belong to an event. Only matching
+/// lines are parsed.
 pub(super) fn find_candidate(lines: &[u8]) -> Option<usize> {
     static MARKERS: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let steps = STEPS.iter().map(|(phrase, _)| *phrase);
@@ -391,7 +394,8 @@ pub(super) fn find_candidate(lines: &[u8]) -> Option<usize> {
 }
 
 impl LogEvent {
-    /// Returns the event for the first known phrase in a message. `Fatal` is returned only if no other phrase follows.
+    /// Returns the event for the first known phrase in a message. `Fatal` is returned only if no
+    /// other phrase follows.
     pub(super) fn of(message: &str) -> Option<Self> {
         static ALL: LazyLock<Option<Regex>> = LazyLock::new(|| any_of(phrases()));
         let found = ALL.as_ref()?.find_iter(message.as_bytes());
@@ -410,7 +414,8 @@ impl LogEvent {
         }
     }
 
-    /// Whether the event's phrases are specific enough to identify etcd in a line with no known format or program.
+    /// Whether the event's phrases are specific enough to identify etcd in a line with no known
+    /// format or program.
     pub(super) fn is_distinct(self) -> bool {
         use LogEvent::*;
         #[rustfmt::skip]
@@ -423,7 +428,8 @@ impl LogEvent {
         DISTINCT.contains(&self)
     }
 
-    /// Whether the event gives the reason for a fatal error. The same words in a warning prove nothing.
+    /// Whether the event gives the reason for a fatal error. The same words in a warning prove
+    /// nothing.
     pub(super) fn is_failure(self) -> bool {
         (Self::UnknownFlag..=Self::DatabaseCorrupt).contains(&self)
     }

@@ -2,7 +2,8 @@
 
 use super::entry::Entry;
 
-/// The member's flags. A start that fails early does not log them, so they may come from an earlier start.
+/// The member's flags. A start that fails early does not log them, so they may come from an earlier
+/// start.
 #[derive(Clone, Debug, Default)]
 pub struct Flags {
     pub name: Option<String>,
@@ -17,7 +18,8 @@ pub struct Flags {
 }
 
 impl Flags {
-    /// Whether a start without data would join other members rather than bootstrap a cluster; `None` if the log does not show it.
+    /// Whether a start without data would join other members rather than bootstrap a cluster;
+    /// `None` if the log does not show it.
     pub(crate) fn joins(&self) -> Option<bool> {
         if self.forces_new_cluster {
             return Some(false);
@@ -37,7 +39,8 @@ impl Flags {
         pairs.any(|pair| pair.split_once('=').is_some_and(|(own, _)| own == name))
     }
 
-    /// Reads the command line, which etcd logs since 3.5. Other arguments can be secrets, and are not kept.
+    /// Reads the command line, which etcd logs since 3.5. Other arguments can be secrets, and are
+    /// not kept.
     pub(super) fn read_arguments(&mut self, entry: &Entry<'_>) {
         let Some(arguments) = entry.field::<Vec<String>>("args") else {
             return;

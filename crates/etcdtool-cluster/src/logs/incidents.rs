@@ -1,4 +1,5 @@
-//! The series of warnings and errors anywhere in a log, also those that ended long ago or before the last start.
+//! The series of warnings and errors anywhere in a log, also those that ended long ago or before
+//! the last start.
 
 use std::collections::BTreeMap;
 
@@ -43,7 +44,8 @@ enum Kind {
 
 #[derive(Debug, Default)]
 pub(super) struct Incidents {
-    /// For each kind, the minimum number of lines in a series, and the series themselves, oldest first.
+    /// For each kind, the minimum number of lines in a series, and the series themselves, oldest
+    /// first.
     all: BTreeMap<Kind, (u64, Vec<Tally>)>,
 }
 
@@ -86,7 +88,8 @@ impl Incidents {
                 return;
             }
         }
-        // Never split a message without a rule into several series, so that an hourly error counts as repeated.
+        // Never split a message without a rule into several series, so that an hourly error counts
+        // as repeated.
         let has_series = matches!(kind, Kind::Known(_));
         let (_, series) = self.all.entry(kind).or_insert((needed, Vec::new()));
         if has_series && series.last().is_some_and(|last| last.has_ended(time)) {
@@ -113,7 +116,8 @@ fn counts(series: &Tally, needed: u64) -> bool {
 }
 
 impl LogOutput {
-    /// Returns the past series that the rules no longer see, and the repeated messages without a rule, oldest first.
+    /// Returns the past series that the rules no longer see, and the repeated messages without a
+    /// rule, oldest first.
     pub fn incidents(&self) -> Vec<Incident<'_>> {
         let mut found = Vec::new();
         for (kind, (needed, series)) in &self.incidents.all {
@@ -126,7 +130,8 @@ impl LogOutput {
         found
     }
 
-    /// Whether the series is still current at the end of the log, in which case the rules have already judged it.
+    /// Whether the series is still current at the end of the log, in which case the rules have
+    /// already judged it.
     fn still_has(&self, event: LogEvent, series: &Tally) -> bool {
         let of_peers = self.peers.values().filter_map(|peer| peer.events.get(&event));
         let refusals = self.refusals.iter().map(|(_, tally, _)| tally);

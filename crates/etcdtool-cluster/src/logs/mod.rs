@@ -1,4 +1,5 @@
-//! Extracts facts about a member's last start from its log. Reads logs of any size in constant memory, and draws no conclusions.
+//! Extracts facts about a member's last start from its log. Reads logs of any size in constant
+//! memory, and draws no conclusions.
 
 mod crash;
 mod entry;
@@ -57,7 +58,8 @@ pub struct LogOutput {
     pub source: String,
     /// Whether any line comes from etcd.
     pub has_entries: bool,
-    /// The last error of another program, such as a start script, if etcd itself has logged nothing.
+    /// The last error of another program, such as a start script, if etcd itself has logged
+    /// nothing.
     pub script_error: Option<Tally>,
     /// Why the end of the log is missing.
     pub read_error: Option<io::Error>,
@@ -68,7 +70,8 @@ pub struct LogOutput {
     pub id: Option<String>,
     /// Cluster ID in hex.
     pub cluster_id: Option<String>,
-    /// The member ID from the most recent earlier start that logged one. A start that fails early logs none.
+    /// The member ID from the most recent earlier start that logged one. A start that fails early
+    /// logs none.
     pub earlier_id: Option<String>,
     /// Whether the log has lines from members with different names.
     pub is_mixed: bool,
@@ -101,7 +104,8 @@ pub struct LogOutput {
     /// Whether this value describes the previous start, because the last one has no result yet.
     pub is_of_earlier_start: bool,
     pub order: Order,
-    /// systemd's report that a unit has failed after the last line of etcd, if that unit may be the one of etcd.
+    /// systemd's report that a unit has failed after the last line of etcd, if that unit may be the
+    /// one of etcd.
     pub ended_unit: Option<String>,
     /// Whether the log is a journal of more than one service.
     has_other_programs: bool,
@@ -111,7 +115,8 @@ pub struct LogOutput {
     has_info: bool,
     /// The name of etcd in the prefix of the lines.
     program: Option<String>,
-    /// Whether etcd's lines have their own timestamps. The collector's timestamps may be in another zone.
+    /// Whether etcd's lines have their own timestamps. The collector's timestamps may be in another
+    /// zone.
     has_own_time: bool,
     crash: Option<Crash>,
 }
@@ -132,7 +137,8 @@ pub struct Peer {
 pub type LogEvents = BTreeMap<LogEvent, Tally>;
 
 impl LogOutput {
-    /// Reads a log, which may be compressed. After a read error, the result covers the lines read so far.
+    /// Reads a log, which may be compressed. After a read error, the result covers the lines read
+    /// so far.
     pub fn read(source: &str, input: impl Read + Send) -> Self {
         let (mut log, mut parts) = (Self::default(), Parts::default());
         let read_error = input::read_blocks(input, &mut |lines| log.scan(lines, &mut parts)).err();
@@ -155,7 +161,8 @@ impl LogOutput {
         }
         (log.source, log.read_error) = (source.to_owned(), read_error);
         if log.is_excerpt() {
-            // Time gaps in an excerpt do not mean that a warning has ended, so keep warnings for longer.
+            // Time gaps in an excerpt do not mean that a warning has ended, so keep warnings for
+            // longer.
             log.expire(log.end, RECENT, RECENT);
         } else {
             log.expire(log.end, CURRENT, RETRY);
@@ -170,7 +177,8 @@ impl LogOutput {
         }
     }
 
-    /// Drops warnings that ended long before `now`, the Unix time at which the cluster was observed.
+    /// Drops warnings that ended long before `now`, the Unix time at which the cluster was
+    /// observed.
     pub fn age_to(&mut self, now: i64) {
         self.expire(Some(now - self.uncertainty()), RECENT, RECENT);
     }
@@ -183,8 +191,8 @@ impl LogOutput {
         }
     }
 
-    /// Drops stale warnings. Warnings that etcd repeats expire after `current` seconds, and warnings about
-    /// retries after `retry` seconds.
+    /// Drops stale warnings. Warnings that etcd repeats expire after `current` seconds, and
+    /// warnings about retries after `retry` seconds.
     fn expire(&mut self, end: Option<i64>, current: i64, retry: i64) {
         let is_recent = |tally: &Tally| !tally.is_older(RECENT, end);
         let is_current = |tally: &Tally| !tally.is_older(current, end);
@@ -214,7 +222,8 @@ impl LogOutput {
         }
     }
 
-    /// Switches to the previous start if it failed recently and the log ends before the last start has a result.
+    /// Switches to the previous start if it failed recently and the log ends before the last start
+    /// has a result.
     pub fn use_failed_start(&mut self) {
         let has_result =
             self.has_failed() || self.has(LogEvent::Ready) || self.has(LogEvent::Waits);
@@ -223,8 +232,9 @@ impl LogOutput {
         };
         let times = self.end.zip(earlier.end);
         let is_recent = times.is_none_or(|(end, earlier)| end - earlier <= RETRY);
-        // If an info-level log shows no restart, the later lines come from another member, so the failure still applies. A crash
-        // is the exception: etcd kept logging, so it was another program that crashed.
+        // If an info-level log shows no restart, the later lines come from another member, so the
+        // failure still applies. A crash is the exception: etcd kept logging, so it was another
+        // program that crashed.
         let is_crash = (earlier.get(LogEvent::Fatal)).is_some_and(|it| entry::is_crash(&it.text));
         let is_unsolved = self.has(LogEvent::Start) || (self.has_info && !is_crash);
         if is_recent && is_unsolved && !has_result {
@@ -242,8 +252,8 @@ impl LogOutput {
         self.lines <= MAX_EXCERPT && !self.has(LogEvent::Start)
     }
 
-    /// Whether the log is an excerpt that was picked for these messages. Allows for the up to three extra lines
-    /// that etcd logs per event.
+    /// Whether the log is an excerpt that was picked for these messages. Allows for the up to three
+    /// extra lines that etcd logs per event.
     pub(crate) fn is_mostly(&self, tally: &Tally) -> bool {
         self.is_excerpt() && tally.count * 4 >= self.lines
     }

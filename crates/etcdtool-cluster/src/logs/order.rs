@@ -1,16 +1,19 @@
-//! Handles logs that are not in time order, as after `cat etcd.log*`, which starts with the newest file.
+//! Handles logs that are not in time order, as after `cat etcd.log*`, which starts with the newest
+//! file.
 //!
-//! The relevant lines are kept and scanned a second time in time order. A clock that was set back looks the same, so any
-//! difference between the two scans is reported.
+//! The relevant lines are kept and scanned a second time in time order. A clock that was set back
+//! looks the same, so any difference between the two scans is reported.
 //!
-//! Lines without a timestamp keep their position, and so do files that begin within the same second.
+//! Lines without a timestamp keep their position, and so do files that begin within the same
+//! second.
 
 use super::entry::Entry;
 use super::{LogEvent, LogOutput, Precision};
 
 /// Lines of different threads can be out of order by this number of seconds.
 const SLACK: i64 = 1;
-/// The maximum number of bytes to keep for sorting. Only the lines that the scan parses are kept, not the whole log.
+/// The maximum number of bytes to keep for sorting. Only the lines that the scan parses are kept,
+/// not the whole log.
 const MAX_SIZE: usize = 32 << 20;
 
 /// How the order of the lines affects the result.
@@ -33,7 +36,8 @@ pub(super) struct Parts {
     /// The time of the first line, and the lines.
     all: Vec<(Option<i64>, Vec<u8>)>,
     size: usize,
-    /// The precision of the first timestamp. Timestamps with another precision are ignored, because they may be in another zone.
+    /// The precision of the first timestamp. Timestamps with another precision are ignored, because
+    /// they may be in another zone.
     precision: Option<Precision>,
     /// The first time of the last part.
     begin: Option<i64>,
@@ -66,8 +70,8 @@ impl Parts {
         }
     }
 
-    /// Returns the parts sorted by time, or `None` if they were already in order. The list is empty if they were
-    /// too large to keep.
+    /// Returns the parts sorted by time, or `None` if they were already in order. The list is empty
+    /// if they were too large to keep.
     pub(super) fn sorted(mut self) -> Option<Vec<Vec<u8>>> {
         self.all.sort_by_key(|(time, _)| *time);
         let parts = self.all.into_iter().map(|(_, lines)| lines);

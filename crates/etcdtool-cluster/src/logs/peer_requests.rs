@@ -17,7 +17,8 @@ const NOT_RECEIVED: [&str; 2] =
     ["failed to save incoming database snapshot", "failed to save KV snapshot"];
 const TRANSFERRED: [&str; 3] =
     ["sent database snapshot", "] sent out successfully", "received and saved database snapshot"];
-/// Identifies lines about the sender's own pipe. They are skipped, because they repeat the transfer's result.
+/// Identifies lines about the sender's own pipe. They are skipped, because they repeat the
+/// transfer's result.
 const TO_WRITER: &str = "to writer";
 
 /// The transfers of the database to one member.

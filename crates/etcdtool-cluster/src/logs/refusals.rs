@@ -32,8 +32,8 @@ pub enum Side {
     Client,
 }
 
-/// The phrases that identify each fault; the first matching row wins. A connection that is just closed, as by a probe, matches
-/// none.
+/// The phrases that identify each fault; the first matching row wins. A connection that is just
+/// closed, as by a probe, matches none.
 #[rustfmt::skip]
 const FAULTS: &[(Fault, &[&str])] = &[
     (Fault::Protocol,  &["no cipher suite supported", "unsupported versions", "tls: protocol version", "tls: handshake failure"]),

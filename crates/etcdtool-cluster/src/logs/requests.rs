@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use super::entry::Entry;
 use super::tally::Tally;
 
-/// The response size in bytes that keeps a member busy. Smaller slow reads usually suffer from some other cause.
+/// The response size in bytes that keeps a member busy. Smaller slow reads usually suffer from some
+/// other cause.
 const LARGE: f64 = 10e6;
 /// A page that comes more than this many seconds after the first one starts a new listing.
 const MAX_LIST_TIME: i64 = 300;
@@ -16,11 +17,13 @@ const MAX_PREFIX: usize = 200;
 pub struct Requests {
     /// Large reads that were slow to apply, by prefix. The pages of a list count once.
     pub applied_reads: BTreeMap<String, Tally>,
-    /// Large reads that were slow as a whole, by prefix. The text is the client's address. etcd 3.4 does not log them.
+    /// Large reads that were slow as a whole, by prefix. The text is the client's address. etcd 3.4
+    /// does not log them.
     pub answered_reads: BTreeMap<String, Tally>,
     /// All slow requests, by method and host. The text is the client's address.
     pub clients: BTreeMap<(String, String), Tally>,
-    /// The latest list of each prefix, among the applied and among the answered reads. The text is the key of its first page.
+    /// The latest list of each prefix, among the applied and among the answered reads. The text is
+    /// the key of its first page.
     lists: [BTreeMap<String, Tally>; 2],
 }
 
@@ -64,8 +67,8 @@ impl Requests {
     }
 }
 
-/// Whether a read starts a new listing rather than continuing one. A continuation has a limit and starts after
-/// the first page's key.
+/// Whether a read starts a new listing rather than continuing one. A continuation has a limit and
+/// starts after the first page's key.
 fn begins_list(lists: &mut BTreeMap<String, Tally>, request: &str, time: Option<i64>) -> bool {
     let key = quoted(request, "key:\"").unwrap_or_default();
     let key = String::from_iter(key.chars().take(MAX_PREFIX));
@@ -92,7 +95,8 @@ fn group<K: Ord>(groups: &mut BTreeMap<K, Tally>, key: K) -> &mut Tally {
     groups.entry(key).or_default()
 }
 
-/// The prefix of the range in `key:"/a/" range_end:"/a0"`, with etcd's escapes. The pages of a list have the same one.
+/// The prefix of the range in `key:"/a/" range_end:"/a0"`, with etcd's escapes. The pages of a list
+/// have the same one.
 fn prefix(request: &str) -> String {
     let key = quoted(request, "key:\"").unwrap_or_default();
     let length = match quoted(request, "range_end:\"") {

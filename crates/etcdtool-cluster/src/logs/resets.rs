@@ -48,7 +48,8 @@ impl Resets {
 }
 
 impl LogOutput {
-    /// Passes the earlier starts on to the next log of the same member, as after `kubectl logs --previous`.
+    /// Passes the earlier starts on to the next log of the same member, as after
+    /// `kubectl logs --previous`.
     pub fn connect(logs: &mut [Self]) {
         let mut logs = Vec::from_iter(logs);
         logs.sort_by_key(|log| log.end);
@@ -67,8 +68,8 @@ impl LogOutput {
     /// Merges an older log's starts into this log's record of earlier starts.
     fn continue_after(&mut self, older: &Self) {
         let before = Resets::after(older);
-        // Do not merge two overlapping copies of one log. Otherwise data that was written after the member started empty would
-        // look like earlier data that this start had lost.
+        // Do not merge two overlapping copies of one log. Otherwise data that was written after the
+        // member started empty would look like earlier data that this start had lost.
         let start = Resets::after(self).new.and_then(|it| it.line.time);
         let is_shared =
             start < older.end || start == before.new.as_ref().and_then(|it| it.line.time);
@@ -90,8 +91,8 @@ impl LogOutput {
         self.earlier_id = self.earlier_id.take().or(old_id);
     }
 
-    /// Returns the log line of a start that lost an earlier start's data. A replacement does not count, because
-    /// it has a new ID and joins a cluster.
+    /// Returns the log line of a start that lost an earlier start's data. A replacement does not
+    /// count, because it has a new ID and joins a cluster.
     pub(crate) fn empty_start(&self) -> Option<&Tally> {
         let has_old_id = self.id.is_some() && self.id == self.earlier_id;
         let is_loss = self.resets.has_had_data && (has_old_id || self.has(LogEvent::Founded));
@@ -103,7 +104,8 @@ impl LogOutput {
         self.get(LogEvent::Forced).filter(|_| !self.is_of_copy())
     }
 
-    /// Whether this start ran on the temporary copy of the data that k3s and RKE2 use before each real start.
+    /// Whether this start ran on the temporary copy of the data that k3s and RKE2 use before each
+    /// real start.
     pub(super) fn is_of_copy(&self) -> bool {
         (self.flags.data_dir.as_ref()).is_some_and(|it| it.ends_with("db/etcd-tmp"))
     }

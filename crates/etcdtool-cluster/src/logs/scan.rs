@@ -29,7 +29,8 @@ const REFUSED_TOKENS: [&str; 5] = [
 ];
 /// The words of a slow request, whatever its size and its result.
 const SLOW_REQUESTS: [&str; 2] = ["took too long", "request stats"];
-/// Refused tokens and slow requests are counted in windows of this many seconds, so that rare ones never add up.
+/// Refused tokens and slow requests are counted in windows of this many seconds, so that rare ones
+/// never add up.
 const FLOOD_WINDOW: i64 = 600;
 /// The programs in which etcd runs.
 const HOSTS: [&str; 3] = ["etcd", "k3s", "rke2"];
@@ -54,8 +55,8 @@ impl LogOutput {
             let Some(entry) = self.own_entry(line) else {
                 continue;
             };
-            // These lines have no timestamp, so take it from the skipped lines. With a stale time, those lines
-            // would count as another start.
+            // These lines have no timestamp, so take it from the skipped lines. With a stale time,
+            // those lines would count as another start.
             if entry.is_crash() || entry.origin == Origin::System {
                 let skipped = untimed.len() - from_line;
                 self.advance_past(untimed.get(..skipped).unwrap_or_default(), parts);
@@ -77,7 +78,8 @@ impl LogOutput {
         }
     }
 
-    /// Whether etcd itself has logged anything. The prefix of a collector is no proof, because a start script gets the same one.
+    /// Whether etcd itself has logged anything. The prefix of a collector is no proof, because a
+    /// start script gets the same one.
     fn has_sign_of_etcd(&self) -> bool {
         self.has_own_time || !self.events.is_empty()
     }
@@ -118,7 +120,8 @@ impl LogOutput {
 
     /// Updates the current time and the member's IDs from any line.
     fn advance(&mut self, entry: &Entry<'_>) {
-        // `--log-level warn` hides starts, so infer a restart from a line that comes after the process ended.
+        // `--log-level warn` hides starts, so infer a restart from a line that comes after the
+        // process ended.
         let is_after = |event, seconds| {
             let tally: Option<&Tally> = self.get(event);
             tally.is_some_and(|it| it.is_older(seconds, entry.time))
@@ -200,8 +203,8 @@ impl LogOutput {
                 self.note(LogEvent::BadFlags, entry);
                 self.note(LogEvent::Fatal, entry);
             }
-            // While etcd runs, ignore this unless it is about the main process, because a helper such as a reload command can
-            // fail too.
+            // While etcd runs, ignore this unless it is about the main process, because a helper
+            // such as a reload command can fail too.
             Some(LogEvent::NotLaunched)
                 if self.has(LogEvent::Ready)
                     && !self.has(LogEvent::Stop)
@@ -211,8 +214,8 @@ impl LogOutput {
                 self.note(LogEvent::NotLaunched, entry);
                 self.note(LogEvent::Fatal, entry);
             }
-            // An unknown flag makes etcd exit before it logs anything. Unless the collector names etcd, only the
-            // usage text shows that the line is etcd's.
+            // An unknown flag makes etcd exit before it logs anything. Unless the collector names
+            // etcd, only the usage text shows that the line is etcd's.
             Some(LogEvent::UnknownFlag) if entry.origin == Origin::Name => {
                 self.restart();
                 self.note(LogEvent::UnknownFlag, entry);
@@ -289,7 +292,8 @@ impl LogOutput {
         }
     }
 
-    /// Follows a crash's stack trace, which shows which program crashed and which kind of file it was reading.
+    /// Follows a crash's stack trace, which shows which program crashed and which kind of file it
+    /// was reading.
     fn follow_crash(&mut self, entry: &Entry<'_>) {
         let is_ready = self.has(LogEvent::Ready);
         let Some(mut crash) = self.crash.take() else {
@@ -326,8 +330,8 @@ impl LogOutput {
         }
     }
 
-    /// Counts a line that matters only if it is frequent, and keeps the fullest recent window as the event. The line's text is
-    /// not kept, because it can contain a token or a value.
+    /// Counts a line that matters only if it is frequent, and keeps the fullest recent window as
+    /// the event. The line's text is not kept, because it can contain a token or a value.
     fn count_in_flood(&mut self, event: LogEvent) {
         let window = self.flood_windows.entry(event).or_default();
         if let (Some(first), Some(now)) = (window.first, self.end)
@@ -347,7 +351,8 @@ impl LogOutput {
             let is_blocked = self.was_defragmenting(seconds);
             let event = if is_blocked { LogEvent::Blocked } else { LogEvent::Delay };
             let tally = self.events.entry(event).or_default();
-            // Discard a few old delays, because isolated delays also happen in a healthy cluster and must not add up.
+            // Discard a few old delays, because isolated delays also happen in a healthy cluster
+            // and must not add up.
             if tally.is_older(CURRENT, self.end) && tally.count < 10 && self.lines > MAX_EXCERPT {
                 *tally = Tally::default();
             }
@@ -355,8 +360,8 @@ impl LogOutput {
         }
     }
 
-    /// Whether a defragmentation ran within the last `seconds`. A failed one logs no end, so its start counts
-    /// only for `RETRY` seconds.
+    /// Whether a defragmentation ran within the last `seconds`. A failed one logs no end, so its
+    /// start counts only for `RETRY` seconds.
     fn was_defragmenting(&self, seconds: f64) -> bool {
         let is_within = |event, seconds| {
             let tally: Option<&Tally> = self.get(event);
@@ -425,8 +430,8 @@ impl LogOutput {
                 self.note(event, entry);
             }
             LogEvent::Elected => {
-                // Forget outgoing transfers after an election, because only the leader sends its database, so
-                // the log will not show their outcome.
+                // Forget outgoing transfers after an election, because only the leader sends its
+                // database, so the log will not show their outcome.
                 self.transfers.retain(|to, _| to.is_none());
                 (self.events).retain(|it, _| !matches!(it, LogEvent::Campaign | LogEvent::Timeout))
             }
@@ -454,8 +459,8 @@ impl LogOutput {
                 }
                 self.note(event, entry);
             }
-            // Once etcd is running, ignore these unless the line is fatal. They probably come from another program or concern a
-            // client.
+            // Once etcd is running, ignore these unless the line is fatal. They probably come from
+            // another program or concern a client.
             LogEvent::Fatal
             | LogEvent::Denied
             | LogEvent::PortInUse
@@ -465,7 +470,8 @@ impl LogOutput {
                 if is_ready && entry.level != Level::Fatal => {}
             // Keep the first fatal line, because a panic repeats it without the reason.
             LogEvent::Fatal if self.has(LogEvent::Fatal) => {}
-            // Ignore rejections that do not mention a certificate, because clients and port scanners also cause them.
+            // Ignore rejections that do not mention a certificate, because clients and port
+            // scanners also cause them.
             LogEvent::Handshake if !entry.message.contains("certificate") => {}
             _ if event.is_failure() && !matches!(entry.level, Level::Fatal | Level::Unknown) => {
                 self.unexplained.add(entry);
@@ -486,7 +492,8 @@ impl LogOutput {
 
     fn count(&mut self, event: LogEvent, time: Option<i64>, amount: f64, text: &str) {
         self.events.entry(event).or_default().add(time, amount, text);
-        // Elections during startup are no incident, because a member that starts before its peers campaigns until they are up.
+        // Elections during startup are no incident, because a member that starts before its peers
+        // campaigns until they are up.
         let is_usual = event == LogEvent::Campaign && !self.has(LogEvent::Ready);
         // `add` has counted the refused connections already.
         if event != LogEvent::Handshake && !is_usual {

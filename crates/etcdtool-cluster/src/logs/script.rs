@@ -17,7 +17,8 @@ const BEFORE_SECRETS: [&str; 6] = ["passw", "passphrase", "token", "secret", "--
 
 /// Returns the last error in these lines, truncated where a secret could follow.
 pub(super) fn last_error(lines: &[u8]) -> Option<Tally> {
-    // Quote nothing from a binary file, because a snapshot that was given by mistake contains values.
+    // Quote nothing from a binary file, because a snapshot that was given by mistake contains
+    // values.
     if memchr(0, lines).is_some() {
         return None;
     }

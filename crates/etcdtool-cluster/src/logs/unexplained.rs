@@ -54,7 +54,8 @@ pub(super) fn without_secrets(message: &str) -> String {
     shown.chars().take(MAX_TEXT).collect()
 }
 
-/// Returns the key that groups similar messages. Words with digits are left out, because IDs, addresses and durations vary.
+/// Returns the key that groups similar messages. Words with digits are left out, because IDs,
+/// addresses and durations vary.
 pub(super) fn kind_of(message: &str) -> String {
     let words = message.split(' ');
     let words = words.filter(|word| !word.contains(|it: char| it.is_ascii_digit()));

@@ -11,7 +11,8 @@ const HELPERS: &[&str] = &[
 ];
 
 impl LogOutput {
-    /// Whether a systemd report is about this member. If the unit's name is inconclusive, records its exit in `ended_unit`.
+    /// Whether a systemd report is about this member. If the unit's name is inconclusive, records
+    /// its exit in `ended_unit`.
     pub(super) fn is_about_own_unit(
         &mut self,
         report: &Entry<'_>,

@@ -33,11 +33,12 @@ impl Plan {
         Self::new(survey, change, member, None)
     }
 
-    /// Plans the learner for a replacement whose old member is gone or has another name. `waits` means that the user asked to
-    /// wait until etcd accepts the learner.
+    /// Plans the learner for a replacement whose old member is gone or has another name. `waits`
+    /// means that the user asked to wait until etcd accepts the learner.
     pub fn add_replacement(survey: Survey, name: &str, peer_urls: &[String], waits: bool) -> Self {
         let mut plan = Self::add(survey, name, peer_urls, true);
-        // Do not refuse because of members in an unknown state, since they may be unreachable only from this machine.
+        // Do not refuse because of members in an unknown state, since they may be unreachable only
+        // from this machine.
         let is_blocked = !plan.is_acceptable() && !plan.has_unknown_members();
         if is_blocked && !waits {
             plan.assessment.refusal.get_or_insert(Refusal::TooFewVoters);
@@ -50,7 +51,8 @@ impl Plan {
         let name = &self.member.name;
         let is_added = matches!(self.change, PlannedChange::AddVoter | PlannedChange::AddLearner);
         let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == *name;
-        // If the URL is also taken, the command is just being repeated, and etcd rejects that itself.
+        // If the URL is also taken, the command is just being repeated, and etcd rejects that
+        // itself.
         is_added && self.survey.members.iter().any(has_name) && self.check_peer_urls().is_ok()
     }
 
@@ -82,7 +84,8 @@ impl Plan {
         plan
     }
 
-    /// Plans a change of peer URLs. `unreachable` are the healthy voters that cannot be reached at their peer URLs.
+    /// Plans a change of peer URLs. `unreachable` are the healthy voters that cannot be reached at
+    /// their peer URLs.
     pub fn update(
         survey: Survey,
         member: PbMember,
@@ -105,15 +108,16 @@ impl Plan {
     fn needs_unreachable(&self, new_urls: &[String], unreachable: &[u64]) -> bool {
         let Assessment { before, after, .. } = self.assessment;
         let keeps_urls = self.member.peer_ur_ls.iter().all(|url| new_urls.contains(url));
-        // Do not refuse the update if the member's own peer URLs are unreachable, because then either the update corrects them,
-        // or this machine has no access to the peers.
+        // Do not refuse the update if the member's own peer URLs are unreachable, because then
+        // either the update corrects them, or this machine has no access to the peers.
         if keeps_urls || unreachable.contains(&self.member.id) {
             return false;
         }
         after.healthy < before.healthy && after.healthy < after.needed() + unreachable.len()
     }
 
-    /// Plans a promotion. `is_awaited` means that the command will wait for a learner that has not started.
+    /// Plans a promotion. `is_awaited` means that the command will wait for a learner that has not
+    /// started.
     pub fn promote(survey: Survey, member: PbMember, is_awaited: bool) -> Self {
         let mut plan = Self::new(survey, PlannedChange::Promote(member.id), member, None);
         let is_down = plan.assessment.warnings.contains(&Warning::LearnerDown);

@@ -1,4 +1,5 @@
-//! The sentences for a planned change of a member: its refusal, its warnings, and the text before a prompt.
+//! The sentences for a planned change of a member: its refusal, its warnings, and the text before a
+//! prompt.
 
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::Error;
@@ -98,7 +99,8 @@ impl Plan {
     pub fn advice(&self) -> Message {
         let problems = self.survey.members.iter().filter(|it| !it.is_healthy());
         let mut problems = problems.filter_map(|it| it.answer.as_ref().err());
-        // If the settings kept a member from being contacted, it may be healthy, so show that error's hint instead.
+        // If the settings kept a member from being contacted, it may be healthy, so show that
+        // error's hint instead.
         if let Some(hint) = problems.find(|it| it.is_untried()).and_then(Error::hint_message) {
             return hint.clone();
         }

@@ -43,8 +43,8 @@ impl TlsFiles {
     fn create(&self) -> anyhow::Result<()> {
         let authority = authority()?;
         folder::write_private(&self.authority, &authority.pem())?;
-        // The server certificate also needs client usage: members connect to each other, and etcd's gateway
-        // connects to its own server.
+        // The server certificate also needs client usage: members connect to each other, and etcd's
+        // gateway connects to its own server.
         let server = certificate("server", &["127.0.0.1", "::1", "localhost"], BOTH)?;
         sign(&server, &authority, &self.server_certificate, &self.server_key)?;
         let client = certificate("client", &[], &[ExtendedKeyUsagePurpose::ClientAuth])?;
@@ -66,8 +66,8 @@ fn authority() -> anyhow::Result<Authority> {
     Ok(CertifiedIssuer::self_signed(params, KeyPair::generate()?)?)
 }
 
-/// Builds certificate parameters without a common name, because etcd would use that as the user name of a client
-/// without a password.
+/// Builds certificate parameters without a common name, because etcd would use that as the user
+/// name of a client without a password.
 fn certificate(
     unit: &str,
     names: &[&str],

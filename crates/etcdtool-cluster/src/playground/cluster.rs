@@ -18,14 +18,16 @@ use super::readiness::Probe;
 use super::spec::Spec;
 use super::{auth, environment, log};
 
-/// How long to wait after SIGTERM before killing the members, which loses no acknowledged write. Waiting longer would not help: a
-/// leader spends 7 seconds trying to hand over to members that are also stopping.
+/// How long to wait after SIGTERM before killing the members, which loses no acknowledged write.
+/// Waiting longer would not help: a leader spends 7 seconds trying to hand over to members that are
+/// also stopping.
 const END_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// A running local cluster. Dropping it kills the members and removes a temporary folder.
 #[derive(Debug)]
 pub struct Cluster {
-    // Keep this field first, so that the members are killed before the folder that they write to is dropped.
+    // Keep this field first, so that the members are killed before the folder that they write to is
+    // dropped.
     processes: Processes,
     folder: Folder,
     members: Vec<Member>,
@@ -50,8 +52,8 @@ impl fmt::Display for Ended {
 }
 
 impl Cluster {
-    /// Starts the members, and waits until clients can use each of them. An [`Error`] in the result is for the user.
-    /// After a failure or if the future is dropped, nothing is left behind.
+    /// Starts the members, and waits until clients can use each of them. An [`Error`] in the result
+    /// is for the user. After a failure or if the future is dropped, nothing is left behind.
     pub async fn start(spec: &Spec) -> Result<Self> {
         Self::start_on(spec, |_| Ok(())).await
     }
@@ -62,8 +64,8 @@ impl Cluster {
         prepare: impl FnOnce(&[Member]) -> Result<()>,
     ) -> Result<Self> {
         let deadline = Instant::now() + spec.start_timeout;
-        // Start the first member alone. A new member first asks the others for an existing cluster, and if all start at once,
-        // none can answer, which costs up to 7 seconds.
+        // Start the first member alone. A new member first asks the others for an existing cluster,
+        // and if all start at once, none can answer, which costs up to 7 seconds.
         let mut cluster = Self::start_first(spec, prepare).await?;
         for index in 1..spec.size {
             cluster.spawn(index, spec)?;
@@ -168,8 +170,8 @@ impl Cluster {
         environment::variables(&self.endpoints(), self.tls.as_ref(), self.password.as_ref())
     }
 
-    /// Turns authentication on if the spec requires it, and waits until every member has applied that. `client` must not
-    /// log in.
+    /// Turns authentication on if the spec requires it, and waits until every member has applied
+    /// that. `client` must not log in.
     pub async fn enable_auth(&mut self, client: &mut etcd_client::AuthClient) -> Result<()> {
         if let Some(password) = &self.password {
             let enabled = auth::enable(client, password).await;

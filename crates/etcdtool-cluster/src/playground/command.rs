@@ -9,8 +9,8 @@ use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
 use super::cluster::Cluster;
 use super::environment::{CONNECTION, PREFIXES, pid_variable};
 
-/// Runs a command with the environment of the cluster. Returns its exit code, or 128 + the number of the signal that ended
-/// it.
+/// Runs a command with the environment of the cluster. Returns its exit code, or 128 + the number
+/// of the signal that ended it.
 pub async fn run_command(
     cluster: &Cluster,
     command: &[OsString],

@@ -33,8 +33,8 @@ pub(super) const CONNECTION: [&str; 22] = [
     "API",
 ];
 
-/// The name of the variable that holds a member's process ID. It avoids the prefixes of etcd, etcdctl and
-/// etcdtool, which warn about unknown variables.
+/// The name of the variable that holds a member's process ID. It avoids the prefixes of etcd,
+/// etcdctl and etcdtool, which warn about unknown variables.
 pub fn pid_variable(member: &str) -> String {
     format!("PLAYGROUND_{}_PID", member.to_uppercase())
 }

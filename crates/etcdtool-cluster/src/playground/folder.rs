@@ -31,12 +31,14 @@ pub(super) struct Folder {
     root: PathBuf,
     temporary: Option<TempDir>,
     lock: Option<File>,
-    /// Whether to keep the contents. False until a new cluster has started, so that a failed first start empties the folder.
+    /// Whether to keep the contents. False until a new cluster has started, so that a failed first
+    /// start empties the folder.
     is_kept: bool,
 }
 
 impl Folder {
-    /// Opens the folder, and returns the ports of its cluster. For a new cluster, chooses free ones.
+    /// Opens the folder, and returns the ports of its cluster. For a new cluster, chooses free
+    /// ones.
     pub(super) fn open(spec: &Spec) -> Result<(Self, Vec<Ports>)> {
         let Some(root) = &spec.data_dir else {
             let folder = tempfile::Builder::new().prefix("etcdtool-playground-").tempdir();

@@ -35,7 +35,8 @@ impl Member {
     /// The command that starts the member as one of `members`.
     pub(super) fn command(&self, members: &[Self], tls: Option<&TlsFiles>, spec: &Spec) -> Command {
         let mut command = bound_to_this_process(spec);
-        // Remove these variables: etcd would read `ETCD_` ones as flags, and the others may hold passwords.
+        // Remove these variables: etcd would read `ETCD_` ones as flags, and the others may hold
+        // passwords.
         for (name, _) in std::env::vars_os() {
             let prefixes = ["ETCD_", "ETCDTOOL_", "ETCDCTL_"];
             let text = name.to_string_lossy();
@@ -58,7 +59,8 @@ impl Member {
             &self.peer_url,
             "--initial-cluster",
             &cluster,
-            // Use a token that is unique on this machine, so that members of different clusters reject each other.
+            // Use a token that is unique on this machine, so that members of different clusters
+            // reject each other.
             "--initial-cluster-token",
             &format!("etcdtool-playground-{cluster}"),
             "--initial-cluster-state",
@@ -88,7 +90,8 @@ impl Member {
     }
 }
 
-/// Starts etcd through `etcdtool bound-to-parent`, so that it ends with this process, however that ends.
+/// Starts etcd through `etcdtool bound-to-parent`, so that it ends with this process, however that
+/// ends.
 fn bound_to_this_process(spec: &Spec) -> Command {
     match std::env::current_exe() {
         Ok(launcher) if cfg!(target_os = "linux") => {

@@ -15,8 +15,9 @@ pub(super) struct Ports {
     pub(super) peer: u16,
 }
 
-/// The range for the first port, halved so that the port is even. Lower ports belong to services. Higher ports are reserved by
-/// the tests or used for outgoing connections, and could be taken between the check and a member's start.
+/// The range for the first port, halved so that the port is even. Lower ports belong to services.
+/// Higher ports are reserved by the tests or used for outgoing connections, and could be taken
+/// between the check and a member's start.
 const SEARCH: std::ops::Range<u16> = 5_120..9_990;
 const MAX_ATTEMPTS: usize = 200;
 

@@ -24,7 +24,8 @@ impl Processes {
     pub(super) fn spawn(&mut self, index: usize, mut command: Command, log: &Path) -> Result<u32> {
         let log = File::create(log)?;
         command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
-        // Use a separate process group, so that the member does not receive Ctrl-C from the terminal.
+        // Use a separate process group, so that the member does not receive Ctrl-C from the
+        // terminal.
         #[cfg(unix)]
         command.process_group(0);
         let child = command.spawn().context("cannot run etcd")?;

@@ -19,7 +19,8 @@ use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 use super::certificates::TlsFiles;
 
 const INTERVAL: Duration = Duration::from_millis(25);
-/// The timeout for one probe. etcd delays its answer while it has no leader, so retrying is faster than waiting.
+/// The timeout for one probe. etcd delays its answer while it has no leader, so retrying is faster
+/// than waiting.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
 const ADDRESS: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 

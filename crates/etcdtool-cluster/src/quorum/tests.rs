@@ -1,7 +1,7 @@
 use super::*;
 
-/// One letter per member, whose ID is its position: V is a healthy voter, v a voter that is down, L and l are learners. The
-/// first healthy voter leads.
+/// One letter per member, whose ID is its position: V is a healthy voter, v a voter that is down, L
+/// and l are learners. The first healthy voter leads.
 fn peers(letters: &str) -> Vec<Peer> {
     let leader = letters.find('V');
     let peer = |(place, letter): (usize, char)| Peer {

@@ -31,7 +31,8 @@ pub struct SurvivorFiles {
     pub version: Option<Minor>,
     /// Index of the first log entry with a write that the database lacks.
     pub first_logged_write: Option<u64>,
-    /// Whether the log has membership changes that the database has not applied, so that `members` may be incomplete.
+    /// Whether the log has membership changes that the database has not applied, so that `members`
+    /// may be incomplete.
     pub has_logged_members: bool,
 }
 
@@ -72,8 +73,8 @@ impl SurvivorFiles {
                 log.last_index
             ));
         }
-        // etcd records a commit only with the next entry, so the database's applied index may be the only proof
-        // of the last commit.
+        // etcd records a commit only with the next entry, so the database's applied index may be
+        // the only proof of the last commit.
         let commit_index = log.commit_index.min(last_index).max(applied.index);
         let term_at = |index: u64| {
             let stored = applied.term.filter(|_| index == applied.index);
@@ -178,7 +179,8 @@ fn read_database(
     snapshot.inspect(Verify::PagesRead, read)?.sound()
 }
 
-/// Returns the index of the last usable log entry, and the reason if later entries may exist but cannot be used.
+/// Returns the index of the last usable log entry, and the reason if later entries may exist but
+/// cannot be used.
 fn usable_end(log: &LogContent, applied: &Applied) -> (u64, Option<String>) {
     let index = applied.index;
     let terms = log.term_of(index).zip(applied.term);
@@ -240,7 +242,8 @@ fn add_writes(
     Ok(first)
 }
 
-/// Describes a request in words. Returns `None` if it changes no keys, leases, alarms, users or roles.
+/// Describes a request in words. Returns `None` if it changes no keys, leases, alarms, users or
+/// roles.
 fn describe(request: &[u8]) -> Option<String> {
     let Some(request) = Request::decode(request) else {
         return Some("an unknown request".to_owned());

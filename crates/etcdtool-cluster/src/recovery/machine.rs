@@ -9,14 +9,16 @@ pub fn settings_file() -> Option<&'static Path> {
     SETTINGS_FILES.into_iter().map(Path::new).find(|it| it.is_file())
 }
 
-/// The user and group that own a member's files. Names are preferred, because numeric IDs differ between machines.
+/// The user and group that own a member's files. Names are preferred, because numeric IDs differ
+/// between machines.
 pub struct Owner {
     pub user: String,
     group: String,
 }
 
 impl Owner {
-    /// Returns the owner of the data, but only if this process runs as root and the data belongs to another user.
+    /// Returns the owner of the data, but only if this process runs as root and the data belongs to
+    /// another user.
     #[cfg(unix)]
     pub fn of(data_dir: &Path) -> Option<Self> {
         use std::os::unix::fs::MetadataExt;

@@ -1,5 +1,5 @@
-//! Looks for members that are still running. Getting no response proves nothing, because a member may be
-//! unreachable only from this machine.
+//! Looks for members that are still running. Getting no response proves nothing, because a member
+//! may be unreachable only from this machine.
 
 use etcd_client::proto::PbMember;
 use etcd_files::Member;
@@ -24,8 +24,8 @@ pub enum Sighting {
     Silent(String, String),
 }
 
-/// Tries a read at the `given` endpoints and at the client URLs of the `others`. Also probes their peer URLs, because a member
-/// may advertise only `localhost` to clients.
+/// Tries a read at the `given` endpoints and at the client URLs of the `others`. Also probes their
+/// peer URLs, because a member may advertise only `localhost` to clients.
 pub async fn look_for_members<'a>(
     given: &[Endpoint],
     others: impl Iterator<Item = &'a Member>,
@@ -87,7 +87,8 @@ async fn ask_clients(
     let deadline = Deadline::after(connector.command_timeout());
     let answers = connector.ask_each_within(deadline, &endpoints, read).await;
     let sightings = answers.into_iter().filter_map(|(endpoint, answer)| match answer {
-        // etcd checks the user only after a majority has confirmed the read, so `NoUser` also proves a quorum.
+        // etcd checks the user only after a majority has confirmed the read, so `NoUser` also
+        // proves a quorum.
         Err(error) if !error.is(ServerError::NoUser) => {
             let is_member = of_members.contains(&endpoint);
             let sighting = if is_member { Sighting::Member } else { Sighting::Server };

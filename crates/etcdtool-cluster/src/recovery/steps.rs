@@ -36,7 +36,8 @@ pub struct Site<'a> {
     pub new: (&'a Member, Directories<'a>),
     /// The survivor as the old cluster lists it.
     pub old: (Option<&'a Member>, Directories<'a>),
-    /// The other old members that have a name. Their directories are assumed to be laid out like the survivor's.
+    /// The other old members that have a name. Their directories are assumed to be laid out like
+    /// the survivor's.
     pub others: &'a [Member],
     pub flags: &'a ConnectionFlags,
 }
@@ -91,7 +92,8 @@ impl Site<'_> {
         ]
     }
 
-    /// Returns the other members with their directories. Learners come last, because etcd accepts only one at a time.
+    /// Returns the other members with their directories. Learners come last, because etcd accepts
+    /// only one at a time.
     fn others(&self) -> impl Iterator<Item = (&Member, PathBuf, Option<PathBuf>)> {
         let mut others = Vec::from_iter(self.others);
         others.sort_by_key(|member| (member.is_learner, &member.name));
@@ -102,7 +104,8 @@ impl Site<'_> {
         })
     }
 
-    /// Returns one command per machine. `settings` is this machine's environment file, if etcd runs as a service here.
+    /// Returns one command per machine. `settings` is this machine's environment file, if etcd runs
+    /// as a service here.
     pub fn service_steps(&self, settings: Option<&Path>, owner: Option<&Owner>) -> Vec<Step> {
         let mut steps = if settings.is_some() && self.is_in_place() {
             vec![Step::new(self.new.0, "start it", START_SERVICE.to_owned())]
@@ -130,7 +133,8 @@ impl Site<'_> {
         steps
     }
 
-    /// Returns the commands for running etcd by hand, without a settings file. etcd runs as `owner`, if given.
+    /// Returns the commands for running etcd by hand, without a settings file. etcd runs as
+    /// `owner`, if given.
     pub fn steps(&self, owner: Option<&Owner>) -> Vec<Step> {
         let (mut steps, flags) = (Vec::from(self.start_by_hand(owner)), self.flags);
         let mut urls = peer_urls(self.new.0);
@@ -166,14 +170,16 @@ impl Site<'_> {
 
     fn set_aside(&self, member: &Member, data_dir: &Path, wal_dir: Option<&Path>) -> String {
         let set_aside = self.on_new("member set-aside").arg(format!("{:x}", member.id));
-        // Pass --force, because the old data has another cluster ID and would fail the comparison of writes.
+        // Pass --force, because the old data has another cluster ID and would fail the comparison
+        // of writes.
         let set_aside =
             with_directories(set_aside, data_dir, wal_dir).words("--force").render(self.flags);
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
         let old_data = word(&data_dir.join("member"));
         match wal_dir.map(word) {
             None => format!("[ ! -d {old_data} ] || {set_aside}"),
-            // Move a leftover log even without `member/`, because etcd would resume the old cluster from the log alone.
+            // Move a leftover log even without `member/`, because etcd would resume the old cluster
+            // from the log alone.
             Some(wal) => format!(
                 "[ ! -d {old_data} ] && [ ! -e \"$(ls {wal}/*.wal 2>/dev/null | head -n 1)\" ] || {{ mkdir -p {old_data} && {set_aside}; }}"
             ),
@@ -189,7 +195,8 @@ fn with_directories(command: Suggestion, data_dir: &Path, wal_dir: Option<&Path>
     })
 }
 
-/// Replaces an unspecified host such as `0.0.0.0`, which would lead to the client's own machine, with the host of a peer URL.
+/// Replaces an unspecified host such as `0.0.0.0`, which would lead to the client's own machine,
+/// with the host of a peer URL.
 fn with_known_host(url: &str, peer_urls: &[String]) -> String {
     let peer = peer_urls.iter().find_map(|url| MemberUrl::parse(url));
     match (MemberUrl::parse(url), peer) {
@@ -209,7 +216,8 @@ fn peer_urls(member: &Member) -> Vec<String> {
     urls.map(|url| format!("{}={url}", member.name)).collect()
 }
 
-/// Adapts the survivor's path for another member, by replacing the name in each `NAME` or `NAME.SUFFIX` component.
+/// Adapts the survivor's path for another member, by replacing the name in each `NAME` or
+/// `NAME.SUFFIX` component.
 fn for_member(path: &Path, survivor: Option<&Member>, member: &Member) -> PathBuf {
     // These names appear in the standard paths on every machine, so do not replace them.
     let survivor = survivor.filter(|it| !["etcd", "default"].contains(&it.name.as_str()));

@@ -1,4 +1,5 @@
-//! Describes a stopped member's files, picks the best survivor, and decides how much of its log to apply.
+//! Describes a stopped member's files, picks the best survivor, and decides how much of its log to
+//! apply.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +8,8 @@ use etcdtool_client::base::{Suggestion, counted, message, printable};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Hex digits per entry checksum: enough to distinguish histories, but too few to confirm a guessed secret.
+/// Hex digits per entry checksum: enough to distinguish histories, but too few to confirm a guessed
+/// secret.
 pub(super) const CHECKSUM_DIGITS: usize = 2;
 
 /// A stopped member. Its JSON is read on other machines.
@@ -103,8 +105,9 @@ impl Survivor {
         index <= self.commit_index || index <= self.last_index && term_at(self) == term_at(other)
     }
 
-    /// Whether the two members have conflicting histories. This can happen under one cluster ID after `--force-new-cluster`, or
-    /// after members without data have bootstrapped the cluster again.
+    /// Whether the two members have conflicting histories. This can happen under one cluster ID
+    /// after `--force-new-cluster`, or after members without data have bootstrapped the cluster
+    /// again.
     fn contradicts(&self, other: &Self) -> bool {
         let Some(ahead) = self.commit_index.checked_sub(other.commit_index) else {
             return other.contradicts(self);
@@ -146,9 +149,9 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
 
 /// Picks the survivor with the most complete history, or the first one in a tie.
 ///
-/// This follows raft's election rule: highest term, then longest log. But a later term can also come from a leader whose entries
-/// were dropped, so it matters more that a survivor has every entry that any survivor recorded as committed. A member with a
-/// CORRUPT alarm comes last.
+/// This follows raft's election rule: highest term, then longest log. But a later term can also
+/// come from a leader whose entries were dropped, so it matters more that a survivor has every
+/// entry that any survivor recorded as committed. A member with a CORRUPT alarm comes last.
 pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
     let mut pairs = survivors.iter().zip(survivors.iter().skip(1));
     if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {

@@ -12,13 +12,15 @@ use serde::{Deserialize, Serialize};
 pub struct MemberStatus {
     /// The entry in the cluster's list of members.
     pub member: PbMember,
-    /// The member's status with an endpoint that is pinned to it, or the reason why it does not respond.
+    /// The member's status with an endpoint that is pinned to it, or the reason why it does not
+    /// respond.
     pub answer: Result<(Endpoint, PbStatusResponse)>,
     /// The endpoint at which the member has refused to return its status to this user.
     pub(super) refused_at: Option<Endpoint>,
     /// Whether the member appears to be up, if it does not respond here.
     pub presence: Presence,
-    /// Whether another member's metrics show that this member is down. `presence` is also `Down` without such evidence.
+    /// Whether another member's metrics show that this member is down. `presence` is also `Down`
+    /// without such evidence.
     pub is_confirmed_down: bool,
 }
 
@@ -29,7 +31,8 @@ pub enum Presence {
     /// Nothing shows that the member runs.
     #[default]
     Down,
-    /// The member may run: it is connected to a member that responds, or the quorum needs one of the unreached members.
+    /// The member may run: it is connected to a member that responds, or the quorum needs one of
+    /// the unreached members.
     Unknown,
     /// The member exchanges heartbeats with a member that responds.
     Up,
@@ -78,8 +81,8 @@ impl MemberStatus {
         !self.member.client_ur_ls.is_empty() && self.endpoint().is_err()
     }
 
-    /// Whether no connection to the member could be made. If the member accepts connections but does not respond, the address is
-    /// not the problem.
+    /// Whether no connection to the member could be made. If the member accepts connections but
+    /// does not respond, the address is not the problem.
     pub(super) fn is_unreached(&self) -> bool {
         self.is_missing() && self.answer.as_ref().is_err_and(Error::is_unconnected)
     }

@@ -26,24 +26,27 @@ use crate::alarms::{Alarm, alarms};
 use crate::naming;
 use crate::quorum::{Peer, Quorum};
 
-/// The first fixed patches. Older versions list a learner as a voter after its peer URLs are updated, although
-/// raft still treats it as a learner.
+/// The first fixed patches. Older versions list a learner as a voter after its peer URLs are
+/// updated, although raft still treats it as a learner.
 const KEEPS_LEARNERS_SINCE: [[u32; 3]; 2] = [[3, 5, 31], [3, 6, 12]];
-/// The first patches that need only a quorum to add a member. Older versions need all voters to be connected.
+/// The first patches that need only a quorum to add a member. Older versions need all voters to be
+/// connected.
 const ADDS_WITH_QUORUM_SINCE: [[u32; 3]; 2] = [[3, 5, 30], [3, 6, 11]];
 const MAX_PEER_DIAL: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Debug)]
 pub struct Survey {
     pub header: Option<PbResponseHeader>,
-    /// The members in etcd's order. etcd's gRPC proxy lists only itself, and appears here as an unreachable member.
+    /// The members in etcd's order. etcd's gRPC proxy lists only itself, and appears here as an
+    /// unreachable member.
     pub members: Vec<MemberStatus>,
     /// The given endpoints that belong to other clusters.
     pub other_clusters: Vec<Endpoint>,
     /// The given endpoints that respond with the IDs of a member, but may be another server.
     pub twins: Vec<Twins>,
-    /// The given endpoints whose status request failed, with the errors. Omits `Kind::Refused` and errors reported for a member.
-    /// If one of these endpoints returned the member list, it is pinned to the cluster ID and member ID of that response.
+    /// The given endpoints whose status request failed, with the errors. Omits `Kind::Refused` and
+    /// errors reported for a member. If one of these endpoints returned the member list, it is
+    /// pinned to the cluster ID and member ID of that response.
     pub unanswered: Vec<(Endpoint, Error)>,
     /// The member that has answered through the gRPC proxy, if that has listed the members.
     pub behind_proxy: Option<MemberStatus>,
@@ -54,14 +57,15 @@ pub struct Survey {
 }
 
 impl Survey {
-    /// Lists the members as the leader knows them, and queries each at its client URLs and at --endpoints: advertised URLs
-    /// may be unreachable from here.
+    /// Lists the members as the leader knows them, and queries each at its client URLs and at
+    /// --endpoints: advertised URLs may be unreachable from here.
     pub async fn of(connector: &Connector, deadline: Deadline) -> Result<Self> {
         let survey = Self::query(connector, deadline, true).await?;
         Ok(survey.warn_of_copies(connector))
     }
 
-    /// Like `of`, but fails if --endpoints belong to several clusters, because a change could then hit any of them.
+    /// Like `of`, but fails if --endpoints belong to several clusters, because a change could then
+    /// hit any of them.
     pub async fn before_change(connector: &Connector, deadline: Deadline) -> Result<Self> {
         let survey = Self::of(connector, deadline).await?;
         if survey.other_clusters.is_empty() {
@@ -77,13 +81,14 @@ impl Survey {
         Ok(survey.warn_of_copies(connector))
     }
 
-    /// Like `without_leader`, but leaves it to the caller to report separate servers with the same IDs.
+    /// Like `without_leader`, but leaves it to the caller to report separate servers with the same
+    /// IDs.
     pub(crate) async fn for_findings(connector: &Connector, deadline: Deadline) -> Result<Self> {
         Self::query(connector, deadline, false).await
     }
 
-    /// Queries the members that `lister` has listed. Each of the three steps gives up after `step_timeout`, so [`Presence::Down`] can
-    /// also mean that the time was too short.
+    /// Queries the members that `lister` has listed. Each of the three steps gives up after
+    /// `step_timeout`, so [`Presence::Down`] can also mean that the time was too short.
     pub async fn brief(
         listed: PbMemberListResponse,
         lister: Option<&str>,
@@ -165,7 +170,8 @@ impl Survey {
         })
     }
 
-    /// Finds the status of each listed member among the responses of the endpoints. `lister` has returned the list.
+    /// Finds the status of each listed member among the responses of the endpoints. `lister` has
+    /// returned the list.
     pub fn new(
         listed: PbMemberListResponse,
         answers: &[(Endpoint, Result<PbStatusResponse>)],
@@ -189,7 +195,8 @@ impl Survey {
         }
     }
 
-    /// Looks for unresponsive members at the shared endpoints, then asks another member about any that are still missing.
+    /// Looks for unresponsive members at the shared endpoints, then asks another member about any
+    /// that are still missing.
     pub async fn complete(&mut self, connector: &Connector, deadline: Deadline) {
         if self.behind_proxy.is_some() {
             return;
@@ -202,8 +209,9 @@ impl Survey {
         self.has_unseen_quorum = presence::find(&mut self.members, connector, limit).await;
     }
 
-    /// Finds endpoints that respond with the same IDs. `answers` is the value passed to [`Self::new`]. Only given endpoints
-    /// count, because a member that advertises `localhost` can have a twin on this machine that no client uses.
+    /// Finds endpoints that respond with the same IDs. `answers` is the value passed to
+    /// [`Self::new`]. Only given endpoints count, because a member that advertises `localhost` can
+    /// have a twin on this machine that no client uses.
     pub async fn find_twins(
         &mut self,
         answers: &[(Endpoint, Result<PbStatusResponse>)],
@@ -228,8 +236,8 @@ impl Survey {
         self.twins.iter().filter(|it| it.are_separate)
     }
 
-    /// Returns the healthy voters whose peer URLs are all unreachable from here. A single voter with this problem keeps working,
-    /// because it opens the connections to the others itself.
+    /// Returns the healthy voters whose peer URLs are all unreachable from here. A single voter
+    /// with this problem keeps working, because it opens the connections to the others itself.
     pub async fn unreachable_peers(&self, connector: &Connector) -> Vec<u64> {
         // Leaves time for the change itself if a firewall drops the packets.
         let time = connector.deadline().left().unwrap_or(connector.command_timeout()) / 4;
@@ -260,7 +268,8 @@ impl Survey {
         found.ok_or_else(|| Error::failed("the member is gone"))
     }
 
-    /// The member to change. Through the gRPC proxy only its ID is known, and the server decides whether it is a learner.
+    /// The member to change. Through the gRPC proxy only its ID is known, and the server decides
+    /// whether it is a learner.
     pub fn member_to_change(&self, text: &str) -> Result<PbMember> {
         match u64::from_str_radix(hex_digits(text), 16) {
             Ok(id) if self.behind_proxy.is_some() => {
@@ -338,8 +347,9 @@ impl Survey {
         members.find(|it| it.member.id == latest.leader)
     }
 
-    /// Returns the members for the quorum check before changing member `changed`. If the quorum depends on members in an unknown
-    /// state, assumes the worst case: that `changed` is one of them.
+    /// Returns the members for the quorum check before changing member `changed`. If the quorum
+    /// depends on members in an unknown state, assumes the worst case: that `changed` is one of
+    /// them.
     pub fn peers(&self, changed: u64) -> Vec<Peer> {
         let leader = self.leader().map(|it| it.member.id);
         let peer = |it: &MemberStatus| Peer {
@@ -363,8 +373,9 @@ impl Survey {
     }
 }
 
-/// Returns the timeout for one step: half of the remaining time, or half of the full timeout if the deadline is soft. This leaves
-/// time for the next step and for the change itself if a member does not respond.
+/// Returns the timeout for one step: half of the remaining time, or half of the full timeout if the
+/// deadline is soft. This leaves time for the next step and for the change itself if a member does
+/// not respond.
 fn time_for_step(deadline: Deadline) -> Duration {
     let left = deadline.left().filter(|_| !deadline.is_soft());
     left.unwrap_or(deadline.allowed()) / 2

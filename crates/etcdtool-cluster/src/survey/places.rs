@@ -1,5 +1,6 @@
-//! Decides which address leads to which member. Only the IDs in a response can show this, because advertised addresses may belong
-//! to a load balancer, be the same for all members, or be unreachable from here.
+//! Decides which address leads to which member. Only the IDs in a response can show this, because
+//! advertised addresses may belong to a load balancer, be the same for all members, or be
+//! unreachable from here.
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
 use etcdtool_client::base::error::{Error, Kind, Result};
@@ -10,8 +11,8 @@ use super::{MemberStatus, Presence, Survey};
 
 pub(super) const HIDDEN: &str = "the endpoint is etcd's gRPC proxy, which hides the members";
 pub(super) const HIDDEN_HINT: &str = "set --endpoints to the addresses of the members";
-/// The beginning of the error for a member at whose address another cluster responds. Saved reports have only this text, so
-/// `diagnose` searches for it.
+/// The beginning of the error for a member at whose address another cluster responds. Saved reports
+/// have only this text, so `diagnose` searches for it.
 pub(crate) const OTHER_CLUSTER: &str = "a member of another cluster";
 
 type Answer = (Endpoint, Result<PbStatusResponse>);
@@ -46,8 +47,8 @@ impl<'a> Places<'a> {
             let status = answer.as_ref().ok().filter(|it| self.is_from(it, member))?;
             Some((endpoint.for_member(id), status.clone()))
         });
-        // With a single member, prefer the given endpoint, because default settings give the same IDs and
-        // address on every machine.
+        // With a single member, prefer the given endpoint, because default settings give the same
+        // IDs and address on every machine.
         let has_others = self.list.members.len() > 1;
         let best = answers.min_by_key(|(at, _)| has_others && !self.is_own(at, member));
         if let Some(answer) = best {
@@ -74,7 +75,8 @@ impl<'a> Places<'a> {
         MemberStatus { refused_at, ..MemberStatus::new(member.clone(), Err(error)) }
     }
 
-    /// Any member that has answered through the gRPC proxy at `lister`. The next request may reach another one.
+    /// Any member that has answered through the gRPC proxy at `lister`. The next request may reach
+    /// another one.
     pub(super) fn behind_proxy(&self, lister: Option<&str>) -> MemberStatus {
         let mut answers = self.answers.iter();
         let answer = answers.find(|(at, _)| lister.is_none_or(|it| it == at.as_str()));
@@ -90,8 +92,8 @@ impl<'a> Places<'a> {
         }
     }
 
-    /// Returns the working addresses that are not known to belong to a single member. `lister` is an address at
-    /// which the cluster has already answered.
+    /// Returns the working addresses that are not known to belong to a single member. `lister` is
+    /// an address at which the cluster has already answered.
     pub(super) fn shared(&self, lister: Option<&str>) -> Vec<Endpoint> {
         let mut shared: Vec<Endpoint> = Vec::new();
         for (endpoint, answer) in self.answers {
@@ -113,7 +115,8 @@ impl<'a> Places<'a> {
 
     fn is_from(&self, status: &PbStatusResponse, member: &PbMember) -> bool {
         let is_member = status.header.is_some_and(|it| it.member_id == member.id);
-        // If the user may not list the members, the list is built from the statuses and has no header.
+        // If the user may not list the members, the list is built from the statuses and has no
+        // header.
         let cluster = self.list.header.as_ref();
         is_member && (cluster.is_none() || !is_of_other_cluster(status, cluster))
     }
@@ -153,8 +156,9 @@ pub fn client_urls(member: &PbMember, connector: &Connector) -> impl Iterator<It
     urls.filter_map(|url| map.reach(url).ok())
 }
 
-/// Returns the client URLs of all listed members, each pinned to its member. A member that advertises no address of its own gets
-/// the endpoint at which it responds instead, if there is one.
+/// Returns the client URLs of all listed members, each pinned to its member. A member that
+/// advertises no address of its own gets the endpoint at which it responds instead, if there is
+/// one.
 pub async fn endpoints_of_members(
     list: &PbMemberListResponse,
     connector: &Connector,

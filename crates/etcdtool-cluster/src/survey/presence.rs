@@ -1,5 +1,5 @@
-//! Distinguishes a member that is down from one that is only unreachable from here, by checking whether another member receives
-//! its messages.
+//! Distinguishes a member that is down from one that is only unreachable from here, by checking
+//! whether another member receives its messages.
 
 use std::time::Duration;
 
@@ -12,7 +12,8 @@ use super::{MemberStatus, Presence, client_urls};
 use crate::metrics::Sample;
 use crate::quorum::majority;
 
-/// The metric that shows heartbeats, which the leader exchanges with every other member ten times per second by default.
+/// The metric that shows heartbeats, which the leader exchanges with every other member ten times
+/// per second by default.
 const RECEIVED: &str = "etcd_network_peer_received_bytes_total";
 /// This metric can only show that a connection is closed, because it stays 1 for a frozen member.
 const CONNECTED: &str = "etcd_network_active_peers";
@@ -20,7 +21,8 @@ const CONNECTED: &str = "etcd_network_active_peers";
 const MAX_SILENCE: Duration = Duration::from_secs(1);
 const PAUSE: Duration = Duration::from_millis(120);
 
-/// Sets the presence of the members that are not reached. Returns whether the cluster has a quorum although too few voters respond.
+/// Sets the presence of the members that are not reached. Returns whether the cluster has a quorum
+/// although too few voters respond.
 pub(super) async fn find(
     members: &mut [MemberStatus],
     connector: &Connector,
@@ -57,7 +59,8 @@ pub(super) async fn find(
     let found = found.ok().filter(|found| !has_quorum || explains_quorum(found));
     let is_measured = found.is_some();
     let found = found.unwrap_or_else(|| vec![without_metrics; ids.len()]);
-    // Suggest a single --endpoint-map for all members, because only the last of repeated flags counts.
+    // Suggest a single --endpoint-map for all members, because only the last of repeated flags
+    // counts.
     let missing = members.iter().filter(|it| it.is_unreached()).zip(&found);
     let pairs = missing
         .filter(|(_, presence)| **presence != Presence::Down)

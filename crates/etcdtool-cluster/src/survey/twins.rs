@@ -1,8 +1,9 @@
 //! Distinguishes two addresses of one server from two servers with the same IDs.
 //!
-//! The IDs depend only on the initial peer URLs and the token, so the same restore on two machines produces the same IDs. The
-//! test needs no write: it reads a counter that never decreases at one address, then at the other, then at the first again. If
-//! both lead to one server, the three values are in order, however busy it is.
+//! The IDs depend only on the initial peer URLs and the token, so the same restore on two machines
+//! produces the same IDs. The test needs no write: it reads a counter that never decreases at one
+//! address, then at the other, then at the first again. If both lead to one server, the three
+//! values are in order, however busy it is.
 
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
@@ -24,16 +25,16 @@ pub struct Twins {
 }
 
 impl Twins {
-    /// Compares two endpoints, and returns `None` if both lead to one server. Each must be pinned to its member, because the
-    /// address may be a load balancer.
+    /// Compares two endpoints, and returns `None` if both lead to one server. Each must be pinned
+    /// to its member, because the address may be a load balancer.
     pub async fn find(
         first: &Endpoint,
         other: &Endpoint,
         connector: &Connector,
         deadline: Deadline,
     ) -> Option<Self> {
-        // Each comparison sends up to six requests in a row, so allow the full timeout if the deadline is soft. With a hard
-        // deadline, leave time for the later steps.
+        // Each comparison sends up to six requests in a row, so allow the full timeout if the
+        // deadline is soft. With a hard deadline, leave time for the later steps.
         let limit = Deadline::after(if deadline.is_soft() {
             deadline.allowed()
         } else {
@@ -61,7 +62,8 @@ pub fn describe_copy(first: &str, other: &str) -> String {
     )
 }
 
-/// Whether the counters read through both connections can come from one server; `None` if they cannot be read.
+/// Whether the counters read through both connections can come from one server; `None` if they
+/// cannot be read.
 async fn is_in_order(
     [first, other]: &[Connection; 2],
     read: impl AsyncFn(&Connection) -> Option<[f64; 2]>,

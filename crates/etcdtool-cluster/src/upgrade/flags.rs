@@ -12,8 +12,8 @@ const V3_6: Minor = Minor::new(3, 6);
 const V3_7: Minor = Minor::new(3, 7);
 const V3_8: Minor = Minor::new(3, 8);
 
-/// Removed settings: the version that removed each, the setting, and what to do instead. A setting is a flag name, `NAME=VALUE`,
-/// or a prefix that ends with a hyphen.
+/// Removed settings: the version that removed each, the setting, and what to do instead. A setting
+/// is a flag name, `NAME=VALUE`, or a prefix that ends with a hyphen.
 const REMOVED: &[(Minor, &str, &str)] = &[
     (V3_5, "debug", "use --log-level=debug"),
     (V3_5, "experimental-backend-bbolt-freelist-type", "3.5 has it without 'experimental-'"),
@@ -55,7 +55,8 @@ impl Setting {
     }
 }
 
-/// Returns findings for settings that version `to` no longer accepts, and for sources that could not be searched.
+/// Returns findings for settings that version `to` no longer accepts, and for sources that could
+/// not be searched.
 pub fn removed_flags(sources: &[EtcdSettings], to: Minor) -> Vec<Finding> {
     let removed = REMOVED.iter().filter(|(version, ..)| *version <= to);
     let mut findings = Vec::new();

@@ -11,8 +11,8 @@ use crate::health::{
 const FIRST_PATCHES: &[(Minor, [u32; 3])] =
     &[(Minor::new(3, 6), [3, 5, 32]), (Minor::new(3, 7), [3, 6, 11])];
 
-/// Health checks whose warnings also block an upgrade: restarting another member could cost the quorum, a member's version is
-/// known only from its status, and a failed upgrade needs a backup.
+/// Health checks whose warnings also block an upgrade: restarting another member could cost the
+/// quorum, a member's version is known only from its status, and a failed upgrade needs a backup.
 const NEEDED: &[&str] = &["quorum", MEMBERS, "status", "raft_lag", BACKUPS];
 
 /// The versions of an upgrade.
@@ -28,8 +28,8 @@ pub struct Upgrade {
 }
 
 impl Upgrade {
-    /// An upgrade of this cluster to a version, by default to the next one. An upgrade in progress goes to the highest
-    /// version of a member. `None` if no member has returned its version.
+    /// An upgrade of this cluster to a version, by default to the next one. An upgrade in progress
+    /// goes to the highest version of a member. `None` if no member has returned its version.
     pub fn new(seen: &Observation, to: Option<Release>) -> Option<Self> {
         let versions = || members(seen).filter_map(|(_, status)| status.version.parse().ok());
         let (from, highest): (Minor, Minor) = (versions().min()?, versions().max()?);
@@ -137,7 +137,8 @@ fn learner(member: &Member) -> Option<Finding> {
     Some(finding.command(promote.words("--wait")))
 }
 
-/// Returns a critical finding if a downgrade is in progress. It may be intended, so the finding also explains how to finish it.
+/// Returns a critical finding if a downgrade is in progress. It may be intended, so the finding
+/// also explains how to finish it.
 fn downgrade(seen: &Observation) -> Option<Finding> {
     let target = members(seen).find_map(|(_, status)| status.downgrade_target.as_deref())?;
     let target: Minor = target.parse().ok()?;

@@ -11,7 +11,8 @@ const V2_DATA: &str = "v2_data";
 /// From this patch on, etcd 3.7 skips the v2 requests that etcd 3.5 has made itself.
 const SKIPS_OWN_REQUESTS_SINCE: u32 = 4;
 
-/// Returns findings for members that have v2 data, and for members whose files are not on this machine or cannot be read.
+/// Returns findings for members that have v2 data, and for members whose files are not on this
+/// machine or cannot be read.
 pub fn v2_data(seen: &Observation, local: &[LocalMember], upgrade: Upgrade) -> Vec<Finding> {
     let to = upgrade.to;
     let is_3_7 = to == Minor::new(3, 7);
@@ -29,7 +30,8 @@ pub fn v2_data(seen: &Observation, local: &[LocalMember], upgrade: Upgrade) -> V
         () if skips_own => data.in_log,
         () => data.has_requests,
     };
-    // etcd 3.6 writes no v2 entries, so a member that has since taken a raft snapshot no longer has any.
+    // etcd 3.6 writes no v2 entries, so a member that has since taken a raft snapshot no longer has
+    // any.
     let has_new_log = |member: &Member| {
         let metrics = member.metrics.as_ref().ok();
         is_3_7 && metrics.and_then(|it| it.raft_snapshots) > Some(0.0)

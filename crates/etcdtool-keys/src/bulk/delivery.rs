@@ -1,4 +1,5 @@
-//! Sends one transaction. If the servers refuse it, it is split to find the entries that they refuse.
+//! Sends one transaction. If the servers refuse it, it is split to find the entries that they
+//! refuse.
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -26,7 +27,8 @@ const INVALID_ENTRY: [ServerError; 4] = [
     ServerError::DuplicateKey,
 ];
 
-/// The estimated transaction limits. Servers do not report their limits, so they are learned from refusals.
+/// The estimated transaction limits. Servers do not report their limits, so they are learned from
+/// refusals.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Limits {
     operations: usize,
@@ -111,7 +113,8 @@ impl Delivery {
         Ok(())
     }
 
-    /// Retries the batch until there is a response or a permanent error. Sets `may_be_written` if a response was lost.
+    /// Retries the batch until there is a response or a permanent error. Sets `may_be_written` if a
+    /// response was lost.
     async fn deliver(
         &self,
         batch: &Batch,
@@ -127,12 +130,14 @@ impl Delivery {
             let shown = Error::from(error.clone());
             let is_unreachable = shown.kind() == Kind::Unreachable;
             let is_late = self.give_up_after.is_some_and(|time| start.elapsed() >= time);
-            // After a lost response, ignore a stop and keep retrying, to learn whether the write was applied.
+            // After a lost response, ignore a stop and keep retrying, to learn whether the write
+            // was applied.
             let is_stopped = is_unreachable
                 && lost.is_none()
                 && self.stop.as_ref().is_some_and(|stop| *stop.borrow());
             if is_late || is_stopped || !self.is_transient(&error, &shown) {
-                // If the retry could not be sent, the outcome is still unknown, so return the earlier error.
+                // If the retry could not be sent, the outcome is still unknown, so return the
+                // earlier error.
                 return Err(lost.filter(|_| is_unreachable).unwrap_or(error));
             }
             if shown.kind() == Kind::OutcomeUnknown {

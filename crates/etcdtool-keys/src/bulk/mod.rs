@@ -17,8 +17,8 @@ use tokio::time::{Instant, sleep_until};
 
 use self::delivery::{Delivered, Delivery, Limits};
 
-/// The maximum total size of concurrent transactions, in bytes. Enough for any network; note that each transaction is in memory
-/// twice, once for sending and once for retries.
+/// The maximum total size of concurrent transactions, in bytes. Enough for any network; note that
+/// each transaction is in memory twice, once for sending and once for retries.
 const MAX_BYTES_IN_FLIGHT: usize = 4 << 20;
 
 /// Set to true to end long work early.
@@ -32,7 +32,8 @@ pub struct BulkOptions {
     pub max_entries: Option<usize>,
     /// The maximum number of entries per second.
     pub rate: Option<u32>,
-    /// Whether to retry a transaction whose response was lost. Otherwise a lost response is an error.
+    /// Whether to retry a transaction whose response was lost. Otherwise a lost response is an
+    /// error.
     pub repeats_lost: bool,
     /// Maximum time to wait for an unreachable member; none for no limit.
     pub give_up_after: Option<Duration>,
@@ -78,16 +79,18 @@ pub enum WriteResult {
     Written(i64),
     /// A condition does not hold.
     Unmet {
-        /// Whether the response to an earlier attempt was lost, so that the attempt may have been applied.
+        /// Whether the response to an earlier attempt was lost, so that the attempt may have been
+        /// applied.
         may_be_written: bool,
     },
     Refused(Box<Error>),
 }
 
-/// Batches entries into concurrent transactions. Each entry has a tag, which is returned with its result.
+/// Batches entries into concurrent transactions. Each entry has a tag, which is returned with its
+/// result.
 ///
-/// Entries with a common key are written in their order, others in any order. If the writer is dropped before
-/// [`BulkWriter::finish`], the results of the last entries are unknown.
+/// Entries with a common key are written in their order, others in any order. If the writer is
+/// dropped before [`BulkWriter::finish`], the results of the last entries are unknown.
 pub struct BulkWriter<T> {
     connection: Connection,
     options: BulkOptions,
@@ -120,7 +123,8 @@ impl<T> Transaction<T> {
 impl<T: Send + 'static> BulkWriter<T> {
     /// The connection must have no deadline: each transaction has the command timeout.
     pub fn new(connection: Connection, options: BulkOptions) -> Self {
-        // With a rate limit, cap each transaction at a quarter second's worth of entries, so that the command can stop quickly.
+        // With a rate limit, cap each transaction at a quarter second's worth of entries, so that
+        // the command can stop quickly.
         let of_rate = options.rate.map(|rate| (rate as usize / 4).max(1));
         let max_entries = options.max_entries.into_iter().chain(of_rate).min();
         Self {
@@ -234,7 +238,8 @@ impl<T: Send + 'static> BulkWriter<T> {
     }
 
     fn must_wait(&self, bytes: usize) -> bool {
-        // Send one transaction at a time until the servers have accepted one at the current limits, which are only estimates.
+        // Send one transaction at a time until the servers have accepted one at the current limits,
+        // which are only estimates.
         let most = if self.limits().are_confirmed() { self.options.in_flight.max(1) } else { 1 };
         let count = self.in_flight.len();
         count >= most || count > 0 && self.bytes_in_flight + bytes > MAX_BYTES_IN_FLIGHT

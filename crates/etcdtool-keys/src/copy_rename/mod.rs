@@ -22,7 +22,8 @@ use crate::{PrefixRewrite, SortedKeys, at_revision, count_keys};
 pub struct CopyRequest {
     pub source: Connection,
     pub destination: Connection,
-    /// Whether source and destination are the same cluster. If not, leases are dropped, because they do not exist there.
+    /// Whether source and destination are the same cluster. If not, leases are dropped, because
+    /// they do not exist there.
     pub is_one_cluster: bool,
     pub rewrite: PrefixRewrite,
     /// Whether `rewrite` holds exact key names instead of prefixes.
@@ -59,7 +60,8 @@ impl CopyRequest {
 pub struct CopyOptions<'a> {
     /// Whether to keep keys that already exist at the destination.
     pub if_absent: bool,
-    /// The destination revision at which the user confirmed. Keys written after it are not overwritten.
+    /// The destination revision at which the user confirmed. Keys written after it are not
+    /// overwritten.
     pub confirmed_at: Option<i64>,
     pub is_dry_run: bool,
     pub stop: &'a Stop,
@@ -74,7 +76,8 @@ pub struct CopyStats {
     pub new: u64,
     /// Number of keys that had another value or lease at the destination.
     pub changed: u64,
-    /// Number of keys with the same value and lease at the destination: `copy` does not write them, `rename` does.
+    /// Number of keys with the same value and lease at the destination: `copy` does not write them,
+    /// `rename` does.
     pub equal: u64,
     /// Number of keys left alone because their condition was not met.
     pub unmet: u64,
@@ -165,7 +168,8 @@ impl KeyCopy {
     }
 }
 
-/// Reads source and destination keys side by side. This works because replacing the prefix keeps the key order.
+/// Reads source and destination keys side by side. This works because replacing the prefix keeps
+/// the key order.
 struct KeyCopies {
     source: SortedKeys,
     destination: SortedKeys,
@@ -214,7 +218,8 @@ impl KeyCopies {
     }
 }
 
-/// Copies the keys that differ, or only counts them. Returns the source's revision. With `if_absent`, existing keys are kept.
+/// Copies the keys that differ, or only counts them. Returns the source's revision. With
+/// `if_absent`, existing keys are kept.
 pub async fn copy(request: &CopyRequest, options: CopyOptions<'_>) -> Result<(i64, CopyStats)> {
     write_all(request, false, options).await
 }
@@ -276,7 +281,8 @@ async fn write_all(
     stats.add_results(&mut bulk);
     match finished.and(written) {
         Ok(()) => {}
-        // After a signal, the command stops waiting for the cluster, so being unreachable is not an error.
+        // After a signal, the command stops waiting for the cluster, so being unreachable is not an
+        // error.
         Err(error) if *options.stop.borrow() && error.kind() == Kind::Unreachable => {}
         Err(error) if is_dry_run => return Err(error),
         Err(error) => {

@@ -53,7 +53,8 @@ pub async fn preview_rename(request: &CopyRequest, progress: &Progress) -> Resul
     Ok(preview)
 }
 
-/// Renames the keys if none has changed since it was read, and with `if_absent` only if no new name exists.
+/// Renames the keys if none has changed since it was read, and with `if_absent` only if no new name
+/// exists.
 pub async fn rename_atomically(
     connection: &Connection,
     copies: &[KeyCopy],

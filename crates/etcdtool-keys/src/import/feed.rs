@@ -40,7 +40,8 @@ pub struct Feed {
 }
 
 impl Feed {
-    /// Opens the input and reads up to the first record. Returns `None` if stopped before then. `name` is used in messages.
+    /// Opens the input and reads up to the first record. Returns `None` if stopped before then.
+    /// `name` is used in messages.
     pub async fn open(
         input: Input,
         options: ReadOptions,
@@ -50,7 +51,8 @@ impl Feed {
         let (opened_sender, opened) = oneshot::channel();
         let (chunk_sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
         let file = name.to_owned();
-        // A blocking read cannot be cancelled, so the thread is detached and ends with the input or the process.
+        // A blocking read cannot be cancelled, so the thread is detached and ends with the input or
+        // the process.
         thread::spawn(move || match open(input, options, &file) {
             Ok(records) => {
                 let start = (records.format(), records.header().cloned());

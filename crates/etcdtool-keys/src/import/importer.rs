@@ -50,7 +50,8 @@ pub struct ImportPreview {
     /// Keys that have another value or lease.
     pub changed: u64,
     pub equal: u64,
-    /// Records that the options leave out, because the key exists, has a lease, or is overridden by a later record.
+    /// Records that the options leave out, because the key exists, has a lease, or is overridden by
+    /// a later record.
     pub skipped: u64,
     /// Records that could not be compared, and keys that are not written because they have changed.
     pub failed: ImportStats,
@@ -79,8 +80,8 @@ pub struct Importer {
 }
 
 impl Importer {
-    /// The connection must have no deadline; `timeout` is the time for each response. `undo` receives the state of each key
-    /// before it is overwritten.
+    /// The connection must have no deadline; `timeout` is the time for each response. `undo`
+    /// receives the state of each key before it is overwritten.
     pub fn new(
         connection: Connection,
         timeout: Duration,
@@ -104,7 +105,8 @@ impl Importer {
         &self.writer.stats
     }
 
-    /// Starts the next file. `label` names the file in problem reports when there are several files.
+    /// Starts the next file. `label` names the file in problem reports when there are several
+    /// files.
     pub fn begin_file(&mut self, label: Option<Arc<str>>) {
         self.writer.stats.begin_file(label);
         self.file_error = None;
@@ -189,7 +191,8 @@ impl Importer {
         written.and(finished)
     }
 
-    /// Deletes the `stale` keys, except those whose value has changed since. Nothing can be imported afterwards.
+    /// Deletes the `stale` keys, except those whose value has changed since. Nothing can be
+    /// imported afterwards.
     pub async fn prune(
         &mut self,
         stale: Vec<KeyDifference>,
@@ -310,7 +313,8 @@ impl Importer {
         if let Some(undo) = &mut self.undo {
             undo.sync()?;
         }
-        // `--skip-equal` alone needs no condition: it overwrites any different value, even one written after the read.
+        // `--skip-equal` alone needs no condition: it overwrites any different value, even one
+        // written after the read.
         let is_conditional =
             write_if != WriteIf::Different || self.undo.is_some() || self.options.skips_leased;
         progress.advance((records.len() - selected.len()) as u64);

@@ -29,7 +29,8 @@ pub struct Inspected {
     pub key_hashes: Vec<KeyHash>,
     /// The number of keys with a lease.
     pub leased: u64,
-    /// The first few top-level folders whose keys could overwrite Kubernetes objects with other data.
+    /// The first few top-level folders whose keys could overwrite Kubernetes objects with other
+    /// data.
     pub suspicious_folders: BTreeSet<Vec<u8>>,
     pub repeated: RepeatedKeys,
     /// Invalid records, and those that are left out.

@@ -51,7 +51,8 @@ impl Leases {
         Ok(id)
     }
 
-    /// Grants the lease. An existing lease counts as success, so the grant can be retried after a lost response.
+    /// Grants the lease. An existing lease counts as success, so the grant can be retried after a
+    /// lost response.
     async fn grant(&self, connection: &Connection, id: i64, ttl: i64) -> Result<()> {
         let connection = connection.clone();
         let grant =

@@ -74,7 +74,8 @@ impl<C: LineChange> LineWriter<C> {
         }
     }
 
-    /// Reads the current keys, and returns the changes that `decide` accepts, each with its key's revision. Keys must be unique.
+    /// Reads the current keys, and returns the changes that `decide` accepts, each with its key's
+    /// revision. Keys must be unique.
     pub(super) async fn select(
         &mut self,
         changes: &[Arc<C>],
@@ -113,7 +114,8 @@ impl<C: LineChange> LineWriter<C> {
         let Some(read) = unless_stopped(&mut self.stop, read).await else {
             return Ok(Vec::new());
         };
-        // Reads finish in any order. Sort the keys, because `undelete` would mistake a descending order for a filtered `del`.
+        // Reads finish in any order. Sort the keys, because `undelete` would mistake a descending
+        // order for a filtered `del`.
         selected.sort_by(|(one, _), (other, _)| one.key().cmp(other.key()));
         read.map(|()| selected)
     }
@@ -129,8 +131,8 @@ impl<C: LineChange> LineWriter<C> {
         !matches!(listed, Some(Ok(listed)) if listed.leases.is_empty())
     }
 
-    /// Records the keys that will lose their lease. Returns false if the server refuses the reads, which is not an error because
-    /// writing does not require read permission.
+    /// Records the keys that will lose their lease. Returns false if the server refuses the reads,
+    /// which is not an error because writing does not require read permission.
     pub(super) async fn check_leases(&mut self, changes: &[Arc<C>]) -> Result<bool> {
         let each = |change: &Arc<C>, current: Result<Option<Pair<'_>>>| {
             if change.removes_lease(current?) {
@@ -149,7 +151,8 @@ impl<C: LineChange> LineWriter<C> {
         }
     }
 
-    /// Writes the change. If `revision` is given, writes only if the key was last modified at that revision.
+    /// Writes the change. If `revision` is given, writes only if the key was last modified at that
+    /// revision.
     pub(super) async fn write(&mut self, change: &Arc<C>, revision: Option<i64>) -> Result<()> {
         let unchanged = revision.map(|revision| at_revision(change.key(), revision));
         let entry = Entry { conditions: unchanged.as_slice(), writes: &[change.write()] };
@@ -186,8 +189,8 @@ impl<C: LineChange> LineWriter<C> {
                 }
             }
         }
-        // Re-read keys whose condition failed: they may already have the right state, perhaps from a transaction whose response
-        // was lost.
+        // Re-read keys whose condition failed: they may already have the right state, perhaps from
+        // a transaction whose response was lost.
         let (stats, skips_existing) = (&mut self.stats, self.skips_existing);
         let each = |(change, may_be_written): &(Arc<C>, bool),
                     current: Result<Option<Pair<'_>>>| {

@@ -17,8 +17,8 @@ pub struct ImportOptions {
     /// The prefix to strip and the prefix to add. Every key must start with the prefix to strip.
     pub rewrite: PrefixRewrite,
     pub leases: LeaseMode,
-    /// Whether to skip keys that have a lease in the file or in the cluster. Requires a `leases` mode that keeps the records'
-    /// leases.
+    /// Whether to skip keys that have a lease in the file or in the cluster. Requires a `leases`
+    /// mode that keeps the records' leases.
     pub skips_leased: bool,
     /// The cluster prefix to prune: keys below it that are not in the files are deleted.
     pub prune: Option<Vec<u8>>,

@@ -1,5 +1,5 @@
-//! The records that a later record of the same key overrides. `--skip-equal` and `--prune` leave them out, because watchers
-//! would otherwise see the overridden value on every run.
+//! The records that a later record of the same key overrides. `--skip-equal` and `--prune` leave
+//! them out, because watchers would otherwise see the overridden value on every run.
 
 use std::collections::HashMap;
 
@@ -35,7 +35,8 @@ impl OverriddenRecords {
         Self(counts)
     }
 
-    /// Whether a later record overrides this one. Call it once for each record, in the order of the files.
+    /// Whether a later record overrides this one. Call it once for each record, in the order of the
+    /// files.
     pub(super) fn is_overridden(&mut self, key: &[u8]) -> bool {
         if self.0.is_empty() {
             return false;

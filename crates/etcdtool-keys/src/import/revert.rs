@@ -64,7 +64,8 @@ impl From<KeyDifference> for Undoable {
     }
 }
 
-/// Hashes of the states that a dry run would have restored so far. Needed because an undo file can have several writes per key.
+/// Hashes of the states that a dry run would have restored so far. Needed because an undo file can
+/// have several writes per key.
 #[derive(Default)]
 struct Simulation {
     hasher: RandomState,
@@ -130,7 +131,8 @@ impl Revert {
         }
     }
 
-    /// Undoes an import, last write first. Restores only keys that still have the state that the import gave them.
+    /// Undoes an import, last write first. Restores only keys that still have the state that the
+    /// import gave them.
     pub async fn run(
         &mut self,
         file: &mut UndoFile,

@@ -20,8 +20,8 @@ use crate::records::{ReadOptions, RecordFormat, is_snapshot_name, is_text_name, 
 /// How many bytes to inspect when detecting text.
 const SAMPLE: u64 = 512;
 
-/// Whether the file contains text, possibly compressed. False for a file named like a snapshot, where text usually means a failed
-/// download. An empty file is judged by its name.
+/// Whether the file contains text, possibly compressed. False for a file named like a snapshot,
+/// where text usually means a failed download. An empty file is judged by its name.
 pub fn is_text_file(path: &Path) -> bool {
     let start = || {
         let text = open_text(BufReader::new(File::open(path).ok()?), None).ok()?;
@@ -38,8 +38,9 @@ pub fn is_text_file(path: &Path) -> bool {
         })
 }
 
-/// Reads the keys with `prefix`. An export is streamed in constant memory; other formats are loaded at once. If the prefix
-/// selects only part of a tree, also returns the keys left out. `name` is used in messages.
+/// Reads the keys with `prefix`. An export is streamed in constant memory; other formats are loaded
+/// at once. If the prefix selects only part of a tree, also returns the keys left out. `name` is
+/// used in messages.
 pub async fn read_sorted(
     input: Input,
     options: ReadOptions,

@@ -16,13 +16,16 @@ const MAX_PROBLEMS: usize = 20;
 #[derive(Clone, Debug, Default)]
 pub struct ImportStats {
     pub written: u64,
-    /// How many of the `written` keys were deletions, because the key did not exist in the restored state.
+    /// How many of the `written` keys were deletions, because the key did not exist in the restored
+    /// state.
     pub deleted: u64,
     /// Keys that had the right value and lease already.
     pub unchanged: u64,
-    /// The unchanged keys that this import may have written, in a transaction whose response was lost.
+    /// The unchanged keys that this import may have written, in a transaction whose response was
+    /// lost.
     pub perhaps_written: u64,
-    /// Records that the options leave out, because the key exists, has a lease, or is overridden by a later record.
+    /// Records that the options leave out, because the key exists, has a lease, or is overridden by
+    /// a later record.
     pub skipped: u64,
     /// Keys that another client has changed.
     pub conflicts: u64,

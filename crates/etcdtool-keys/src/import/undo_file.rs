@@ -28,7 +28,8 @@ struct Header {
     cluster_id: u64,
 }
 
-/// One line of an undo file: a key's state before and after the write. `None` means that the key is absent.
+/// One line of an undo file: a key's state before and after the write. `None` means that the key is
+/// absent.
 struct Line<'a> {
     key: &'a [u8],
     old: Option<Pair<'a>>,
@@ -116,7 +117,8 @@ pub struct UndoLog {
 }
 
 impl UndoLog {
-    /// Creates a file that only its owner can read, or continues the file of an interrupted import into the same cluster.
+    /// Creates a file that only its owner can read, or continues the file of an interrupted import
+    /// into the same cluster.
     pub fn open(path: &Path, cluster_id: u64) -> Result<Self> {
         let failed = |error: io::Error| cannot_write(path, &error);
         let is_other = path.metadata().is_ok_and(|it| it.is_file() && it.len() > 0)
@@ -258,7 +260,8 @@ impl UndoFile {
         Err(Error::usage(message))
     }
 
-    /// Whether the last line is incomplete: either a crash happened before its write was sent, or the file was truncated.
+    /// Whether the last line is incomplete: either a crash happened before its write was sent, or
+    /// the file was truncated.
     pub fn is_cut(&self) -> bool {
         self.is_cut
     }

@@ -18,7 +18,8 @@ pub struct Entry {
     /// The revision of the last write.
     pub mod_revision: i64,
     pub version: i64,
-    /// The lease ID, or 0. Valid only if values are read, because etcd 3.7 omits leases from keys-only responses.
+    /// The lease ID, or 0. Valid only if values are read, because etcd 3.7 omits leases from
+    /// keys-only responses.
     pub lease: i64,
     /// The size of the value in bytes, if values are read.
     pub size: Option<u64>,
@@ -47,11 +48,12 @@ pub trait EntrySource: Send {
     fn count(&mut self, prefix: &[u8]) -> impl Future<Output = Result<u64>> + Send;
 }
 
-/// How many bytes `skip` reads through before it seeks instead. A seek makes the server count all following keys, so the
-/// threshold doubles with each seek: many small directories are read through, and large ones are skipped.
+/// How many bytes `skip` reads through before it seeks instead. A seek makes the server count all
+/// following keys, so the threshold doubles with each seek: many small directories are read
+/// through, and large ones are skipped.
 const FIRST_SKIP: usize = 64 << 10;
-/// How many keys, and how many bytes of keys, to read in order to count a directory locally. The server counts larger
-/// directories.
+/// How many keys, and how many bytes of keys, to read in order to count a directory locally. The
+/// server counts larger directories.
 const MAX_COUNTED: usize = 10_000;
 const MAX_COUNTED_BYTES: usize = 4 << 20;
 

@@ -38,7 +38,8 @@ impl Directories {
         self.scan.header()
     }
 
-    /// Reads until at least one directory is complete. Reports the number of keys read to `advance`.
+    /// Reads until at least one directory is complete. Reports the number of keys read to
+    /// `advance`.
     async fn fill(&mut self, advance: &impl Fn(u64)) -> Result<()> {
         while self.ready.is_empty()
             && let Some(usage) = &mut self.usage
@@ -113,7 +114,8 @@ pub async fn compare(
     }
 }
 
-/// The order in which directories are completed: each one after its subdirectories, and the total last.
+/// The order in which directories are completed: each one after its subdirectories, and the total
+/// last.
 fn by_end(one: &Used, other: &Used) -> Ordering {
     let is_total = |used: &Used| used.by == UsedBy::Total;
     is_total(one).cmp(&is_total(other)).then_with(|| {

@@ -1,5 +1,5 @@
-//! Presents keys as directories. etcd has none, so a directory here is a common key prefix that ends with a separator. Everything
-//! is read at one revision, in constant memory.
+//! Presents keys as directories. etcd has none, so a directory here is a common key prefix that
+//! ends with a separator. Everything is read at one revision, in constant memory.
 
 mod cursor;
 mod growth;
@@ -25,8 +25,8 @@ pub struct Levels {
 }
 
 impl Levels {
-    /// The key's next directory after its first `known` bytes, including the separator. `None` if no further separator follows. A
-    /// name can be empty: `//` is a directory in `/`.
+    /// The key's next directory after its first `known` bytes, including the separator. `None` if
+    /// no further separator follows. A name can be empty: `//` is a directory in `/`.
     pub fn below<'k>(&self, key: &'k [u8], known: usize) -> Option<&'k [u8]> {
         let rest = key.get(known..)?;
         let length = self.separator.len().max(1);

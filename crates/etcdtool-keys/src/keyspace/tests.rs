@@ -41,7 +41,8 @@ impl EntrySource for Memory {
     }
 }
 
-/// The size of each value. Of sixty keys, some directories are skipped by a seek, and some are read.
+/// The size of each value. Of sixty keys, some directories are skipped by a seek, and some are
+/// read.
 const SIZE: u64 = 20_000;
 
 fn block_on<T>(future: impl Future<Output = T>) -> T {

@@ -15,14 +15,16 @@ pub struct Node {
     pub is_directory: bool,
     /// The number of keys in the node.
     pub keys: u64,
-    /// For each level down to this one, whether another node follows on that level. Empty for the root.
+    /// For each level down to this one, whether another node follows on that level. Empty for the
+    /// root.
     pub followed: Vec<bool>,
 }
 
 /// A directory that is being drawn.
 struct Open {
     length: usize,
-    /// How many of the directory's keys are not drawn yet. If any are left, another node follows on this level.
+    /// How many of the directory's keys are not drawn yet. If any are left, another node follows on
+    /// this level.
     left: u64,
 }
 

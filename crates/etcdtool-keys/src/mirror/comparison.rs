@@ -29,7 +29,8 @@ pub struct Differences {
     pub equal: u64,
     /// Number of keys that only the destination has.
     pub extra: u64,
-    /// Number of the extra keys that the mirror would delete. Without `--once` and `--prune`, it can delete more of them.
+    /// Number of the extra keys that the mirror would delete. Without `--once` and `--prune`, it
+    /// can delete more of them.
     #[serde(rename = "deletes")]
     pub removed: u64,
     /// Differences that were not written, because the key has changed since it was read.
@@ -51,7 +52,8 @@ impl Differences {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Delete {
     None,
-    /// Only keys that the source had in this revision range, which means that the mirror wrote them.
+    /// Only keys that the source had in this revision range, which means that the mirror wrote
+    /// them.
     Mirrored {
         first: i64,
         last: i64,
@@ -64,8 +66,9 @@ pub(super) struct Comparison<'a> {
     pub(super) destination: &'a Connection,
     pub(super) rewrite: &'a PrefixRewrite,
     pub(super) delete: Delete,
-    /// Whether to write a key only if it is unchanged since it was read. Set with a checkpoint file, where no checkpoint key
-    /// guards the transactions, so a retried or delayed one could otherwise overwrite a newer value.
+    /// Whether to write a key only if it is unchanged since it was read. Set with a checkpoint
+    /// file, where no checkpoint key guards the transactions, so a retried or delayed one could
+    /// otherwise overwrite a newer value.
     pub(super) is_conditional: bool,
     /// The newest write among the keys of the source.
     pub(super) newest: Arc<Mutex<Option<Witness>>>,
@@ -88,8 +91,9 @@ impl Comparison<'_> {
         self.compare(self.open().await?, bulk).await
     }
 
-    /// Like `run`, but returns `None` if the source no longer continues the history of `known`. The source may restart during the
-    /// first read, so only a check after that read shows which history the keys belong to.
+    /// Like `run`, but returns `None` if the source no longer continues the history of `known`. The
+    /// source may restart during the first read, so only a check after that read shows which
+    /// history the keys belong to.
     pub(super) async fn run_in(
         &self,
         known: &Position,
@@ -137,7 +141,8 @@ impl Comparison<'_> {
                 }
                 (None, Some(PbKeyValue { key, value, .. })) => {
                     let is_mirrored = keys.was_mirrored(key).await?;
-                    // Keep other mirrors' checkpoints. They can have any key, so recognize them by their value.
+                    // Keep other mirrors' checkpoints. They can have any key, so recognize them by
+                    // their value.
                     if is_checkpoint(value) && !is_mirrored {
                         continue;
                     }
@@ -210,7 +215,8 @@ impl Comparison<'_> {
 
     /// Returns the number of writes whose condition did not hold.
     fn count_results(&self, bulk: &mut BulkWriter<WriteSize>) -> Result<u64> {
-        // Writes from one transaction are adjacent and share a revision, so a new revision means a new transaction.
+        // Writes from one transaction are adjacent and share a revision, so a new revision means a
+        // new transaction.
         let (mut last, mut unmet) = (None, 0);
         for (size, result) in bulk.results() {
             match result {
@@ -252,8 +258,8 @@ impl BothKeys {
         Ok(self.source.take_first(&mut self.destination))
     }
 
-    /// Whether the source had this key at one of the `Delete::Mirrored` revisions; always false in the other modes. Must be
-    /// called in key order.
+    /// Whether the source had this key at one of the `Delete::Mirrored` revisions; always false in
+    /// the other modes. Must be called in key order.
     async fn was_mirrored(&mut self, key: &[u8]) -> Result<bool> {
         let mut was_mirrored = false;
         for keys in &mut self.mirrored {
@@ -263,8 +269,8 @@ impl BothKeys {
     }
 }
 
-/// Reads the keys with `rewrite`'s source prefix, and returns them under its destination prefix. Leaves out checkpoints and any
-/// key whose new name would be empty.
+/// Reads the keys with `rewrite`'s source prefix, and returns them under its destination prefix.
+/// Leaves out checkpoints and any key whose new name would be empty.
 async fn read(
     connection: &Connection,
     rewrite: PrefixRewrite,

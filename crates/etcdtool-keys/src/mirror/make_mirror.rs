@@ -15,7 +15,8 @@ use crate::{PrefixRewrite, Scan, ScanOptions};
 
 /// The number of concurrent transactions of the first copy.
 const IN_FLIGHT: usize = 8;
-/// The maximum size of a transaction, unless a single key is larger. Servers allow 1.5 MiB by default.
+/// The maximum size of a transaction, unless a single key is larger. Servers allow 1.5 MiB by
+/// default.
 const MAX_BYTES: usize = 1 << 20;
 
 #[derive(Clone, Debug)]

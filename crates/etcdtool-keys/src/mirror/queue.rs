@@ -38,7 +38,8 @@ pub(super) struct Queue {
     bytes: usize,
 }
 
-/// The maximum number of changes when several revisions are merged into one transaction. Larger transactions are no faster.
+/// The maximum number of changes when several revisions are merged into one transaction. Larger
+/// transactions are no faster.
 const MAX_JOINED: usize = 1_024;
 
 /// The changes of the next transaction, and the mirror's position after it.
@@ -76,8 +77,9 @@ impl Queue {
         }
     }
 
-    /// Returns as many whole revisions as fit into a transaction of `most` changes and `bytes` bytes without repeating a key,
-    /// which etcd forbids. An oversized revision is split; `within` is how many of its changes are already written.
+    /// Returns as many whole revisions as fit into a transaction of `most` changes and `bytes`
+    /// bytes without repeating a key, which etcd forbids. An oversized revision is split; `within`
+    /// is how many of its changes are already written.
     pub(super) fn next(&self, most: usize, bytes: usize, within: usize) -> Option<Transaction> {
         let first = self.changes.front()?.revision;
         let mut keys = HashSet::new();

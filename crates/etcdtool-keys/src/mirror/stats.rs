@@ -23,7 +23,8 @@ pub struct MirrorStats {
     pub phase: Phase,
     pub puts: u64,
     pub deletes: u64,
-    /// Whether the counts may be too low, because a response was lost and a comparison later found the keys written.
+    /// Whether the counts may be too low, because a response was lost and a comparison later found
+    /// the keys written.
     pub is_lower_bound: bool,
     pub transactions: u64,
     pub bytes: u64,

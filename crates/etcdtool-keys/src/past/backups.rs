@@ -1,5 +1,5 @@
-//! The backups that a command reads from a location. They can belong to several clusters, because a restore often gives a cluster
-//! a new ID.
+//! The backups that a command reads from a location. They can belong to several clusters, because a
+//! restore often gives a cluster a new ID.
 
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{BackupName, Catalog, ClusterSpan, KnownTime, Location, Timeline};
@@ -83,7 +83,8 @@ impl AllBackups {
         Self::new(backups, ChangeListing::of(&catalog)?, catalog)
     }
 
-    /// Like `read`, but lists only the change files needed for the state at `at`, unless a flag selects a history.
+    /// Like `read`, but lists only the change files needed for the state at `at`, unless a flag
+    /// selects a history.
     pub(super) fn read_around(backups: &Backups, at: i64, access: &Access<'_>) -> Result<Self> {
         if backups.has_end() || backups.cluster.is_some() {
             return Self::read(backups, Some(at), access);
@@ -137,8 +138,9 @@ impl AllBackups {
         lines.iter().for_each(|line| reporter.status(line));
     }
 
-    /// Adds the clusters that have change files but no good backup. If another cluster has a good backup, that cluster is the
-    /// obvious choice, so the rest are added only when a flag selects them.
+    /// Adds the clusters that have change files but no good backup. If another cluster has a good
+    /// backup, that cluster is the obvious choice, so the rest are added only when a flag selects
+    /// them.
     fn with_changes(mut self) -> Self {
         let mut others = self.listing.spans();
         others.retain(|other| {
@@ -156,7 +158,8 @@ impl AllBackups {
             .hint(message!("`{}` lists the available backups", list))
     }
 
-    /// The cluster that the flags select, or the only one in the location. `None` if the choice depends on the connected cluster.
+    /// The cluster that the flags select, or the only one in the location. `None` if the choice
+    /// depends on the connected cluster.
     pub(crate) fn obvious_cluster(&self) -> Result<Option<u64>> {
         let mut clusters = self.spans.iter().map(|it| it.cluster);
         match (self.named, clusters.len()) {
@@ -168,7 +171,8 @@ impl AllBackups {
         }
     }
 
-    /// The error for when no cluster can be chosen. `failure` is the error from contacting the live cluster, if any.
+    /// The error for when no cluster can be chosen. `failure` is the error from contacting the live
+    /// cluster, if any.
     pub fn undecided(&self, failure: Option<Error>) -> Error {
         let error = failure.unwrap_or_else(|| self.lacks("good backup of this cluster"));
         match self.choices(|_| true) {
@@ -177,7 +181,8 @@ impl AllBackups {
         }
     }
 
-    /// A hint with the `--cluster-id` flag for each cluster that `is_offered` accepts, newest first.
+    /// A hint with the `--cluster-id` flag for each cluster that `is_offered` accepts, newest
+    /// first.
     pub fn choices(&self, is_offered: impl Fn(u64) -> bool) -> Option<String> {
         let spans = self.spans.iter().rev().filter(|it| is_offered(it.cluster));
         let choices = Vec::from_iter(spans.take(MAX_NAMED).map(|it| {
@@ -219,7 +224,8 @@ impl OwnBackups {
         }
     }
 
-    /// Fails if the backups belong to another cluster, where the same revision numbers refer to different changes.
+    /// Fails if the backups belong to another cluster, where the same revision numbers refer to
+    /// different changes.
     pub fn check_cluster(&self, current: &CurrentCluster) -> Result<()> {
         let (own, current) = (self.cluster, current.id);
         if own == current {
@@ -229,8 +235,8 @@ impl OwnBackups {
         Err(Error::usage(message))
     }
 
-    /// Fails if the backup is from another cluster or from before a restore, because its revision then refers to a different
-    /// state.
+    /// Fails if the backup is from another cluster or from before a restore, because its revision
+    /// then refers to a different state.
     pub(super) fn check_history(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
         self.check_cluster(current)?;
         if self.timeline.is_before_restore(known, current.position.as_ref()) {
@@ -289,7 +295,8 @@ impl OwnBackups {
     }
 }
 
-/// Warns that `count` backups from another history are left out, unless `count` is 0. `kind` describes those backups.
+/// Warns that `count` backups from another history are left out, unless `count` is 0. `kind`
+/// describes those backups.
 pub fn warn_of_left_out(count: usize, kind: &str, reporter: &Reporter) {
     if count > 0 {
         let backups = counted(count, "backup", "backups");
@@ -306,7 +313,8 @@ pub struct CurrentCluster {
 }
 
 impl Access<'_> {
-    /// Identifies the live cluster. Starts a fresh command timeout, because listing the backups beforehand can take long.
+    /// Identifies the live cluster. Starts a fresh command timeout, because listing the backups
+    /// beforehand can take long.
     pub(super) async fn current_cluster(&self) -> Result<CurrentCluster> {
         CurrentCluster::ask(&self.connector.endless_connection().with_command_timeout()).await
     }
@@ -315,7 +323,8 @@ impl Access<'_> {
 impl CurrentCluster {
     pub async fn ask(connection: &Connection) -> Result<Self> {
         let (header, position) = match maintenance::status(connection).await {
-            // Some etcd versions allow only root to read the status, so fall back to the member list.
+            // Some etcd versions allow only root to read the status, so fall back to the member
+            // list.
             Err(error) if error.kind() == Kind::Refused => {
                 (cluster::list_members(connection, false).await?.header, None)
             }

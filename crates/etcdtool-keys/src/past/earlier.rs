@@ -23,7 +23,8 @@ pub struct Changes {
     pub keys: (usize, usize),
 }
 
-/// Compares the range in `source` at `revision` (0 for the latest) with the cluster's current state.
+/// Compares the range in `source` at `revision` (0 for the latest) with the cluster's current
+/// state.
 pub async fn changes_since(
     source: KeySource,
     revision: i64,

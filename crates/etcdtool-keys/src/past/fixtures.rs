@@ -35,7 +35,8 @@ pub(super) fn changes(lines: &[&str]) -> Changes {
     Changes { differences, keys: (then, now) }
 }
 
-/// Fails the test unless the result is an error of this kind, with the text in its message or its hint.
+/// Fails the test unless the result is an error of this kind, with the text in its message or its
+/// hint.
 #[track_caller]
 pub(super) fn assert_fails<T>(result: Result<T>, kind: Kind, text: &str) {
     let error = result.err().expect("no error");

@@ -15,11 +15,12 @@
 //! | `Catalog`, `Timeline` | `catalog/` of etcdtool-backups | the backups of a location, and the rules that choose one |
 //! | `Changes`, `Route` | `changes/` of etcdtool-backups | the files of `backup follow` with their links. `route` finds the snapshot and the files for a time or a revision, or names the gap; `Route::open` builds the database |
 //!
-//! Each command has its own default: `undelete` finds the last deletion and `revert` the last change, and each then builds a
-//! `When`. `history` and `kube log` show changes instead of a state, so they use `ChosenHistory`.
+//! Each command has its own default: `undelete` finds the last deletion and `revert` the last
+//! change, and each then builds a `When`. `history` and `kube log` show changes instead of a state,
+//! so they use `ChosenHistory`.
 //!
-//! A write-ahead log has requests, a watch has results, and snapshots have gaps, so these three have no common type.
-//! `tests/cli/sources.rs` runs each command with each source.
+//! A write-ahead log has requests, a watch has results, and snapshots have gaps, so these three
+//! have no common type. `tests/cli/sources.rs` runs each command with each source.
 
 pub mod backups;
 pub mod deletion;
@@ -71,7 +72,8 @@ pub enum When {
     },
     /// A snapshot with the changes of `backup follow`.
     Changes(Arc<Route>),
-    /// The state after the log entry `index`. The log is already open, because commands search it to find their default entry.
+    /// The state after the log entry `index`. The log is already open, because commands search it
+    /// to find their default entry.
     Wal {
         log: Arc<LoggedHistory>,
         index: u64,
@@ -95,7 +97,8 @@ pub struct State {
 }
 
 impl State {
-    /// The TTL of each lease in a snapshot or log. Empty for a cluster, which keeps no record of ended leases.
+    /// The TTL of each lease in a snapshot or log. Empty for a cluster, which keeps no record of
+    /// ended leases.
     pub fn ttls(&self) -> Result<HashMap<i64, i64>> {
         let read = |backend: &Backend<'_>| {
             let leases = backend.leases().map(|it| it.map(|it| (it.id, it.ttl)));
@@ -123,7 +126,8 @@ impl When {
         Self::Wal { log, index, rules }
     }
 
-    /// Resolves this state to a key source, which may lack keys outside `range`. A plain snapshot or the cluster is not read yet.
+    /// Resolves this state to a key source, which may lack keys outside `range`. A plain snapshot
+    /// or the cluster is not read yet.
     pub async fn open(
         &self,
         range: &KeyRange,
@@ -164,7 +168,8 @@ impl When {
 }
 
 impl Access<'_> {
-    /// Warns that the state may not be the intended one. If keys will be written, the warning ignores `--quiet`.
+    /// Warns that the state may not be the intended one. If keys will be written, the warning
+    /// ignores `--quiet`.
     fn warn(&self, message: &str, purpose: Purpose) {
         match purpose {
             Purpose::Restore => self.storage.reporter().warn_always(message),

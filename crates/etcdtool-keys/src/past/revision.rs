@@ -1,5 +1,6 @@
-//! Reads keys at a revision: from the cluster if it still has that revision, otherwise from the backups. A restored cluster
-//! reuses revision numbers, so a warning lists the other histories that have the same revision.
+//! Reads keys at a revision: from the cluster if it still has that revision, otherwise from the
+//! backups. A restored cluster reuses revision numbers, so a warning lists the other histories that
+//! have the same revision.
 
 use etcd_files::Backend;
 use etcdtool_backups::catalog::KnownTime;
@@ -43,7 +44,8 @@ impl Request<'_> {
             return self.open_saved(self.access.current_cluster().await).await;
         }
         let saved = self.open_saved(self.ask_briefly().await).await;
-        // A member without a majority still answers `--consistency s`, so fall back to the cluster if the backups fail.
+        // A member without a majority still answers `--consistency s`, so fall back to the cluster
+        // if the backups fail.
         if saved.is_err() && self.probe(self.brief_connection(), true).await.is_none() {
             return Ok(connector.endless_connection().into());
         }
@@ -61,7 +63,8 @@ impl Request<'_> {
         }
     }
 
-    /// Returns the error if the cluster is unreachable or lacks the revision. Other errors are left for the real read to report.
+    /// Returns the error if the cluster is unreachable or lacks the revision. Other errors are left
+    /// for the real read to report.
     async fn probe(&self, connection: Connection, serializable: bool) -> Option<Error> {
         let request = GetRequest {
             revision: self.revision,
@@ -125,8 +128,8 @@ impl Request<'_> {
         let id = current.as_ref().ok().map(|it| it.id);
         let clusters = all.spans.iter().map(|it| all.of(it.cluster));
         let candidates = Vec::from_iter(clusters.filter(|it| self.may_have(it)));
-        // Prefer clusters whose change files have the revision, because their names prove it. A later snapshot only might have
-        // it.
+        // Prefer clusters whose change files have the revision, because their names prove it. A
+        // later snapshot only might have it.
         let with_changes = candidates.iter().filter(|it| it.changes.has_revision(self.revision));
         let with_changes = Vec::from_iter(with_changes.map(|it| it.cluster));
         let clusters = Vec::from_iter(candidates.iter().map(|it| it.cluster));
@@ -173,7 +176,8 @@ impl Request<'_> {
     ) -> Result<(Snapshot, Option<&'a KnownTime>)> {
         let (revision, storage) = (self.revision, &self.access.storage);
         let route = own.changes.route(self.target());
-        // The change files may belong to a history that ended in a restore which only a later snapshot reveals.
+        // The change files may belong to a history that ended in a restore which only a later
+        // snapshot reveals.
         let ended = match &route {
             Ok(Some(route)) if self.backups.file.is_none() => {
                 own.changes.last_before_restore(route, position)
@@ -195,8 +199,9 @@ impl Request<'_> {
             Err(error) if error.kind() == Kind::NotFound && self.backups.file.is_none() => error,
             Err(error) => return Err(error),
         };
-        // Fall back to snapshots, which hold the revisions since their last compaction. Try the newest first, because an older
-        // one may predate a restore that the revision numbers do not reveal.
+        // Fall back to snapshots, which hold the revisions since their last compaction. Try the
+        // newest first, because an older one may predate a restore that the revision numbers do not
+        // reveal.
         let after = ended.map(|it| it.until / 1000);
         let snapshots = own.timeline.times().iter();
         let mut snapshots = Vec::from_iter(

@@ -15,8 +15,9 @@ use crate::Purpose;
 /// The timeout for optional requests, which the command can do without.
 pub(super) const BRIEFLY: Duration = Duration::from_secs(1);
 
-/// Chooses the cluster whose backups to read for the time `at`. If the location has several clusters and no flag selects one, a
-/// command that writes keys accepts only the connected cluster's backups.
+/// Chooses the cluster whose backups to read for the time `at`. If the location has several
+/// clusters and no flag selects one, a command that writes keys accepts only the connected
+/// cluster's backups.
 async fn choose_cluster(
     all: &AllBackups,
     at: i64,
@@ -36,8 +37,8 @@ async fn choose_cluster(
     if Some(chosen) != id {
         all.warn_of_others(chosen, access.storage.reporter());
     }
-    // Warn if another cluster's backups start in between: this cluster may have been restored under a new ID, and later switched
-    // back to its old data.
+    // Warn if another cluster's backups start in between: this cluster may have been restored under
+    // a new ID, and later switched back to its old data.
     let own = all.catalog.timeline(chosen);
     let last = own.last_before(Some(at)).map_or(i64::MAX, |it| it.chosen.name.time.as_second());
     let is_later = |cluster| {
@@ -54,7 +55,8 @@ async fn choose_cluster(
     Ok(chosen)
 }
 
-/// Resolves a time to the snapshot, saved changes or cluster revision that has the keys as of that time.
+/// Resolves a time to the snapshot, saved changes or cluster revision that has the keys as of that
+/// time.
 pub(super) async fn resolve(
     at: i64,
     backups: &Backups,
@@ -82,7 +84,8 @@ pub(super) async fn resolve(
         let revision = known.revision;
         return Ok(When::Cluster { revision });
     };
-    // Only warn about a different history, because the snapshot is correct for its time and may be all that is left of a cluster.
+    // Only warn about a different history, because the snapshot is correct for its time and may be
+    // all that is left of a cluster.
     let connection = match purpose {
         Purpose::Restore => connector.endless_connection().with_command_timeout(),
         Purpose::Show | Purpose::History => {

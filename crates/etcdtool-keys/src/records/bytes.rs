@@ -1,4 +1,5 @@
-//! Encodes bytes in JSON: UTF-8 text goes in the field `name`, anything else in `name_base64`. Cluster IDs are in hex.
+//! Encodes bytes in JSON: UTF-8 text goes in the field `name`, anything else in `name_base64`.
+//! Cluster IDs are in hex.
 
 use std::borrow::Cow;
 

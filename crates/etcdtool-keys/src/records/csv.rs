@@ -168,7 +168,8 @@ impl Columns {
     }
 }
 
-/// Reads rows. A quote that is unclosed or misplaced is an error, because it would shift all cells after it.
+/// Reads rows. A quote that is unclosed or misplaced is an error, because it would shift all cells
+/// after it.
 struct Rows<R> {
     input: io::Bytes<Peeked<R>>,
     delimiter: u8,
@@ -286,8 +287,8 @@ fn misplaced_quote(line: u64) -> RecordError {
     RecordError::file(line, reason)
 }
 
-/// Returns the delimiter, and the length of the `sep=` line if the file starts with one. Otherwise the delimiter is the first
-/// unquoted comma, semicolon or tab.
+/// Returns the delimiter, and the length of the `sep=` line if the file starts with one. Otherwise
+/// the delimiter is the first unquoted comma, semicolon or tab.
 fn delimiter(start: &[u8]) -> (u8, usize) {
     let mut lines = start.split(|byte| matches!(byte, b'\r' | b'\n'));
     let first = lines.next().unwrap_or_default();

@@ -16,7 +16,8 @@ const SAMPLE: usize = 1 << 16;
 /// Only this many levels of a document are examined.
 const MAX_DEPTH: usize = 100;
 
-/// Returns the format and the whole input. `options` can set the format, but exports are always detected.
+/// Returns the format and the whole input. `options` can set the format, but exports are always
+/// detected.
 pub(super) fn detect<'r>(
     input: Input<'r>,
     options: &ReadOptions,
@@ -26,11 +27,13 @@ pub(super) fn detect<'r>(
         Some(_) => EXPORT_START.len(),
         None => SAMPLE,
     };
-    // JSON lines may arrive slowly, so decide after the first line instead of waiting for a full sample.
+    // JSON lines may arrive slowly, so decide after the first line instead of waiting for a full
+    // sample.
     let is_enough = |start: &[u8]| is_export(start) || begins_with_record(start, &options.name);
     let peeked = peek_until(input, length, is_enough);
     let (start, input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
-    // Refuse empty input, which probably comes from a failed program. An empty .env file is fine: it just sets no variables.
+    // Refuse empty input, which probably comes from a failed program. An empty .env file is fine:
+    // it just sets no variables.
     let is_empty = start.len() < SAMPLE && start.trim_ascii().is_empty();
     if options.format.is_none()
         && is_empty
@@ -67,7 +70,8 @@ use Detector::{Content, Extension};
 /// A kind of file that cannot be imported, and a hint.
 type Unsupported = (&'static str, &'static str);
 
-/// The detection rules. The first match wins: unambiguous content comes first, then the file extension, then likely content.
+/// The detection rules. The first match wins: unambiguous content comes first, then the file
+/// extension, then likely content.
 #[rustfmt::skip]
 const DETECTORS: &[(Detector, Result<RecordFormat, Unsupported>)] = &[
     // The magic number of bbolt.
@@ -179,8 +183,8 @@ fn is_response(sample: &Sample<'_>) -> bool {
     header.is_some_and(|header| header.has("cluster_id"))
 }
 
-/// Whether the sample is an etcd v2 node, or a response with one. Directories have `dir`, and all nodes but the root have
-/// `modifiedIndex`.
+/// Whether the sample is an etcd v2 node, or a response with one. Directories have `dir`, and all
+/// nodes but the root have `modifiedIndex`.
 fn is_etcd_v2(sample: &Sample<'_>) -> bool {
     let document = &sample.document;
     let node = document.get("node").unwrap_or(document);
@@ -191,8 +195,8 @@ fn is_etcd_v2(sample: &Sample<'_>) -> bool {
         || node.has("key") && node.has("modifiedIndex")
 }
 
-/// Whether the sample is etcdctl's JSON. etcdctl writes base64 and omits a lease of 0, whereas `etcdtool get` always writes the
-/// lease.
+/// Whether the sample is etcdctl's JSON. etcdctl writes base64 and omits a lease of 0, whereas
+/// `etcdtool get` always writes the lease.
 fn is_etcdctl_json(sample: &Sample<'_>) -> bool {
     let key = first_key(sample);
     let is_base64 = |name| match key.get(name) {
@@ -280,8 +284,8 @@ fn is_ini(sample: &Sample<'_>) -> bool {
     first.is_some_and(|line| line.starts_with(b"[") && line.ends_with(b"]"))
 }
 
-/// Whether the first line is a .env assignment. With spaces around `=`, the value must be quoted; otherwise the file looks more
-/// like Java properties, where quotes would be part of the value.
+/// Whether the first line is a .env assignment. With spaces around `=`, the value must be quoted;
+/// otherwise the file looks more like Java properties, where quotes would be part of the value.
 fn is_env(sample: &Sample<'_>) -> bool {
     let line = sample.first_line();
     let assignment = std::str::from_utf8(line).ok().and_then(env::assignment);
@@ -292,7 +296,8 @@ fn is_env(sample: &Sample<'_>) -> bool {
     })
 }
 
-/// Whether the first line is NAME=VALUE. The `NAME: VALUE` form is left to YAML, which yields the same keys.
+/// Whether the first line is NAME=VALUE. The `NAME: VALUE` form is left to YAML, which yields the
+/// same keys.
 fn is_properties(sample: &Sample<'_>) -> bool {
     let line = sample.lines().find(|line| !line.starts_with(b"!"));
     line.is_some_and(|line| has_name_before(line, b"="))
@@ -305,8 +310,9 @@ fn has_name_before(line: &[u8], separator: &[u8]) -> bool {
     !name.is_empty() && !name.iter().any(is_special)
 }
 
-/// Whether a text that starts like a properties file may really be alternating key and value lines. That is the case if some line
-/// is not an assignment, or if exactly every second line is in the first line's folder.
+/// Whether a text that starts like a properties file may really be alternating key and value lines.
+/// That is the case if some line is not an assignment, or if exactly every second line is in the
+/// first line's folder.
 fn may_be_pairs(sample: &Sample<'_>) -> bool {
     let mut lines: Vec<_> =
         sample.text.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii).collect();
@@ -332,7 +338,8 @@ fn may_be_pairs(sample: &Sample<'_>) -> bool {
     has_other_line || alternates
 }
 
-/// Whether the text starts with a key line and a value line. Sorted lines are more likely a plain list of keys.
+/// Whether the text starts with a key line and a value line. Sorted lines are more likely a plain
+/// list of keys.
 fn is_etcdctl_get(sample: &Sample<'_>) -> bool {
     let lines: Vec<_> = sample.text.split(|byte| *byte == b'\n').collect();
     let key = lines.first().map(|line| line.trim_ascii_end());
@@ -346,7 +353,8 @@ pub(super) struct Sample<'a> {
     pub(super) text: &'a [u8],
     /// The file extension in lower case; empty if there is none.
     extension: String,
-    /// The first JSON or YAML document, up to the first error. Almost any text parses as YAML, if only as a scalar.
+    /// The first JSON or YAML document, up to the first error. Almost any text parses as YAML, if
+    /// only as a scalar.
     document: Node,
     /// Whether another document follows.
     has_more: bool,

@@ -1,4 +1,5 @@
-//! Computes the SHA-256 of a file's lines in a separate thread, because hashing takes as long as reading or writing them.
+//! Computes the SHA-256 of a file's lines in a separate thread, because hashing takes as long as
+//! reading or writing them.
 
 use std::io;
 use std::sync::mpsc::{self, SyncSender};

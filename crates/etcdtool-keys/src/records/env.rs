@@ -15,7 +15,8 @@ impl<R: BufRead> Env<R> {
         Self { lines }
     }
 
-    /// Reads a value that begins with a quote. As in a shell, it can have several parts: `'it'\''s'`.
+    /// Reads a value that begins with a quote. As in a shell, it can have several parts:
+    /// `'it'\''s'`.
     fn quoted(
         &mut self,
         start: &str,
@@ -46,7 +47,8 @@ impl<R: BufRead> Env<R> {
         }
     }
 
-    /// Appends lines until one contains `quote`. This avoids parsing the value again after every line, which would be slow.
+    /// Appends lines until one contains `quote`. This avoids parsing the value again after every
+    /// line, which would be slow.
     fn read_to_quote(
         &mut self,
         rest: &mut String,
@@ -129,7 +131,8 @@ fn unquoted(text: &str) -> Result<String, &'static str> {
     Ok(text.to_owned())
 }
 
-/// Returns the value before the closing quote, and the text after it; none if the quote is not closed here.
+/// Returns the value before the closing quote, and the text after it; none if the quote is not
+/// closed here.
 fn closed(text: &str, quote: char) -> Option<(Result<String, &'static str>, &str)> {
     if quote == '\'' {
         let (value, after) = text.split_once(quote)?;

@@ -24,7 +24,8 @@ pub enum Problem {
     InvalidRecord(String),
     InvalidFile(String),
     Empty,
-    /// The file is incomplete. [`Records`](super::Records) fills in the number of keys before the end.
+    /// The file is incomplete. [`Records`](super::Records) fills in the number of keys before the
+    /// end.
     Truncated {
         keys: u64,
         reason: &'static str,
@@ -95,7 +96,8 @@ impl RecordError {
         matches!(self.problem, Problem::Empty | Problem::Truncated { .. })
     }
 
-    /// Converts an I/O error on `line`. Decoding errors carry their own line number, which takes precedence.
+    /// Converts an I/O error on `line`. Decoding errors carry their own line number, which takes
+    /// precedence.
     pub fn unreadable(line: u64, error: io::Error) -> Self {
         match NotText::of(&error) {
             Some(NotText { line, encoding }) if encoding == UTF_8 => {

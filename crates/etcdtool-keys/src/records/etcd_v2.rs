@@ -42,7 +42,8 @@ impl<'r> V2Keys<'r> {
             return Ok(());
         };
         if name == b"nodes" {
-            // The outer two levels are the response and the requested directory, so deeper `nodes` prove a recursive read.
+            // The outer two levels are the response and the requested directory, so deeper `nodes`
+            // prove a recursive read.
             self.is_recursive |= depth > 2;
             node.has_nodes = true;
             return Ok(());
@@ -79,7 +80,8 @@ impl Reader for V2Keys<'_> {
                 Event::Scalar(_) => return Err(RecordError::file(line, "expected a key")),
                 Event::End => {
                     let node = self.open.pop().unwrap_or_default();
-                    // The root directory, which is the only node without a key, never counts as unread.
+                    // The root directory, which is the only node without a key, never counts as
+                    // unread.
                     let is_unread = node.is_directory && !node.has_nodes && !node.key.is_empty();
                     if is_unread && self.unread_directory.is_none() {
                         self.unread_directory = Some((node.line, node.key));
@@ -89,7 +91,8 @@ impl Reader for V2Keys<'_> {
                         return Ok(Some(Record {
                             key: node.key,
                             value,
-                            // v2 has no leases, so use an expiring key's creation index as its lease ID.
+                            // v2 has no leases, so use an expiring key's creation index as its
+                            // lease ID.
                             lease: if node.expires { node.index.max(1) } else { 0 },
                             line: node.line,
                             ..Record::default()

@@ -16,8 +16,8 @@ pub(super) struct Pairs<R> {
     /// Whether LF alone ends a line, and all other bytes are kept.
     is_binary: bool,
     has_crlf: bool,
-    /// The previous key; set only for etcdctl output. A value with line breaks shifts all later keys, which is detected by
-    /// checking each key's order and first folder.
+    /// The previous key; set only for etcdctl output. A value with line breaks shifts all later
+    /// keys, which is detected by checking each key's order and first folder.
     last_key: Option<Vec<u8>>,
 }
 
@@ -49,8 +49,8 @@ impl<R: BufRead> Pairs<R> {
         Ok(Some(Record { key, value, line, ..Record::default() }))
     }
 
-    /// Strips the CR from CRLF line ends. If neither the key nor an earlier pair ended with CRLF, a trailing CR belongs to the
-    /// value.
+    /// Strips the CR from CRLF line ends. If neither the key nor an earlier pair ended with CRLF, a
+    /// trailing CR belongs to the value.
     fn remove_cr(
         &mut self,
         key: &mut Vec<u8>,
@@ -103,7 +103,8 @@ pub(super) fn folder(key: &[u8]) -> Option<&[u8]> {
     key.get(..end + 2)
 }
 
-/// Whether the line looks like a key. Values and other text usually have no slash, or contain spaces or punctuation.
+/// Whether the line looks like a key. Values and other text usually have no slash, or contain
+/// spaces or punctuation.
 pub(super) fn is_likely_key(line: &[u8]) -> bool {
     let is_usual =
         |byte: &u8| byte.is_ascii_alphanumeric() || !byte.is_ascii() || b"/._-:@+%~".contains(byte);
@@ -124,7 +125,8 @@ impl<R: BufRead> Fields<R> {
         Self { lines: LineReader::new(input), record: None, is_complete: true }
     }
 
-    /// Sets a field. Returns the previous record if this field starts a new one, and the outer `None` if the value is invalid.
+    /// Sets a field. Returns the previous record if this field starts a new one, and the outer
+    /// `None` if the value is invalid.
     fn set(&mut self, name: &str, value: &str, line: u64) -> Option<Option<Record>> {
         match name {
             "Key" => {

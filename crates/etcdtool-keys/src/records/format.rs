@@ -44,7 +44,8 @@ impl RecordFormat {
     }
 }
 
-/// If the file extension suggests a format that `export` cannot write, returns that format and a hint.
+/// If the file extension suggests a format that `export` cannot write, returns that format and a
+/// hint.
 pub fn unsupported_export_name(path: &Path) -> Option<(&'static str, &'static str)> {
     let lines = "exports are JSON lines: use the extension .jsonl or .jsonl.zst";
     let zstd = "use the extension .zst, or compress standard output with another program";

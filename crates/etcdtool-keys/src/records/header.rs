@@ -108,7 +108,8 @@ impl Header {
         })
     }
 
-    /// Parses a header line. Returns `None` if the line is not a header, and an error if its format is unknown.
+    /// Parses a header line. Returns `None` if the line is not a header, and an error if its format
+    /// is unknown.
     pub(super) fn parse(line: &[u8]) -> Result<Option<Self>, String> {
         let Ok(Format { format: Some(format), format_version: version }) =
             serde_json::from_slice(line)

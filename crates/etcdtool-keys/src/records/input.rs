@@ -40,8 +40,8 @@ impl FromStr for NamedEncoding {
     }
 }
 
-/// Detects compression and encoding, and returns UTF-8 without a byte-order mark. Other bytes are kept unless an encoding
-/// was detected or given.
+/// Detects compression and encoding, and returns UTF-8 without a byte-order mark. Other bytes are
+/// kept unless an encoding was detected or given.
 pub fn open_text<'r>(
     input: impl BufRead + Send + 'r,
     encoding: Option<NamedEncoding>,
@@ -96,8 +96,8 @@ fn decode<'r>(
     }
 }
 
-/// Refuses text in a legacy encoding, which would be unreadable in etcd. Binary data, recognized by its control characters, is
-/// accepted.
+/// Refuses text in a legacy encoding, which would be unreadable in etcd. Binary data, recognized by
+/// its control characters, is accepted.
 pub(super) fn check_encoding(field: &str, bytes: &[u8]) -> Result<(), String> {
     let is_text = |byte: &u8| !byte.is_ascii_control() || matches!(byte, b'\t' | b'\r' | b'\n');
     match std::str::from_utf8(bytes) {

@@ -1,4 +1,5 @@
-//! JSON and YAML lists of keys: output of `etcdctl get -w json`, `etcdtool get` and `consul kv export`.
+//! JSON and YAML lists of keys: output of `etcdctl get -w json`, `etcdtool get` and
+//! `consul kv export`.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -38,7 +39,8 @@ impl<'r> KeyList<'r> {
         }
     }
 
-    /// Reads the record whose map begins on this line. `name` is its first field, if that was read already.
+    /// Reads the record whose map begins on this line. `name` is its first field, if that was read
+    /// already.
     fn record(&mut self, line: u64, mut name: Option<Vec<u8>>) -> Result<Record, RecordError> {
         let (mut fields, mut problem) = (Map::new(), None);
         loop {
@@ -77,8 +79,8 @@ impl<'r> KeyList<'r> {
         record.map_err(|reason| RecordError::record(line, reason))
     }
 
-    /// Converts a field to its JSON lines equivalent. etcdctl writes keys and values in base64 and leases as numbers; Consul
-    /// writes values in base64.
+    /// Converts a field to its JSON lines equivalent. etcdctl writes keys and values in base64 and
+    /// leases as numbers; Consul writes values in base64.
     fn field(&self, name: &str, scalar: Scalar) -> Result<Option<(&'static str, Value)>, String> {
         let is_etcdctl = self.format == RecordFormat::EtcdctlJson;
         let is_null = scalar.is_null();

@@ -5,7 +5,8 @@ use std::io::{BufRead, Read};
 use super::RecordError;
 use super::error::not_utf_8;
 
-/// The maximum line length in bytes. etcd accepts 1.5 MiB requests by default, and JSON escapes can make them six times as large.
+/// The maximum line length in bytes. etcd accepts 1.5 MiB requests by default, and JSON escapes can
+/// make them six times as large.
 pub(super) const MAX_LINE: usize = 64 << 20;
 
 pub(super) struct LineReader<R> {
@@ -19,7 +20,8 @@ pub(super) struct LineReader<R> {
 /// A line without its line break.
 pub(super) struct Line<'a> {
     pub(super) bytes: &'a [u8],
-    /// Whether a newline followed. Only the last line can lack one, in which case it may be cut off.
+    /// Whether a newline followed. Only the last line can lack one, in which case it may be cut
+    /// off.
     pub(super) is_ended: bool,
     pub(super) number: u64,
 }

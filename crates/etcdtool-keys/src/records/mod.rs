@@ -1,4 +1,5 @@
-//! Key file formats. Writes lossless exports, and reads exports and many other formats one record at a time.
+//! Key file formats. Writes lossless exports, and reads exports and many other formats one record
+//! at a time.
 
 mod bytes;
 mod csv;
@@ -88,7 +89,8 @@ pub struct ReadOptions {
     pub lists: Lists,
     /// Whether the checksum was verified before.
     pub is_verified: bool,
-    /// Whether the file can be read only once. Documents are then verified before their first key is returned.
+    /// Whether the file can be read only once. Documents are then verified before their first key
+    /// is returned.
     pub is_stream: bool,
 }
 
@@ -98,12 +100,14 @@ impl ReadOptions {
     }
 }
 
-/// The input text. Boxed, because a type parameter would compile every format's reader several times.
+/// The input text. Boxed, because a type parameter would compile every format's reader several
+/// times.
 type Input<'r> = Box<dyn BufRead + Send + 'r>;
 
 /// Reads the records of one format.
 trait Reader: Send {
-    /// Returns the next record, or `None` at the end. After an error, call it again only if the error affects just one record.
+    /// Returns the next record, or `None` at the end. After an error, call it again only if the
+    /// error affects just one record.
     fn next(&mut self) -> Result<Option<Record>, RecordError>;
 }
 

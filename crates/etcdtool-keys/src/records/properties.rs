@@ -15,7 +15,8 @@ impl<R: BufRead> Properties<R> {
         Self { lines }
     }
 
-    /// Reads a line together with its continuation lines, and returns its number and text. Comments cannot be continued.
+    /// Reads a line together with its continuation lines, and returns its number and text. Comments
+    /// cannot be continued.
     fn logical_line(&mut self) -> Result<Option<(u64, String)>, RecordError> {
         let mut text = String::new();
         let mut first = None;
@@ -62,7 +63,8 @@ fn record(text: &str, line: u64) -> Result<Record, &'static str> {
     Ok(Record { key, value: unescaped(value)?.into_bytes(), line, ..Record::default() })
 }
 
-/// Returns name and value. The name ends at the first blank, `=` or `:` without a backslash before it.
+/// Returns name and value. The name ends at the first blank, `=` or `:` without a backslash before
+/// it.
 fn split(text: &str) -> (&str, &str) {
     let mut is_escaped = false;
     let end = text.find(|c: char| {

@@ -36,8 +36,8 @@ pub(super) struct Tree {
     path: Vec<u8>,
     levels: Vec<Level>,
     has_ended: bool,
-    /// The line of each key seen, to detect duplicates. Stores hashes, because full keys can take far more memory than the
-    /// document.
+    /// The line of each key seen, to detect duplicates. Stores hashes, because full keys can take
+    /// far more memory than the document.
     lines: HashMap<u64, u64>,
     hasher: RandomState,
 }
@@ -171,7 +171,8 @@ pub(super) fn read_text(mut input: impl BufRead) -> Result<Bytes, RecordError> {
     }
 }
 
-/// Reads the rest of a list as JSON text. Numbers, booleans and null keep their type; everything else is text.
+/// Reads the rest of a list as JSON text. Numbers, booleans and null keep their type; everything
+/// else is text.
 fn list_to_json(document: &mut dyn Document, line: u64) -> Result<Vec<u8>, RecordError> {
     let mut text = vec![b'['];
     let mut ends = vec![b']'];

@@ -48,7 +48,8 @@ impl TreeWriter {
         check_size(self.bytes)
     }
 
-    /// Returns the document, after checking that `import` reads the same keys from a file with this name.
+    /// Returns the document, after checking that `import` reads the same keys from a file with this
+    /// name.
     pub(crate) fn finish(self, name: &Path) -> Result<String> {
         let mut text = String::new();
         match self.syntax {
@@ -61,7 +62,8 @@ impl TreeWriter {
         Ok(text)
     }
 
-    /// Writes a map of the `entries`, which share their first `start` bytes. Each field starts with a line break.
+    /// Writes a map of the `entries`, which share their first `start` bytes. Each field starts with
+    /// a line break.
     fn write_map(&self, entries: &[Entry], start: usize, depth: usize, out: &mut String) {
         let is_json = self.syntax == TreeSyntax::Json;
         let (outer, inner) = (INDENT.repeat(depth), INDENT.repeat(depth + 1));
@@ -126,9 +128,11 @@ impl TreeWriter {
     }
 }
 
-/// The position of the slash that ends the key's next name. `None` if the rest of the key is a single name.
+/// The position of the slash that ends the key's next name. `None` if the rest of the key is a
+/// single name.
 ///
-/// A name can hold a value or a map, but not both. So if the key `a` exists, the key `a/b` keeps the slash in its name.
+/// A name can hold a value or a map, but not both. So if the key `a` exists, the key `a/b` keeps
+/// the slash in its name.
 fn directory_end(entries: &[Entry], key: &[u8], start: usize) -> Option<usize> {
     let is_key = |name: &[u8]| {
         let found = entries.binary_search_by(|(key, _)| key.as_slice().cmp(name));

@@ -1,4 +1,5 @@
-//! Writes exports: a header, a line for each key with the fields of `get -o jsonl`, and a line with the checksum.
+//! Writes exports: a header, a line for each key with the fields of `get -o jsonl`, and a line with
+//! the checksum.
 
 use std::io::{self, Write};
 

@@ -1,4 +1,5 @@
-//! Formats YAML names and values. Implemented here, so that files kept in Git do not change when a library changes its style.
+//! Formats YAML names and values. Implemented here, so that files kept in Git do not change when a
+//! library changes its style.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -23,11 +24,12 @@ pub fn inline(bytes: &[u8]) -> String {
     }
 }
 
-/// Formats a value. Multi-line text becomes a block with this indentation, so that Git can diff it line by line.
+/// Formats a value. Multi-line text becomes a block with this indentation, so that Git can diff it
+/// line by line.
 pub(super) fn value(bytes: &[u8], indent: &str) -> String {
     let text = str::from_utf8(bytes).unwrap_or_default();
-    // Leave `true` and `false` unquoted only as values. As names they need quotes, because Python treats `true` and `1` as one
-    // name.
+    // Leave `true` and `false` unquoted only as values. As names they need quotes, because Python
+    // treats `true` and `1` as one name.
     if matches!(text, "true" | "false") {
         return text.to_owned();
     }
@@ -35,7 +37,8 @@ pub(super) fn value(bytes: &[u8], indent: &str) -> String {
         Some(body) => (body, "|"),
         None => (text, "|-"),
     };
-    // Avoid a block if whitespace could get lost: editors strip it at line ends, and YAML interprets it around a block.
+    // Avoid a block if whitespace could get lost: editors strip it at line ends, and YAML
+    // interprets it around a block.
     let is_block = body.contains('\n')
         && body.trim() == body
         && !body.contains(" \n")
@@ -60,7 +63,8 @@ fn is_plain(text: &str) -> bool {
         && !may_be_rewritten(text)
 }
 
-/// Whether YAML 1.1 or 1.2 may parse the text as a boolean, null, number or time, which other programs could then reformat.
+/// Whether YAML 1.1 or 1.2 may parse the text as a boolean, null, number or time, which other
+/// programs could then reformat.
 fn may_be_rewritten(text: &str) -> bool {
     const WORDS: [&str; 9] = ["y", "n", "yes", "no", "on", "off", "true", "false", "null"];
     /// Longer numbers get rounded by programs that store all numbers as floats.

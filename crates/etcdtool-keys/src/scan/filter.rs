@@ -36,8 +36,8 @@ pub(super) struct Filter {
 }
 
 impl Scan {
-    /// Returns only the keys that the filter accepts, up to `limit` (0 for no limit). The request itself must have no limit, and
-    /// must read values if the filter needs them.
+    /// Returns only the keys that the filter accepts, up to `limit` (0 for no limit). The request
+    /// itself must have no limit, and must read values if the filter needs them.
     #[must_use]
     pub fn filtered(mut self, patterns: &KeyFilter, limit: i64) -> Self {
         self.filter = (!patterns.is_empty()).then(|| Filter {
@@ -47,14 +47,16 @@ impl Scan {
         self
     }
 
-    /// Shows a progress bar on a terminal until the last key, if the scan is [filtered](Self::filtered).
+    /// Shows a progress bar on a terminal until the last key, if the scan is
+    /// [filtered](Self::filtered).
     #[must_use]
     pub fn with_progress(mut self, reporter: &Reporter) -> Self {
         self.progress = self.filter.is_some().then(|| SearchProgress::new(reporter));
         self
     }
 
-    /// Like `with_progress`, but also without a filter, for callers that filter the keys themselves.
+    /// Like `with_progress`, but also without a filter, for callers that filter the keys
+    /// themselves.
     #[must_use]
     pub fn always_with_progress(mut self, reporter: &Reporter) -> Self {
         self.progress = Some(SearchProgress::new(reporter));

@@ -1,5 +1,5 @@
-//! Reads a range of any size in constant memory, as of one revision, from a cluster or from a file. If a member fails,
-//! another one continues.
+//! Reads a range of any size in constant memory, as of one revision, from a cluster or from a file.
+//! If a member fails, another one continues.
 
 mod file;
 mod filter;
@@ -33,7 +33,8 @@ const MIN_RELAXED_TIMEOUT: Duration = Duration::from_secs(30);
 /// How to request the range from the server.
 #[derive(Clone, Copy, Debug)]
 pub enum ReadMode {
-    /// A single call, whose whole response the server holds in memory. The only mode that supports a sort order.
+    /// A single call, whose whole response the server holds in memory. The only mode that supports
+    /// a sort order.
     SingleCall,
     /// With a stream after the first page, or in pages if the server has no streams.
     Pages,
@@ -44,15 +45,18 @@ pub enum ReadMode {
 #[derive(Clone, Copy, Debug)]
 pub struct ScanOptions {
     pub mode: ReadMode,
-    /// The maximum number of keys in a page. For each page the server counts the rest of the range, so small pages are slow.
+    /// The maximum number of keys in a page. For each page the server counts the rest of the range,
+    /// so small pages are slow.
     pub max_page: usize,
     /// The timeout for each part of a response. Time between parts does not count.
     pub timeout: Duration,
-    /// Whether to fail if the revision is compacted during the scan. Otherwise the remaining keys are read at a later revision.
+    /// Whether to fail if the revision is compacted during the scan. Otherwise the remaining keys
+    /// are read at a later revision.
     pub is_consistent: bool,
     /// Whether this scan continues an earlier one at the same revision.
     pub is_continued: bool,
-    /// How long to wait for an unreachable member. By default, `timeout` once the response has started, and no wait before that.
+    /// How long to wait for an unreachable member. By default, `timeout` once the response has
+    /// started, and no wait before that.
     pub retry_policy: Option<RetryPolicy>,
 }
 
@@ -73,7 +77,8 @@ impl ScanOptions {
         Self { mode, ..self }
     }
 
-    /// Options for work without a deadline: each response gets the command timeout, but at least 30 seconds.
+    /// Options for work without a deadline: each response gets the command timeout, but at least 30
+    /// seconds.
     pub fn relaxed(connection: &Connection) -> Self {
         Self::new(connection.command_timeout().max(MIN_RELAXED_TIMEOUT))
     }
@@ -118,7 +123,8 @@ pub(crate) struct HeldKeys {
 }
 
 impl Scan {
-    /// Starts the scan and waits for the first response. A connection must have no deadline. `options` only apply to a cluster.
+    /// Starts the scan and waits for the first response. A connection must have no deadline.
+    /// `options` only apply to a cluster.
     pub async fn start(
         source: impl Into<KeySource>,
         request: GetRequest,
@@ -258,8 +264,8 @@ impl Scan {
         self.keys
     }
 
-    /// The number of keys in the range, regardless of the limit. With a filter, the number of keys returned. Only valid after the
-    /// last key.
+    /// The number of keys in the range, regardless of the limit. With a filter, the number of keys
+    /// returned. Only valid after the last key.
     pub fn count(&self) -> i64 {
         if self.filter.is_some() {
             return i64::try_from(self.keys).unwrap_or(i64::MAX);

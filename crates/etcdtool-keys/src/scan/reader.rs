@@ -1,4 +1,5 @@
-//! The task that reads a range: with a stream or page by page, and from another member if one fails.
+//! The task that reads a range: with a stream or page by page, and from another member if one
+//! fails.
 
 use std::time::Duration;
 
@@ -15,7 +16,8 @@ const MAX_RETRY_DELAY: Duration = Duration::from_secs(1);
 /// The maximum number of retries without a new key, unless --retries is given.
 const MAX_RETRIES: u32 = 30;
 
-/// The number of keys in the first page. Small, because the server holds a whole page in memory and key sizes are not known yet.
+/// The number of keys in the first page. Small, because the server holds a whole page in memory and
+/// key sizes are not known yet.
 const FIRST_PAGE: usize = 50;
 /// The expected size of a page, in bytes.
 const PAGE_SIZE: usize = 32 << 20;
@@ -93,8 +95,8 @@ impl Reader {
         }
     }
 
-    /// The number of keys that a complete result must have. `None` if the server's count does not determine it, and in etcdctl
-    /// drop-in mode, which accepts any response.
+    /// The number of keys that a complete result must have. `None` if the server's count does not
+    /// determine it, and in etcdctl drop-in mode, which accepts any response.
     async fn expected_keys(&mut self) -> Result<Option<i64>> {
         let whole = &self.whole;
         let is_counted = !(whole.count_only || whole.has_bounds() || whole.range.is_single());
@@ -103,7 +105,8 @@ impl Reader {
         }
         let limit = if whole.limit > 0 { whole.limit } else { i64::MAX };
         if self.total.is_none() {
-            // The count comes after the keys, and the first response broke off before it, so count separately.
+            // The count comes after the keys, and the first response broke off before it, so count
+            // separately.
             (self.rest.range, self.keys) = (whole.range.clone(), 0);
             self.count().await?;
         }
@@ -147,7 +150,8 @@ impl Reader {
                 self.rest.limit = if limit == 0 { 0 } else { left(self.keys) };
                 match self.read(RangeCall::Streamed).await {
                     Ok(_) => return Ok(self.summary(first, limit)),
-                    // Streaming was refused, so fall back to pages. If those are refused too, their error is reported.
+                    // Streaming was refused, so fall back to pages. If those are refused too, their
+                    // error is reported.
                     Err(error) if error.is_refusal() => {}
                     Err(error) => return Err(error),
                 }
@@ -160,8 +164,8 @@ impl Reader {
         }
     }
 
-    /// The summary of the whole range. Without a limit, the count is the number of keys actually read, because the last keys may
-    /// come from a later revision.
+    /// The summary of the whole range. Without a limit, the count is the number of keys actually
+    /// read, because the last keys may come from a later revision.
     fn summary(&self, first: RangeSummary, limit: i64) -> RangeSummary {
         let count = if limit == 0 { self.keys } else { first.count };
         RangeSummary { more: count > self.keys, count, ..first }
@@ -194,7 +198,8 @@ impl Reader {
             }
             if limit > 0 {
                 self.rest.limit = limit - (self.keys - first);
-                // All keys arrived, but not the end of the response. Only count now, because a limit of 0 would mean no limit.
+                // All keys arrived, but not the end of the response. Only count now, because a
+                // limit of 0 would mean no limit.
                 if self.rest.limit == 0 {
                     let counted = self.count().await?;
                     return Ok(RangeSummary { more: counted.count > self.keys, ..counted });

@@ -1,16 +1,20 @@
-//! Estimates the bytes written from the current keys, and checks the estimate against the database size.
+//! Estimates the bytes written from the current keys, and checks the estimate against the database
+//! size.
 
 use crate::prefixes::KeySizes;
 
-/// Generous upper bounds on etcd's storage overhead: for an empty database, and per key and revision.
+/// Generous upper bounds on etcd's storage overhead: for an empty database, and per key and
+/// revision.
 const FIXED_OVERHEAD: u64 = 1 << 20;
 const RECORD_OVERHEAD: u64 = 200;
-/// The largest history worth reading. For every 1,000 revisions sent, the member loads all later ones, which delays writes.
+/// The largest history worth reading. For every 1,000 revisions sent, the member loads all later
+/// ones, which delays writes.
 const MAX_HISTORY_BYTES: u64 = 256 << 20;
 const MAX_HISTORY_REVISIONS: u64 = 20_000;
 
-/// Estimates written bytes by counting each write at the size of the key's current value. The result is too low for keys that
-/// were deleted or have shrunk, and too high for keys that have grown.
+/// Estimates written bytes by counting each write at the size of the key's current value. The
+/// result is too low for keys that were deleted or have shrunk, and too high for keys that have
+/// grown.
 #[derive(Default)]
 pub(super) struct Estimate {
     total: KeySizes,
@@ -43,13 +47,15 @@ impl Estimate {
         KeySizes { keys: 1, bytes, written }
     }
 
-    /// Checks the estimate against `in_use`, the used database size (0 if unknown). `revisions` is the length of the history.
+    /// Checks the estimate against `in_use`, the used database size (0 if unknown). `revisions` is
+    /// the length of the history.
     pub(super) fn fit(&self, in_use: u64, revisions: u64) -> Fit {
         let explained = self.total.bytes.saturating_add(self.total.written);
         let overhead = FIXED_OVERHEAD + RECORD_OVERHEAD * (self.total.keys + revisions);
         let unexplained = in_use.saturating_sub(explained.saturating_add(overhead));
         let is_too_high = in_use > 0 && self.stored > in_use.saturating_add(FIXED_OVERHEAD);
-        // Keep the estimate unless it is too high, or the writes that it missed could outweigh all the writes that it counted.
+        // Keep the estimate unless it is too high, or the writes that it missed could outweigh all
+        // the writes that it counted.
         if revisions == 0 || !is_too_high && unexplained <= self.total.written {
             return Fit::default();
         }
@@ -90,7 +96,8 @@ mod tests {
 
     #[test]
     fn grown_key_is_noticed_beside_larger_unchanged_ones() {
-        // The 10 MB that seem written would fit into the database, but not beside the 20 MB of the other key.
+        // The 10 MB that seem written would fit into the database, but not beside the 20 MB of the
+        // other key.
         let keys = [(20 * MB, 0), (MB, 10)];
         assert_eq!(judge(&keys, 22 * MB, 10), (true, Some(Misfit::TooHigh)));
     }

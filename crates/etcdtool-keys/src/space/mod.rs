@@ -31,7 +31,8 @@ pub struct KeySpace {
 impl KeySpace {
     /// Reads all keys with their values, and all keys without values as of the oldest revision.
     ///
-    /// If the `Estimate` from those keys does not fit the size of the database, the history is read instead.
+    /// If the `Estimate` from those keys does not fit the size of the database, the history is read
+    /// instead.
     pub async fn of_cluster(
         connection: &Connection,
         timeout: Duration,
@@ -136,7 +137,8 @@ async fn add_history(connection: &Connection, since: i64, prefixes: &mut Prefixe
     Ok(())
 }
 
-/// Finds the last compaction's revision (1 if there was none) by binary search, reading a nonexistent key at past revisions.
+/// Finds the last compaction's revision (1 if there was none) by binary search, reading a
+/// nonexistent key at past revisions.
 async fn oldest_revision(connection: &Connection, current: i64) -> Result<i64> {
     let (mut compacted, mut readable) = (0, current.max(1));
     while readable - compacted > 1 {

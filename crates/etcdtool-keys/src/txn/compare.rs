@@ -8,12 +8,13 @@ use super::{SyntaxError, parse_decimal, parse_lease};
 
 /// Reads one condition: `TARGET("KEY") OPERATOR "VALUE"`.
 ///
-/// Targets are `version` or `ver`, `create` or `c`, `mod` or `m`, `value` or `val`, and `lease`; operators are `=`,
-/// `!=`, `<` and `>`. Key and value are Go strings in double quotes or backquotes. A version or revision is decimal, a
-/// lease id hexadecimal as etcd's tools print it.
+/// Targets are `version` or `ver`, `create` or `c`, `mod` or `m`, `value` or `val`, and `lease`;
+/// operators are `=`, `!=`, `<` and `>`. Key and value are Go strings in double quotes or
+/// backquotes. A version or revision is decimal, a lease id hexadecimal as etcd's tools print it.
 ///
-/// Unlike this parser, etcdctl requires spaces around the operator and quotes around numbers, and crashes on a lease or an
-/// unknown operator. It also ignores text after the value, which is an error here.
+/// Unlike this parser, etcdctl requires spaces around the operator and quotes around numbers, and
+/// crashes on a lease or an unknown operator. It also ignores text after the value, which is an
+/// error here.
 pub fn parse(line: &str) -> Result<Compare, SyntaxError> {
     let mut parser = LineParser::new(line);
     parser.skip_space();
@@ -116,7 +117,8 @@ pub fn etcdctl_error(line: &str) -> Option<String> {
     }
 }
 
-/// Imitates Go's `Sscanf` with `%q) %s %q`. Returns the value, or on failure the key and operator as far as they were read.
+/// Imitates Go's `Sscanf` with `%q) %s %q`. Returns the value, or on failure the key and operator
+/// as far as they were read.
 fn scan(rest: &str) -> Result<Vec<u8>, (Vec<u8>, String)> {
     let mut parser = LineParser::new(rest);
     parser.skip_space();

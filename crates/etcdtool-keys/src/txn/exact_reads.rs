@@ -1,14 +1,17 @@
-//! Adjusts a transaction so that its reads and conditions give the same results as `get`, where etcd's own results would differ.
+//! Adjusts a transaction so that its reads and conditions give the same results as `get`, where
+//! etcd's own results would differ.
 
 use etcd_client::proto::{PbTxnOpResponse, PbTxnResponse};
 use etcdtool_client::kv::{GetRequest, KeyRange, Operation, TxnRequest};
 
-/// Whether the client must count the keys itself, because the server's count ignores revision bounds.
+/// Whether the client must count the keys itself, because the server's count ignores revision
+/// bounds.
 fn is_counted_here(get: &GetRequest) -> bool {
     get.count_only && get.has_bounds()
 }
 
-/// Returns the transaction to send. Set `needs_leases` if the output shows leases, which etcd 3.7 returns only along with values.
+/// Returns the transaction to send. Set `needs_leases` if the output shows leases, which etcd 3.7
+/// returns only along with values.
 pub fn widened(request: &TxnRequest, needs_leases: bool) -> TxnRequest {
     let mut sent = request.clone();
     for operation in sent.success.iter_mut().chain(&mut sent.failure) {
@@ -21,8 +24,9 @@ pub fn widened(request: &TxnRequest, needs_leases: bool) -> TxnRequest {
             (get.count_only, get.keys_only, get.limit) = (false, true, 0);
         }
     }
-    // A member answers a transaction without requests from its own data, which may be stale. So add a read, which makes the
-    // transaction linearizable. Reading a condition's key needs no extra permission.
+    // A member answers a transaction without requests from its own data, which may be stale. So add
+    // a read, which makes the transaction linearizable. Reading a condition's key needs no extra
+    // permission.
     if let Some(compare) = request.compares.first()
         && request.success.is_empty()
         && request.failure.is_empty()

@@ -14,7 +14,8 @@ mod input;
 
 use input::{CompareInput, OperationInput};
 
-/// A transaction: if all conditions hold, the requests in `success` are executed, otherwise those in `failure`.
+/// A transaction: if all conditions hold, the requests in `success` are executed, otherwise those
+/// in `failure`.
 ///
 /// Every list is optional, and so are most fields:
 ///
@@ -45,9 +46,9 @@ use input::{CompareInput, OperationInput};
 /// }
 /// ```
 ///
-/// Binary data is given in base64, as `key_base64`, `value_base64` or `range_end_base64` instead of `key`, `value` or
-/// `range_end`. Versions and revisions are numbers or decimal text; a lease ID is hexadecimal text. A range has one of
-/// `prefix`, `from_key` and `range_end`.
+/// Binary data is given in base64, as `key_base64`, `value_base64` or `range_end_base64` instead of
+/// `key`, `value` or `range_end`. Versions and revisions are numbers or decimal text; a lease ID is
+/// hexadecimal text. A range has one of `prefix`, `from_key` and `range_end`.
 #[derive(Debug, Default, serde::Deserialize, schemars::JsonSchema)]
 #[serde(default, deny_unknown_fields)]
 #[schemars(rename = "Transaction")]
@@ -72,7 +73,8 @@ impl From<TxnInput> for TxnRequest {
     }
 }
 
-/// A `T` that is deserialized as an `I`. Converts while still inside the JSON object, so that errors point to the object's end.
+/// A `T` that is deserialized as an `I`. Converts while still inside the JSON object, so that
+/// errors point to the object's end.
 struct Converted<T, I>(T, PhantomData<I>);
 
 struct ConvertedVisitor<T, I>(PhantomData<(T, I)>);
@@ -116,7 +118,8 @@ where
     Ok(items.into_iter().map(|item| item.0).collect())
 }
 
-/// Reads a [`TxnInput`]. If the fields of an object contradict each other, the error is at its closing brace.
+/// Reads a [`TxnInput`]. If the fields of an object contradict each other, the error is at its
+/// closing brace.
 pub fn parse(text: &str) -> Result<TxnRequest, SyntaxError> {
     serde_json::from_str::<TxnInput>(text)
         .map(TxnRequest::from)
@@ -126,7 +129,8 @@ pub fn parse(text: &str) -> Result<TxnRequest, SyntaxError> {
 fn locate(text: &str, error: &serde_json::Error) -> SyntaxError {
     let line = text.split('\n').nth(error.line().saturating_sub(1));
     let line = line.unwrap_or_default().trim_end_matches('\r');
-    // Convert the column to characters: serde_json counts bytes, and may point before the first or after the last one.
+    // Convert the column to characters: serde_json counts bytes, and may point before the first or
+    // after the last one.
     let before = error.column().saturating_sub(1);
     let column = line.char_indices().take_while(|(at, _)| *at < before);
     let position = format!(" at line {} column {}", error.line(), error.column());

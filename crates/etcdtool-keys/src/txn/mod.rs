@@ -24,7 +24,8 @@ pub struct SyntaxError {
 }
 
 impl SyntaxError {
-    /// Adjusts an error's position from the trimmed line to the original `line`, which has this line `number`.
+    /// Adjusts an error's position from the trimmed line to the original `line`, which has this
+    /// line `number`.
     fn within(self, line: &str, number: usize) -> Self {
         let line = line.trim_end();
         let indent = line.chars().count() - line.trim_start().chars().count();
@@ -47,7 +48,8 @@ fn parse_decimal(text: &str) -> Result<i64, String> {
     text.parse().map_err(|_| "expected a number".to_owned())
 }
 
-/// Finds a key that one branch puts twice, or both puts and deletes. etcd refuses such a transaction without naming the key.
+/// Finds a key that one branch puts twice, or both puts and deletes. etcd refuses such a
+/// transaction without naming the key.
 pub fn duplicate_key(txn: &TxnRequest) -> Option<&[u8]> {
     [&txn.success, &txn.failure].into_iter().find_map(|branch| {
         let mut written = BTreeSet::new();

@@ -87,7 +87,8 @@ impl Reader {
         self.step
     }
 
-    /// Adds a line, and returns the section of the next one. After an error the line can be entered again.
+    /// Adds a line, and returns the section of the next one. After an error the line can be entered
+    /// again.
     pub fn push(&mut self, line: &str) -> Result<Step, SyntaxError> {
         self.lines += 1;
         let content = line.trim();

@@ -4,9 +4,9 @@ use super::{SyntaxError, parser::LineParser};
 
 /// Splits a line into words, which can have any bytes.
 ///
-/// A word in double quotes is a Go string with escapes, one in single quotes has no escapes, and any other word ends at
-/// white space. Quotes only count at the beginning of a word: `--lease="1f"` and `it's` are words, and `a="b c"` is two. A
-/// closing quote ends the word: `"a"b` is two words.
+/// A word in double quotes is a Go string with escapes, one in single quotes has no escapes, and
+/// any other word ends at white space. Quotes only count at the beginning of a word: `--lease="1f"`
+/// and `it's` are words, and `a="b c"` is two. A closing quote ends the word: `"a"b` is two words.
 ///
 /// An unclosed quote is an error; etcdctl ignores it.
 pub fn split(line: &str) -> Result<Vec<Vec<u8>>, SyntaxError> {
@@ -23,7 +23,8 @@ pub fn split(line: &str) -> Result<Vec<Vec<u8>>, SyntaxError> {
     }
 }
 
-/// Whether etcdctl's regular expression treats `c` as white space. Any other white space is part of a word.
+/// Whether etcdctl's regular expression treats `c` as white space. Any other white space is part of
+/// a word.
 fn is_separator(c: char) -> bool {
     matches!(c, ' ' | '\t' | '\n' | '\r' | '\x0c')
 }

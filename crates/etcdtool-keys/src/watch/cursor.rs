@@ -26,10 +26,12 @@ pub(super) struct Cursor {
     /// The `--only` filter under which events were delivered up to this position.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) only: Option<EventKind>,
-    /// The latest raft term that was seen, or 0. The term restarts in a cluster that was restored from a snapshot.
+    /// The latest raft term that was seen, or 0. The term restarts in a cluster that was restored
+    /// from a snapshot.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) raft_term: u64,
-    /// A lower bound on the raft index minus the revision. This detects even a restore that raised the revision.
+    /// A lower bound on the raft index minus the revision. This detects even a restore that raised
+    /// the revision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) min_surplus: Option<i64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -92,8 +94,8 @@ pub struct CursorFile {
 }
 
 impl CursorFile {
-    /// Locks the file, and reads it if it exists. Fails with exit code 2 if it is not writable or belongs to another watch, and
-    /// with exit code 5 if another process is using it.
+    /// Locks the file, and reads it if it exists. Fails with exit code 2 if it is not writable or
+    /// belongs to another watch, and with exit code 5 if another process is using it.
     pub fn open(path: &Path, range: &KeyRange) -> Result<Self> {
         // Create a draft now, to fail before anything is sent if the file cannot be saved.
         Draft::beside(path)?;
@@ -108,8 +110,8 @@ impl CursorFile {
         Ok(Self { file, saved })
     }
 
-    /// Fails if the cursor was saved with `--only` and this watch has a different filter or none, because the cursor may then
-    /// have skipped events that are wanted now.
+    /// Fails if the cursor was saved with `--only` and this watch has a different filter or none,
+    /// because the cursor may then have skipped events that are wanted now.
     pub fn for_events(self, only: Option<EventKind>) -> Result<Self> {
         let saved = self.saved.as_ref().and_then(|position| position.only);
         if saved.is_some() && saved != only {
@@ -138,8 +140,9 @@ impl CursorFile {
         Ok(write.is_missing_in(connection).await?.then_some(write))
     }
 
-    /// Returns the saved position, and whether the cluster was restored to an earlier state since then. Fails if the position
-    /// belongs to another cluster, or if the cluster was restored and `resync` is not set.
+    /// Returns the saved position, and whether the cluster was restored to an earlier state since
+    /// then. Fails if the position belongs to another cluster, or if the cluster was restored and
+    /// `resync` is not set.
     pub(super) fn resume(
         &mut self,
         now: &Position,

@@ -1,9 +1,9 @@
-//! Tracks the keys in a watched range, so that deletions can be reported after a compaction. With `--cursor FILE`, the keys are
-//! stored in FILE.keys.
+//! Tracks the keys in a watched range, so that deletions can be reported after a compaction. With
+//! `--cursor FILE`, the keys are stored in FILE.keys.
 //!
-//! The file has a header and a line for each change: `+REVISION KEY` or `-REVISION KEY`, with the key in base64, and
-//! `=REVISION` once all changes up to that revision are written. The file is saved first, so it is never behind the cursor. A
-//! damaged file counts as missing.
+//! The file has a header and a line for each change: `+REVISION KEY` or `-REVISION KEY`, with the
+//! key in base64, and `=REVISION` once all changes up to that revision are written. The file is
+//! saved first, so it is never behind the cursor. A damaged file counts as missing.
 
 use std::collections::BTreeSet;
 use std::fs::{File, OpenOptions};
@@ -81,7 +81,8 @@ impl KeysFile {
         self.file.is_none() || self.lines > 2 * keys.len() + MAX_OUTDATED
     }
 
-    /// Replaces the file with these keys as of `revision`. The cursor must already be saved at that revision.
+    /// Replaces the file with these keys as of `revision`. The cursor must already be saved at that
+    /// revision.
     pub(super) fn rewrite(&mut self, keys: &Keys, revision: i64) -> Result<()> {
         let mut draft = Draft::beside(&self.path)?;
         let mut text = format!("{} from {revision}\n", self.header).into_bytes();

@@ -1,4 +1,5 @@
-//! A watch that misses no change: its position across restarts, and the changes in revisions that were compacted.
+//! A watch that misses no change: its position across restarts, and the changes in revisions that
+//! were compacted.
 
 mod cursor;
 mod known_keys;

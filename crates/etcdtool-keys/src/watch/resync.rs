@@ -1,4 +1,5 @@
-//! Recovers from a compaction: reports the gap, then lists the keys and reports what changed as synthetic events.
+//! Recovers from a compaction: reports the gap, then lists the keys and reports what changed as
+//! synthetic events.
 
 use etcdtool_client::Connector;
 use etcdtool_client::base::error::{Result, ServerError};
@@ -20,8 +21,8 @@ pub struct Missing {
     pub oldest: i64,
 }
 
-/// Revisions that the watch missed, because they were compacted or the cluster was restored from a snapshot. Synthetic
-/// events follow, which show the resulting changes.
+/// Revisions that the watch missed, because they were compacted or the cluster was restored from a
+/// snapshot. Synthetic events follow, which show the resulting changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Gap {
     /// First missing revision.
@@ -30,7 +31,8 @@ pub struct Gap {
     pub to_revision: i64,
     /// Oldest revision that the cluster still has; 0 if it is not known.
     pub compact_revision: i64,
-    /// Whether the synthetic events include deleted keys, which requires that the previous keys are known.
+    /// Whether the synthetic events include deleted keys, which requires that the previous keys are
+    /// known.
     pub deletes_known: bool,
 }
 
@@ -41,10 +43,11 @@ pub struct Resync<'a> {
 }
 
 impl Resync<'_> {
-    /// Reports the changes and advances the tracker. A list that is interrupted by another compaction starts over.
+    /// Reports the changes and advances the tracker. A list that is interrupted by another
+    /// compaction starts over.
     ///
-    /// `report` receives a response with the gap, then responses with synthetic events. If `report` returns a value, the
-    /// resync ends early with that value.
+    /// `report` receives a response with the gap, then responses with synthetic events. If `report`
+    /// returns a value, the resync ends early with that value.
     pub async fn run<T>(
         &self,
         tracker: &mut Tracker,
@@ -106,7 +109,8 @@ impl Resync<'_> {
                 // Both lists are sorted, so any known key before this one was deleted.
                 events.extend(take_deleted(known, Some(pair.key), revision));
                 let key = known.take(pair.key);
-                // Report an unknown key even if it is old, because it must come from another history.
+                // Report an unknown key even if it is old, because it must come from another
+                // history.
                 let is_unseen = deletes_known && key.is_none();
                 listed.insert(key.unwrap_or_else(|| pair.key.into()));
                 if is_unseen || pair.mod_revision >= self.missing.from {
@@ -135,8 +139,8 @@ enum Listed<T> {
     Ended(T),
 }
 
-/// Removes the keys before `end` (all keys if `None`) and returns deletion events for them. Their real revisions are unknown, so
-/// the events get the listing's `revision`.
+/// Removes the keys before `end` (all keys if `None`) and returns deletion events for them. Their
+/// real revisions are unknown, so the events get the listing's `revision`.
 fn take_deleted(keys: &mut Keys, end: Option<&[u8]>, revision: i64) -> impl Iterator<Item = Event> {
     std::iter::from_fn(move || {
         let is_deleted = keys.first().is_some_and(|key| end.is_none_or(|end| **key < *end));

@@ -1,4 +1,5 @@
-//! Tracks the position of a watch with `--cursor` or `--resync`, and the keys that exist at that position.
+//! Tracks the position of a watch with `--cursor` or `--resync`, and the keys that exist at that
+//! position.
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
@@ -14,14 +15,16 @@ pub struct Tracker {
     pub(super) range: KeyRange,
     /// Whether the watch continues after a compaction.
     pub resync: bool,
-    /// Whether to show progress notifications. With a cursor they are requested either way, to advance it.
+    /// Whether to show progress notifications. With a cursor they are requested either way, to
+    /// advance it.
     pub shows_progress: bool,
     /// The cluster's position when the watch started.
     pub start: Position,
-    /// Whether the cluster was restored to an earlier state, so that its whole history has to be reported.
+    /// Whether the cluster was restored to an earlier state, so that its whole history has to be
+    /// reported.
     pub is_restored: bool,
-    /// With `--resync`, the keys that exist at the revision the watch has reached. `None` if that revision was compacted before
-    /// the keys could be listed.
+    /// With `--resync`, the keys that exist at the revision the watch has reached. `None` if that
+    /// revision was compacted before the keys could be listed.
     pub(super) keys: Option<Keys>,
     keys_file: Option<KeysFile>,
     position: Cursor,
@@ -30,7 +33,8 @@ pub struct Tracker {
 }
 
 impl Tracker {
-    /// Starts tracking, and sets the request's start revision: from the cursor file, else as requested, else the next revision.
+    /// Starts tracking, and sets the request's start revision: from the cursor file, else as
+    /// requested, else the next revision.
     pub async fn start(
         mut cursor: Option<CursorFile>,
         resync: bool,
@@ -97,7 +101,8 @@ impl Tracker {
             cursor,
             is_saved: false,
         };
-        // After a restore, do not save yet, so that the file still reveals the restore until all keys are reported.
+        // After a restore, do not save yet, so that the file still reveals the restore until all
+        // keys are reported.
         if !is_restored {
             tracker.save()?;
         }
@@ -123,7 +128,8 @@ impl Tracker {
         }
     }
 
-    /// Copies the watcher's restore-detection data (surplus and last writes) into the position, unless the cluster was restored.
+    /// Copies the watcher's restore-detection data (surplus and last writes) into the position,
+    /// unless the cluster was restored.
     pub fn note_history(&mut self, watcher: &Watcher) {
         if self.is_restored {
             return;

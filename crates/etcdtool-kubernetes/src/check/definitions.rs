@@ -11,8 +11,9 @@ use super::item::Item;
 use crate::fields::text;
 use crate::wording::{APPLY, rewrite_command, shown, word};
 
-/// Resources that Kubernetes removed before 1.30, the oldest release in our type table. Each entry has the name used in keys and
-/// the last API version with that resource. Their objects stay in etcd after an upgrade.
+/// Resources that Kubernetes removed before 1.30, the oldest release in our type table. Each entry
+/// has the name used in keys and the last API version with that resource. Their objects stay in
+/// etcd after an upgrade.
 const REMOVED: &[(&str, &str)] = &[
     ("auditsinks", "auditregistration.k8s.io/v1alpha1"),
     ("clustercidrs", "networking.k8s.io/v1alpha1"),
@@ -63,14 +64,16 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     findings.add_to_group(problem, item, state, command);
 }
 
-/// Whether the item is a custom resource that may be stored in another version than the storage version.
+/// Whether the item is a custom resource that may be stored in another version than the storage
+/// version.
 pub(super) fn may_be_old(item: &Item<'_>, facts: &Facts) -> bool {
     let version = text(item.json(), "/apiVersion").rsplit('/').next();
     facts.definition_of(item).is_some_and(|it| version != Some(&it.storage))
 }
 
-/// Notes on old versions that are still in `status.storedVersions`, because the API server refuses to remove such a version even
-/// if no object uses it. `with_old_objects` are the definitions that still need their old versions.
+/// Notes on old versions that are still in `status.storedVersions`, because the API server refuses
+/// to remove such a version even if no object uses it. `with_old_objects` are the definitions that
+/// still need their old versions.
 pub(super) fn stored_version_notes(
     facts: &Facts,
     with_old_objects: &BTreeSet<String>,
@@ -87,8 +90,9 @@ pub(super) fn stored_version_notes(
     Vec::from_iter(BTreeSet::from_iter(notes))
 }
 
-/// Reports a built-in object in an unserved alpha version as unchecked. Kubernetes still decodes unserved beta versions but
-/// removes alpha versions completely, and only the API server can distinguish a removed version from a disabled one.
+/// Reports a built-in object in an unserved alpha version as unchecked. Kubernetes still decodes
+/// unserved beta versions but removes alpha versions completely, and only the API server can
+/// distinguish a removed version from a disabled one.
 fn check_built_in(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     let stored = text(item.json(), "/apiVersion");
     if stored.rsplit('/').next().is_some_and(|it| it.contains("alpha")) && !facts.is_served(stored)

@@ -14,12 +14,15 @@ use crate::wording::{after_retain, arguments, shown, word};
 /// A deletion that has been running for longer than this many seconds is reported.
 const MAX_TERMINATING: i64 = 300;
 
-/// The limits of a write: the default `--max-request-bytes` of etcd and, if that is raised, the limit of the API server's client.
+/// The limits of a write: the default `--max-request-bytes` of etcd and, if that is raised, the
+/// limit of the API server's client.
 const REQUEST_LIMITS: [usize; 2] = [1536 * 1024, 2048 * 1024];
-/// The bytes that a deletion adds to a write: its metadata fields, and the request framing around the keys and the value.
+/// The bytes that a deletion adds to a write: its metadata fields, and the request framing around
+/// the keys and the value.
 const DELETION_OVERHEAD: usize = 128;
 
-/// Finalizers that protect data or other objects, each with what it waits for. Kubernetes removes them itself.
+/// Finalizers that protect data or other objects, each with what it waits for. Kubernetes removes
+/// them itself.
 const PROTECTIONS: &[(&str, &str)] = &[
     ("kubernetes.io/pvc-protection", "the controller manager"),
     ("kubernetes.io/pv-protection", "the controller manager"),
@@ -35,8 +38,8 @@ pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Fin
     let Some(deleted) = metadata_time(item.json(), "deletionTimestamp") else {
         return check_size(item, findings);
     };
-    // An object may be waiting for its pods to terminate, so measure from the end of their last grace period. A pod's own
-    // `deletionTimestamp` is already the end of its grace period.
+    // An object may be waiting for its pods to terminate, so measure from the end of their last
+    // grace period. A pod's own `deletionTimestamp` is already the end of its grace period.
     if now - deleted.max(facts.grace_end(item).unwrap_or(deleted)) < MAX_TERMINATING {
         return;
     }
@@ -65,13 +68,14 @@ pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Fin
     findings.add(Problem::Terminating, &object, &reason, &command);
 }
 
-/// Reports an object that is too large to delete. A deletion that is not immediate first writes the object with a
-/// `deletionTimestamp`, which fails if the object is just below the request limit. An object above a limit proves that the limit
-/// was raised.
+/// Reports an object that is too large to delete. A deletion that is not immediate first writes the
+/// object with a `deletionTimestamp`, which fails if the object is just below the request limit. An
+/// object above a limit proves that the limit was raised.
 fn check_size(item: &Item<'_>, findings: &mut Findings) {
     let is_immediate = list(item.json(), "/metadata/finalizers").is_empty()
         && !["customresourcedefinitions", "namespaces", "pods"].contains(&item.plural());
-    // Count the key three times, because it is in the condition and in both branches of the transaction.
+    // Count the key three times, because it is in the condition and in both branches of the
+    // transaction.
     let size = item.value_size + 3 * item.key_size;
     let is_near = |limit: &usize| item.value_size <= *limit && size + DELETION_OVERHEAD > *limit;
     if !is_immediate && REQUEST_LIMITS.iter().any(is_near) {
@@ -85,8 +89,8 @@ fn check_size(item: &Item<'_>, findings: &mut Findings) {
     }
 }
 
-/// Why a namespace is stuck. The namespace controller writes its blockers into the conditions, and removes only its own finalizer
-/// `kubernetes`.
+/// Why a namespace is stuck. The namespace controller writes its blockers into the conditions, and
+/// removes only its own finalizer `kubernetes`.
 fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
     let finalizers = list(item.json(), "/spec/finalizers").iter();
     let finalizers: Vec<_> = finalizers.filter_map(Value::as_str).collect();
@@ -94,7 +98,8 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
         return None;
     }
     if !finalizers.contains(&"kubernetes") {
-        // Use `replace --raw`, because only the `finalize` subresource can change this field, and it accepts no patch.
+        // Use `replace --raw`, because only the `finalize` subresource can change this field, and
+        // it accepts no patch.
         let patch = r#"--type merge -p '{"spec":{"finalizers":null}}' --dry-run=client -o json"#;
         let path = word(&format!("/api/v1/namespaces/{}/finalize", item.name.name));
         let command = format!("kubectl patch {object} {patch} | kubectl replace --raw {path} -f -");
@@ -113,8 +118,8 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
         Suggestion::on_cluster("kube get -n").arg(shown(&item.name.name)).into()
     };
     if messages.is_empty() {
-        // Look for a remaining pod, because since Kubernetes 1.34 the controller deletes the pods first and writes no condition
-        // until they are gone.
+        // Look for a remaining pod, because since Kubernetes 1.34 the controller deletes the pods
+        // first and writes no condition until they are gone.
         if let Some(pod) = facts.pod_in(&item.name.name) {
             let reason = format!("it waits for the end of its pods, such as {pod}");
             return Some((reason, describe("pod", &item.name.name, pod)));
@@ -125,7 +130,8 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
     Some((messages.join("; "), command))
 }
 
-/// Why a pod is stuck, if its node is the cause. The kubelet sets the grace period to 0 once the containers have stopped.
+/// Why a pod is stuck, if its node is the cause. The kubelet sets the grace period to 0 once the
+/// containers have stopped.
 fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
     let (pod, node) = (item.json(), text(item.json(), "/spec/nodeName"));
     let grace = pod.pointer("/metadata/deletionGracePeriodSeconds");
@@ -138,8 +144,8 @@ fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
         return Some((reason, message!("kubectl describe {object}")));
     }
     let state = if facts.has(Fact::Node(node)) { "is not ready" } else { "no longer exists" };
-    // The machine must be off first, because on a node that is only unreachable the pod would keep running beside its
-    // replacement.
+    // The machine must be off first, because on a node that is only unreachable the pod would keep
+    // running beside its replacement.
     let delete = format!("kubectl delete {object} --force");
     let delete = after_retain(facts.volumes_at_risk(item), &delete);
     let command = message!("# once the machine is certainly off: {delete}");

@@ -30,7 +30,8 @@ pub(super) enum Fact<'a> {
     Aggregated(&'a str),
     /// An APIService has this name: `VERSION.GROUP`.
     Served(&'a str),
-    /// This etcd has objects of the built-in resource. `--etcd-servers-overrides` can move a resource to another etcd.
+    /// This etcd has objects of the built-in resource. `--etcd-servers-overrides` can move a
+    /// resource to another etcd.
     Stored(&'a str),
     /// The volume with this name loses its data when its claim is gone.
     Destructive(&'a str),
@@ -44,7 +45,8 @@ pub(super) enum Fact<'a> {
 
 /// The definition of a custom resource.
 pub(super) struct Definition {
-    /// `None` if the definition is inconsistent, so that a damaged definition does not make its intact objects look damaged.
+    /// `None` if the definition is inconsistent, so that a damaged definition does not make its
+    /// intact objects look damaged.
     pub(super) resource: Option<Resource>,
     pub(super) kind: String,
     pub(super) versions: Vec<String>,
@@ -55,7 +57,8 @@ pub(super) struct Definition {
 
 #[derive(Default)]
 pub(super) struct Facts {
-    /// The hashes of all facts. Only hashes are kept, because a large cluster has millions of facts.
+    /// The hashes of all facts. Only hashes are kept, because a large cluster has millions of
+    /// facts.
     hashes: HashSet<u64>,
     hasher: RandomState,
     /// The definitions by name; none for one that cannot be decoded.
@@ -64,11 +67,13 @@ pub(super) struct Facts {
     deleted_claims: HashMap<(String, String), Option<String>>,
     /// The namespaces that are being deleted, each with one of its pods.
     deleted_namespaces: HashMap<String, Option<String>>,
-    /// Pairs of hashes: an object's UID or a namespace's name, and an object that can be deleted along with it.
+    /// Pairs of hashes: an object's UID or a namespace's name, and an object that can be deleted
+    /// along with it.
     dependents: BTreeSet<(u64, u64)>,
     /// The name of the volume of each claim, by the hash of the claim.
     volumes: HashMap<u64, String>,
-    /// When the last relevant pod's grace period ends, keyed by the hash of a pod's UID, its namespace or a claim that it uses.
+    /// When the last relevant pod's grace period ends, keyed by the hash of a pod's UID, its
+    /// namespace or a claim that it uses.
     grace_ends: HashMap<u64, i64>,
     /// The latest creation time or `kube-system` lease renewal among the objects, as Unix time.
     pub(super) last_write: i64,
@@ -92,13 +97,14 @@ impl Facts {
         }
     }
 
-    /// The volumes whose data can be destroyed by deleting this object: the object is the volume or its claim, or owns, contains
-    /// or uses that claim.
+    /// The volumes whose data can be destroyed by deleting this object: the object is the volume or
+    /// its claim, or owns, contains or uses that claim.
     pub(super) fn volumes_at_risk<'a>(&'a self, item: &'a Item<'_>) -> BTreeSet<&'a str> {
         let (namespace, name) = (item.namespace(), item.name.name.as_str());
         let start = match item.plural() {
             "persistentvolumeclaims" => Fact::Claim(namespace, name),
-            // Start at the whole namespace, because its other objects are deleted once its pods are gone.
+            // Start at the whole namespace, because its other objects are deleted once its pods are
+            // gone.
             "pods" if self.deleted_namespaces.contains_key(namespace) => Fact::Namespace(namespace),
             _ => Fact::Uid(text(item.json(), "/metadata/uid")),
         };
@@ -122,7 +128,8 @@ impl Facts {
         seen
     }
 
-    /// The Unix time at which the last grace period ends among the stopping pods that hold up the deletion of this object.
+    /// The Unix time at which the last grace period ends among the stopping pods that hold up the
+    /// deletion of this object.
     pub(super) fn grace_end(&self, item: &Item<'_>) -> Option<i64> {
         let (json, name) = (item.json(), item.name.name.as_str());
         let is_foreground =
@@ -186,7 +193,8 @@ impl Facts {
             let definition = item.content.as_ref().ok().map(definition);
             self.definitions.insert(key_name.to_owned(), definition);
         }
-        // Record these facts from the key alone, so that they are known even if the value cannot be decoded.
+        // Record these facts from the key alone, so that they are known even if the value cannot be
+        // decoded.
         self.insert(Fact::Stored(item.plural()));
         match item.plural() {
             "apiservices" => self.insert(Fact::Served(key_name)),
@@ -258,7 +266,8 @@ impl Facts {
                     self.insert(Fact::ReachableService(namespace, service));
                 }
             }
-            // Use only `kube-system` leases, because node leases are stamped by the clocks of the nodes.
+            // Use only `kube-system` leases, because node leases are stamped by the clocks of the
+            // nodes.
             "leases" if namespace == "kube-system" => {
                 let renewed = time::parse(text(json, "/spec/renewTime"));
                 self.last_write = self.last_write.max(renewed.unwrap_or_default());
@@ -280,7 +289,8 @@ impl Facts {
                 let claim = (namespace.to_owned(), name.to_owned());
                 self.deleted_claims.insert(claim, None);
             }
-            // Pod keys sort after claim keys, so the deleted claims are already known. A pod without a node uses no claim yet.
+            // Pod keys sort after claim keys, so the deleted claims are already known. A pod
+            // without a node uses no claim yet.
             "pods" if !text(json, "/spec/nodeName").is_empty() => {
                 self.note_grace(Fact::Uid(text(json, "/metadata/uid")), json);
                 self.note_grace(Fact::Namespace(namespace), json);

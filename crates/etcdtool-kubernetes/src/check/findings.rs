@@ -29,7 +29,8 @@ pub enum Problem {
     NoEndpoints,
     /// The address of an API server has no lease, so that it never expires.
     NoLease,
-    /// The object is too large to delete, because the write that starts its deletion would exceed the size limit.
+    /// The object is too large to delete, because the write that starts its deletion would exceed
+    /// the size limit.
     TooLarge,
     /// The object was deleted some time ago, and still exists.
     Terminating,
@@ -37,7 +38,8 @@ pub enum Problem {
     NoDefinition,
     /// The namespace of the objects no longer exists.
     NoNamespace,
-    /// The owner of the object no longer exists, so the garbage collector will delete it. This is only a warning.
+    /// The owner of the object no longer exists, so the garbage collector will delete it. This is
+    /// only a warning.
     NoOwner,
     /// Custom resources are stored in a version other than their definition's storage version.
     OldVersion,
@@ -54,9 +56,11 @@ pub struct ObjectProblem {
     pub object: String,
     /// Reason.
     pub reason: String,
-    /// Command that solves the problem or shows more; a comment with `#` if it needs a decision or an edit.
+    /// Command that solves the problem or shows more; a comment with `#` if it needs a decision or
+    /// an edit.
     pub command: String,
-    /// Comment with the command to use if no backup has the object; null if `command` needs no backup of a damaged value.
+    /// Comment with the command to use if no backup has the object; null if `command` needs no
+    /// backup of a damaged value.
     pub fallback: Option<String>,
     /// For a resource, the first 100 objects with the problem, as `NAMESPACE/NAME` or `NAME`.
     pub names: Vec<String>,
@@ -80,7 +84,8 @@ pub struct Report {
     pub leftovers: BTreeMap<String, u64>,
     /// The first objects with a stuck deletion that `kube undelete` can cancel.
     pub cancellable: Vec<ObjectName>,
-    /// Follow-up advice that is not a problem, such as removing an unused version from a CRD's `storedVersions`.
+    /// Follow-up advice that is not a problem, such as removing an unused version from a CRD's
+    /// `storedVersions`.
     pub notes: Vec<String>,
 }
 
@@ -167,7 +172,8 @@ impl Findings {
             return None;
         }
         let command = command.render(&self.flags);
-        // For a backup, comment the command out, because it would change the running cluster, where the object may be intact.
+        // For a backup, comment the command out, because it would change the running cluster, where
+        // the object may be intact.
         let is_postponed = self.is_backup && !command.starts_with('#');
         let condition = is_postponed.then_some("# after a restore of this backup: ");
         found.push(ObjectProblem {

@@ -1,5 +1,5 @@
-//! Finds values that do not belong at their key: the API server lists such an object under a name that it cannot find, or
-//! fails to list the resource.
+//! Finds values that do not belong at their key: the API server lists such an object under a name
+//! that it cannot find, or fails to list the resource.
 
 use kube_objects::{Error as DecodeError, is_built_in_kind};
 
@@ -7,7 +7,8 @@ use super::facts::{Fact, Facts};
 use super::item::{Item, OTHER_KIND};
 use crate::fields::text;
 
-/// Detects damage that decoding alone cannot find: an invalid kind or version, or a name or namespace that differs from the key.
+/// Detects damage that decoding alone cannot find: an invalid kind or version, or a name or
+/// namespace that differs from the key.
 pub(super) fn damage(item: &Item<'_>, facts: &Facts) -> Option<DecodeError> {
     let json = match &item.content {
         Ok(json) => json,
@@ -31,8 +32,9 @@ pub(super) fn damage(item: &Item<'_>, facts: &Facts) -> Option<DecodeError> {
     (!is_at_own_key).then_some(DecodeError::Damaged("its name or namespace differs from its key"))
 }
 
-/// Whether an unknown type may come from an older or newer Kubernetes rather than from damage. A stable version that is not
-/// served counts as damage, because the API server serves every stable version that it stores.
+/// Whether an unknown type may come from an older or newer Kubernetes rather than from damage. A
+/// stable version that is not served counts as damage, because the API server serves every stable
+/// version that it stores.
 fn can_be_other_release(kind: &str, item: &Item<'_>, facts: &Facts) -> bool {
     let stored = item.api_version();
     let version = stored.rsplit('/').next().unwrap_or_default();
@@ -47,8 +49,8 @@ fn is_label(text: &str) -> bool {
     !text.is_empty() && text.chars().all(is_allowed)
 }
 
-/// Whether the key has too few or too many segments to belong to an object of its resource. No other object can depend on such a
-/// key.
+/// Whether the key has too few or too many segments to belong to an object of its resource. No
+/// other object can depend on such a key.
 pub(super) fn is_stray(item: &Item<'_>, facts: &Facts) -> bool {
     facts.resource_of(item).is_some_and(|resource| {
         let rest = item.key.strip_prefix(&resource.key(None, None));

@@ -52,12 +52,14 @@ impl Item<'_> {
         self.resource.built_in.map_or("", |it| &it.plural)
     }
 
-    /// Whether this key holds an API server's address, which that server rewrites every few seconds.
+    /// Whether this key holds an API server's address, which that server rewrites every few
+    /// seconds.
     pub(super) fn is_server_address(&self) -> bool {
         ["masterleases", "peerserverleases"].contains(&self.resource.name.as_str())
     }
 
-    /// Whether this is one of the API server's internal records. They are not part of its API, and it recreates missing ones.
+    /// Whether this is one of the API server's internal records. They are not part of its API, and
+    /// it recreates missing ones.
     pub(super) fn is_record(&self) -> bool {
         self.is_server_address() || self.resource.name == "ranges"
     }
@@ -88,8 +90,8 @@ pub(super) async fn each_item(
             key,
             name: object.name,
             envelope: config.map_or(Envelope::of(pair.value), |it| it.envelope(pair.value)),
-            // For an unknown resource, the matching configuration entry is a guess, so report a refusal only if decoding failed
-            // too.
+            // For an unknown resource, the matching configuration entry is a guess, so report a
+            // refusal only if decoding failed too.
             refusal: refusal.filter(|_| resource.is_known() || object.content.is_err()),
             content: object.content,
             key_size: pair.key.len(),
@@ -102,8 +104,8 @@ pub(super) async fn each_item(
     reader.each_value(&ObjectRange::all(), handle).await
 }
 
-/// Decodes an object. For a pod that is not being deleted, decodes only the few fields that the checks need, because pods make up
-/// most of a large cluster.
+/// Decodes an object. For a pod that is not being deleted, decodes only the few fields that the
+/// checks need, because pods make up most of a large cluster.
 fn decode(reader: &ObjectReader, pair: &Pair<'_>, resource: &KeyResource) -> StoredObject {
     if resource.name == "pods" {
         let pod = reader.parts(pair, POD_FIELDS);

@@ -25,7 +25,8 @@ use self::item::each_item;
 use self::values::ValueCheck;
 use crate::ObjectReader;
 
-/// Checks all objects. `config` is the API server's `EncryptionConfiguration`, or the reason why it cannot be read.
+/// Checks all objects. `config` is the API server's `EncryptionConfiguration`, or the reason why it
+/// cannot be read.
 pub async fn check(
     reader: &ObjectReader,
     config: Result<Option<EncryptionKeys>>,
@@ -67,7 +68,8 @@ pub async fn check(
             *leftovers.entry(item.resource.name.clone()).or_default() += 1;
             return;
         }
-        // Skip the other checks, because their remedies would name an object that kubectl cannot find.
+        // Skip the other checks, because their remedies would name an object that kubectl cannot
+        // find.
         if let Some(error) = identity::damage(item, &facts) {
             return values.report_damage(item, &error, &facts, &mut findings);
         }

@@ -10,8 +10,8 @@ use super::item::Item;
 use crate::fields::{list, text};
 use crate::wording::{after_retain, arguments, word};
 
-/// Reports an object whose namespace is gone, as after its finalizer was removed by force. The API server refuses to change such
-/// objects.
+/// Reports an object whose namespace is gone, as after its finalizer was removed by force. The API
+/// server refuses to change such objects.
 pub(super) fn check_namespace(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     let is_namespaced = facts.resource_of(item).is_some_and(|it| it.is_namespaced);
     // Ignore events, because one can arrive after its namespace was emptied, and expires by itself.
@@ -29,9 +29,10 @@ pub(super) fn check_namespace(item: &Item<'_>, facts: &Facts, findings: &mut Fin
     }
 }
 
-/// Warns about an object that the garbage collector is about to delete because all its owners are gone. That is intended after
-/// deleting the owner, but not after a restore. Terminating objects are skipped, because no patch stops their deletion;
-/// `deletions.rs` reports them once they are stuck.
+/// Warns about an object that the garbage collector is about to delete because all its owners are
+/// gone. That is intended after deleting the owner, but not after a restore. Terminating objects
+/// are skipped, because no patch stops their deletion; `deletions.rs` reports them once they are
+/// stuck.
 pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     let owners = list(item.json(), "/metadata/ownerReferences");
     let is_deleting = metadata_time(item.json(), "deletionTimestamp").is_some();
@@ -49,7 +50,8 @@ pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findin
     findings.add(Problem::NoOwner, &object, &reason, &command);
 }
 
-/// Whether the owner is certainly gone. An owner from an aggregated API never counts as gone, because it is stored elsewhere.
+/// Whether the owner is certainly gone. An owner from an aggregated API never counts as gone,
+/// because it is stored elsewhere.
 fn is_gone(owner: &Value, facts: &Facts) -> bool {
     let version = text(owner, "/apiVersion");
     let (group, _) = version.split_once('/').unwrap_or_default();

@@ -1,5 +1,5 @@
-//! Finds values that the API server cannot decrypt or decode, and API server addresses that never expire. A single unreadable
-//! value makes listing the whole resource fail.
+//! Finds values that the API server cannot decrypt or decode, and API server addresses that never
+//! expire. A single unreadable value makes listing the whole resource fail.
 
 use etcdtool_client::base::{Suggestion, message};
 use kube_objects::{Envelope, Error as DecodeError, ObjectName, Refusal};
@@ -13,8 +13,8 @@ use crate::wording::{arguments, shown};
 pub(super) const NAME_CONFIG: &str =
     "# name the API server's EncryptionConfiguration with --encryption-config";
 
-/// Resources whose keys are safe to remove: Kubernetes deletes nothing else as a result, unless the object owns other objects.
-/// PVCs are not listed, because removing one can delete its volume.
+/// Resources whose keys are safe to remove: Kubernetes deletes nothing else as a result, unless the
+/// object owns other objects. PVCs are not listed, because removing one can delete its volume.
 const REMOVABLE: &[&str] = &["configmaps", "events", "leases", "secrets"];
 
 pub(super) struct ValueCheck<'a> {
@@ -57,7 +57,8 @@ impl ValueCheck<'_> {
         findings.add_to_group(problem, item, state, command);
     }
 
-    /// The finding for an encrypted value. It never suggests removing the value, because the right key may still exist.
+    /// The finding for an encrypted value. It never suggests removing the value, because the right
+    /// key may still exist.
     fn encrypted(
         &self,
         item: &Item<'_>,
@@ -73,8 +74,8 @@ impl ValueCheck<'_> {
             facts.has(Fact::Decrypts { key: envelope.key, resource: &item.resource.name });
         let (reason, advice) = match (item.refusal, &item.content) {
             (None, Ok(_)) if self.has_config || self.is_backup => return None,
-            // Report nothing, because only the KMS plugin can decrypt the value and no run could check more. The summary counts
-            // these values.
+            // Report nothing, because only the KMS plugin can decrypt the value and no run could
+            // check more. The summary counts these values.
             (None, _) if envelope.provider == "kms" => return None,
             (None, _) if !self.has_config => {
                 return unchecked("the configuration is unknown", NAME_CONFIG);
@@ -134,8 +135,8 @@ impl ValueCheck<'_> {
         findings.add_with_fallback(Problem::Unreadable, &object, &reason, &revert, &fallback);
     }
 
-    /// Finds the address of an API server that has lost its lease, as by an export and import. Deleting the key is safe: a
-    /// running API server writes it again.
+    /// Finds the address of an API server that has lost its lease, as by an export and import.
+    /// Deleting the key is safe: a running API server writes it again.
     pub(super) fn check_expiry(&self, item: &Item<'_>, findings: &mut Findings) {
         if item.is_server_address() && !item.has_lease {
             let key = format!("{}{}", self.prefix, item.key);

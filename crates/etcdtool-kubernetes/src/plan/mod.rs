@@ -13,7 +13,8 @@ use crate::conflicts::{Conflicts, Planned, arguments};
 use crate::volumes::fate_of_disk;
 use crate::{ObjectRange, StoredObject};
 
-/// How many levels of owners to follow. The longest chain leads from a claim to a pod, a Job and a CronJob.
+/// How many levels of owners to follow. The longest chain leads from a claim to a pod, a Job and a
+/// CronJob.
 const MAX_OWNERS: usize = 3;
 
 #[derive(Default)]
@@ -26,9 +27,11 @@ pub struct Plan {
     pub elsewhere: Vec<String>,
     /// Reasons why objects may be missing, or may be refused.
     pub warnings: Vec<String>,
-    /// The controllers that the manifest lacks, by key, each with the keys of the left-out objects that depend on it.
+    /// The controllers that the manifest lacks, by key, each with the keys of the left-out objects
+    /// that depend on it.
     pub controllers: BTreeMap<String, Vec<String>>,
-    /// The volume that each restored or mounted claim had in the earlier state: its name, by claim key.
+    /// The volume that each restored or mounted claim had in the earlier state: its name, by claim
+    /// key.
     pub earlier_volumes: BTreeMap<String, String>,
     /// The earlier definitions of the custom resources, by key.
     definitions: BTreeMap<String, Value>,
@@ -55,7 +58,8 @@ impl Owners {
 }
 
 impl Plan {
-    /// Adds the object to `objects` or leaves it out. An object that the user has named is always restored, in that version.
+    /// Adds the object to `objects` or leaves it out. An object that the user has named is always
+    /// restored, in that version.
     fn select(
         &mut self,
         object: StoredObject,
@@ -82,8 +86,9 @@ impl Plan {
         objects.insert(object.key, planned);
     }
 
-    /// Finds the missing controllers by following the owners of each left-out object (pod, ReplicaSet, Deployment) until one is
-    /// in the manifest. `Err` names a kind that the caller must read before calling this again.
+    /// Finds the missing controllers by following the owners of each left-out object (pod,
+    /// ReplicaSet, Deployment) until one is in the manifest. `Err` names a kind that the caller
+    /// must read before calling this again.
     fn follow_owners(
         &mut self,
         objects: &BTreeMap<String, Planned>,
@@ -113,8 +118,8 @@ impl Plan {
         Ok(())
     }
 
-    /// Adapts the manifests to the cluster's CRDs, falling back to the earlier CRDs. Also warns about missing volumes and
-    /// controllers.
+    /// Adapts the manifests to the cluster's CRDs, falling back to the earlier CRDs. Also warns
+    /// about missing volumes and controllers.
     pub fn complete(&mut self, conflicts: &Conflicts) {
         for name in &conflicts.missing_volumes {
             let key = format!("/persistentvolumes/{name}");
@@ -169,7 +174,8 @@ impl Plan {
     }
 }
 
-/// Sorts the objects into creation order. An object precedes its owner, whose controller would otherwise recreate it.
+/// Sorts the objects into creation order. An object precedes its owner, whose controller would
+/// otherwise recreate it.
 fn in_order(objects: BTreeMap<String, Planned>) -> Vec<Planned> {
     let mut objects = Vec::from_iter(objects.into_values());
     objects.sort_by_cached_key(|object| (object.manifest.rank(), object.owners.is_empty()));

@@ -15,8 +15,9 @@ use crate::wording::naming;
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
 
 impl Plan {
-    /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one. The `later` objects are read in a
-    /// newer version than the rest, so their `deletionTimestamp` does not mean that contents are missing.
+    /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one. The
+    /// `later` objects are read in a newer version than the rest, so their `deletionTimestamp` does
+    /// not mean that contents are missing.
     pub async fn read(
         earlier: &mut ObjectReader,
         mut parts: Vec<Part>,

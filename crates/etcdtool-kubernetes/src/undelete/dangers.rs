@@ -58,7 +58,8 @@ impl Facts {
         warnings.collect()
     }
 
-    /// The stopping pods of a namespace that nothing recreates, by key, each with the key of its Job if it has one.
+    /// The stopping pods of a namespace that nothing recreates, by key, each with the key of its
+    /// Job if it has one.
     pub(super) fn lost_pods(&self, namespace: &str) -> BTreeMap<&str, Option<&str>> {
         let pods = self.contents(namespace);
         let pods = pods.filter(|(key, pod)| key.starts_with("/pods/") && pod.is_deleting);
@@ -71,8 +72,8 @@ impl Facts {
         lost.collect()
     }
 
-    /// A warning for each workload in the namespace that is missing pods, by its key. A ReplicaSet does not retry a replacement
-    /// that a terminating namespace has refused.
+    /// A warning for each workload in the namespace that is missing pods, by its key. A ReplicaSet
+    /// does not retry a replacement that a terminating namespace has refused.
     pub(super) fn pod_warnings(&self, namespace: &str) -> BTreeMap<&str, String> {
         let mut running = BTreeMap::<&str, i64>::new();
         let pods = self.contents(namespace);

@@ -16,15 +16,15 @@ const KEEP_CLAIMS: &str =
 /// How many levels of owners to follow. The limit is needed because owners can form a cycle.
 const MAX_OWNERS: usize = 10;
 
-/// Objects by their key below the API server's prefix. Everything that a relevant object refers to is included, so a missing key
-/// means that the object is gone.
+/// Objects by their key below the API server's prefix. Everything that a relevant object refers to
+/// is included, so a missing key means that the object is gone.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Facts(pub(super) BTreeMap<String, Object>);
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Object {
-    /// `None` if the value cannot be decoded or is not in etcd. The name and the parents then come from the key, and all other
-    /// facts are unknown.
+    /// `None` if the value cannot be decoded or is not in etcd. The name and the parents then come
+    /// from the key, and all other facts are unknown.
     pub(super) name: Option<ObjectName>,
     pub(super) uid: String,
     pub(super) is_deleting: bool,
@@ -35,7 +35,8 @@ pub(super) struct Object {
     pub(super) owners: Vec<Reference>,
     /// The volume of a claim, or the claim of a volume.
     pub(super) partner: Option<Reference>,
-    /// Whether Kubernetes has chosen the volume of this claim, as it does for a claim that a StatefulSet creates.
+    /// Whether Kubernetes has chosen the volume of this claim, as it does for a claim that a
+    /// StatefulSet creates.
     pub(super) is_bound_by_controller: bool,
     /// Whether a provisioner has created this volume for a claim.
     pub(super) is_provisioned: bool,
@@ -47,10 +48,12 @@ pub(super) struct Object {
     pub(super) is_derived: bool,
     /// Why the value cannot be decoded, or cannot be written.
     pub(super) problem: Option<String>,
-    /// Whether the object is known to have no `deletionTimestamp` without decoding it: it was written only once, or was last
-    /// written before the deletion of its namespace or CRD began. Used only for undecodable values.
+    /// Whether the object is known to have no `deletionTimestamp` without decoding it: it was
+    /// written only once, or was last written before the deletion of its namespace or CRD began.
+    /// Used only for undecodable values.
     pub(super) is_untouched: bool,
-    /// Whether it is a namespace without the finalizer `kubernetes`. Its deletion would leave its objects behind.
+    /// Whether it is a namespace without the finalizer `kubernetes`. Its deletion would leave its
+    /// objects behind.
     pub(super) lacks_finalizer: bool,
     /// The number of pods that a workload wants.
     pub(super) wanted_pods: Option<i64>,
@@ -98,7 +101,8 @@ pub(super) struct Reference {
     pub(super) uid: String,
 }
 
-/// The keys of objects whose deletion is being cancelled. Cancelling also removes their references to deleted owners.
+/// The keys of objects whose deletion is being cancelled. Cancelling also removes their references
+/// to deleted owners.
 pub(super) type Cancelled<'a> = BTreeSet<&'a str>;
 
 pub(super) fn is_claim(key: &str) -> bool {
@@ -116,7 +120,8 @@ pub(super) fn is_named_claim(claim: &str, named: &[String]) -> bool {
     is_claim(claim) && named.iter().any(is_named)
 }
 
-/// The keys of an object's namespace and CRD. They are derived from its key, so the object need not exist.
+/// The keys of an object's namespace and CRD. They are derived from its key, so the object need not
+/// exist.
 pub(super) fn parents_of(key: &str) -> Vec<String> {
     let (resource, namespace) = (KeyResource::of(key), ObjectName::of_key(key).namespace);
     let namespace = namespace.map(|name| format!("/namespaces/{name}"));
@@ -156,7 +161,8 @@ impl Facts {
         is_bound.then_some(&partner.key)
     }
 
-    /// The StatefulSets whose naming scheme matches this pod or claim, each with the ordinal from the name.
+    /// The StatefulSets whose naming scheme matches this pod or claim, each with the ordinal from
+    /// the name.
     fn positions_in_sets<'a>(&'a self, key: &str) -> impl Iterator<Item = SetPosition<'a>> {
         let parts = || {
             let (resource, rest) = key.strip_prefix('/')?.split_once('/')?;
@@ -187,8 +193,8 @@ impl Facts {
         })
     }
 
-    /// If a scale-down removes this pod or claim, returns the keys of the StatefulSet and of the surplus pod. That pod may
-    /// already be gone.
+    /// If a scale-down removes this pod or claim, returns the keys of the StatefulSet and of the
+    /// surplus pod. That pod may already be gone.
     pub(super) fn surplus_pod(&self, key: &str) -> Option<(&str, String)> {
         let is_deleted =
             |it: &SetPosition<'_>| !it.is_wanted && (it.scale.deletes_claims || !is_claim(key));
@@ -207,15 +213,16 @@ impl Facts {
         positions.find(|it| it.is_wanted && !self.is_ending(it.set))
     }
 
-    /// The key of the StatefulSet that is about to delete this pod or claim. A StatefulSet stops its pods one by one, and keeps
-    /// the claim of a pod that is gone already.
+    /// The key of the StatefulSet that is about to delete this pod or claim. A StatefulSet stops
+    /// its pods one by one, and keeps the claim of a pod that is gone already.
     pub(super) fn scaled_down_by(&self, key: &str) -> Option<&str> {
         let (set, pod) = self.surplus_pod(key)?;
         let mut owners = self.0.get(&pod)?.owners.iter();
         owners.any(|owner| owner.key == set && !self.is_gone(owner)).then_some(set)
     }
 
-    /// Why a controller will delete this object even if it has no `deletionTimestamp` itself, and how to prevent that.
+    /// Why a controller will delete this object even if it has no `deletionTimestamp` itself, and
+    /// how to prevent that.
     pub(super) fn blocker(&self, key: &str, cancelled: &Cancelled<'_>) -> Option<String> {
         let other = self.deleted_with(key, cancelled, MAX_OWNERS)?;
         let (object, name) = (arguments(&self.name(key)), arguments(&self.name(other)));
@@ -237,17 +244,20 @@ impl Facts {
             ));
         }
         let remedy = if other.starts_with("/pods/") {
-            // Removing the reference is safe here, because only a scale-down adds it again. It is also necessary, because nothing
-            // else removes it while the pod stops, even after a scale-up or a change of the retention policy.
+            // Removing the reference is safe here, because only a scale-down adds it again. It is
+            // also necessary, because nothing else removes it while the pod stops, even after a
+            // scale-up or a change of the retention policy.
             &format!("a pod cannot be kept, so run `{disown}`, and then this command again")
         } else {
-            // A patch would not last, because the controller of an existing owner adds the reference again.
+            // A patch would not last, because the controller of an existing owner adds the
+            // reference again.
             "name that, too"
         };
         Some(format!("it is deleted with its owner {name}: {remedy}"))
     }
 
-    /// The references to the owners of an object, to their owners, and so on. A chain ends at an owner that is gone.
+    /// The references to the owners of an object, to their owners, and so on. A chain ends at an
+    /// owner that is gone.
     pub(super) fn ancestors(&self, key: &str) -> Vec<&Reference> {
         let mut waiting = Vec::from_iter(self.0.get(key).into_iter().flat_map(|it| &it.owners));
         let mut found = Vec::new();
@@ -260,8 +270,8 @@ impl Facts {
         found
     }
 
-    /// Why it is unknown whether the object will survive. Reading it again cannot settle that, because the garbage collector can
-    /// act much later.
+    /// Why it is unknown whether the object will survive. Reading it again cannot settle that,
+    /// because the garbage collector can act much later.
     pub(super) fn doubt(&self, key: &str) -> Option<String> {
         let owners = self.ancestors(key).into_iter().map(|it| it.key.as_str());
         let objects = owners.chain([key]).filter_map(|it| self.0.get_key_value(it));
@@ -276,8 +286,8 @@ impl Facts {
         !self.stays(key, &Cancelled::new(), MAX_OWNERS)
     }
 
-    /// The key of the parent, StatefulSet or owner whose deletion also deletes this object. One surviving owner is enough to keep
-    /// it.
+    /// The key of the parent, StatefulSet or owner whose deletion also deletes this object. One
+    /// surviving owner is enough to keep it.
     fn deleted_with(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> Option<&str> {
         let (object, depth) = (self.0.get(key)?, depth.checked_sub(1)?);
         let is_ending = |key: &str| self.0.contains_key(key) && !self.stays(key, cancelled, depth);

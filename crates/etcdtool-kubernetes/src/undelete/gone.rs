@@ -1,4 +1,5 @@
-//! Finds the objects whose deletion has completed, and the `kube restore` command that brings each back.
+//! Finds the objects whose deletion has completed, and the `kube restore` command that brings each
+//! back.
 
 use std::collections::BTreeMap;
 
@@ -18,8 +19,9 @@ use crate::volumes::fate_of_disk;
 use crate::wording::{arguments, naming};
 use crate::{ObjectRange, ObjectReader};
 
-/// Adds the lost contents of namespaces and CRDs to the plan, and gives each deleted object a restore command. `now` holds the
-/// latest facts, and `restore` is `kube restore` with the reader's flags. Returns warnings.
+/// Adds the lost contents of namespaces and CRDs to the plan, and gives each deleted object a
+/// restore command. `now` holds the latest facts, and `restore` is `kube restore` with the reader's
+/// flags. Returns warnings.
 pub async fn list_gone(
     reader: &mut ObjectReader,
     plan: &mut Plan,
@@ -36,7 +38,8 @@ pub async fn list_gone(
         warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
         let start = before.deletions.get(key).copied().flatten();
         let mut pods = before.facts.lost_pods(key);
-        // Keep only the pods of Jobs, because ownerless pods that are already gone are listed in the plan.
+        // Keep only the pods of Jobs, because ownerless pods that are already gone are listed in
+        // the plan.
         pods.retain(|_, job| job.is_some());
         pods.extend(now.lost_pods(key));
         warnings.extend(pods.into_iter().map(|(pod, job)| {
@@ -105,7 +108,8 @@ pub async fn list_gone(
     warnings
 }
 
-/// Adds the source to a `kube restore`: the revision if the history still has it, and else a backup.
+/// Adds the source to a `kube restore`: the revision if the history still has it, and else a
+/// backup.
 fn from_revision(restore: Suggestion, revision: Option<i64>) -> Suggestion {
     match revision {
         Some(revision) => restore.words("--rev").arg(revision),
@@ -113,8 +117,8 @@ fn from_revision(restore: Suggestion, revision: Option<i64>) -> Suggestion {
     }
 }
 
-/// A warning for each of the named objects' claims that has been, or is about to be, replaced by a claim with a new disk. The old
-/// volume is found by its `claimRef` or in the history.
+/// A warning for each of the named objects' claims that has been, or is about to be, replaced by a
+/// claim with a new disk. The old volume is found by its `claimRef` or in the history.
 async fn new_disks(
     reader: &ObjectReader,
     named: &[String],
@@ -162,7 +166,8 @@ async fn new_disks(
     warnings
 }
 
-/// Adds the lost contents of a namespace or CRD to the plan, by comparing with the last revision before its deletion.
+/// Adds the lost contents of a namespace or CRD to the plan, by comparing with the last revision
+/// before its deletion.
 async fn add_contents(
     reader: &mut ObjectReader,
     plan: &mut Plan,
@@ -202,7 +207,8 @@ async fn add_contents(
     Ok(())
 }
 
-/// Adds the claims that, according to the history, were deleted with a StatefulSet or with one of its pods.
+/// Adds the claims that, according to the history, were deleted with a StatefulSet or with one of
+/// its pods.
 async fn add_claims(
     reader: &mut ObjectReader,
     plan: &mut Plan,
@@ -242,7 +248,8 @@ async fn add_claims(
     Ok(())
 }
 
-/// Adds a lost claim's volume if that is gone too. `revision` is one at which the volume still existed.
+/// Adds a lost claim's volume if that is gone too. `revision` is one at which the volume still
+/// existed.
 async fn add_volume(
     reader: &mut ObjectReader,
     plan: &mut Plan,

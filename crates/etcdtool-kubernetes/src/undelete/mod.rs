@@ -1,8 +1,9 @@
-//! Cancels the deletion of objects that still wait for a finalizer. Kubernetes has no request for that, so the stored values
-//! are edited.
+//! Cancels the deletion of objects that still wait for a finalizer. Kubernetes has no request for
+//! that, so the stored values are edited.
 //!
-//! `read.rs` collects the facts, `plan.rs` decides the writes and judges their result, and `write.rs` makes them. `dangers.rs` has the rule for disks, which
-//! `kube check` uses, too. `restored.rs` applies it to the result of `kube restore`.
+//! `read.rs` collects the facts, `plan.rs` decides the writes and judges their result, and
+//! `write.rs` makes them. `dangers.rs` has the rule for disks, which `kube check` uses, too.
+//! `restored.rs` applies it to the result of `kube restore`.
 
 mod dangers;
 mod facts;

@@ -1,4 +1,5 @@
-//! Finds the workloads that run, or will start, on a new disk although their data is on an older one.
+//! Finds the workloads that run, or will start, on a new disk although their data is on an older
+//! one.
 
 use std::collections::BTreeMap;
 
@@ -21,20 +22,23 @@ impl Facts {
         released
     }
 
-    /// Whether the claim is back on a volume that is older than the `released` one, as after [`Facts::steps_to_old_disk`]. The
-    /// released volume is then the empty one, so it must not be called the old data.
+    /// Whether the claim is back on a volume that is older than the `released` one, as after
+    /// [`Facts::steps_to_old_disk`]. The released volume is then the empty one, so it must not be
+    /// called the old data.
     pub(super) fn was_moved_back(&self, claim: &str, released: &str) -> bool {
         let is_back = || {
             let claim = self.0.get(claim)?;
             let volume = self.0.get(&claim.partner.as_ref()?.key)?;
-            // Kubernetes can also choose an old volume that was never used, if a person has created that volume in advance.
+            // Kubernetes can also choose an old volume that was never used, if a person has created
+            // that volume in advance.
             let was_used = !claim.is_bound_by_controller || volume.is_provisioned;
             Some(was_used && volume.created < self.0.get(released)?.created)
         };
         is_back() == Some(true)
     }
 
-    /// A warning if a claim is about to be created on `volume`, although an older volume still refers to its name.
+    /// A warning if a claim is about to be created on `volume`, although an older volume still
+    /// refers to its name.
     pub(super) fn older_disk_warning(&self, claim: &str, volume: &str) -> Option<String> {
         let created = self.0.get(volume)?.created;
         let (older, _) = self.0.iter().find(|(key, other)| {
@@ -48,7 +52,8 @@ impl Facts {
         ))
     }
 
-    /// A warning if a claim has, or is about to get, another volume than its `old` one. Both are given by their keys.
+    /// A warning if a claim has, or is about to get, another volume than its `old` one. Both are
+    /// given by their keys.
     pub(super) fn new_disk_warning(&self, claim: &str, old: &str) -> Option<String> {
         let name = |key| arguments(&self.name(key));
         let on_new_disk = |verb, state| {
@@ -75,30 +80,35 @@ impl Facts {
         })
     }
 
-    /// The steps that replace the current claim with the manifest's claim. `None` unless the `old` volume still refers to the claim.
+    /// The steps that replace the current claim with the manifest's claim. `None` unless the `old`
+    /// volume still refers to the claim.
     pub(super) fn steps_to_old_disk(&self, claim: &str, old: &str) -> Option<String> {
         let old_volume = self.0.get(old)?;
         let reference = old_volume.partner.as_ref().filter(|it| it.key == claim)?;
         let current = self.partner(claim).filter(|current| *current != old)?;
-        // Start with a command that fails once the current claim is gone. Otherwise, pasting the commands a second time would
-        // delete the restored claim.
+        // Start with a command that fails once the current claim is gone. Otherwise, pasting the
+        // commands a second time would delete the restored claim.
         let mut first = policy_command_if_bound(&self.name(current).name, "Retain");
-        // Freeing the old volume fails if that volume is gone, so it comes before any pod is stopped.
+        // Freeing the old volume fails if that volume is gone, so it comes before any pod is
+        // stopped.
         if self.is_released(old_volume) {
             first = format!("{first} && {}", free_command(&self.name(old).name, &reference.uid));
         }
-        // The deletion comes last: it waits for the pod, so it is the command that gets interrupted, and it finishes anyway.
+        // The deletion comes last: it waits for the pod, so it is the command that gets
+        // interrupted, and it finishes anyway.
         let delete = format!("kubectl delete {}", arguments(&self.name(claim)));
         let create = "pass this manifest to `kubectl create -f`";
         let Some(SetPosition { set, scale, ordinal, .. }) = self.set_that_needs(claim) else {
             return Some(format!("stop its pods, run `{first} && {delete}`, and then {create}"));
         };
-        // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down would delete further claims.
+        // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down
+        // would delete further claims.
         let set = arguments(&self.name(set));
         let [few, all] =
             [ordinal, scale.ordinals.end].map(|end| end.saturating_sub(scale.ordinals.start));
         let command = |from: i64, to: i64, policy: &str| {
-            // Without the test, a late paste could scale down a StatefulSet that has grown, and delete its claims.
+            // Without the test, a late paste could scale down a StatefulSet that has grown, and
+            // delete its claims.
             let mut patch = vec![
                 json!({"op": "test", "path": "/spec/replicas", "value": from}),
                 json!({"op": "replace", "path": "/spec/replicas", "value": to}),

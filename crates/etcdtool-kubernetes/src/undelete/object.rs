@@ -20,7 +20,8 @@ pub(super) struct Kinds {
 }
 
 impl Kinds {
-    /// Extracts the facts of a stored object, and adds placeholders to `facts` for owners that cannot be read.
+    /// Extracts the facts of a stored object, and adds placeholders to `facts` for owners that
+    /// cannot be read.
     pub(super) fn object(&self, stored: &StoredObject, facts: &mut Facts) -> Object {
         let (key, namespace) = (stored.key.as_str(), stored.name.namespace.as_deref());
         let parents = parents_of(key);
@@ -78,8 +79,9 @@ impl Kinds {
         }
     }
 
-    /// Resolves an owner reference to a key. An owner of an unknown kind gets a key that is not in etcd, so it counts as gone
-    /// along with its definition, unless its group may have kinds that are unknown here.
+    /// Resolves an owner reference to a key. An owner of an unknown kind gets a key that is not in
+    /// etcd, so it counts as gone along with its definition, unless its group may have kinds that
+    /// are unknown here.
     fn owner(&self, reference: &Value, namespace: Option<&str>, facts: &mut Facts) -> Reference {
         let kind = ObjectName::of(reference).kind;
         let (kind, group) = kind.split_once('.').unwrap_or((&kind, ""));

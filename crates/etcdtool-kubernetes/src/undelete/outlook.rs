@@ -28,7 +28,8 @@ pub(crate) struct Outlook {
 }
 
 impl Outlook {
-    /// Predicts the manifest's effect on disks. `earlier_volumes` maps the key of each earlier claim to its volume's name.
+    /// Predicts the manifest's effect on disks. `earlier_volumes` maps the key of each earlier
+    /// claim to its volume's name.
     pub(crate) async fn read(
         cluster: &ObjectReader,
         objects: &[Planned],
@@ -36,8 +37,8 @@ impl Outlook {
         earlier_volumes: &BTreeMap<String, String>,
     ) -> Result<Self> {
         let (mut restored, mut claims) = (Restored::default(), Vec::new());
-        // Every verb but `create` overwrites, because even `kubectl apply` without --force-conflicts changes fields that have no
-        // manager.
+        // Every verb but `create` overwrites, because even `kubectl apply` without
+        // --force-conflicts changes fields that have no manager.
         let overwrites = verb.is_some_and(|verb| verb != Verb::Create);
         let mut keeping_ordinals = Vec::new();
         for object in objects.iter().filter(|it| overwrites || !it.exists) {
@@ -74,7 +75,8 @@ impl Outlook {
         for set in keeping_ordinals {
             restored.keep_first_ordinal(&set, &reading.facts);
         }
-        // Also read the pods that the manifest would scale away, because nothing has referred to them yet.
+        // Also read the pods that the manifest would scale away, because nothing has referred to
+        // them yet.
         let after = reading.facts.after(&restored);
         let pods = after.0.keys().filter_map(|key| Some(after.surplus_pod(key)?.1));
         reading.read_related(cluster, pods.collect()).await?;

@@ -15,8 +15,8 @@ impl Scope {
         Self::around(roots)
     }
 
-    /// The namespaces of these objects, including claims. A cluster-scoped object other than a namespace widens the scope to the
-    /// whole cluster.
+    /// The namespaces of these objects, including claims. A cluster-scoped object other than a
+    /// namespace widens the scope to the whole cluster.
     pub(super) fn around<'a>(keys: impl IntoIterator<Item = &'a String>) -> Self {
         let namespace = |key: &String| match key.strip_prefix("/namespaces/") {
             Some(name) => Some(name.to_owned()),
@@ -47,11 +47,12 @@ impl Scope {
 /// The keys of claims that a deletion has reached, or will reach.
 #[derive(Default)]
 pub(super) struct OwnedClaims<'a> {
-    /// Claims owned, directly or indirectly, by one of the `roots` passed to `of`, or by an object in a root namespace or CRD.
-    /// The owner may already be deleted, and may own the claim's namespace instead of the claim itself.
+    /// Claims owned, directly or indirectly, by one of the `roots` passed to `of`, or by an object
+    /// in a root namespace or CRD. The owner may already be deleted, and may own the claim's
+    /// namespace instead of the claim itself.
     pub(super) certain: Vec<&'a str>,
-    /// Claims that may have belonged to one of the `roots`: unreadable claims, and claims about to be deleted whose owner chain
-    /// ends at another deleted or unreadable owner.
+    /// Claims that may have belonged to one of the `roots`: unreadable claims, and claims about to
+    /// be deleted whose owner chain ends at another deleted or unreadable owner.
     pub(super) possible: Vec<&'a str>,
 }
 

@@ -10,7 +10,8 @@ use serde::Serialize;
 use super::facts::{Cancelled, Facts, Object, is_claim, is_named_claim, is_volume};
 use super::owned::OwnedClaims;
 
-/// The finalizers that wait for the deletion of a disk. Their controllers remove them from a volume with the policy Retain.
+/// The finalizers that wait for the deletion of a disk. Their controllers remove them from a volume
+/// with the policy Retain.
 const DISK_FINALIZERS: &[&str] =
     &["external-provisioner.volume.kubernetes.io/finalizer", "kubernetes.io/pv-controller"];
 const POD: &str = "its containers are already being stopped, and its controller replaces it: the deletion of a pod cannot be cancelled";
@@ -95,8 +96,8 @@ impl Entry {
 }
 
 impl Plan {
-    /// Plans the writes for the named objects. An object that cannot be kept gets an error but does not stop the others, because
-    /// any delay can cost data.
+    /// Plans the writes for the named objects. An object that cannot be kept gets an error but does
+    /// not stop the others, because any delay can cost data.
     pub fn new(facts: &Facts, named: &[String]) -> Self {
         let mut plan = Self { named: named.to_vec(), ..Self::default() };
         let claims = OwnedClaims::of(facts, named);
@@ -112,8 +113,8 @@ impl Plan {
         let is_planned =
             |key: &&str| plan.entries.get(*key).is_some_and(|it| it.state == State::Planned);
         let mut waiting = Vec::from_iter(selected.iter().copied().filter(is_planned));
-        // Cancel claims first, because a claim protects its volume. Apart from that, each object waits for the parents and owners
-        // that would delete it again.
+        // Cancel claims first, because a claim protects its volume. Apart from that, each object
+        // waits for the parents and owners that would delete it again.
         waiting.sort_by_key(|key| (is_volume(key), !is_claim(key)));
         let mut cancelled = Cancelled::new();
         while let Some(index) =
@@ -136,7 +137,8 @@ impl Plan {
         plan
     }
 
-    /// The warnings for the disks that this plan does not keep. `facts` are those after its writes, if it has made them.
+    /// The warnings for the disks that this plan does not keep. `facts` are those after its writes,
+    /// if it has made them.
     pub fn disk_warnings<'a>(&self, facts: &'a Facts) -> BTreeMap<&'a str, String> {
         let mut warnings = facts.disk_warnings();
         warnings.retain(|key, _| {
@@ -145,7 +147,8 @@ impl Plan {
         warnings
     }
 
-    /// Protects the disk of a claim that may belong to a named object. No deletion is cancelled on a guess.
+    /// Protects the disk of a claim that may belong to a named object. No deletion is cancelled on
+    /// a guess.
     fn add_possible(&mut self, facts: &Facts, claim: &str) {
         for key in facts.partner(claim).into_iter().chain([claim]) {
             self.add(facts, key);
@@ -219,12 +222,12 @@ impl Plan {
         self.steps.push(Step { key, change });
     }
 
-    /// Checks each object against facts read some time after the writes. A successful write proves nothing, because a request
-    /// that read the earlier value can still delete the object or remove its finalizer. `skipped` holds the keys that were not
-    /// written because they had changed.
+    /// Checks each object against facts read some time after the writes. A successful write proves
+    /// nothing, because a request that read the earlier value can still delete the object or remove
+    /// its finalizer. `skipped` holds the keys that were not written because they had changed.
     pub fn verify(&mut self, before: &Facts, after: &Facts, skipped: &BTreeSet<String>) {
-        // Also check the contents of named namespaces and definitions, because a controller that has begun to empty one does not
-        // stop.
+        // Also check the contents of named namespaces and definitions, because a controller that
+        // has begun to empty one does not stop.
         for (key, object) in self.named.iter().flat_map(|it| before.contents(it)) {
             let now = after.0.get(key).filter(|it| it.uid == object.uid);
             if !object.is_derived && now.is_none_or(|it| it.is_deleting || it.is_doubtful()) {
@@ -277,7 +280,8 @@ impl Plan {
     }
 }
 
-/// Selects the named objects, their terminating contents and their claims, plus the volume or claim bound to each.
+/// Selects the named objects, their terminating contents and their claims, plus the volume or claim
+/// bound to each.
 fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTreeSet<&'a str> {
     let mut selected = BTreeSet::from_iter(named.iter().map(String::as_str));
     selected.extend(claims);
@@ -289,8 +293,8 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
             }
         }
     }
-    // Select a named claim's endangered volume even if the claim is gone or replaced, because its disk can still exist, for
-    // example until it is detached.
+    // Select a named claim's endangered volume even if the claim is gone or replaced, because its
+    // disk can still exist, for example until it is detached.
     for (key, volume) in facts.0.iter().filter(|(key, _)| is_volume(key)) {
         let claim = volume.partner.as_ref().filter(|it| is_named_claim(&it.key, named));
         let is_bound = facts.partner(key).is_some() || facts.is_released(volume);

@@ -22,13 +22,14 @@ pub struct Reading {
     pub(super) values: BTreeMap<String, KeyValue>,
     /// The ranges of the contents of the named namespaces and definitions, by their keys.
     pub(super) contents: BTreeMap<String, ObjectRange>,
-    /// The named namespaces and definitions that have a deletion in the history, even a cancelled one. The value is the last
-    /// revision before that deletion; `None` if it is compacted.
+    /// The named namespaces and definitions that have a deletion in the history, even a cancelled
+    /// one. The value is the last revision before that deletion; `None` if it is compacted.
     pub(super) deletions: BTreeMap<String, Option<i64>>,
     kinds: Kinds,
 }
 
-/// The keys of the named objects, plus any other selected objects that are terminating or cannot be decoded.
+/// The keys of the named objects, plus any other selected objects that are terminating or cannot be
+/// decoded.
 pub async fn selected_keys(reader: &ObjectReader, selected: &[Selected]) -> Result<Vec<String>> {
     let mut keys = BTreeSet::new();
     for Selected { range, .. } in selected {
@@ -75,7 +76,8 @@ impl Reading {
                     Ok(json) if text(json, "/spec/service/name").is_empty() => {
                         reading.kinds.custom.extend(Resource::of_definition(json));
                     }
-                    // The names are PLURAL.GROUP and VERSION.GROUP, so the group follows the first dot.
+                    // The names are PLURAL.GROUP and VERSION.GROUP, so the group follows the first
+                    // dot.
                     _ => {
                         let group = object.name.name.split_once('.').unwrap_or_default().1;
                         reading.kinds.unread_groups.insert(group.to_owned());
@@ -88,15 +90,16 @@ impl Reading {
         Ok(reading)
     }
 
-    /// Reads all volumes, and each object that can delete one of them. The reader must have a fixed revision.
+    /// Reads all volumes, and each object that can delete one of them. The reader must have a fixed
+    /// revision.
     pub async fn of_volumes(reader: &ObjectReader) -> Result<Self> {
         let mut reading = Self::start(reader).await?;
         reading.follow(reader, &Scope::whole_cluster(), Vec::new()).await?;
         Ok(reading)
     }
 
-    /// Reads the named objects with their contents, the `others`, the volumes of their namespaces, and each object that can
-    /// delete one of them. The reader must have a fixed revision.
+    /// Reads the named objects with their contents, the `others`, the volumes of their namespaces,
+    /// and each object that can delete one of them. The reader must have a fixed revision.
     pub async fn read(
         reader: &mut ObjectReader,
         named: &[String],
@@ -112,7 +115,8 @@ impl Reading {
             reading.deletions.extend(deletion?.map(|revision| (key.clone(), revision)));
         }
         let reader = &*reader;
-        // Read several ranges in one pass over all keys, because a namespace's objects are spread over the whole key space.
+        // Read several ranges in one pass over all keys, because a namespace's objects are spread
+        // over the whole key space.
         let range = match Vec::from_iter(contents.values()).as_slice() {
             [] => None,
             [range] => Some((*range).clone()),
@@ -140,7 +144,8 @@ impl Reading {
         Ok(reading)
     }
 
-    /// Reads the wanted objects, the claims and volumes of the scope, and all objects that these refer to.
+    /// Reads the wanted objects, the claims and volumes of the scope, and all objects that these
+    /// refer to.
     pub(super) async fn follow(
         &mut self,
         reader: &ObjectReader,
@@ -219,7 +224,8 @@ impl Reading {
             object.parents.iter().filter_map(|parent| self.deletions.get(parent)).peekable();
         let is_older =
             deletions.peek().is_some() && deletions.all(|start| *start >= Some(stored.revision));
-        // Setting a `deletionTimestamp` takes a write after the creation, so an object that was written only once has none.
+        // Setting a `deletionTimestamp` takes a write after the creation, so an object that was
+        // written only once has none.
         object.is_untouched = is_older || stored.writes == 1;
         object.created = pair.create_revision;
         let is_deleting = object.is_deleting;
@@ -231,7 +237,8 @@ impl Reading {
     }
 }
 
-/// Computes the entry of a namespace or a definition in [`Reading::deletions`]. Leaves the reader at another revision.
+/// Computes the entry of a namespace or a definition in [`Reading::deletions`]. Leaves the reader
+/// at another revision.
 async fn latest_deletion(reader: &mut ObjectReader, key: &str) -> Result<Option<Option<i64>>> {
     let mut version = reader.get(key).await?;
     while let Some(object) = version {

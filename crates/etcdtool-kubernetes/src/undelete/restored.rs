@@ -1,4 +1,5 @@
-//! Simulates applying the manifest of `kube restore`, and checks the result with the same rules as the current state.
+//! Simulates applying the manifest of `kube restore`, and checks the result with the same rules as
+//! the current state.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,18 +12,21 @@ use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume, parents
 pub(crate) struct Restored {
     /// The StatefulSets that kubectl creates or overwrites.
     pub(super) sets: BTreeMap<String, Scale>,
-    /// The volumes that kubectl overwrites. The value is the new reclaim policy if it destroys data, and otherwise `None`.
+    /// The volumes that kubectl overwrites. The value is the new reclaim policy if it destroys
+    /// data, and otherwise `None`.
     pub(super) volumes: BTreeMap<String, Option<String>>,
     /// The claims that kubectl creates.
     pub(super) new_claims: BTreeSet<String>,
-    /// The manifest's claims that already exist in the cluster, where they may be bound to a different volume.
+    /// The manifest's claims that already exist in the cluster, where they may be bound to a
+    /// different volume.
     pub(super) existing_claims: BTreeSet<String>,
     /// The volume that each claim of the restored objects had in the earlier state.
     pub(super) earlier_volumes: BTreeMap<String, String>,
 }
 
 impl Restored {
-    /// Shifts the ordinals of a StatefulSet to its current `spec.ordinals.start`, which an apply keeps if the manifest has none.
+    /// Shifts the ordinals of a StatefulSet to its current `spec.ordinals.start`, which an apply
+    /// keeps if the manifest has none.
     pub(super) fn keep_first_ordinal(&mut self, set: &str, facts: &Facts) {
         let current = facts.0.get(set).and_then(|it| it.scale.as_ref());
         if let (Some(current), Some(scale)) = (current, self.sets.get_mut(set)) {
@@ -33,7 +37,8 @@ impl Restored {
 }
 
 impl Facts {
-    /// The facts after kubectl has applied the manifest, and before the controllers delete anything.
+    /// The facts after kubectl has applied the manifest, and before the controllers delete
+    /// anything.
     pub(super) fn after(&self, restored: &Restored) -> Self {
         let mut after = self.clone();
         for (key, scale) in &restored.sets {
@@ -42,14 +47,16 @@ impl Facts {
                 parents: parents_of(key),
                 ..Object::default()
             };
-            // Treat a terminating StatefulSet as new, because the printed commands wait for its deletion and then create it.
+            // Treat a terminating StatefulSet as new, because the printed commands wait for its
+            // deletion and then create it.
             let kept = after.0.remove(key).filter(|set| !set.is_deleting);
             let mut set = kept.unwrap_or_else(created);
             set.scale = Some(scale.clone());
             after.0.insert(key.clone(), set);
         }
-        // A StatefulSet adopts the pods that have its names and no owner, and then deletes the surplus ones. It can also be faster
-        // than the garbage collector for a surplus pod whose owner is gone.
+        // A StatefulSet adopts the pods that have its names and no owner, and then deletes the
+        // surplus ones. It can also be faster than the garbage collector for a surplus pod whose
+        // owner is gone.
         let orphans = after.0.iter().filter(|(key, pod)| {
             key.starts_with("/pods/") && pod.owners.iter().all(|owner| after.is_gone(owner))
         });
@@ -73,7 +80,8 @@ impl Facts {
         after
     }
 
-    /// Why each volume of the restored objects would be in danger, by its key. `self` is the result of [`Facts::after`].
+    /// Why each volume of the restored objects would be in danger, by its key. `self` is the result
+    /// of [`Facts::after`].
     pub(super) fn dangers_of(&self, restored: &Restored) -> BTreeMap<&str, String> {
         let volumes = self.0.iter().filter(|(key, _)| is_volume(key));
         let dangers = volumes.filter_map(|(key, volume)| {
@@ -97,8 +105,8 @@ impl Facts {
         let earlier = restored.earlier_volumes.iter();
         let mut old =
             BTreeMap::from_iter(earlier.map(|(claim, volume)| (&**claim, vec![&**volume])));
-        // The claim can be missing from the restore source, such as a write-ahead log, so also look for its old volume among the
-        // cluster's released volumes.
+        // The claim can be missing from the restore source, such as a write-ahead log, so also look
+        // for its old volume among the cluster's released volumes.
         for (claim, volumes) in self.released_volumes() {
             if self.is_of_restored_set(claim, restored) {
                 old.entry(claim).or_insert(volumes);

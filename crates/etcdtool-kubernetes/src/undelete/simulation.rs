@@ -104,7 +104,8 @@ impl Cluster {
         }
     }
 
-    /// Does what kubectl and the controller do with a manifest of the StatefulSet, which has the cluster's `scale`.
+    /// Does what kubectl and the controller do with a manifest of the StatefulSet, which has the
+    /// cluster's `scale`.
     fn restore_set(&mut self) {
         self.make(SET, &[]);
         let scale = self.scale();
@@ -129,7 +130,8 @@ impl Cluster {
         }
     }
 
-    /// Does what the controllers do with this object. `releases` also ends the hold of its finalizer.
+    /// Does what the controllers do with this object. `releases` also ends the hold of its
+    /// finalizer.
     fn reconcile(&mut self, key: &str, releases: bool) {
         let objects = &self.facts.0;
         let Some(object) = objects.get(key).cloned() else {
@@ -181,7 +183,8 @@ impl Cluster {
         }
     }
 
-    /// Makes the missing pods and claims. Hands the claims of all surplus pods to those, and deletes only the last of them.
+    /// Makes the missing pods and claims. Hands the claims of all surplus pods to those, and
+    /// deletes only the last of them.
     fn scale_set(&mut self) {
         let (wanted, surplus) = MEMBERS.split_at(self.replicas);
         for [pod, claim, _] in wanted {

@@ -16,7 +16,8 @@ use super::read::Reading;
 use crate::ObjectReader;
 use crate::fields::text;
 
-/// How many times to retry a write on the current value. Controllers update a volume when its claim is deleted, and after Retain.
+/// How many times to retry a write on the current value. Controllers update a volume when its claim
+/// is deleted, and after Retain.
 const ATTEMPTS: usize = 3;
 
 pub struct Writer<'a> {
@@ -35,8 +36,8 @@ impl Writer<'_> {
 
     /// Saves the values that the steps replace, as JSON lines. Only the owner can read the file.
     ///
-    /// The field name `old_object_base64` makes `import` reject the file on purpose: these values would resume the deletions,
-    /// with the policy Delete.
+    /// The field name `old_object_base64` makes `import` reject the file on purpose: these values
+    /// would resume the deletions, with the policy Delete.
     pub fn save(reading: &Reading, steps: &[Step], file: &Path) -> Result<()> {
         let mut draft = Draft::beside(file)?.without_replacing();
         let keys = BTreeSet::from_iter(steps.iter().map(|it| &it.key));
@@ -51,7 +52,8 @@ impl Writer<'_> {
         draft.finish()
     }
 
-    /// Performs the steps in order. Returns the keys that were skipped because another client changed them.
+    /// Performs the steps in order. Returns the keys that were skipped because another client
+    /// changed them.
     pub async fn write(
         &self,
         connection: &Connection,
@@ -64,8 +66,8 @@ impl Writer<'_> {
                 Some(_) if written.contains(&step.key) => {
                     self.put_again(connection, reading, step).await
                 }
-                // Retry Retain on the new value, because it destroys nothing and the conflict usually comes from the claim's
-                // deletion.
+                // Retry Retain on the new value, because it destroys nothing and the conflict
+                // usually comes from the claim's deletion.
                 Some(old) => match self.put(connection, step, old).await {
                     Ok(false) if step.change == Change::Retain => {
                         self.put_again(connection, reading, step).await
@@ -83,7 +85,8 @@ impl Writer<'_> {
         Ok(skipped)
     }
 
-    /// Retries the step on the current value, as long as the key still holds the same object (by UID).
+    /// Retries the step on the current value, as long as the key still holds the same object (by
+    /// UID).
     async fn put_again(
         &self,
         connection: &Connection,
@@ -108,14 +111,15 @@ impl Writer<'_> {
         Ok(false)
     }
 
-    /// Writes the edited value if the key is unchanged, and returns false otherwise. An unconditional write would resurrect a
-    /// removed object.
+    /// Writes the edited value if the key is unchanged, and returns false otherwise. An
+    /// unconditional write would resurrect a removed object.
     async fn put(&self, connection: &Connection, step: &Step, old: &KeyValue) -> Result<bool> {
         let value = self.edit(old, &step.change);
         let value = value.map_err(|reason| Error::failed(reason).about(&step.key))?;
         let (key, lease) = (&*old.key, PutOptions::new().with_lease(old.lease));
         let unchanged = Compare::mod_revision(key, CompareOp::Equal, old.mod_revision);
-        // Include the read in `or_else`, because kine accepts only transactions of the API server's form.
+        // Include the read in `or_else`, because kine accepts only transactions of the API server's
+        // form.
         let txn = Txn::new()
             .when([unchanged])
             .and_then([TxnOp::put(key, value, Some(lease))])

@@ -131,8 +131,8 @@ fn split_json(text: &[u8], container: Container) -> Option<Vec<&[u8]>> {
     Some(parts)
 }
 
-/// Splits a CBOR map or list into its parts. Indefinite lengths are not supported, because the API server always writes the
-/// length.
+/// Splits a CBOR map or list into its parts. Indefinite lengths are not supported, because the API
+/// server always writes the length.
 fn split_cbor(bytes: &[u8], container: Container) -> Option<Vec<&[u8]>> {
     let mut input = Decoder::new(bytes);
     let count = match container {

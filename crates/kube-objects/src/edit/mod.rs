@@ -1,4 +1,5 @@
-//! Changes single fields of a stored object. All other bytes stay, so that fields of a newer Kubernetes survive.
+//! Changes single fields of a stored object. All other bytes stay, so that fields of a newer
+//! Kubernetes survive.
 
 mod document;
 mod protobuf;
@@ -43,7 +44,8 @@ impl Edit<'_> {
     }
 }
 
-/// Removes the deletion fields from an unencrypted value, along with the references to the owners with these UIDs.
+/// Removes the deletion fields from an unencrypted value, along with the references to the owners
+/// with these UIDs.
 pub fn cancel_deletion(value: &[u8], owners: &[String]) -> Result<Vec<u8>, Error> {
     let object = decode(value, 0)?.json;
     let condition = |name| (["status", "conditions"], Edit::RemoveItems("/type", name));
@@ -53,12 +55,14 @@ pub fn cancel_deletion(value: &[u8], owners: &[String]) -> Result<Vec<u8>, Error
     ];
     let owners = owners.iter().map(|uid| Edit::RemoveItems("/uid", uid));
     edits.extend(owners.map(|edit| (["metadata", "ownerReferences"], edit)));
-    // Reset the phase and the conditions too, because the API server otherwise keeps refusing to create objects.
+    // Reset the phase and the conditions too, because the API server otherwise keeps refusing to
+    // create objects.
     match ObjectName::of(&object).kind.as_str() {
         "namespace" => {
             edits.push((["status", "phase"], Edit::Set("Active")));
             edits.extend(NAMESPACE_CONDITIONS.iter().copied().map(condition));
-            // Without this finalizer, the next deletion would leave the objects of the namespace behind.
+            // Without this finalizer, the next deletion would leave the objects of the namespace
+            // behind.
             let finalizers = object.pointer("/spec/finalizers").and_then(Value::as_array);
             if !finalizers.is_some_and(|all| all.iter().any(|it| it == "kubernetes")) {
                 edits.push((["spec", "finalizers"], Edit::Append("kubernetes")));
@@ -91,7 +95,8 @@ fn apply(value: &[u8], path: &[&str], edit: Edit<'_>) -> Result<Vec<u8>, Error> 
         let end = value.get(map.len()..).unwrap_or_default();
         [&Syntax::Json.edit_map(map, path, edit)?, end].concat()
     };
-    // Check that the result decodes, because one unreadable object makes the API server fail to list its whole kind.
+    // Check that the result decodes, because one unreadable object makes the API server fail to
+    // list its whole kind.
     decode(&edited, 0)?;
     Ok(edited)
 }

@@ -55,8 +55,9 @@ fn edit_message(
     }
 }
 
-/// Replaces each occurrence of a field with the result of `change`, or removes it if `change` returns `None`. `change` receives
-/// an empty slice for a numeric field, and for a missing field that is being created.
+/// Replaces each occurrence of a field with the result of `change`, or removes it if `change`
+/// returns `None`. `change` receives an empty slice for a numeric field, and for a missing field
+/// that is being created.
 fn replace(
     message: &[u8],
     number: u64,

@@ -1,10 +1,12 @@
-//! Definitions of custom resources are stored in a version that the API server does not accept any more.
+//! Definitions of custom resources are stored in a version that the API server does not accept any
+//! more.
 
 use serde_json::{Map, Value, json};
 
 use super::{map, remove};
 
-/// Converts a definition to `v1`. In `v1beta1`, the fields that all versions share are directly in `spec`.
+/// Converts a definition to `v1`. In `v1beta1`, the fields that all versions share are directly in
+/// `spec`.
 pub(super) fn convert(fields: &mut Map<String, Value>) {
     if fields.get("apiVersion").is_none_or(|it| it != "apiextensions.k8s.io/v1beta1") {
         return;

@@ -1,4 +1,5 @@
-//! Lists with two items of the same identity. `kubectl create` accepts them, and `kubectl apply --server-side` does not.
+//! Lists with two items of the same identity. `kubectl create` accepts them, and
+//! `kubectl apply --server-side` does not.
 
 use std::collections::HashSet;
 
@@ -7,7 +8,8 @@ use serde_json::Value;
 use super::Manifest;
 use crate::changes::field;
 
-/// The lists of a pod's `spec` whose duplicates pass the validation, and the fields that identify an item.
+/// The lists of a pod's `spec` whose duplicates pass the validation, and the fields that identify
+/// an item.
 const LISTS: &[(&str, &[&str])] = &[
     ("env", &["name"]),
     ("hostAliases", &["ip"]),
@@ -19,7 +21,8 @@ impl Manifest {
     /// A duplicate item that server-side apply refuses, for example `spec.containers.env[MODE]`.
     #[must_use]
     pub fn duplicate(&self) -> Option<String> {
-        // Check only built-in kinds, because a custom resource's validation rejects the same duplicates as apply.
+        // Check only built-in kinds, because a custom resource's validation rejects the same
+        // duplicates as apply.
         super::built_in(&self.name().kind)?;
         find(self.json.get("spec")?, "spec")
     }

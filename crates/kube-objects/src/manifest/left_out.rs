@@ -1,5 +1,5 @@
-//! Objects that need no manifest. Having an owner is not enough, because no controller can recreate a claim's data or a generated
-//! password.
+//! Objects that need no manifest. Having an owner is not enough, because no controller can recreate
+//! a claim's data or a generated password.
 
 use std::fmt;
 
@@ -7,12 +7,14 @@ use serde_json::Value;
 
 use crate::{ObjectName, Resource, managers};
 
-/// Pairs of (object kind, owner kind) where the owner's controller creates the object from a template.
+/// Pairs of (object kind, owner kind) where the owner's controller creates the object from a
+/// template.
 const DERIVED: &[(&str, &str)] = &[
     ("controllerrevision.apps", "daemonset.apps"),
     ("controllerrevision.apps", "statefulset.apps"),
     ("job.batch", "cronjob.batch"),
-    // Leave an ephemeral volume's claim to be recreated, because its pod does not start with a claim that it does not own.
+    // Leave an ephemeral volume's claim to be recreated, because its pod does not start with a
+    // claim that it does not own.
     ("persistentvolumeclaim", "pod"),
     ("pod", "daemonset.apps"),
     ("pod", "job.batch"),
@@ -36,8 +38,8 @@ pub enum LeftOut {
         /// The name of the controller.
         name: String,
     },
-    /// The named controller would recreate the object, but is neither in the cluster nor being restored. [`LeftOut::of`] never
-    /// returns this variant, because it sees only one object.
+    /// The named controller would recreate the object, but is neither in the cluster nor being
+    /// restored. [`LeftOut::of`] never returns this variant, because it sees only one object.
     NeedsController(String),
     /// The job or pod has ended, and would run again.
     Finished,
@@ -105,7 +107,8 @@ fn is_made_by_cluster(name: &ObjectName, object: &Value) -> bool {
     match name.kind.as_str() {
         "event" | "event.events.k8s.io" | "lease.coordination.k8s.io" | "rangeallocation" => true,
         "endpoints" | "service" if is_api_server => true,
-        // Check who wrote it, because users write the endpoints of services without a selector themselves.
+        // Check who wrote it, because users write the endpoints of services without a selector
+        // themselves.
         "endpoints" => {
             let trigger = "/metadata/annotations/endpoints.kubernetes.io~1last-change-trigger-time";
             object.pointer(trigger).is_some()

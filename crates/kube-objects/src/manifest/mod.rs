@@ -14,8 +14,8 @@ pub use self::version::VersionProblem;
 use crate::changes::field;
 use crate::{ObjectName, Resource, managers};
 
-/// Fields of `metadata` that the API server sets, so a manifest omits them. For example, a create request that contains
-/// `resourceVersion` is rejected.
+/// Fields of `metadata` that the API server sets, so a manifest omits them. For example, a create
+/// request that contains `resourceVersion` is rejected.
 const SET_BY_SERVER: &[&str] = &[
     "uid",
     "resourceVersion",
@@ -38,7 +38,8 @@ const JOB_LABELS: &[&str] = &[
 const BOUND_CLAIM: &[&str] =
     &["pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller"];
 
-/// The creation order of kinds. Quotas come last, because a quota rejects objects until the cluster has calculated its usage.
+/// The creation order of kinds. Quotas come last, because a quota rejects objects until the cluster
+/// has calculated its usage.
 const ORDER: &[&str] = &[
     "namespace",
     "customresourcedefinition.apiextensions.k8s.io",
@@ -54,7 +55,8 @@ const ORDER: &[&str] = &[
     "resourcequota",
 ];
 
-/// Fields that differ in a recreated object, and that an update cannot change at all or not without losing data.
+/// Fields that differ in a recreated object, and that an update cannot change at all or not without
+/// losing data.
 const IMMUTABLE: &[(&str, &str)] = &[
     ("job.batch", "spec.template"),
     ("persistentvolume", "spec.claimRef"),
@@ -70,7 +72,8 @@ pub struct Manifest {
 }
 
 impl Manifest {
-    /// Makes a manifest of a decoded object. A custom resource keeps its status until [`Manifest::adapt`] finds the subresource.
+    /// Makes a manifest of a decoded object. A custom resource keeps its status until
+    /// [`Manifest::adapt`] finds the subresource.
     #[must_use]
     pub fn of(object: Value) -> Self {
         let assigned = assigned(&object);
@@ -116,15 +119,16 @@ impl Manifest {
         }
     }
 
-    /// The stored fields that were dropped from the manifest, not counting owners, server-set metadata and the status of built-in
-    /// kinds.
+    /// The stored fields that were dropped from the manifest, not counting owners, server-set
+    /// metadata and the status of built-in kinds.
     #[must_use]
     pub fn dropped(&self) -> &[String] {
         &self.dropped
     }
 
-    /// A manifest for `kubectl apply --server-side` that frees a volume for a new claim with the deleted claim's name. The API
-    /// server rejects it once the volume has changed, so it cannot take the volume from the new claim.
+    /// A manifest for `kubectl apply --server-side` that frees a volume for a new claim with the
+    /// deleted claim's name. The API server rejects it once the volume has changed, so it cannot
+    /// take the volume from the new claim.
     #[must_use]
     pub fn freeing(volume: &Value) -> Self {
         let field = |path| volume.pointer(path);
@@ -139,7 +143,8 @@ impl Manifest {
         Self { json, dropped }
     }
 
-    /// Whether a manifest can replace this object. It cannot if the object needs a field that the cluster has assigned.
+    /// Whether a manifest can replace this object. It cannot if the object needs a field that the
+    /// cluster has assigned.
     #[must_use]
     pub fn can_replace(current: &Value) -> bool {
         let has = |(path, names): &(&[&str], &[&str])| {
@@ -175,8 +180,9 @@ impl Manifest {
         &self.json
     }
 
-    /// The sort key for creation order. An object comes after the objects that it needs, and after the objects that its
-    /// controller would otherwise recreate. For example, an operator must find its existing password.
+    /// The sort key for creation order. An object comes after the objects that it needs, and after
+    /// the objects that its controller would otherwise recreate. For example, an operator must find
+    /// its existing password.
     #[must_use]
     pub fn rank(&self) -> usize {
         let kind = self.name().kind;
@@ -199,8 +205,8 @@ impl Manifest {
         addresses(&self.json)
     }
 
-    /// Lets the cluster choose a new value for one of the [addresses](Self::addresses). The others stay, except a secondary
-    /// cluster IP, which cannot be requested without the primary one.
+    /// Lets the cluster choose a new value for one of the [addresses](Self::addresses). The others
+    /// stay, except a secondary cluster IP, which cannot be requested without the primary one.
     pub fn release_address(&mut self, address: &str) {
         let Some(spec) = self.json.get_mut("spec").and_then(Value::as_object_mut) else {
             return;
@@ -280,7 +286,8 @@ fn built_in(kind: &str) -> Option<&'static Resource> {
     Resource::built_in().find(|it| it.is_named(kind))
 }
 
-/// Whether the author of a pod has chosen its node. The binding by a scheduler leaves no entry in `managedFields`.
+/// Whether the author of a pod has chosen its node. The binding by a scheduler leaves no entry in
+/// `managedFields`.
 fn is_pinned(pod: &Value) -> bool {
     let mut fields = managers(pod).into_iter().flat_map(|it| it.fields);
     fields.any(|field| field == "spec.nodeName")
@@ -303,8 +310,8 @@ fn remove(fields: &mut Map<String, Value>, names: &[&str]) {
     }
 }
 
-/// The fields that the cluster has assigned to this object, as pairs of a path and names. It assigns them again to a new object,
-/// and needs them unchanged in an existing one.
+/// The fields that the cluster has assigned to this object, as pairs of a path and names. It
+/// assigns them again to a new object, and needs them unchanged in an existing one.
 fn assigned(object: &Value) -> Vec<(&'static [&'static str], &'static [&'static str])> {
     const ANNOTATIONS: &[&str] = &["metadata", "annotations"];
     let has = |path, value: Value| object.pointer(path) == Some(&value);
@@ -316,7 +323,8 @@ fn assigned(object: &Value) -> Vec<(&'static [&'static str], &'static [&'static 
         ],
         "persistentvolumeclaim" => vec![(ANNOTATIONS, BOUND_CLAIM)],
         "persistentvolume" => vec![(&["spec", "claimRef"], &["uid", "resourceVersion"])],
-        // Drop ephemeral containers, because they can be added only to an existing pod, through a subresource.
+        // Drop ephemeral containers, because they can be added only to an existing pod, through a
+        // subresource.
         "pod" if is_pinned(object) => vec![(&["spec"], &["ephemeralContainers"])],
         "pod" => vec![(&["spec"], &["nodeName"]), (&["spec"], &["ephemeralContainers"])],
         "secret" if has("/type", "kubernetes.io/service-account-token".into()) => {

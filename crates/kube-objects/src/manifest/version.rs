@@ -1,4 +1,5 @@
-//! The version of a manifest. An object stays in the version of its last write, which the API server may not serve any more.
+//! The version of a manifest. An object stays in the version of its last write, which the API
+//! server may not serve any more.
 
 use serde_json::Value;
 
@@ -8,7 +9,8 @@ use super::{Manifest, built_in};
 /// The reason why a manifest has, or needs, another version than the stored object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VersionProblem {
-    /// The stored version is not served. The manifest has a served one, as the API server would have returned it.
+    /// The stored version is not served. The manifest has a served one, as the API server would
+    /// have returned it.
     Replaced {
         /// The stored version.
         stored: String,
@@ -26,7 +28,8 @@ impl Manifest {
         text(&self.json, "/apiVersion")
     }
 
-    /// Adapts the version and the status of a custom resource to its definition. Other objects have no definition.
+    /// Adapts the version and the status of a custom resource to its definition. Other objects have
+    /// no definition.
     pub fn adapt(&mut self, definition: Option<&Value>) -> Option<VersionProblem> {
         let stored = self.version().to_owned();
         let (group, name) = stored.split_once('/')?;

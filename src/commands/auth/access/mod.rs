@@ -97,7 +97,8 @@ impl Question {
 pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
     let range = args.question.range(cx)?;
     let auth_enabled = auth::has_authentication(&cx.silent_connection()).await?;
-    // Ignore the configured user name while authentication is off, because that user need not exist.
+    // Ignore the configured user name while authentication is off, because that user need not
+    // exist.
     let own = || auth::user_name(&cx.settings().connection).filter(|_| auth_enabled);
     let user = args.as_user.clone().or_else(own);
     let (mut is_granted, mut roles) = (false, Vec::new());

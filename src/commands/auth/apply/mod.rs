@@ -28,8 +28,8 @@ use crate::settings::options::{GuardOptions, OutputChoice};
 
 /// Make the users and roles match a YAML or JSON file
 ///
-/// Shows the difference first, and asks for confirmation on a terminal. The users and roles in FILE get exactly its roles and
-/// permissions. After an interruption, run the same command again.
+/// Shows the difference first, and asks for confirmation on a terminal. The users and roles in FILE
+/// get exactly its roles and permissions. After an interruption, run the same command again.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -95,7 +95,8 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
     );
     if !is_document {
         match printer.print(&output) {
-            // Ignore a closed pipe, because the command would otherwise exit successfully without making the changes.
+            // Ignore a closed pipe, because the command would otherwise exit successfully without
+            // making the changes.
             Err(error) if error.kind() == Kind::ClosedPipe => {}
             printed => printed?,
         }
@@ -169,7 +170,8 @@ async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Conte
     connection.confirm("changing users and roles").await?;
     let total = changes.len();
     let progress = cx.reporter().progress("applying", Some(total as u64), Unit::Items);
-    // Verify the result before setting new passwords, because the command may be unable to log in afterwards.
+    // Verify the result before setting new passwords, because the command may be unable to log in
+    // afterwards.
     let is_password = |change: &Change| matches!(change, Change::SetPassword(..));
     let last_checked = changes.iter().rposition(|change| !is_password(change));
     for (made, change) in changes.iter().enumerate() {
@@ -185,7 +187,8 @@ async fn make(changes: &[Change], wanted: &Definitions, prunes: bool, cx: &Conte
     Ok(())
 }
 
-/// Fails if the cluster still differs from the file: another client can make changes after the plan.
+/// Fails if the cluster still differs from the file: another client can make changes after the
+/// plan.
 async fn check_result(wanted: &Definitions, prunes: bool, connection: &Connection) -> Result<()> {
     let current = read_definitions(&mut connection.auth().await?).await?;
     let options = Options { prunes, ..Options::default() };
@@ -203,7 +206,8 @@ fn interrupted(error: Error, made: usize, total: usize) -> Error {
         Some(advice) if error.kind() != Kind::OutcomeUnknown => message!("{}; {rest}", advice),
         _ => rest.into(),
     };
-    // Do not return `Unreachable`: its exit code promises that nothing was changed, but a change can consist of several requests.
+    // Do not return `Unreachable`: its exit code promises that nothing was changed, but a change
+    // can consist of several requests.
     match error.kind() {
         Kind::Unreachable => Error::failed(error.message()).because(&error).hint(hint),
         _ => error.hint(hint),

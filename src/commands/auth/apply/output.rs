@@ -24,8 +24,8 @@ pub struct AuthApplyOutput {
 /// A change of a user or a role.
 #[derive(Debug, Serialize, JsonSchema)]
 pub(super) struct AuthChange {
-    /// `add_role`, `delete_role`, `grant_permission`, `revoke_permission`, `add_user`, `delete_user`, `set_password`,
-    /// `grant_role` or `revoke_role`.
+    /// `add_role`, `delete_role`, `grant_permission`, `revoke_permission`, `add_user`,
+    /// `delete_user`, `set_password`, `grant_role` or `revoke_role`.
     action: &'static str,
     /// User name; null for a change of a role.
     user: Option<String>,

@@ -122,8 +122,9 @@ impl Passwords<'_> {
         }
     }
 
-    /// Checks by logging in whether an existing user's password may differ from `wanted`. Returns `None` while authentication is
-    /// off, because no login is possible. Fails if a password would have to be added or removed, which etcd cannot do.
+    /// Checks by logging in whether an existing user's password may differ from `wanted`. Returns
+    /// `None` while authentication is off, because no login is possible. Fails if a password would
+    /// have to be added or removed, which etcd cannot do.
     async fn differs(&self, user: &str, wanted: Option<&Password>) -> Result<Option<bool>> {
         let tried = match wanted {
             Some(Password::Plain(password)) => password.clone(),
@@ -156,8 +157,8 @@ fn no_source() -> Error {
     )
 }
 
-/// Fails unless every member is known to have etcd 3.5 or later. A member with 3.4 sets the empty password instead of a hash,
-/// also when it applies the request after a restart.
+/// Fails unless every member is known to have etcd 3.5 or later. A member with 3.4 sets the empty
+/// password instead of a hash, also when it applies the request after a restart.
 async fn check_hashes_are_supported(cx: &Context) -> Result<()> {
     let connector = cx.connector();
     let survey = Survey::before_change(connector, connector.fresh_deadline()).await?;

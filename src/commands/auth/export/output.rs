@@ -19,14 +19,15 @@ use crate::output::{Output, Table, Text, table};
 /// The output of `auth export`, which `auth apply` reads.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct AuthExportOutput {
-    /// The roles by name. Each has lists of keys for `read`, `write` and `readwrite`, unless they are empty.
+    /// The roles by name. Each has lists of keys for `read`, `write` and `readwrite`, unless they
+    /// are empty.
     roles: BTreeMap<String, BTreeMap<&'static str, Vec<ExportedKeys>>>,
     /// The users by name.
     users: BTreeMap<String, ExportedUser>,
 }
 
-/// The keys of a permission: `prefix`, `key`, `from`, `from` and `to`, or `all`. The name of a field ends with `_base64` if
-/// its key is not UTF-8.
+/// The keys of a permission: `prefix`, `key`, `from`, `from` and `to`, or `all`. The name of a
+/// field ends with `_base64` if its key is not UTF-8.
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(transparent)]
 struct ExportedKeys {
@@ -109,7 +110,8 @@ impl AuthExportOutput {
         }
     }
 
-    /// Renders the YAML by hand: the file is kept in Git, so its format must not change with a library's style.
+    /// Renders the YAML by hand: the file is kept in Git, so its format must not change with a
+    /// library's style.
     pub(super) fn yaml(&self) -> String {
         let inline = |text: &str| yaml_inline(text.as_bytes());
         let empty = |is_empty, brackets| if is_empty { brackets } else { "" };

@@ -17,12 +17,14 @@ use crate::output::DoneOutput;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};
 
-/// Stands in for the empty key, which can't be stored. As a range end, it means that the range is unbounded.
+/// Stands in for the empty key, which can't be stored. As a range end, it means that the range is
+/// unbounded.
 const NUL: &[u8] = b"\0";
 
 /// Grant a role read or write access to a key or a range of keys
 ///
-/// Asks for confirmation on a terminal if the keys look like a mistake, such as a wildcard, which etcd does not support.
+/// Asks for confirmation on a terminal if the keys look like a mistake, such as a wildcard, which
+/// etcd does not support.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -98,8 +100,8 @@ pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<Do
     Ok(done.on_terminal(format!("Role {role} is granted {access} on {keys}")))
 }
 
-/// Describes the effect on the permissions for the same keys, if the role has any. etcd silently replaces only the first
-/// permission with the same start key, and otherwise adds a duplicate.
+/// Describes the effect on the permissions for the same keys, if the role has any. etcd silently
+/// replaces only the first permission with the same start key, and otherwise adds a duplicate.
 async fn compare(auth: &mut AuthClient, role: &str, new: &Permission) -> Option<String> {
     let mut granted = auth.role_get(role).await.ok()?.permissions();
     granted.retain(|old| old.key() == new.key());
@@ -155,7 +157,8 @@ pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<
     }
 }
 
-/// Suggests a revoke command for each permission that starts at the key `written`, or that `role get` displays as `written`.
+/// Suggests a revoke command for each permission that starts at the key `written`, or that
+/// `role get` displays as `written`.
 async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Option<Message> {
     let granted = auth.role_get(role).await.ok()?.permissions();
     let commands = granted.iter().filter_map(|permission| {
@@ -227,7 +230,8 @@ impl PermissionOptions {
         Self { key: prefix.clone(), range_end: None, prefix: true, from_key: false }
     }
 
-    /// Returns a warning if the range is valid but probably covers fewer or more keys than intended.
+    /// Returns a warning if the range is valid but probably covers fewer or more keys than
+    /// intended.
     pub(in crate::commands::auth) fn likely_mistake(&self) -> Option<String> {
         let key = bytes_of(&self.key);
         let end = self.range_end.as_ref().map(bytes_of).unwrap_or_default();

@@ -40,7 +40,8 @@ impl AccessOptions {
         self.role.is_empty() && prefixes.iter().all(|given| given.is_empty())
     }
 
-    /// Builds one merged permission per prefix, because etcd would replace an earlier permission for the same keys.
+    /// Builds one merged permission per prefix, because etcd would replace an earlier permission
+    /// for the same keys.
     pub(super) fn permissions(&self, user: &str, cx: &Context) -> Result<Vec<Permission>> {
         let mut types = BTreeMap::new();
         for (prefixes, wanted) in [
@@ -55,7 +56,8 @@ impl AccessOptions {
                 }
             }
         }
-        // Reject an empty prefix, so that an unset variable in a script cannot grant access to all keys.
+        // Reject an empty prefix, so that an unset variable in a script cannot grant access to all
+        // keys.
         if types.keys().any(Vec::is_empty) {
             return Err(Error::usage("the prefix is empty").hint(message!(
                 "for all keys, use `{}` with '' --prefix",
@@ -130,8 +132,8 @@ impl Account {
         !self.permissions.is_empty()
     }
 
-    /// Plans the role named after the user. Reuses a role left by an earlier run, unless that would give anyone unrequested
-    /// access.
+    /// Plans the role named after the user. Reuses a role left by an earlier run, unless that would
+    /// give anyone unrequested access.
     async fn plan_own_role(&mut self, auth: &mut AuthClient) -> Result<()> {
         let role = self.user.as_str();
         let wanted = PbAuthRoleGetResponse {
@@ -155,7 +157,8 @@ impl Account {
     async fn plan_role(&mut self, role: &str, auth: &mut AuthClient) -> Result<()> {
         let found = if_found(auth.role_get(role).await)?;
         if found.is_none() {
-            // Only the role root is created on demand, because any other role would be useless without permissions.
+            // Only the role root is created on demand, because any other role would be useless
+            // without permissions.
             if role != ROOT {
                 let message = format!("no such role: {}", printable(role.as_bytes()));
                 return Err(Error::new(Kind::NotFound, message).hint(message!(

@@ -17,10 +17,11 @@ use crate::settings::options::{GuardOptions, secret};
 
 /// Add a user
 ///
-/// --read, --write and --readwrite put the permissions into a role with the name of the user, after a preview on a terminal.
+/// --read, --write and --readwrite put the permissions into a role with the name of the user, after
+/// a preview on a terminal.
 ///
-/// It prompts for the password unless a flag gives it. NAME:PASSWORD and --new-user-password work as in
-/// etcdctl, but are visible in the process list.
+/// It prompts for the password unless a flag gives it. NAME:PASSWORD and --new-user-password work
+/// as in etcdctl, but are visible in the process list.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -113,7 +114,8 @@ pub(in crate::commands::auth) async fn create(
     let without_password = UserAddOptions::new().with_no_pwd();
     let options = password.is_none().then_some(without_password);
     let password = password.unwrap_or_default();
-    // The password is sent as it is: servers ignore the field for a hashed one, and would set an empty password.
+    // The password is sent as it is: servers ignore the field for a hashed one, and would set an
+    // empty password.
     let response = auth.user_add(name, password.expose_secret(), options).await?;
     Ok(DoneOutput::new(response.0.header, format!("User {name} created")))
 }
@@ -125,7 +127,8 @@ impl AddArgs {
         given.filter(|password| !password.expose_secret().is_empty())
     }
 
-    /// Splits NAME:PASSWORD. With `--no-password` or `--new-user-password`, a colon is part of the name.
+    /// Splits NAME:PASSWORD. With `--no-password` or `--new-user-password`, a colon is part of the
+    /// name.
     fn split(&self) -> Option<(&str, &str)> {
         let has_flag = self.no_password || self.given_password().is_some();
         self.name.expose_secret().split_once(':').filter(|_| !has_flag)
@@ -139,7 +142,8 @@ impl AddArgs {
         }
     }
 
-    /// Gets the new user's password from the command line, a file, stdin or a prompt. Returns `None` with `--no-password`.
+    /// Gets the new user's password from the command line, a file, stdin or a prompt. Returns
+    /// `None` with `--no-password`.
     fn password(&self, cx: &Context) -> Result<Option<SecretString>> {
         let warn = |flag| cx.reporter().warn_of_visible("password", flag);
         if self.no_password {

@@ -80,8 +80,8 @@ pub struct ListArgs {}
 
 /// Change the password of a user
 ///
-/// Clients logged in as that user have to log in again. etcd ignores the password of a user that was added with
-/// --no-password: while authentication is on, the command detects that and fails.
+/// Clients logged in as that user have to log in again. etcd ignores the password of a user that
+/// was added with --no-password: while authentication is on, the command detects that and fails.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:

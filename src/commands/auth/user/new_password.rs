@@ -66,7 +66,8 @@ pub(in crate::commands::auth) fn ask(name: &str, cx: &Context) -> Result<SecretS
     Err(Error::usage("the two passwords differ"))
 }
 
-/// Verifies a changed password by logging in, because etcd reports success even for a user that cannot have a password.
+/// Verifies a changed password by logging in, because etcd reports success even for a user that
+/// cannot have a password.
 pub(super) async fn check_effect(
     name: &str,
     password: &SecretString,

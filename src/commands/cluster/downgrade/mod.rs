@@ -77,7 +77,8 @@ Needs etcd 3.5 or later; 3.5 reports an error if no downgrade is enabled (exit c
 pub struct CancelArgs {}
 
 impl DowngradeCommand {
-    /// The action and the target version, or `None` for `downgrade status`, which sends no downgrade request.
+    /// The action and the target version, or `None` for `downgrade status`, which sends no
+    /// downgrade request.
     pub(crate) fn action(&self) -> Option<(DowngradeAction, Option<&str>)> {
         match self {
             Self::Status(_) => None,
@@ -110,7 +111,8 @@ impl DowngradeCommand {
             if args.guard.dry_run {
                 action = DowngradeAction::Validate;
             } else if cx.must_ask(args.guard) {
-                // Validate first, so that the user is not asked to confirm a downgrade that etcd would refuse.
+                // Validate first, so that the user is not asked to confirm a downgrade that etcd
+                // would refuse.
                 let valid = maintenance::validate_downgrade(&connection, target).await?;
                 let present = valid.version;
                 cx.agree(&format!("Downgrade the cluster from {present} to {target}?"))?;
@@ -146,7 +148,8 @@ pub(crate) async fn request(
     }
 }
 
-/// Fails if this downgrade is already enabled. The server would only say that the target version is invalid.
+/// Fails if this downgrade is already enabled. The server would only say that the target version is
+/// invalid.
 fn refuse_repeated(survey: &Survey, target: &str) -> Result<()> {
     let statuses = survey.members.iter().filter_map(MemberStatus::status);
     let mut downgrades = statuses.filter_map(|it| it.downgrade_info.as_ref());
@@ -161,8 +164,8 @@ fn refuse_repeated(survey: &Survey, target: &str) -> Result<()> {
     )))
 }
 
-/// Refuses to downgrade etcd 3.5. It would accept the request without converting its data, and then no member of any version
-/// could start again.
+/// Refuses to downgrade etcd 3.5. It would accept the request without converting its data, and then
+/// no member of any version could start again.
 fn refuse_without_conversion(survey: &Survey) -> Result<()> {
     let mut statuses = survey.members.iter().filter_map(MemberStatus::status);
     let is_3_5 = |version: &str| version.parse() == Ok(Minor::new(3, 5));
@@ -175,7 +178,8 @@ fn refuse_without_conversion(survey: &Survey) -> Result<()> {
         .hint("to go back, restore a snapshot taken with the earlier version"))
 }
 
-/// Fails if a member does not respond, because members convert their data only once all of them have agreed.
+/// Fails if a member does not respond, because members convert their data only once all of them
+/// have agreed.
 fn refuse_missing_members(survey: &Survey) -> Result<()> {
     let missing = survey.members.iter().filter(|it| it.status().is_none());
     let missing: Vec<_> = missing.map(|it| naming::name(&it.member)).collect();
@@ -191,7 +195,8 @@ fn refuse_missing_members(survey: &Survey) -> Result<()> {
 const CONVERSION_TIME: Duration = Duration::from_secs(60);
 const PAUSE: Duration = Duration::from_millis(250);
 
-/// Waits until all members have converted their data, because the older etcd cannot start on unconverted data.
+/// Waits until all members have converted their data, because the older etcd cannot start on
+/// unconverted data.
 async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
     let reporter = cx.reporter();
     reporter.status("waiting until all members have converted their data");

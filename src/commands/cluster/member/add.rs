@@ -64,7 +64,8 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     args.change.check_format::<MemberAddOutput>(printer)?;
     let survey = match Survey::before_change(cx.connector(), cx.connector().deadline()).await {
         Ok(survey) => survey,
-        // An earlier run may have added a voter that has not started, which can cost the quorum. So check the member list.
+        // An earlier run may have added a voter that has not started, which can cost the quorum. So
+        // check the member list.
         Err(error) if error.kind() == Kind::Unreachable => {
             return show_if_listed(args, &urls, error, cx, printer).await;
         }
@@ -102,8 +103,8 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     Ok(Outcome::DONE)
 }
 
-/// The error if a member has the requested name but other peer URLs. etcd would start neither as a second member with that name,
-/// nor with URLs that the cluster does not list.
+/// The error if a member has the requested name but other peer URLs. etcd would start neither as a
+/// second member with that name, nor with URLs that the cluster does not list.
 fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
     let (name, urls) = (naming::name(member), member.peer_ur_ls.join(","));
     let message = format!("member {name} already exists at {urls}: nothing was changed");
@@ -118,7 +119,8 @@ fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
     ))
 }
 
-/// Finds the member with exactly these peer URLs, and builds a response as if it had just been added.
+/// Finds the member with exactly these peer URLs, and builds a response as if it had just been
+/// added.
 fn find(
     urls: &[String],
     header: Option<PbResponseHeader>,
@@ -128,7 +130,8 @@ fn find(
     Some(PbMemberAddResponse { header, member: Some(member.clone()), members })
 }
 
-/// With --if-absent, shows the new member if the connected member already lists it. Otherwise returns `error`.
+/// With --if-absent, shows the new member if the connected member already lists it. Otherwise
+/// returns `error`.
 async fn show_if_listed(
     args: &AddArgs,
     urls: &[String],
@@ -140,7 +143,8 @@ async fn show_if_listed(
         && let Ok(list) = list_members(&cx.connection().with_command_timeout(), false).await
         && let Some(existing) = find(urls, list.header, list.members)
     {
-        // Without a quorum, the list may come from an old member that returned after a recovery, so compare cluster IDs.
+        // Without a quorum, the list may come from an old member that returned after a recovery, so
+        // compare cluster IDs.
         let (connector, ask) =
             (cx.connector(), async |connection: Connection| status(&connection).await);
         let answers = connector
@@ -186,7 +190,8 @@ fn show_existing(
     Ok(Outcome::DONE)
 }
 
-/// Adds a member. `before` has the IDs of the existing members, to recognize the new one if the response is lost.
+/// Adds a member. `before` has the IDs of the existing members, to recognize the new one if the
+/// response is lost.
 pub(super) async fn add(
     urls: &[String],
     is_learner: bool,
@@ -236,7 +241,8 @@ struct Environment {
 }
 
 impl MemberAddOutput {
-    /// `name` and `peer_urls` come from the command line, because etcd does not know the name until the member starts.
+    /// `name` and `peer_urls` come from the command line, because etcd does not know the name until
+    /// the member starts.
     pub fn new(name: &str, peer_urls: &str, response: PbMemberAddResponse) -> Self {
         let new = response.member.as_ref().map(|member| member.id);
         let members = response.members.iter();
@@ -269,7 +275,8 @@ impl MemberAddOutput {
         format!("added member {name} ({member:x}) to cluster {cluster}{learner}")
     }
 
-    /// Returns the new member's ID, and the text `learner` if it is a learner (otherwise an empty string).
+    /// Returns the new member's ID, and the text `learner` if it is a learner (otherwise an empty
+    /// string).
     fn new_member(&self, learner: &'static str) -> (u64, &'static str) {
         let member = self.member.as_ref();
         let is_learner = member.is_some_and(|member| member.is_learner);

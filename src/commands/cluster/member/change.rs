@@ -1,4 +1,5 @@
-//! Changes of members: shows the plan, refuses it if the cluster would lose its quorum, and asks for confirmation.
+//! Changes of members: shows the plan, refuses it if the cluster would lose its quorum, and asks
+//! for confirmation.
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
@@ -26,7 +27,8 @@ pub(super) struct ChangeOptions {
     force: bool,
 }
 
-/// A membership change that may go ahead: it has passed the checks or is forced, and any prompt was confirmed.
+/// A membership change that may go ahead: it has passed the checks or is forced, and any prompt was
+/// confirmed.
 pub(super) struct Confirmed {
     pub(super) id: u64,
     /// Empty if the member has never started.
@@ -60,7 +62,8 @@ impl ChangeOptions {
         self.guard.dry_run
     }
 
-    /// Finds the member that `name` stands for, and confirms the change. Returns nothing with --dry-run.
+    /// Finds the member that `name` stands for, and confirms the change. Returns nothing with
+    /// --dry-run.
     pub(super) async fn confirm_member(
         self,
         name: &str,
@@ -83,8 +86,8 @@ impl ChangeOptions {
         }))
     }
 
-    /// Shows the plan, and asks for confirmation on a terminal. Returns the time limit for the change, or nothing with
-    /// --dry-run.
+    /// Shows the plan, and asks for confirmation on a terminal. Returns the time limit for the
+    /// change, or nothing with --dry-run.
     pub(super) fn confirm(
         self,
         plan: &Plan,
@@ -134,13 +137,15 @@ impl ChangeOptions {
     }
 }
 
-/// The endpoints of all members except `id`, which may stop before it responds. Falls back to the configured endpoints.
+/// The endpoints of all members except `id`, which may stop before it responds. Falls back to the
+/// configured endpoints.
 pub(super) fn endpoints_without(id: u64, survey: &Survey, cx: &Context) -> Vec<Endpoint> {
     let others = survey.others(id);
     if others.is_empty() { cx.settings().connection.endpoints.clone() } else { others }
 }
 
-/// Prints the result of a change. If the response was lost, `is_applied` looks for the change in the member list.
+/// Prints the result of a change. If the response was lost, `is_applied` looks for the change in
+/// the member list.
 pub(super) async fn finish(
     change: MemberChange,
     id: u64,
@@ -156,7 +161,8 @@ pub(super) async fn finish(
     Ok(Outcome::DONE)
 }
 
-/// Returns the members after a change. If the response was lost, `is_applied` looks for the change in the member list.
+/// Returns the members after a change. If the response was lost, `is_applied` looks for the change
+/// in the member list.
 pub(super) async fn applied(
     answer: Result<PbMemberListResponse>,
     is_applied: impl Fn(&[PbMember]) -> bool,

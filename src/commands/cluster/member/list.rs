@@ -26,8 +26,8 @@ Examples:
 
 /// List the members
 ///
-/// On a terminal, the table also shows the leader, and the members that do not respond within a moment.
-/// Without a quorum, it shows a single member's view, and the exit code is 3.
+/// On a terminal, the table also shows the leader, and the members that do not respond within a
+/// moment. Without a quorum, it shows a single member's view, and the exit code is 3.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ListArgs {
@@ -85,12 +85,14 @@ async fn show(
             note = Some("the endpoint is etcd's gRPC proxy, which hides the members".into());
             states::unchecked(&listed.members)
         } else {
-            // Scale the survey's timeout by how long the list took, which shows how slow the network is.
+            // Scale the survey's timeout by how long the list took, which shows how slow the
+            // network is.
             let timeout = cx.command_timeout();
             let survey_timeout = (start.elapsed() * 2).clamp(timeout / 10, timeout / 5);
             let lister = connection.endpoint();
             let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), survey_timeout);
-            // Silence messages during the survey, because the table already shows which members are slow.
+            // Silence messages during the survey, because the table already shows which members are
+            // slow.
             cx.reporter().set_silent(cx.settings().output.verbose == 0);
             let survey = Box::pin(survey).await;
             cx.reporter().set_silent(false);

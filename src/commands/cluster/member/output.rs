@@ -1,4 +1,5 @@
-//! The output of `member list`, and of `member remove`, `update` and `promote`, which show the members as well.
+//! The output of `member list`, and of `member remove`, `update` and `promote`, which show the
+//! members as well.
 
 use std::io::{self, Write};
 
@@ -15,7 +16,8 @@ use crate::settings::options::WriteOut;
 pub struct MemberListOutput {
     /// Response header.
     header: Header,
-    /// Member ID of the leader, in hex; null if the responding member has no leader, or does not return its status.
+    /// Member ID of the leader, in hex; null if the responding member has no leader, or does not
+    /// return its status.
     leader: Option<Id>,
     /// The members, in etcd's order.
     members: Vec<ListedMember>,
@@ -144,7 +146,8 @@ fn write_response<'a>(
     header: Header,
     members: impl IntoIterator<Item = &'a Member>,
 ) -> io::Result<()> {
-    // All membership responses have the same fields as the list response, so it can stand in for them.
+    // All membership responses have the same fields as the list response, so it can stand in for
+    // them.
     let response = PbMemberListResponse {
         header: Some(header.into()),
         members: members.into_iter().map(PbMember::from).collect(),

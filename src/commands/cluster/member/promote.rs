@@ -113,7 +113,8 @@ fn already_voter(
     Ok(Outcome::DONE)
 }
 
-/// Waits until the learner is healthy, if that was requested. A member has no name before its first start.
+/// Waits until the learner is healthy, if that was requested. A member has no name before its first
+/// start.
 async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Result<Survey> {
     let start = Instant::now();
     let reload = if args.has_unit { "run `systemctl daemon-reload`, and " } else { "" };
@@ -124,7 +125,8 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
     loop {
         let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
         let is_started = match survey.find(&args.member) {
-            // Stop waiting, because the learner's state cannot be seen from here. The plan reports it as unknown.
+            // Stop waiting, because the learner's state cannot be seen from here. The plan reports
+            // it as unknown.
             Ok(it) if it.presence == Presence::Unknown => true,
             Ok(it) => it.is_healthy() || !it.member.is_learner,
             Err(error) if error.kind() == Kind::NotFound => {
@@ -138,12 +140,13 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         }
         let mut learners = survey.members.iter().filter(|it| it.member.is_learner);
         if learners.any(|it| !it.member.name.is_empty() && it.status().is_none()) {
-            // Log in again, because a learner that has received a snapshot lacks the old token and accepts no login itself.
+            // Log in again, because a learner that has received a snapshot lacks the old token and
+            // accepts no login itself.
             cx.connector().renew_log_in();
         }
         if !waiting.pause("waiting for the learner to start", &advice, cx).await {
-            // Report a timeout only if the learner was found. Before its first start it has no name, so the lookup can fail; the
-            // caller reports that.
+            // Report a timeout only if the learner was found. Before its first start it has no
+            // name, so the lookup can fail; the caller reports that.
             return if waiting.is_on() && survey.find(&args.member).is_ok() {
                 let message = "the learner did not start in time";
                 Err(Error::new(Kind::ConditionNotMet, message).hint(
@@ -156,10 +159,11 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
     }
 }
 
-/// Repeats the request until the learner has caught up. Returns the last answer, and a connection to all endpoints.
+/// Repeats the request until the learner has caught up. Returns the last answer, and a connection
+/// to all endpoints.
 ///
-/// The request goes to the leader if that can be reached, because older versions of etcd drop the user's token when a follower
-/// forwards the request, which then times out.
+/// The request goes to the leader if that can be reached, because older versions of etcd drop the
+/// user's token when a follower forwards the request, which then times out.
 async fn promote_when_ready(
     id: u64,
     survey: &Survey,
@@ -172,7 +176,8 @@ async fn promote_when_ready(
     );
     let mut leader = survey.leader().and_then(|it| it.endpoint().ok());
     loop {
-        // Use a fresh deadline, because the learner may have taken longer to start than the command timeout.
+        // Use a fresh deadline, because the learner may have taken longer to start than the command
+        // timeout.
         let deadline = cx.connector().fresh_deadline();
         let connection = cx.connector().connection_within(deadline);
         let to_leader = leader.map(|it| cx.connector().connection_to([it.clone()], deadline));

@@ -1,4 +1,5 @@
-//! `member set-aside`: renames the data of a stopped member, after the checks that a plain `mv` lacks.
+//! `member set-aside`: renames the data of a stopped member, after the checks that a plain `mv`
+//! lacks.
 
 use std::fs;
 use std::io::{self, Write};
@@ -131,8 +132,8 @@ pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Resu
         let error = Error::new(Kind::ConditionNotMet, message);
         return Err(error.hint("stop it, and make sure that nothing restarts it"));
     }
-    // Print the undo command before the first rename, because a run after an interruption knows only the remaining moves.
-    // Restoring only the old WAL would break the member.
+    // Print the undo command before the first rename, because a run after an interruption knows
+    // only the remaining moves. Restoring only the old WAL would break the member.
     if plan.moves.first().is_some_and(|it| files.database().starts_with(&it.from)) {
         cx.reporter().status("to get the old data back, stop etcd, and run:");
         cx.reporter().status_verbatim(&format!("  {}", plan.undo(&files.database())));

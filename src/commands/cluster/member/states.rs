@@ -1,4 +1,5 @@
-//! The table of `member list` on a terminal: the members by name, each with the state that was seen from here.
+//! The table of `member list` on a terminal: the members by name, each with the state that was seen
+//! from here.
 
 use std::collections::HashSet;
 
@@ -72,7 +73,8 @@ fn members_table<'a>(rows: impl Iterator<Item = (&'a PbMember, Cell)>) -> Table 
         "PEER URLS" => Cell::from(member.peer_ur_ls.join("\n")).essential(member.name.is_empty()),
     });
     let table = table.of_members();
-    // A narrow terminal may hide the IDs only if all names are unique, because commands otherwise need an ID.
+    // A narrow terminal may hide the IDs only if all names are unique, because commands otherwise
+    // need an ID.
     if has_unique_names {
         table.expendable(["PEER URLS", "ID", "CLIENT URLS"])
     } else {

@@ -11,12 +11,14 @@ use tokio::time::{Instant, sleep};
 use crate::settings::context::Context;
 
 const PAUSE: Duration = Duration::from_millis(250);
-/// The default wait for a change. It exceeds the 5 seconds for which etcd requires its members to have been connected.
+/// The default wait for a change. It exceeds the 5 seconds for which etcd requires its members to
+/// have been connected.
 const SETTLING_TIME: Duration = Duration::from_secs(10);
 /// After this time a wait is unusually long, so the user gets advice.
 const LONG_WAIT: Duration = Duration::from_secs(15);
 
-/// The state of a polling wait, with an optional deadline that starts to run when the wait is created.
+/// The state of a polling wait, with an optional deadline that starts to run when the wait is
+/// created.
 pub(super) struct Waiting {
     is_on: bool,
     end: Option<Instant>,
@@ -26,14 +28,15 @@ pub(super) struct Waiting {
 }
 
 impl Waiting {
-    /// Takes the value of `--wait`: `None` doesn't wait at all, and `Some(None)` waits without a deadline.
+    /// Takes the value of `--wait`: `None` doesn't wait at all, and `Some(None)` waits without a
+    /// deadline.
     pub(super) fn new(wait: Option<Option<Duration>>) -> Self {
         let end = wait.flatten().and_then(|time| Instant::now().checked_add(time));
         Self { is_on: wait.is_some(), end, last_message: "", advice_due: None }
     }
 
-    /// Waits for members that have just connected, for at most `--command-timeout` if that is given. Doesn't wait if etcd
-    /// would refuse the change for another reason.
+    /// Waits for members that have just connected, for at most `--command-timeout` if that is
+    /// given. Doesn't wait if etcd would refuse the change for another reason.
     pub(super) fn for_change(plan: &Plan, cx: &Context) -> Self {
         let limit = cx.settings().connection.long_timeout;
         let limit = limit.unwrap_or(SETTLING_TIME);
@@ -44,8 +47,8 @@ impl Waiting {
         self.is_on
     }
 
-    /// Sleeps for one polling interval. Prints `message` the first time, and `advice` after `LONG_WAIT`. Returns false at once if
-    /// waiting is off or the deadline has passed.
+    /// Sleeps for one polling interval. Prints `message` the first time, and `advice` after
+    /// `LONG_WAIT`. Returns false at once if waiting is off or the deadline has passed.
     pub(super) async fn pause(
         &mut self,
         message: &'static str,

@@ -128,7 +128,8 @@ pub(super) async fn run(
     if let Some(since) = args.since() {
         let start = time::date_and_time(since);
         let had_changes = !logged.is_empty();
-        // Deletions have no timestamp and must not be missed, so keep them unless the backups show that they are older.
+        // Deletions have no timestamp and must not be missed, so keep them unless the backups show
+        // that they are older.
         let after = saved.map_or(0, |it| it.chosen.after);
         logged.retain(|change| match &change.time {
             Some(time) => *time >= start,
@@ -154,7 +155,8 @@ pub(super) async fn run(
     Ok(Outcome::DONE)
 }
 
-/// Converts changes read from a WAL, whose `revision` holds an entry index: moves it to `index`, and looks up the real revision.
+/// Converts changes read from a WAL, whose `revision` holds an entry index: moves it to `index`,
+/// and looks up the real revision.
 fn add_indexes(logged: &mut [LoggedChange], entries: &Entries, has_base: bool, cx: &Context) {
     let mut undecided = BTreeSet::new();
     logged.sort_by_key(|change| change.revision);
@@ -175,8 +177,8 @@ fn add_indexes(logged: &mut [LoggedChange], entries: &Entries, has_base: bool, c
     }
 }
 
-/// Dates changes by when `backup follow` received them. An object records no time for its deletion, or for writes that leave the
-/// managed fields unchanged.
+/// Dates changes by when `backup follow` received them. An object records no time for its deletion,
+/// or for writes that leave the managed fields unchanged.
 #[derive(Default)]
 struct Times {
     /// The revisions whose times are upper bounds.
@@ -217,8 +219,8 @@ impl KubeLogArgs {
         self.since.as_ref().map(|it| it.seconds)
     }
 
-    /// With `--wal`, returns `revision` as a WAL entry index. Returns `None` for objects from the base snapshot, which have index
-    /// 1.
+    /// With `--wal`, returns `revision` as a WAL entry index. Returns `None` for objects from the
+    /// base snapshot, which have index 1.
     fn entry(&self, revision: i64) -> Option<i64> {
         (self.log.wal && revision > 1).then_some(revision)
     }
@@ -238,7 +240,8 @@ impl KubeLogArgs {
         let key = &object.range.key;
         let mut versions = History::new();
         let mut receipts = BTreeMap::new();
-        // If nothing is found after the start, read the older files too, to tell an object deleted long ago from a wrong name.
+        // If nothing is found after the start, read the older files too, to tell an object deleted
+        // long ago from a wrong name.
         for is_whole in [false, true] {
             let base = saved.and_then(|it| it.chosen.base()).filter(|_| !is_whole);
             if let Some(saved) = saved {
@@ -264,7 +267,8 @@ impl KubeLogArgs {
                 break;
             }
         }
-        // After a gap, the last readable state is older than the last changes, so drop the deletion inferred from that state.
+        // After a gap, the last readable state is older than the last changes, so drop the deletion
+        // inferred from that state.
         if let Some(Saved { chosen, .. }) = saved.filter(|it| !it.chosen.is_live)
             && let Some((last, _)) = versions.range(..history::UNKNOWN_REVISION).next_back()
             && chosen.own_times().all(|it| it.revision < *last)

@@ -1,5 +1,5 @@
-//! `kube log` for several objects: the changes that etcd or `backup follow` still has, preceded by each field manager's last
-//! write.
+//! `kube log` for several objects: the changes that etcd or `backup follow` still has, preceded by
+//! each field manager's last write.
 
 use std::collections::HashSet;
 

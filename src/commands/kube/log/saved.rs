@@ -46,7 +46,8 @@ impl Saved {
         Ok(Self { chosen, snapshots })
     }
 
-    /// The source of the newest state: the cluster if this is its current history, otherwise the last saved state.
+    /// The source of the newest state: the cluster if this is its current history, otherwise the
+    /// last saved state.
     pub(super) fn latest(&self, cx: &Context) -> Result<KeySource> {
         if self.chosen.is_live {
             return Ok(cx.endless_connection().into());
@@ -72,8 +73,8 @@ impl Saved {
         Ok(cx.access().file(newest.ok_or_else(missing)?, Purpose::History))
     }
 
-    /// The snapshots needed for the versions since the start. If the change files are complete, the last snapshot before the
-    /// start is enough.
+    /// The snapshots needed for the versions since the start. If the change files are complete, the
+    /// last snapshot before the start is enough.
     pub(super) fn snapshots(&self, is_whole: bool, has_damage: bool) -> Vec<&Address> {
         let base = self.chosen.base().filter(|_| !is_whole).map(|it| it.name);
         let is_complete = base.is_some() && !has_damage && self.chosen.is_complete(0);

@@ -17,7 +17,8 @@ use kube_objects::ObjectName;
 use super::{Earlier, KubeRestoreArgs};
 use crate::settings::context::Context;
 
-/// Reads the earlier objects from a WAL. `end` is the entry that the user chose, or else the last entry to search for deletions.
+/// Reads the earlier objects from a WAL. `end` is the entry that the user chose, or else the last
+/// entry to search for deletions.
 pub(super) async fn earlier(
     args: &KubeRestoreArgs,
     log: &Arc<LoggedHistory>,
@@ -66,7 +67,8 @@ pub(super) async fn earlier(
             derived += 1;
             continue;
         }
-        // The default service account is not counted as missing, because each namespace recreates it and few users change it.
+        // The default service account is not counted as missing, because each namespace recreates
+        // it and few users change it.
         let is_account = name.kind == "serviceaccount" && name.name == "default";
         lacking += usize::from(undecided.chosen == Chosen::Lacking && !is_account);
         let message = format!("{} {}", arguments(&name), describe(undecided));
@@ -118,8 +120,9 @@ pub(super) async fn earlier(
     Ok(Earlier { reader, selected, lacking, later })
 }
 
-/// The entry to read an object from. As with `--rev`, that is the entry before the deletion if `end` removed the object, or if it
-/// is a namespace or CRD that is being deleted. `reader` has the state at `end`.
+/// The entry to read an object from. As with `--rev`, that is the entry before the deletion if
+/// `end` removed the object, or if it is a namespace or CRD that is being deleted. `reader` has the
+/// state at `end`.
 async fn chosen_entry(
     log: &LoggedHistory,
     reader: &ObjectReader,
@@ -161,7 +164,8 @@ fn remedy(args: &KubeRestoreArgs) -> &'static str {
     }
 }
 
-/// Warns about objects that are left out because they were deleted earlier. A WAL can span many hours, so the list is capped.
+/// Warns about objects that are left out because they were deleted earlier. A WAL can span many
+/// hours, so the list is capped.
 fn warn_of_earlier_deletions(deleted: &[(u64, ObjectName)], cx: &Context) {
     const MAX_NAMED: usize = 100;
     let warn = |message: String| cx.reporter().warn_always(&printable(message.as_bytes()));

@@ -81,7 +81,8 @@ pub(super) async fn run(
     let selection = args.filter.selection(&args.objects)?;
     let when = args.wal.given(&args.when, &cx.storage())?;
     let is_log = matches!(when, Some(When::Wal { .. }));
-    // Deletions after the end of the WAL matter only when searching for the last deletion, not if the user chose an entry.
+    // Deletions after the end of the WAL matter only when searching for the last deletion, not if
+    // the user chose an entry.
     let log_end = match &when {
         Some(When::Wal { index, .. }) if !args.wal.has_end(&args.when) => Some(*index),
         _ => None,
@@ -166,7 +167,8 @@ async fn earlier(
     Ok(Earlier { reader, selected, lacking: 0, later: Vec::new() })
 }
 
-/// Finds conflicts with the current cluster. That cluster may be lost, so a failure is only a warning.
+/// Finds conflicts with the current cluster. That cluster may be lost, so a failure is only a
+/// warning.
 async fn conflicts(
     args: &KubeRestoreArgs,
     plan: &mut Plan,

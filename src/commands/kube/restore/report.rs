@@ -1,4 +1,5 @@
-//! The messages of `kube restore`: what the manifest lacks, and the commands that create its objects.
+//! The messages of `kube restore`: what the manifest lacks, and the commands that create its
+//! objects.
 
 use std::path::Path;
 
@@ -30,7 +31,8 @@ pub(super) struct Report<'a> {
 }
 
 impl Report<'_> {
-    /// Prints an escaped status line, because a line break in a name could make the rest look like another command.
+    /// Prints an escaped status line, because a line break in a name could make the rest look like
+    /// another command.
     fn status(&self, message: &str) {
         self.reporter.status(&printable(message.as_bytes()));
     }
@@ -39,8 +41,8 @@ impl Report<'_> {
         self.reporter.labelled(label, &printable(text.as_bytes()));
     }
 
-    /// Prints the warnings. They come before the manifest, and therefore before any errors from a kubectl that reads it from a
-    /// pipe.
+    /// Prints the warnings. They come before the manifest, and therefore before any errors from a
+    /// kubectl that reads it from a pipe.
     pub(super) fn warn(&self) {
         let warn = |message: &str| self.reporter.warn_always(&printable(message.as_bytes()));
         for warning in self.plan.warnings.iter().chain(&self.conflicts.warnings) {
@@ -139,7 +141,8 @@ impl Report<'_> {
             return self.reporter.status_verbatim("all of them exist");
         };
         let file = output_file().unwrap_or_else(|| "-".to_owned());
-        // Use a new field manager for each restore, because a manager can replace and remove its own fields without a conflict.
+        // Use a new field manager for each restore, because a manager can replace and remove its
+        // own fields without a conflict.
         let apply = format!("{APPLY}-{:08x}", fastrand::u32(..));
         let command = |verb| match verb {
             Verb::Create => format!("kubectl create -f {file}"),
@@ -175,7 +178,8 @@ impl Report<'_> {
         }
     }
 
-    /// Lists the fields that were added later. They stay, because an apply does not remove other managers' fields.
+    /// Lists the fields that were added later. They stay, because an apply does not remove other
+    /// managers' fields.
     fn list_added_fields(&self) {
         for (name, fields) in &self.conflicts.added_fields {
             self.labelled("kept", &format!("{}: {}", arguments(name), fields.join(", ")));

@@ -40,7 +40,8 @@ A request in flight can still delete an object after the write, so the
 objects are read again. Exit code 5 if one is not kept or has lost a finalizer,
 and 4 if nothing was found.";
 
-/// How many file names to try, so that the command ends even if the file system reports each name as taken.
+/// How many file names to try, so that the command ends even if the file system reports each name
+/// as taken.
 const MAX_NAMES: u32 = 100;
 
 /// Cancel the deletion of objects that wait in Terminating
@@ -108,7 +109,8 @@ pub(super) async fn run(
     if let Some(after) = &after {
         mention_effects(&plan, after, cx);
     }
-    // Errors, warnings and the advice on restoring a reclaim policy contain kubectl commands, so they need the context warning.
+    // Errors, warnings and the advice on restoring a reclaim policy contain kubectl commands, so
+    // they need the context warning.
     let has_advice =
         |it: &Entry| it.error.is_some() || it.replaced_policy.is_some() && after.is_some();
     if plan.entries.values().any(has_advice) || cx.reporter().warnings().len() > earlier_warnings {
@@ -123,8 +125,8 @@ async fn open(args: &KubeUndeleteArgs, cx: &Context) -> Result<ObjectReader> {
     reader.at_current_revision().await
 }
 
-/// Prompts, saves the old values, writes, and verifies. Returns the file with the old values, and the state read for
-/// verification.
+/// Prompts, saves the old values, writes, and verifies. Returns the file with the old values, and
+/// the state read for verification.
 async fn write(
     args: &KubeUndeleteArgs,
     writer: &Writer<'_>,
@@ -149,7 +151,8 @@ async fn write(
     })?;
     cx.reporter().status(&format!("the old values are in {}", shell_word(&file.to_string_lossy())));
     let skipped = writer.write(&connection, before, &plan.steps).await?;
-    // Warn about endangered disks now, because the warning is too urgent to wait for the verification.
+    // Warn about endangered disks now, because the warning is too urgent to wait for the
+    // verification.
     let warned = plan.disk_warnings(&before.facts);
     for warning in warned.values() {
         cx.reporter().warn_always(warning);
@@ -175,8 +178,8 @@ async fn write(
     Ok((file, after))
 }
 
-/// Calls `save` with new file names until one is free, and returns that name. Another run can take a name at any moment, so only
-/// the result of `save` shows whether it was free.
+/// Calls `save` with new file names until one is free, and returns that name. Another run can take
+/// a name at any moment, so only the result of `save` shows whether it was free.
 fn save_under_free_name(mut save: impl FnMut(&Path) -> Result<()>) -> Result<PathBuf> {
     let mut attempts = 1;
     loop {
@@ -218,8 +221,8 @@ fn show_steps(plan: &Plan, cx: &Context) {
     }
 }
 
-/// Reports the side effects of the writes. The old reclaim policy is not restored automatically, because an undetected deletion
-/// would then destroy the disk.
+/// Reports the side effects of the writes. The old reclaim policy is not restored automatically,
+/// because an undetected deletion would then destroy the disk.
 fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
     let mut remaining = plan.entries.values().filter(|entry| entry.state != State::Gone);
     let is_ok = remaining.all(|entry| entry.error.is_none());
@@ -230,8 +233,8 @@ fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
             cx.reporter().status_verbatim(&format!("{name} has the finalizer kubernetes again"));
         }
         if let Some(policy) = &entry.replaced_policy {
-            // Suggest the command only if the claim is safe, because it would also accept a volume whose claim is still being
-            // deleted.
+            // Suggest the command only if the claim is safe, because it would also accept a volume
+            // whose claim is still being deleted.
             let advice = if is_ok && !after.facts.has_lost_claim(key) {
                 let command = policy_command_if_bound(&entry.name.name, policy);
                 format!("to set {policy} again, once its PVC is safe: {command}")

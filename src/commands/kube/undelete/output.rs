@@ -85,7 +85,8 @@ impl KubeUndeleteOutput {
         for owner in object.dropped_owners.iter().filter(|_| is_written) {
             result += &format!("; the reference to its deleted owner {owner} {verb} removed");
         }
-        // After a successful run, leave the policy out here, because stderr reports it with advice on setting it back.
+        // After a successful run, leave the policy out here, because stderr reports it with advice
+        // on setting it back.
         if object.replaced_policy.is_some() && (self.dry_run || !self.ok) {
             result += &format!("; its reclaim policy {verb} set to Retain");
         }

@@ -56,7 +56,8 @@ impl DiffText {
         }
     }
 
-    /// Renders the difference. A Kubernetes secret gets a placeholder instead, unless `shows_secrets` is set.
+    /// Renders the difference. A Kubernetes secret gets a placeholder instead, unless
+    /// `shows_secrets` is set.
     pub(super) fn of(&mut self, difference: KeyDifference, shows_secrets: bool) -> Result<String> {
         let mut states = difference.old.iter().chain(&difference.new);
         if !shows_secrets && states.any(is_secret) {
@@ -89,7 +90,8 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
     let KeySource::Cluster(connection) = &reader.source else {
         return Err(Error::usage("the history is only in a cluster"));
     };
-    // Start at the key's creation, because the member has to read every revision after the starting one.
+    // Start at the key's creation, because the member has to read every revision after the starting
+    // one.
     let current = reader.value(key).await?;
     let (created, since) = match &current {
         Some(kv) => (kv.create_revision, "since the key was created or compacted"),

@@ -68,7 +68,8 @@ impl Content {
             Some(text) => Self::of_text(summary, text),
             None => Self::of_lines(summary, hex(&kv.value).into_iter().map(Line::from).collect()),
         };
-        // Copy the stored text, because the displayed text may be reformatted. Kubernetes objects are copied as displayed.
+        // Copy the stored text, because the displayed text may be reformatted. Kubernetes objects
+        // are copied as displayed.
         let is_original = text.is_some() && !syntax.starts_with("Kubernetes");
         let original = std::str::from_utf8(&kv.value).ok();
         Self {
@@ -132,7 +133,8 @@ fn json_line(line: &str) -> Line<'static> {
     spans.collect()
 }
 
-/// A one-line preview of a value. A Kubernetes object shows only its kind and size, because it may be a secret.
+/// A one-line preview of a value. A Kubernetes object shows only its kind and size, because it may
+/// be a secret.
 pub(super) fn preview(kv: &PbKeyValue) -> String {
     let size = readable_size(kv.value.len() as u64);
     if is_object(&kv.value) {
@@ -170,7 +172,8 @@ fn text_of(kv: &PbKeyValue, shows_secrets: bool) -> (&'static str, Option<String
         Some(Syntax::Json) if !text.trim_end().contains('\n') => {
             ("JSON", indented(text).or(Some(text.to_owned())))
         }
-        // Any line with a colon parses as YAML, so name the syntax only for text with several lines.
+        // Any line with a colon parses as YAML, so name the syntax only for text with several
+        // lines.
         Some(syntax) if text.trim_end().contains('\n') => (syntax.name(), Some(text.to_owned())),
         _ => ("text", Some(text.to_owned())),
     }
@@ -204,7 +207,8 @@ fn object_of(kv: &PbKeyValue) -> Option<Value> {
     Some(object.json)
 }
 
-/// A hex dump of 38 columns, which fits beside the matches of a filter on a terminal with 80 columns.
+/// A hex dump of 38 columns, which fits beside the matches of a filter on a terminal with 80
+/// columns.
 fn hex(bytes: &[u8]) -> Vec<String> {
     let shown = bytes.get(..MAX_BINARY).unwrap_or(bytes);
     let lines = shown.chunks(BYTES_PER_LINE).enumerate();

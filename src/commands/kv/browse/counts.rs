@@ -1,4 +1,5 @@
-//! The number of keys with each prefix on the screen. The server counts once; the watch then keeps the number exact.
+//! The number of keys with each prefix on the screen. The server counts once; the watch then keeps
+//! the number exact.
 
 use std::collections::HashMap;
 
@@ -9,7 +10,8 @@ pub(super) const ALL: &[u8] = b"";
 pub(super) struct Counts(HashMap<Vec<u8>, Count>);
 
 enum Count {
-    /// The count was requested. Collects `(revision, added keys)` for changes meanwhile, which the response may not include.
+    /// The count was requested. Collects `(revision, added keys)` for changes meanwhile, which the
+    /// response may not include.
     Requested(Vec<(i64, i64)>),
     Known(Counted),
     Failed,
@@ -38,7 +40,8 @@ impl Counts {
         }
     }
 
-    /// Forgets the prefixes that are not visible, and returns the visible ones that still need a count, each only once.
+    /// Forgets the prefixes that are not visible, and returns the visible ones that still need a
+    /// count, each only once.
     pub(super) fn take_missing(&mut self, visible: &[&[u8]]) -> Vec<Vec<u8>> {
         self.0.retain(|it, _| visible.contains(&it.as_slice()));
         let missing = visible.iter().filter(|it| !self.0.contains_key(**it));
@@ -49,7 +52,8 @@ impl Counts {
         missing
     }
 
-    /// Stores the server's count and applies the changes that arrived meanwhile. `counted` is `None` after an error.
+    /// Stores the server's count and applies the changes that arrived meanwhile. `counted` is
+    /// `None` after an error.
     pub(super) fn set(&mut self, prefix: Vec<u8>, counted: Option<Counted>) {
         let count = match (self.0.remove(&prefix), counted) {
             (Some(Count::Requested(changes)), Some(mut counted)) => {
@@ -63,7 +67,8 @@ impl Counts {
         self.0.insert(prefix, count);
     }
 
-    /// Adjusts the count of every prefix of `key`. `keys` is 1 for a created key and -1 for a deleted one.
+    /// Adjusts the count of every prefix of `key`. `keys` is 1 for a created key and -1 for a
+    /// deleted one.
     pub(super) fn add(&mut self, key: &[u8], revision: i64, keys: i64) {
         let counts = self.0.iter_mut();
         for (_, count) in counts.filter(|(prefix, _)| keys != 0 && key.starts_with(prefix)) {

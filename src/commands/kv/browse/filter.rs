@@ -35,7 +35,8 @@ impl Filter {
         self.pattern.find_iter(text).map(|it| it.range())
     }
 
-    /// Whether a key passes the filter. Its escaped form is tried too, because unprintable bytes cannot be typed.
+    /// Whether a key passes the filter. Its escaped form is tried too, because unprintable bytes
+    /// cannot be typed.
     pub(super) fn matches(&self, key: &[u8], value: &[u8]) -> bool {
         self.pattern.is_match(key)
             || self.text.contains('\\') && self.pattern.is_match(printable(key).as_bytes())

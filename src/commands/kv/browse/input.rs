@@ -147,7 +147,8 @@ impl State {
             }
             KeyCode::Esc => {
                 return match prompt.purpose {
-                    // Treat Esc as the answer "no", so that an edited text is still saved to a file.
+                    // Treat Esc as the answer "no", so that an edited text is still saved to a
+                    // file.
                     Purpose::Confirm(write) | Purpose::Context(write) => {
                         Action::Answer(Purpose::Confirm(write), Vec::new())
                     }
@@ -159,7 +160,8 @@ impl State {
                     _ => Action::Draw,
                 };
             }
-            // Allow scrolling during a prompt, because the change to confirm can be longer than the screen.
+            // Allow scrolling during a prompt, because the change to confirm can be longer than the
+            // screen.
             KeyCode::Down => self.pane.scroll(1),
             KeyCode::Up => self.pane.scroll(-1),
             KeyCode::PageDown => self.pane.scroll(page),
@@ -173,7 +175,8 @@ impl State {
         Action::Draw
     }
 
-    /// Handles the mouse. The wheel scrolls the area under the pointer. A click selects a row, and opens or closes a directory.
+    /// Handles the mouse. The wheel scrolls the area under the pointer. A click selects a row, and
+    /// opens or closes a directory.
     pub(super) fn point(&mut self, mouse: MouseEvent) {
         let position = Position::new(mouse.column, mouse.row);
         let is_on_pane = self.areas.pane.contains(position);
@@ -205,7 +208,8 @@ impl State {
         }
     }
 
-    /// Moves the focus to the pane. If the filter matches no key, extends the filter to the values instead.
+    /// Moves the focus to the pane. If the filter matches no key, extends the filter to the values
+    /// instead.
     fn leave_tree(&mut self) -> Action {
         match &self.filter {
             Some(filter) if self.tree.rows().is_empty() => {
@@ -238,7 +242,8 @@ impl State {
         }
     }
 
-    /// Starts the change (add, edit, rename, delete, revert or undo) that the pressed key is bound to.
+    /// Starts the change (add, edit, rename, delete, revert or undo) that the pressed key is bound
+    /// to.
     fn change(&mut self, key: KeyCode) -> Action {
         let is_loaded = self.pane.subject == self.subject();
         let row = self.tree.selected_row().filter(|row| !row.is_gap());
@@ -264,7 +269,8 @@ impl State {
                 );
                 return Action::Reload;
             }
-            // Confirm even a single deletion, because pressing `d` by accident is easier than typing a command.
+            // Confirm even a single deletion, because pressing `d` by accident is easier than
+            // typing a command.
             (KeyCode::Char('d'), Some(row)) => {
                 let (content, name) = (&self.pane.content, printable(&row.name));
                 let keys = row.is_directory().then_some(content.keys);
@@ -295,7 +301,8 @@ impl State {
             && self.counts.get(prefix).is_some_and(|now| now != listed.unsigned_abs())
     }
 
-    /// Opens a directory, or goes to the value. Enter closes an open directory, and shows a value in the whole screen.
+    /// Opens a directory, or goes to the value. Enter closes an open directory, and shows a value
+    /// in the whole screen.
     fn enter(&mut self, key: KeyCode) {
         let is_enter = key == KeyCode::Enter;
         match self.tree.selected_row().map(|row| &row.kind) {

@@ -26,7 +26,8 @@ pub(super) struct Live {
 
 /// A written or deleted key.
 pub(super) struct Change {
-    /// The change to apply to the tree, in which a key that does not pass the filter counts as deleted.
+    /// The change to apply to the tree, in which a key that does not pass the filter counts as
+    /// deleted.
     pub(super) shown: TreeChange,
     /// 1 for a new key, -1 for a deleted one, otherwise 0.
     pub(super) added_keys: i64,

@@ -1,4 +1,5 @@
-//! Background requests of the event loop, at most one of each kind. They keep a slow cluster from delaying key presses.
+//! Background requests of the event loop, at most one of each kind. They keep a slow cluster from
+//! delaying key presses.
 
 use std::time::Duration;
 
@@ -22,7 +23,8 @@ use super::tree::Page;
 use crate::commands::kv::shared::readable::permitted_ranges;
 
 const RETRY_DELAY: Duration = Duration::from_secs(1);
-/// Delay before loading previews and counts, so that the server does no work for rows that the user only scrolls past.
+/// Delay before loading previews and counts, so that the server does no work for rows that the user
+/// only scrolls past.
 const PREVIEW_DELAY: Duration = Duration::from_millis(80);
 /// The number of values that are read at the same time for their previews.
 const CONCURRENT_READS: usize = 8;
@@ -57,7 +59,8 @@ pub(super) struct Loads {
     content: Option<(Subject, Task)>,
     previews: Option<Task>,
     counts: Option<Task>,
-    /// Whether a page has been loaded. Counting waits for that, because the watch that updates the counts starts only then.
+    /// Whether a page has been loaded. Counting waits for that, because the watch that updates the
+    /// counts starts only then.
     has_page: bool,
     lease: Option<(i64, Task)>,
     check: Option<Task>,
@@ -102,7 +105,8 @@ impl Loads {
     fn start(&self, work: impl Future<Output = Message> + Send + 'static) -> Task {
         let sender = self.sender.clone();
         Task(tokio::spawn(async move {
-            // Ignore a send error, because the receiver is gone only when the result is no longer needed.
+            // Ignore a send error, because the receiver is gone only when the result is no longer
+            // needed.
             let _ = sender.send(work.await);
         }))
     }
@@ -147,7 +151,8 @@ impl Loads {
             state.pane.show(None, Content::default());
             return;
         };
-        // Cancel only a request for another row: a request for the selected row may refresh the shown value.
+        // Cancel only a request for another row: a request for the selected row may refresh the
+        // shown value.
         state.is_outdated |= self.content.take_if(|(it, _)| *it != subject).is_some();
         let is_shown = state.pane.subject.as_ref() == Some(&subject) && !state.is_outdated;
         if !is_shown && self.content.is_none() && !matches!(subject, Subject::Proposal(_)) {
@@ -331,7 +336,8 @@ impl Loads {
 async fn content(reader: &Reader, subject: &Subject) -> Result<Option<Content>> {
     match subject {
         Subject::Value { key, shows_secrets } => {
-            // Check the filter again, because a reload keeps the selected row even if its value no longer matches.
+            // Check the filter again, because a reload keeps the selected row even if its value no
+            // longer matches.
             let filter = reader.filter.as_ref();
             let kv = reader.value(key).await?;
             let Some(kv) = kv.filter(|kv| filter.is_none_or(|it| it.matches(&kv.key, &kv.value)))

@@ -33,7 +33,8 @@ impl Marks {
         self.keys.retain(|_, (time, _)| now - *time < LIFETIME);
     }
 
-    /// Whether the row changed recently. A closed prefix is marked if any key below it was written or deleted.
+    /// Whether the row changed recently. A closed prefix is marked if any key below it was written
+    /// or deleted.
     pub(super) fn is_marked(&self, row: &Row) -> bool {
         match row.kind {
             Kind::Key => self.keys.contains_key(&row.name),

@@ -78,7 +78,8 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
         )));
     }
     let (source, request) = args.levels.open(true, cx).await?;
-    // Warn now, because the reporter is silent while the screen is open. The screen shows a file that cannot be opened.
+    // Warn now, because the reporter is silent while the screen is open. The screen shows a file
+    // that cannot be opened.
     if let KeySource::File(file) = &source
         && let Ok(transfer) = file.snapshot().transfer()
     {
@@ -86,7 +87,8 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     let mut levels = args.levels.levels()?;
     let first_directory = [&*levels.prefix, &levels.separator].concat();
-    // Cut the prefix back to its last separator, so that rows show whole names even if the prefix ends inside one.
+    // Cut the prefix back to its last separator, so that rows show whole names even if the prefix
+    // ends inside one.
     let length = common_directory(&levels, &levels.prefix, &levels.prefix, 0);
     levels.prefix.truncate(length);
     let reader = Reader {
@@ -110,7 +112,8 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
     let mut browser = Box::new(Browser::new(heading, reader, first_directory, cx));
     let ended = Box::pin(browser.run()).await;
     cx.reporter().set_silent(false);
-    // Print the undo commands again, because the screen wraps long commands so that they cannot be pasted.
+    // Print the undo commands again, because the screen wraps long commands so that they cannot be
+    // pasted.
     for command in &browser.undo_commands {
         let command = command.render(cx.connection_flags());
         cx.reporter().labelled("undo", &command);

@@ -67,7 +67,8 @@ pub(super) struct Pane {
 impl Pane {
     pub(super) fn show(&mut self, subject: Option<Subject>, content: Content) {
         if subject == self.subject {
-            // New versions are inserted at the top, so find the selected version again by its revision.
+            // New versions are inserted at the top, so find the selected version again by its
+            // revision.
             let revision = self.version().map(|kv| kv.mod_revision);
             let mut versions = content.versions.iter();
             self.version =
@@ -103,7 +104,8 @@ impl Pane {
         lines
     }
 
-    /// Highlights `text` in the lines, and scrolls to the first match. An empty text ends the search.
+    /// Highlights `text` in the lines, and scrolls to the first match. An empty text ends the
+    /// search.
     pub(super) fn search(&mut self, text: &str) {
         let text = Filter::new(text, true).ok().filter(|_| !text.is_empty());
         self.search = text.map(|text| Search::new(text, &self.content));
@@ -121,7 +123,8 @@ impl Pane {
         self.select_match();
     }
 
-    /// Scrolls to the current match. In a history it also selects that version, so that Enter reverts to what is on screen.
+    /// Scrolls to the current match. In a history it also selects that version, so that Enter
+    /// reverts to what is on screen.
     fn select_match(&mut self) {
         self.version = self.version_of_match().unwrap_or(self.version);
         self.show_match();
@@ -161,7 +164,8 @@ impl Pane {
         self.first = self.first.max(end.saturating_sub(self.height)).min(start);
     }
 
-    /// Whether a change of `key` requires a reload. Large directories are not reloaded, because the server would recount them.
+    /// Whether a change of `key` requires a reload. Large directories are not reloaded, because the
+    /// server would recount them.
     pub(super) fn is_changed_by(&self, key: &[u8]) -> bool {
         match &self.subject {
             Some(Subject::Value { key: shown, .. } | Subject::History { key: shown, .. }) => {

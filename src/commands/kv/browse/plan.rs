@@ -1,4 +1,5 @@
-//! Plans for new keys, renames, reverts and undos. A plan is shown first, and written only if its keys have not changed since.
+//! Plans for new keys, renames, reverts and undos. A plan is shown first, and written only if its
+//! keys have not changed since.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -118,7 +119,8 @@ impl Plan {
         self.changes.first().map_or(&[], KeyDifference::key)
     }
 
-    /// The pane content for the confirmation: the changed keys and, for a single key, the difference of its values.
+    /// The pane content for the confirmation: the changed keys and, for a single key, the
+    /// difference of its values.
     pub(super) fn content(&self, shows_secrets: bool) -> Result<Content> {
         let mut text = String::new();
         for change in &self.changes {
@@ -238,8 +240,9 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     let mut changes = Vec::new();
     for key in keys {
         let (mut old, new) = (before.remove(&key), now.remove(&key));
-        // Compare values, not revisions, because each undo writes a new revision that the next undo must accept. If the undo
-        // deletes the key, compare its lease too: a different lease means that another client owns the key.
+        // Compare values, not revisions, because each undo writes a new revision that the next undo
+        // must accept. If the undo deletes the key, compare its lease too: a different lease means
+        // that another client owns the key.
         let is_deleted = old.is_none();
         let [current, written] = [new.as_ref(), after.get(&key)]
             .map(|kv| kv.map(|kv| (&kv.value, is_deleted.then_some(kv.lease))));
@@ -275,7 +278,8 @@ async fn require_absent(connection: &Connection, keys: &[KeyRange]) -> Result<()
     }
 }
 
-/// Reads the ranges at a revision. Each is limited to one key more than fits into a transaction, so callers can detect that.
+/// Reads the ranges at a revision. Each is limited to one key more than fits into a transaction, so
+/// callers can detect that.
 async fn read(connection: &Connection, ranges: &[KeyRange], revision: i64) -> Result<Keys> {
     let mut keys = Keys::new();
     for range in ranges {

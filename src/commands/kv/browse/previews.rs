@@ -7,7 +7,8 @@ pub(super) struct Previews(HashMap<Vec<u8>, Preview>);
 
 #[derive(Default)]
 struct Preview {
-    /// The preview. After a change, the old text stays until the new one is loaded, so that the row does not flicker.
+    /// The preview. After a change, the old text stays until the new one is loaded, so that the row
+    /// does not flicker.
     text: String,
     /// Whether the value was requested since its last change.
     is_requested: bool,
@@ -18,7 +19,8 @@ impl Previews {
         self.0.get(key).map_or("", |preview| &preview.text)
     }
 
-    /// Forgets the keys that are not visible, and returns the visible ones that must be loaded, each only once.
+    /// Forgets the keys that are not visible, and returns the visible ones that must be loaded,
+    /// each only once.
     pub(super) fn take_missing(&mut self, visible: &[&[u8]]) -> Vec<Vec<u8>> {
         self.0.retain(|key, _| visible.contains(&key.as_slice()));
         let mut missing = Vec::new();

@@ -11,7 +11,8 @@ use crate::commands::shared::wrap::{wrap, wrap_words};
 pub(super) struct Prompt {
     pub(super) purpose: Purpose,
     question: String,
-    /// The answer before and after the cursor. Stored as bytes, because it may be prefilled with a key that is not UTF-8.
+    /// The answer before and after the cursor. Stored as bytes, because it may be prefilled with a
+    /// key that is not UTF-8.
     before: Vec<u8>,
     after: Vec<u8>,
 }
@@ -84,7 +85,8 @@ impl Prompt {
         question.chain(wrap(&answer, width)).collect()
     }
 
-    /// Inserts the text without the line breaks at its end. Terminals send a line break as a carriage return.
+    /// Inserts the text without the line breaks at its end. Terminals send a line break as a
+    /// carriage return.
     pub(super) fn paste(&mut self, text: &str) {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         self.before.extend(text.trim_end_matches('\n').bytes());

@@ -52,8 +52,8 @@ impl Reader {
         Tree::new(self.shown_levels(), self.request.range.clone())
     }
 
-    /// The levels to display. With a filter the keys form a flat list, because a directory would hide matches, and deleting it
-    /// would also delete keys that are not shown.
+    /// The levels to display. With a filter the keys form a flat list, because a directory would
+    /// hide matches, and deleting it would also delete keys that are not shown.
     fn shown_levels(&self) -> Levels {
         let mut levels = self.levels.clone();
         if self.filter.is_some() {
@@ -62,14 +62,16 @@ impl Reader {
         levels
     }
 
-    /// Reads one page of a gap. If the page ends inside a directory, the next request skips the rest of that directory.
+    /// Reads one page of a gap. If the page ends inside a directory, the next request skips the
+    /// rest of that directory.
     pub(super) async fn page(&self, mut wanted: Wanted) -> Result<Page> {
         let (range, limit) = (&wanted.gap.range, wanted.gap.page);
         let response = match &self.filter {
             Some(filter) => self.matches(filter, range, limit, wanted.from_end).await?,
             None if wanted.from_end => {
                 let end = self.last_keys(range, limit).await?;
-                // If the last keys are the whole range, nothing is left before them, so treat the page as read from the start.
+                // If the last keys are the whole range, nothing is left before them, so treat the
+                // page as read from the start.
                 wanted.from_end = end != *range;
                 self.keys(end, limit).await?
             }
@@ -151,15 +153,17 @@ impl Reader {
         Ok(None)
     }
 
-    /// Finds the tail of a range that holds at most `limit` keys. A descending sort would make the server read the whole range,
-    /// so this counts the keys in ever smaller parts instead, in few round trips.
+    /// Finds the tail of a range that holds at most `limit` keys. A descending sort would make the
+    /// server read the whole range, so this counts the keys in ever smaller parts instead, in few
+    /// round trips.
     async fn last_keys(&self, range: &KeyRange, limit: i64) -> Result<KeyRange> {
         let all = self.keys(range.clone(), 1).await?;
         let Some(kv) = all.kvs.into_iter().next().filter(|_| all.count > limit) else {
             return Ok(range.clone());
         };
         let mut rest = range.clone();
-        // Most keys of a level share a prefix, so begin by splitting at the prefixes of the first key.
+        // Most keys of a level share a prefix, so begin by splitting at the prefixes of the first
+        // key.
         let mut parts = split_at_prefixes(range, &kv.key);
         // Limit the steps, because the search might never end while other clients delete keys.
         for _ in 0..MAX_STEPS {
@@ -224,7 +228,8 @@ impl Reader {
             found.more |= part.more;
             found.kvs.extend(part.kvs);
         }
-        // etcd returns the current revision even for a read of an earlier one, so replace it with the requested revision.
+        // etcd returns the current revision even for a read of an earlier one, so replace it with
+        // the requested revision.
         if let Some(header) = found.header.as_mut().filter(|_| self.request.revision > 0) {
             header.revision = self.request.revision;
         }

@@ -74,7 +74,8 @@ fn pad(line: &mut Line<'static>, width: usize) {
 struct Indent {
     /// The text for one level.
     level: &'static str,
-    /// How many outer levels are omitted, so that the levels near the selection can still be distinguished.
+    /// How many outer levels are omitted, so that the levels near the selection can still be
+    /// distinguished.
     hidden: usize,
     most: usize,
 }
@@ -94,7 +95,8 @@ impl Indent {
     }
 }
 
-/// Formats a row's name. Long names are shortened in the middle, because pod names differ at the end.
+/// Formats a row's name. Long names are shortened in the middle, because pod names differ at the
+/// end.
 fn name_line(state: &State, row: &Row, indent: String, width: usize) -> Line<'static> {
     let own = printable(row.name.get(row.known..).unwrap_or_default());
     let (sign, name, style) = match row.kind {

@@ -20,7 +20,8 @@ pub(super) struct Search {
     /// Each match as its line index and its byte range in that line.
     matches: Vec<(usize, Range<usize>)>,
     current: usize,
-    /// The offset of the first match in the stored value. Formatting or shortening can hide that match in the lines.
+    /// The offset of the first match in the stored value. Formatting or shortening can hide that
+    /// match in the lines.
     stored_at: Option<usize>,
 }
 
@@ -56,7 +57,8 @@ impl Search {
         Some((*line, bytes.start))
     }
 
-    /// Describes the search result for the heading. `is_whole` is whether the lines show the whole value.
+    /// Describes the search result for the heading. `is_whole` is whether the lines show the whole
+    /// value.
     pub(super) fn summary(&self, is_whole: bool) -> String {
         let (text, count) = (printable(self.text.text.as_bytes()), self.matches.len());
         let scope = if is_whole { "" } else { " in the formatted text" };
@@ -83,7 +85,8 @@ impl Search {
     }
 }
 
-/// Applies styles to the sorted byte `ranges` of a line. `spans` begin at byte `start` of that line.
+/// Applies styles to the sorted byte `ranges` of a line. `spans` begin at byte `start` of that
+/// line.
 pub(super) fn highlighted(
     spans: &[Span<'_>],
     mut start: usize,

@@ -38,7 +38,8 @@ pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
     pairs.map(|(low, high)| KeyRange::between(&**low, &**high)).collect()
 }
 
-/// A short key halfway between `low` and `high`, which are read as base-256 fractions. A `high` of NUL means no upper bound.
+/// A short key halfway between `low` and `high`, which are read as base-256 fractions. A `high` of
+/// NUL means no upper bound.
 fn middle(low: &[u8], high: &[u8]) -> Vec<u8> {
     let digit = |text: &[u8], index: usize| u16::from(text.get(index).copied().unwrap_or(0));
     let is_unbounded = high == b"\0";

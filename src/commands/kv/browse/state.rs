@@ -137,7 +137,8 @@ impl State {
         self.pane.fit(width.into(), self.height());
     }
 
-    /// The full name of the selected row, and below it the prompt, the notice or the main key bindings.
+    /// The full name of the selected row, and below it the prompt, the notice or the main key
+    /// bindings.
     pub(super) fn bottom_lines(&self, size: Size) -> Vec<Line<'static>> {
         let width = usize::from(size.width);
         let subject = self.subject();
@@ -171,7 +172,8 @@ impl State {
         self.areas.top.width >= MIN_WIDE
     }
 
-    /// The first visible row of the tree, chosen so that no space stays empty while rows are hidden above.
+    /// The first visible row of the tree, chosen so that no space stays empty while rows are hidden
+    /// above.
     pub(super) fn first_row(&self) -> usize {
         let last_page = self.tree.rows().len().saturating_sub(self.height());
         self.tree.selected().saturating_sub(self.line).min(last_page)
@@ -181,7 +183,8 @@ impl State {
         self.tree.rows().iter().skip(self.first_row()).take(self.height())
     }
 
-    /// The gap to load next: the one nearest to the selection, on the screen or within one page of it.
+    /// The gap to load next: the one nearest to the selection, on the screen or within one page of
+    /// it.
     pub(super) fn wanted(&self) -> Option<Wanted> {
         let (first, height) = (self.first_row(), self.height().max(1));
         self.tree.wanted(first.saturating_sub(height)..first + 2 * height)
@@ -244,7 +247,8 @@ impl State {
         self.prompt = Some(Prompt::confirmation(Confirmed::Proposal, question));
     }
 
-    /// Replaces the outage notice once the cluster is back, because its reason and advice no longer apply.
+    /// Replaces the outage notice once the cluster is back, because its reason and advice no longer
+    /// apply.
     pub(super) fn end_outage(&mut self) {
         if let Some([during, after]) = self.outage.take()
             && self.notice == during

@@ -171,8 +171,8 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     run_until_signal(Box::pin(work), stopper, cx).await
 }
 
-/// Asks before overwriting more than one key, or replacing a Kubernetes object with other data. If it asked, returns the
-/// destination's revision from before the keys were counted.
+/// Asks before overwriting more than one key, or replacing a Kubernetes object with other data. If
+/// it asked, returns the destination's revision from before the keys were counted.
 async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<Option<i64>> {
     let range = request.destination_keys();
     let before = watch::now(&request.destination.with_command_timeout(), &range).await?;

@@ -1,5 +1,6 @@
-//! Warns if only one of two names ends with a slash. `copy` and `rename` replace the source by the destination letter for letter,
-//! so `mv cfg/user archive/` writes a key named `archive/`, where a shell would keep the name `user`.
+//! Warns if only one of two names ends with a slash. `copy` and `rename` replace the source by the
+//! destination letter for letter, so `mv cfg/user archive/` writes a key named `archive/`, where a
+//! shell would keep the name `user`.
 
 use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Suggestion, message, printable};
@@ -17,7 +18,8 @@ pub(crate) enum Mistake {
 }
 
 impl Mistake {
-    /// Explains how to fix the name after a rename. The command in the first warning no longer works, because its source is gone.
+    /// Explains how to fix the name after a rename. The command in the first warning no longer
+    /// works, because its source is gone.
     pub(crate) fn report_renamed(&self, request: &CopyRequest, cx: &Context) {
         let to = request.rewrite.to();
         cx.reporter().warn_always(&match self {
@@ -25,7 +27,8 @@ impl Mistake {
                 "the key has already moved: `{}` corrects its name",
                 Suggestion::on_cluster("rename --exact").operand(to).operand(name)
             ),
-            // Other keys may share the prefix, so a single command that fixes all names would be a guess.
+            // Other keys may share the prefix, so a single command that fixes all names would be a
+            // guess.
             Self::Prefix => message!(
                 "the keys have already moved, so that line no longer finds them: `{}` lists their new names, and rename --exact corrects each",
                 Suggestion::on_cluster("get --keys-only --prefix").operand(to)
@@ -34,7 +37,8 @@ impl Mistake {
     }
 }
 
-/// Warns about a probable slash mistake and suggests the corrected command. `command` is that command without the two names.
+/// Warns about a probable slash mistake and suggests the corrected command. `command` is that
+/// command without the two names.
 pub(crate) async fn warn(
     request: &CopyRequest,
     selection: &Selection,
@@ -63,7 +67,8 @@ pub(crate) async fn warn(
         return Ok(Some(if is_single { Mistake::Key(meant) } else { Mistake::Prefix }));
     }
     if is_folder(to) {
-        // If no key is below `from/`, the slash is probably intended, as in renaming `job-1` to `jobs/1`.
+        // If no key is below `from/`, the slash is probably intended, as in renaming `job-1` to
+        // `jobs/1`.
         if request.count(KeyRange::prefix(with_slash(from))).await? == 0 {
             return Ok(None);
         }
@@ -72,8 +77,8 @@ pub(crate) async fn warn(
             command.operand(with_slash(from)).operand(to),
         );
     } else {
-        // Do not warn if the destination is clearly a prefix, such as `old-`, or if a single key like `archive/` is being
-        // renamed.
+        // Do not warn if the destination is clearly a prefix, such as `old-`, or if a single key
+        // like `archive/` is being renamed.
         let is_meant = request.is_exact
             || to.last().is_some_and(u8::is_ascii_punctuation)
             || selection.keys == 1 && request.count(KeyRange::single(from)).await? == 1;

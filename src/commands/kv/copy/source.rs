@@ -40,8 +40,8 @@ pub(crate) fn check_names(
 
 /// Counts the keys, and warns if the source is ambiguous.
 ///
-/// Names that overlap, such as `config` and `config.bak`, cannot be prefixes. The request becomes exact if no other key
-/// could be meant.
+/// Names that overlap, such as `config` and `config.bak`, cannot be prefixes. The request becomes
+/// exact if no other key could be meant.
 pub(crate) async fn select(
     request: &mut CopyRequest,
     asks: bool,
@@ -86,7 +86,8 @@ pub(super) fn is_folder(name: &[u8]) -> bool {
     name.is_empty() || name.ends_with(b"/")
 }
 
-/// The error for overlapping prefixes: copies would be copied again, or would overwrite keys that are not copied yet.
+/// The error for overlapping prefixes: copies would be copied again, or would overwrite keys that
+/// are not copied yet.
 fn overlapping_prefixes() -> Error {
     Error::usage("within one cluster, neither prefix may begin with the other").hint(
         "use --exact to select a single key; for all keys with the prefix, use a third prefix in between",

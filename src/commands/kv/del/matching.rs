@@ -62,7 +62,8 @@ async fn delete(
     let options = BulkOptions { stop: Some(stop.clone()), ..BulkOptions::default() };
     let mut writer = BulkWriter::new(connection, options);
     let mut written = Ok(());
-    // `arrange_for_deletion` needs the first transaction to finish before the others are sent, which the writer ensures.
+    // `arrange_for_deletion` needs the first transaction to finish before the others are sent,
+    // which the writer ensures.
     for (index, unchanged) in selected.iter().enumerate() {
         let entry = Entry {
             conditions: std::slice::from_ref(unchanged),
@@ -96,7 +97,8 @@ async fn delete(
     undo::report(&revisions, checksum, writer.has_unknown_revisions(), &key, is_prefix, cx);
     let is_stopped = *stop.borrow();
     match refused.and(written) {
-        // After a signal the writer stops waiting for the cluster, so report the interruption instead of this error.
+        // After a signal the writer stops waiting for the cluster, so report the interruption
+        // instead of this error.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
         written => written.map_err(|error| error.after_writing(deleted))?,
     }
@@ -118,8 +120,8 @@ async fn delete(
     }))
 }
 
-/// The scope of the undo command: the only selected key or the keys' longest common prefix, and whether it is a prefix.
-/// `selected` must be in ascending order.
+/// The scope of the undo command: the only selected key or the keys' longest common prefix, and
+/// whether it is a prefix. `selected` must be in ascending order.
 fn scope(selected: &[Compare]) -> (Vec<u8>, bool) {
     let [first, last] =
         [selected.first(), selected.last()].map(|it| it.map_or(&[][..], |it| &it.key));

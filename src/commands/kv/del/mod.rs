@@ -33,8 +33,9 @@ Examples:
   etcdtool del a f --range                 # a up to, not including, f
   etcdtool del leader --if-value $HOSTNAME # exit code 5 if another host leads";
 
-/// Up to this many keys, a confirmed deletion checks that no key has changed since the prompt. Above it, only the key count is
-/// compared, because comparing revisions makes the members read all values.
+/// Up to this many keys, a confirmed deletion checks that no key has changed since the prompt.
+/// Above it, only the key count is compared, because comparing revisions makes the members read all
+/// values.
 const MAX_COMPARED: i64 = 1000;
 
 /// Delete a key or a range of keys
@@ -81,7 +82,8 @@ impl DelArgs {
         flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
     }
 
-    /// Rejects probable mistakes. A dry run only warns about a missing `--all`, so that it can show the effect.
+    /// Rejects probable mistakes. A dry run only warns about a missing `--all`, so that it can show
+    /// the effect.
     fn check(&self, request: &DeleteRequest, cx: &Context) -> Result<()> {
         let is_conditional = !self.conditions.compares(request.range.key()).is_empty();
         if is_conditional && !request.range.is_single() {
@@ -168,8 +170,8 @@ pub(crate) async fn delete(connection: &Connection, request: &DeleteRequest) -> 
     Ok(response.into())
 }
 
-/// Deletes a range. For a large deletion, etcd times out after some seconds but keeps deleting, so after a lost response a read
-/// checks whether any key is left.
+/// Deletes a range. For a large deletion, etcd times out after some seconds but keeps deleting, so
+/// after a lost response a read checks whether any key is left.
 async fn delete_range(
     connection: &Connection,
     request: &DeleteRequest,
@@ -177,7 +179,8 @@ async fn delete_range(
 ) -> Result<DelOutput> {
     let mut kv = connection.kv().await?;
     let key = request.range.key();
-    // Note the revision, to count the deleted keys if the response is lost. Ignore errors: the user may not be allowed to read.
+    // Note the revision, to count the deleted keys if the response is lost. Ignore errors: the user
+    // may not be allowed to read.
     let before = kv.get(key, None).await.ok();
     let before = before.and_then(|found| Some(found.header()?.revision()));
     let deleted = kv.delete(key, Some(request.options())).await;
@@ -195,7 +198,8 @@ async fn delete_range(
         if now.count > 0 {
             return Ok(None);
         }
-        // An already empty range proves nothing, because the request may still be pending and delete keys later.
+        // An already empty range proves nothing, because the request may still be pending and
+        // delete keys later.
         let deleted = count(before).await?.count;
         Ok((deleted > 0).then_some(PbDeleteResponse {
             header: now.header,
@@ -316,7 +320,8 @@ async fn dry_run(
     Ok(Outcome::DONE)
 }
 
-/// Asks for confirmation, and returns the confirmed state. Returns `None` without asking if there is at most one key.
+/// Asks for confirmation, and returns the confirmed state. Returns `None` without asking if there
+/// is at most one key.
 async fn ask(
     connection: &Connection,
     request: &DeleteRequest,

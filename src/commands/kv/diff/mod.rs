@@ -122,7 +122,8 @@ impl DiffArgs {
 }
 
 pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    // Reject an empty prefix, as from an unset variable, because it would make any two sources look equal.
+    // Reject an empty prefix, as from an unset variable, because it would make any two sources look
+    // equal.
     if args.exclude.iter().any(|prefix| prefix.is_empty()) {
         return Err(Error::usage("--exclude: an empty prefix excludes all keys"));
     }
@@ -177,7 +178,8 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     Outcome::of_verdict(shown, failure)
 }
 
-/// Warns if the prefix selects no key at all, or none in a text file. `text_files` marks the sources that are text files.
+/// Warns if the prefix selects no key at all, or none in a text file. `text_files` marks the
+/// sources that are text files.
 fn warn_of_wrong_prefix(args: &DiffArgs, stats: DiffStats, text_files: [bool; 2], cx: &Context) {
     if stats.changed + stats.equal > 0 {
         return;
@@ -196,7 +198,8 @@ fn warn_of_wrong_prefix(args: &DiffArgs, stats: DiffStats, text_files: [bool; 2]
     }
 }
 
-/// Adds a hint about `--format`, because a pipe is read as a snapshot by default and any other format looks damaged.
+/// Adds a hint about `--format`, because a pipe is read as a snapshot by default and any other
+/// format looks damaged.
 fn mention_format(args: &DiffArgs, error: Error) -> Error {
     if error.kind() != Kind::Unhealthy || !args.sources().iter().any(Compared::is_stream) {
         return error;
@@ -248,7 +251,8 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
                     "the endpoints are members of one cluster: comparing both as of revision {revision}"
                 ));
             }
-            // The user may mean a mirror's destination outside the tunnel, so refuse to compare the cluster with itself.
+            // The user may mean a mirror's destination outside the tunnel, so refuse to compare the
+            // cluster with itself.
             if may_be_itself && !are_members && is_same_behind_tunnel(old, new, timeout).await? {
                 return Err(Error::usage("OLD and NEW are the same cluster: HOST:PORT is also reached through the tunnel")
                     .hint("for a cluster outside the tunnel, create a context and use @NAME; to compare two members, specify both endpoints"));

@@ -1,4 +1,5 @@
-//! The notation of the sources that `diff` compares. It depends on the text alone, not on existing files or contexts.
+//! The notation of the sources that `diff` compares. It depends on the text alone, not on existing
+//! files or contexts.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -75,8 +76,8 @@ impl Compared {
         matches!(self, Self::File(_))
     }
 
-    /// The file's path, if it is in a text format that `import` reads. A stream can be read only once, so it counts as a snapshot
-    /// unless a flag such as `--format` is given.
+    /// The file's path, if it is in a text format that `import` reads. A stream can be read only
+    /// once, so it counts as a snapshot unless a flag such as `--format` is given.
     pub(super) fn text_file(&self, options: &FileOptions, cx: &Context) -> Option<&Path> {
         let Self::File(address) = self else {
             return None;
@@ -151,7 +152,8 @@ pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Resul
 
 /// The settings of `@NAME`.
 pub(crate) fn of_context(name: &str, cx: &Context) -> Result<Settings> {
-    // Ignore the environment variables for the current cluster and for a destination, because they describe other clusters.
+    // Ignore the environment variables for the current cluster and for a destination, because they
+    // describe other clusters.
     let environment = cx.environment().clone().without_cluster();
     let flags = DestinationOptions::default();
     let settings = cx.settings().of_context(name, &flags, &environment)?;

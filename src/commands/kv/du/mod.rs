@@ -93,7 +93,8 @@ impl DuArgs {
         let options = &self.source().when;
         let when = match (&self.since, self.since_rev) {
             (Some(since), _) if self.source().file() != Some(since) => self.since(since)?,
-            // Look the revision up in the backups, because with --rev the current source can be a file that does not have it.
+            // Look the revision up in the backups, because with --rev the current source can be a
+            // file that does not have it.
             (None, Some(revision))
                 if options.from.is_none()
                     && options.time.at.is_none()
@@ -107,7 +108,8 @@ impl DuArgs {
         Ok((state.keys, state.revision))
     }
 
-    /// Interprets the value of `--since`: as a time if it parses as one and no such file exists, and otherwise as a file.
+    /// Interprets the value of `--since`: as a time if it parses as one and no such file exists,
+    /// and otherwise as a file.
     fn since(&self, since: &Address) -> Result<When> {
         let (text, file) = (since.to_string(), When::snapshot(since.clone()));
         if since.file().is_none_or(Path::exists) {

@@ -1,4 +1,5 @@
-//! The table of `du` on a terminal: the largest directories first, down to the first level that has several directories.
+//! The table of `du` on a terminal: the largest directories first, down to the first level that has
+//! several directories.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -75,8 +76,9 @@ impl<R: Ranked> Ranking<R> {
         out.table(table)
     }
 
-    /// The numbers for the "other keys" row: the total minus the shown directories. Among nested directories, the innermost ones
-    /// count if the depth was chosen automatically, and otherwise the outermost.
+    /// The numbers for the "other keys" row: the total minus the shown directories. Among nested
+    /// directories, the innermost ones count if the depth was chosen automatically, and otherwise
+    /// the outermost.
     fn rest(&self, directories: &[R]) -> Option<[i128; 3]> {
         let mut rest = self.last.first()?.numbers();
         for row in directories {

@@ -24,7 +24,8 @@ pub(super) struct Editor {
 }
 
 impl Editor {
-    /// Finds the user's editor. `extension` is the file extension, from which the editor chooses its syntax highlighting.
+    /// Finds the user's editor. `extension` is the file extension, from which the editor chooses
+    /// its syntax highlighting.
     pub(super) fn new(extension: &str) -> Result<Self> {
         let variables = ["VISUAL", "EDITOR"].into_iter().filter_map(env::var_os);
         let mut variables = variables.filter(|command| !command.is_empty());
@@ -66,7 +67,8 @@ impl Editor {
             .map_err(|_| Error::failed("nothing was written: the saved text is not UTF-8"))
     }
 
-    /// If the user has changed the text, saves it to a private file and names that file in the error's hint.
+    /// If the user has changed the text, saves it to a private file and names that file in the
+    /// error's hint.
     pub(super) fn keep_text(self, error: Error) -> Error {
         let first = self.text.map(String::into_bytes);
         let Some(saved) = self.saved.filter(|saved| Some(saved) != first.as_ref()) else {

@@ -1,4 +1,5 @@
-//! `edit KEY -- FILTER`: passes the value through a command, and writes the result unless the key has changed.
+//! `edit KEY -- FILTER`: passes the value through a command, and writes the result unless the key
+//! has changed.
 
 use std::collections::{HashMap, HashSet};
 use std::ffi::OsString;
@@ -27,7 +28,8 @@ use crate::settings::options::bytes_of;
 const MAX_ATTEMPTS: u32 = 200;
 /// Maximum delay after a conflict.
 const MAX_DELAY: Duration = Duration::from_secs(1);
-/// The limit for a filter's output, which stops a filter that prints forever. It is far more than etcd accepts by default.
+/// The limit for a filter's output, which stops a filter that prints forever. It is far more than
+/// etcd accepts by default.
 const MAX_OUTPUT: usize = 64 << 20;
 
 pub(super) async fn run(
@@ -68,8 +70,8 @@ pub(super) async fn run(
         if args.asks(cx) {
             connection = cx.connection_after_prompt();
         }
-        // Retry only after a failed condition, which proves that nothing was written. Retrying after a lost response could apply
-        // the filter twice.
+        // Retry only after a failed condition, which proves that nothing was written. Retrying
+        // after a lost response could apply the filter twice.
         let put = put_if_unchanged(&current, &value, &connection.with_command_timeout()).await?;
         if put.written {
             return printer.print(&put).map(|()| Outcome::DONE);
@@ -140,7 +142,8 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
     }
 }
 
-/// Removes the line breaks that filters add: inside JSON that was on one line, and at the end of a text that had none.
+/// Removes the line breaks that filters add: inside JSON that was on one line, and at the end of a
+/// text that had none.
 fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
     let (Ok(before), Ok(text)) = (str::from_utf8(before), str::from_utf8(&output)) else {
         return output;
@@ -165,8 +168,8 @@ fn new_mistake(current: &PbKeyValue, value: &[u8]) -> Option<String> {
     mistake(syntax, &String::from_utf8_lossy(value))
 }
 
-/// Describes how the filter has probably damaged a JSON object, array or integer: `jq .port` prints only one field, and many
-/// programs round large numbers.
+/// Describes how the filter has probably damaged a JSON object, array or integer: `jq .port` prints
+/// only one field, and many programs round large numbers.
 fn json_damage(before: &[u8], after: &[u8]) -> Option<String> {
     let before = str::from_utf8(before).ok()?;
     let after = str::from_utf8(after).unwrap_or_default();

@@ -62,7 +62,8 @@ impl EditArgs {
         cx.must_ask(self.guard)
     }
 
-    /// Splits the arguments into the key and the filter. A key that looks like a flag comes after `--` too.
+    /// Splits the arguments into the key and the filter. A key that looks like a flag comes after
+    /// `--` too.
     fn key_and_filter(&self) -> Result<(Vec<u8>, &[OsString])> {
         match (&self.key, self.filter.as_slice()) {
             (Some(key), filter) => Ok((bytes_of(key), filter)),
@@ -90,7 +91,8 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
         return Err(Error::usage("--default needs a filter after the key"));
     }
     let mut edit = Edit::open(&key, &cx.connection()).await?;
-    // Do not indent JSON in a script or with --yes, because an editor such as sed expects the stored text.
+    // Do not indent JSON in a script or with --yes, because an editor such as sed expects the
+    // stored text.
     if !args.asks(cx) {
         edit.keep_layout();
     }
@@ -101,7 +103,8 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
     }
 }
 
-/// Edits, confirms and writes the value, repeating after each conflict. Returns `None` if nothing was written.
+/// Edits, confirms and writes the value, repeating after each conflict. Returns `None` if nothing
+/// was written.
 async fn write(
     args: &EditArgs,
     edit: &mut Edit,
@@ -124,7 +127,8 @@ async fn write(
     }
 }
 
-/// Shows the change and asks on a terminal. Warns of a `mistake` in the document. Returns false with --dry-run.
+/// Shows the change and asks on a terminal. Warns of a `mistake` in the document. Returns false
+/// with --dry-run.
 fn confirm(
     args: &EditArgs,
     difference: &DiffOutput,

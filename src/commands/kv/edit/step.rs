@@ -1,4 +1,5 @@
-//! The steps of an edit: open the value, change it in the editor, and write it unless another client has changed it.
+//! The steps of an edit: open the value, change it in the editor, and write it unless another
+//! client has changed it.
 
 use etcd_client::proto::{PbKeyValue, PbResponseHeader};
 use etcdtool_client::Connection;
@@ -47,7 +48,8 @@ impl Edit {
         self.indents = false;
     }
 
-    /// The one-line layout to restore after editing indented JSON; `None` if the value is edited as stored.
+    /// The one-line layout to restore after editing indented JSON; `None` if the value is edited as
+    /// stored.
     fn form(&self) -> Option<OneLine> {
         let text = text_of(&self.current).ok().filter(|_| self.indents)?;
         OneLine::of(text)
@@ -91,7 +93,8 @@ impl Edit {
         mistake(self.syntax?, value)
     }
 
-    /// Writes the value. Returns none if another client has changed it: the editor then opens both versions.
+    /// Writes the value. Returns none if another client has changed it: the editor then opens both
+    /// versions.
     pub(crate) async fn write(
         &mut self,
         value: &str,
@@ -116,7 +119,8 @@ impl Edit {
         format!("another client has changed the value at revision {revision}: merge both versions")
     }
 
-    /// If the user has changed the text, saves it to a file and names that file in the error's hint.
+    /// If the user has changed the text, saves it to a file and names that file in the error's
+    /// hint.
     pub(crate) fn keep_text(self, error: Error) -> Error {
         self.editor.keep_text(error)
     }
@@ -155,7 +159,8 @@ pub(super) async fn put_if_unchanged(
     Ok(put.with_lease(current.lease))
 }
 
-/// Whether `kv` is a stored key, not the stand-in for `--default`. The stand-in has revision 0, like a missing key in etcd.
+/// Whether `kv` is a stored key, not the stand-in for `--default`. The stand-in has revision 0,
+/// like a missing key in etcd.
 pub(super) fn exists(kv: &PbKeyValue) -> bool {
     kv.mod_revision != 0
 }
@@ -192,8 +197,8 @@ fn text_of(kv: &PbKeyValue) -> Result<&str> {
     })
 }
 
-/// Removes what editors add by themselves, unless the value had it before: a byte-order mark, a CR in every line break, and
-/// a line break at the end.
+/// Removes what editors add by themselves, unless the value had it before: a byte-order mark, a CR
+/// in every line break, and a line break at the end.
 fn without_additions(edited: &str, before: &str) -> String {
     const BOM: char = '\u{feff}';
     let mut text = edited;
@@ -204,7 +209,8 @@ fn without_additions(edited: &str, before: &str) -> String {
     if !before.ends_with('\n')
         && let Some(line) = text.strip_suffix('\n')
     {
-        // If the original value ends with a CR, keep that CR: it is not part of the added line break.
+        // If the original value ends with a CR, keep that CR: it is not part of the added line
+        // break.
         let without_cr = line.strip_suffix('\r').filter(|_| !before.ends_with('\r'));
         text = without_cr.unwrap_or(line);
     }

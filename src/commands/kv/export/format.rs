@@ -31,7 +31,8 @@ impl ExportFormat {
     }
 }
 
-/// Chooses the export format. For standard output, `-o` can select it too; with a file, `-o` only formats the report.
+/// Chooses the export format. For standard output, `-o` can select it too; with a file, `-o` only
+/// formats the report.
 pub(super) fn choose(
     flag: Option<ExportFormat>,
     file: Option<&Path>,
@@ -58,8 +59,8 @@ pub(super) fn choose(
     })
 }
 
-/// Notes on a terminal that a `.json` file gets JSON lines by default. A person may expect a tree, but scripts rely on this
-/// default.
+/// Notes on a terminal that a `.json` file gets JSON lines by default. A person may expect a tree,
+/// but scripts rely on this default.
 pub(super) fn mention_tree(flag: Option<ExportFormat>, file: &Path, cx: &Context) {
     let is_json = file.extension().is_some_and(|it| it == "json");
     if is_json && flag.is_none() && cx.reporter().is_terminal() {

@@ -43,7 +43,8 @@ pub(super) async fn run(
         let mut request = request.clone();
         request.range = range;
         let work = Work {
-            // Give each part its own connection, because on a shared one the parts would wait for each other.
+            // Give each part its own connection, because on a shared one the parts would wait for
+            // each other.
             source: source.with_connection(cx.endless_connection()),
             request,
             filter: args.filter(),

@@ -43,13 +43,14 @@ All keys are as of one revision; exit code 1 if it is compacted during the expor
 only once it is complete, and only its owner may read it. Its last line has the number of keys, so
 that an incomplete copy is detected.";
 
-/// The file name to assume when verifying a tree for standard output. It also serves for JSON, which `import` reads the same way.
+/// The file name to assume when verifying a tree for standard output. It also serves for JSON,
+/// which `import` reads the same way.
 const STDOUT_NAME: &str = "keys.yaml";
 
 /// Write keys to a file, with their lease IDs and revisions
 ///
-/// The file has a JSON object per line: the source, each key, and at the end the number of keys and a checksum.
-/// A tree in YAML or JSON has only the keys and values. `import` reads all of them.
+/// The file has a JSON object per line: the source, each key, and at the end the number of keys and
+/// a checksum. A tree in YAML or JSON has only the keys and values. `import` reads all of them.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ExportArgs {
@@ -101,7 +102,8 @@ impl ExportArgs {
     }
 }
 
-/// Rejects a file name that looks like a key prefix, or whose extension suggests an unsupported format.
+/// Rejects a file name that looks like a key prefix, or whose extension suggests an unsupported
+/// format.
 pub fn check_name(file: &Path) -> Result<()> {
     let end = file.as_os_str().as_encoded_bytes().last();
     if end.is_some_and(|&end| is_separator(end.into())) {

@@ -25,7 +25,8 @@ pub struct ExportOutput {
     size: u64,
     /// Size of the records, in bytes; larger than the file if that is compressed.
     uncompressed_size: u64,
-    /// SHA-256 of all lines except the last, in hex. The last line has it as well. For a tree, it covers all lines.
+    /// SHA-256 of all lines except the last, in hex. The last line has it as well. For a tree, it
+    /// covers all lines.
     sha256: String,
 }
 

@@ -1,4 +1,5 @@
-//! Detects `export KEY --prefix FILE`: in `get` and `del`, `--prefix` follows the key and has no value.
+//! Detects `export KEY --prefix FILE`: in `get` and `del`, `--prefix` follows the key and has no
+//! value.
 
 use std::path::Path;
 
@@ -10,8 +11,9 @@ use etcdtool_keys::past::State;
 use super::ExportArgs;
 use crate::settings::context::Context;
 
-/// Fails if the prefix looks like an export file, the file name does not, and no key has the prefix. A prefix with another
-/// extension only causes a warning, because keys such as `app.json` are common.
+/// Fails if the prefix looks like an export file, the file name does not, and no key has the
+/// prefix. A prefix with another extension only causes a warning, because keys such as `app.json`
+/// are common.
 pub(super) async fn check(
     args: &ExportArgs,
     state: &State,

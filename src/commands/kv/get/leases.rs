@@ -18,7 +18,8 @@ const TOTAL_TIME: Duration = Duration::from_millis(500);
 const MAX_LEASES: usize = 100;
 
 pub(super) struct LeaseLookup {
-    /// `None` for an earlier state of the keys, because a lease's remaining time says nothing about the past.
+    /// `None` for an earlier state of the keys, because a lease's remaining time says nothing about
+    /// the past.
     connection: Option<Connection>,
     time_left: Duration,
     /// The leases that were looked up, with or without success.
@@ -46,7 +47,8 @@ impl LeaseLookup {
         self.connection.is_some()
     }
 
-    /// Looks up the leases of these keys that are new. A lookup that fails only leaves its lease unknown.
+    /// Looks up the leases of these keys that are new. A lookup that fails only leaves its lease
+    /// unknown.
     pub(super) async fn add(&mut self, keys: &Chunk) -> Result<()> {
         let Some(connection) = &self.connection else {
             return Ok(());

@@ -123,13 +123,16 @@ impl GetArgs {
         })
     }
 
-    /// The request, adjusted to fetch what the output needs. `shows_fields` is whether the output includes each key's lease.
+    /// The request, adjusted to fetch what the output needs. `shows_fields` is whether the output
+    /// includes each key's lease.
     fn native_request(&self, shows_fields: bool) -> Result<GetRequest> {
         let request = self.request()?;
         let is_filtered = !self.filter.is_empty();
-        // Count on the client if there is a filter or a revision bound, because the server's count ignores them.
+        // Count on the client if there is a filter or a revision bound, because the server's count
+        // ignores them.
         let counts_here = self.count_only && (is_filtered || request.has_bounds());
-        // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with them.
+        // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with
+        // them.
         let needs_values = self.filter.needs_values() || self.keys_only && shows_fields;
         Ok(GetRequest {
             limit: if is_filtered || counts_here { 0 } else { request.limit },
@@ -250,7 +253,8 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let scan = Scan::start(source.clone(), first, options).await?;
     let scan = scan.followed_by(source.clone(), rest, options);
     let mut scan = scan.filtered(&args.filter.patterns(), args.limit);
-    // Show no progress bar with --raw or --null on a terminal, because it would erase a last line that has no line break.
+    // Show no progress bar with --raw or --null on a terminal, because it would erase a last line
+    // that has no line break.
     if !(printer.is_terminal() && (args.raw || args.null)) {
         scan = scan.with_progress(cx.reporter());
     }
@@ -268,7 +272,8 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let count = usize::try_from(found(&request, &scan)).unwrap_or(usize::MAX);
     if count < each.len() {
         let message = format!("found only {count} of {}", counted(each.len(), "key", "keys"));
-        // Fail if only values are printed, because a script could mistake another key's value for the missing one.
+        // Fail if only values are printed, because a script could mistake another key's value for
+        // the missing one.
         if args.exit_code || args.print_value_only || args.raw {
             return Err(Error::new(Kind::NotFound, message));
         }

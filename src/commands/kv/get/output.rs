@@ -174,7 +174,8 @@ impl List for GetOutput {
                 out.write_all(b"}\n")
             }
 
-            // Concatenated protobuf encodings form one message, so the response can be written part by part.
+            // Concatenated protobuf encodings form one message, so the response can be written part
+            // by part.
             (WriteOut::Protobuf, ListPart::Begin) => {
                 let range = PbRangeResponse { header, ..PbRangeResponse::default() };
                 out.write_all(&range.encode_to_vec())

@@ -15,7 +15,8 @@ use super::output::{GetOutput, GetStyle};
 use crate::output::key_value::LeaseTimes;
 use crate::output::{Cell, Printer, Text, Tone, entry, literal, table};
 
-/// The default output is a table only for a result with at most this many keys and bytes, because a table needs all rows first.
+/// The default output is a table only for a result with at most this many keys and bytes, because a
+/// table needs all rows first.
 const MAX_KEYS: usize = 1000;
 const MAX_BYTES: usize = 1 << 20;
 /// How long the first keys wait for further keys before they are shown.
@@ -60,7 +61,8 @@ pub(super) async fn show_table(
     }
 }
 
-/// The default output: a table if all values fit whole, and otherwise each key as a heading above its value.
+/// The default output: a table if all values fit whole, and otherwise each key as a heading above
+/// its value.
 pub(super) async fn show_entries(
     scan: &mut Scan,
     leases: &mut LeaseLookup,

@@ -87,8 +87,8 @@ pub(super) async fn show(
     Ok(Outcome::DONE)
 }
 
-/// Reads the snapshots from the newest back to the start, and removes those of other histories from the timeline. If the change
-/// files are complete, a snapshot is read only for previous values.
+/// Reads the snapshots from the newest back to the start, and removes those of other histories from
+/// the timeline. If the change files are complete, a snapshot is read only for previous values.
 fn add_snapshots(
     chosen: &mut ChosenHistory,
     saved: &mut SavedHistory,
@@ -107,7 +107,8 @@ fn add_snapshots(
         let is_continued = match &time.snapshot {
             Some(_) if is_complete && !(is_base && needs_previous) => true,
             Some(address) => match saved.add_snapshot(&Snapshot::new(address, &cx.storage())) {
-                // Skip a damaged snapshot, because the change files may have everything that is needed.
+                // Skip a damaged snapshot, because the change files may have everything that is
+                // needed.
                 Err(error) if error.kind() == Kind::Unhealthy && has_changes => {
                     cx.reporter()
                         .warn_always(&format!("leaving out a snapshot: {}", error.reason()));

@@ -77,7 +77,8 @@ pub struct LogHistoryOutput {
 struct RequestedChange<'a> {
     /// Index of the entry in the log. The changes of a transaction have the same one.
     index: u64,
-    /// The revision that the change created; null if it created none, or if the log does not determine it.
+    /// The revision that the change created; null if it created none, or if the log does not
+    /// determine it.
     revision: Option<i64>,
     r#type: ChangeType,
     #[serde(flatten)]
@@ -89,11 +90,13 @@ struct RequestedChange<'a> {
     value: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     value_base64: Option<String>,
-    /// ID of the attached lease, or of the lease whose revocation or expiry deletes the key, in hex.
+    /// ID of the attached lease, or of the lease whose revocation or expiry deletes the key, in
+    /// hex.
     lease: Option<String>,
     /// The user, or the common name of the client's certificate.
     user: Option<String>,
-    /// The Kubernetes object with this key, for example `configmap/settings -n shop`; null for other keys.
+    /// The Kubernetes object with this key, for example `configmap/settings -n shop`; null for
+    /// other keys.
     object: Option<String>,
     /// Whether etcd has applied the change.
     outcome: WriteOutcome,

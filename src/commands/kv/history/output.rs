@@ -57,7 +57,8 @@ struct Change<'a> {
     after: Option<String>,
     /// The first known time after the change, with `--backups`; null if there is none.
     before: Option<String>,
-    /// The time at which `backup follow` received the change, with `--backups`; null if it is unknown.
+    /// The time at which `backup follow` received the change, with `--backups`; null if it is
+    /// unknown.
     time: Option<String>,
     /// Whether the change was received after an outage, so that `time` is only an upper bound.
     late: bool,

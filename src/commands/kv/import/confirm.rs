@@ -18,8 +18,9 @@ use super::source::{ImportSource, total_keys};
 use crate::commands::kv::shared::kubernetes;
 use crate::settings::context::Context;
 
-/// On a terminal, asks before the import overwrites more than one key, deletes a key or removes a lease, and returns the revision
-/// at the time of the prompt (`None` for a stream). Without a terminal or with `--yes`, only warns about Kubernetes objects.
+/// On a terminal, asks before the import overwrites more than one key, deletes a key or removes a
+/// lease, and returns the revision at the time of the prompt (`None` for a stream). Without a
+/// terminal or with `--yes`, only warns about Kubernetes objects.
 pub(super) async fn confirm(
     args: &ImportArgs,
     plan: &ImportOptions,

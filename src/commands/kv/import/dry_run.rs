@@ -27,7 +27,8 @@ pub(super) async fn run(
     let mut inspected = Vec::new();
     for source in sources {
         if let Some(file) = source.inspect(plan, cx, stop).await? {
-            // With --prune, check the file first, because the keys on unreadable lines would be listed as deleted.
+            // With --prune, check the file first, because the keys on unreadable lines would be
+            // listed as deleted.
             if args.prune {
                 source.check(args, plan, &file, cx)?;
             }

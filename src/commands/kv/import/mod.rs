@@ -57,7 +57,8 @@ An interrupted import can be run again and ends in the same state.";
 
 /// Write the keys of a file to the cluster
 ///
-/// It reads files of `export`, snapshots and many other formats. Existing keys are overwritten by default; on a terminal it asks if there are several.
+/// It reads files of `export`, snapshots and many other formats. Existing keys are overwritten by
+/// default; on a terminal it asks if there are several.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ImportArgs {
@@ -76,7 +77,8 @@ pub struct ImportArgs {
     if_unchanged: bool,
     /// Skip keys that already have the same value and lease
     ///
-    /// If the files have a key several times, only its last value is written, as with --prune. Standard input is not checked for that.
+    /// If the files have a key several times, only its last value is written, as with --prune.
+    /// Standard input is not checked for that.
     #[arg(long)]
     skip_equal: bool,
     /// Delete the keys below --prefix that the files do not have
@@ -101,8 +103,9 @@ pub struct ImportArgs {
     add_prefix: OsString,
     /// What to do with leases
     ///
-    /// drop attaches none. keep attaches the lease with the same ID, which --lease-ttl creates if it is missing. new creates
-    /// one with --lease-ttl for each lease in the file. Leases are not renewed.
+    /// drop attaches none. keep attaches the lease with the same ID, which --lease-ttl creates if
+    /// it is missing. new creates one with --lease-ttl for each lease in the file. Leases are not
+    /// renewed.
     #[arg(long, value_name = "WHAT", value_enum, default_value = "drop")]
     leases: LeaseChoice,
     /// TTL of new leases

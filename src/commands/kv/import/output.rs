@@ -36,9 +36,11 @@ pub struct ImportDocument<'a> {
     deleted: u64,
     /// Number of keys that already had the file's value.
     unchanged: u64,
-    /// How many of the unchanged keys this command may have written: a write was repeated after its response was lost.
+    /// How many of the unchanged keys this command may have written: a write was repeated after its
+    /// response was lost.
     perhaps_written: u64,
-    /// Number of keys skipped with `--if-absent` or `--skip-leased`, and of overridden values with `--skip-equal` or `--prune`.
+    /// Number of keys skipped with `--if-absent` or `--skip-leased`, and of overridden values with
+    /// `--skip-equal` or `--prune`.
     skipped: u64,
     /// Number of keys left alone because another client changed them.
     conflicts: u64,
@@ -59,7 +61,8 @@ pub struct ImportDocument<'a> {
     undecided: Option<&'a [UndecidedKey]>,
 }
 
-/// Why a line was not written. The key is text if it is UTF-8, else base64; both fields are absent if it can't be read.
+/// Why a line was not written. The key is text if it is UTF-8, else base64; both fields are absent
+/// if it can't be read.
 #[derive(Serialize, JsonSchema)]
 struct ProblemView<'a> {
     /// The file; null if there is only one.
@@ -165,7 +168,8 @@ pub struct ImportDryRunDocument<'a> {
     equal: u64,
     /// Number of keys that `--prune` deletes.
     pruned: u64,
-    /// Number of keys that `--if-absent` or `--skip-leased` leaves alone, and of overridden values with `--skip-equal` or `--prune`.
+    /// Number of keys that `--if-absent` or `--skip-leased` leaves alone, and of overridden values
+    /// with `--skip-equal` or `--prune`.
     skipped: u64,
     /// Number of keys that `--if-unchanged` leaves alone, because they have changed.
     conflicts: u64,

@@ -19,8 +19,8 @@ fn parts(headers: &[Header]) -> impl Iterator<Item = (&Header, FilePart)> {
     headers.filter_map(|header| Some((header, header.part?)))
 }
 
-/// Fails if the files belong to different exports, or a part is given twice. A shell pattern can easily include files of an
-/// earlier export, whose keys are older.
+/// Fails if the files belong to different exports, or a part is given twice. A shell pattern can
+/// easily include files of an earlier export, whose keys are older.
 pub(super) fn check(headers: &[Header]) -> Result<()> {
     let exports =
         parts(headers).map(|(header, part)| (header.cluster_id, header.revision, part.of));

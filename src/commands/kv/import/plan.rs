@@ -61,7 +61,8 @@ impl ImportArgs {
         }
     }
 
-    /// The options for the bulk writer. A write whose response was lost is retried, because repeating it gives the same state.
+    /// The options for the bulk writer. A write whose response was lost is retried, because
+    /// repeating it gives the same state.
     pub(super) fn bulk(&self, stop: &Stop) -> BulkOptions {
         BulkOptions {
             in_flight: usize::from(self.in_flight),

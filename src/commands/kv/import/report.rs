@@ -70,7 +70,8 @@ pub(super) fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context)
     ));
 }
 
-/// Warns that keys lose their lease, even with `--quiet`, because a lease's owner relies on its keys expiring.
+/// Warns that keys lose their lease, even with `--quiet`, because a lease's owner relies on its
+/// keys expiring.
 pub(super) fn warn_removed_leases(keys: &CountedKeys, cx: &Context) {
     if keys.count > 0 {
         cx.reporter().warn_always(&format!(
@@ -140,7 +141,8 @@ pub(super) fn check_tally(tally: &ImportStats) -> Result<()> {
     Ok(())
 }
 
-/// Reports the result of restoring earlier values, whether the work finished or a signal stopped it.
+/// Reports the result of restoring earlier values, whether the work finished or a signal stopped
+/// it.
 pub(in crate::commands::kv) fn report_restored(
     restored: Result<()>,
     tally: &ImportStats,
@@ -151,7 +153,8 @@ pub(in crate::commands::kv) fn report_restored(
 ) -> Result<()> {
     report_problems(tally, cx);
     match restored {
-        // After a signal the writer stops waiting for the cluster, so report the interruption instead of this error.
+        // After a signal the writer stops waiting for the cluster, so report the interruption
+        // instead of this error.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
         restored => restored.map_err(|error| error.after_writing(tally.written))?,
     }

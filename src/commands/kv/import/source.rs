@@ -40,7 +40,8 @@ fn stamp(path: &Path) -> Option<Stamp> {
 }
 
 impl ImportSource {
-    /// Builds a source for each file. A stream cannot be checked in advance, so it is rejected with other files or `--prune`.
+    /// Builds a source for each file. A stream cannot be checked in advance, so it is rejected with
+    /// other files or `--prune`.
     pub(super) fn all(args: &ImportArgs, cx: &Context) -> Result<Vec<Self>> {
         let is_one_of_several = args.files.len() > 1;
         let sources = args.files.iter().map(|path| Self {
@@ -102,8 +103,8 @@ impl ImportSource {
         self.is_one_of_several.then(|| self.name().into())
     }
 
-    /// Opens the file and reads up to its first key. Returns `None` if the import was stopped. `is_checked` is whether
-    /// [`ImportSource::inspect`] has already run.
+    /// Opens the file and reads up to its first key. Returns `None` if the import was stopped.
+    /// `is_checked` is whether [`ImportSource::inspect`] has already run.
     pub(super) async fn open(
         &self,
         is_checked: bool,

@@ -15,7 +15,8 @@ use crate::output::{Text, readable_size};
 pub struct RestoredKeys {
     /// The number of keys to restore, if it is known.
     pub total: Option<u64>,
-    /// A line for each of the first keys. It shows the size instead of the value, because any value can be a secret.
+    /// A line for each of the first keys. It shows the size instead of the value, because any value
+    /// can be a secret.
     lines: Vec<String>,
     /// The command that prints the values; none if all keys are deleted.
     get_command: Option<String>,
@@ -88,7 +89,8 @@ pub(super) fn write(
         }
     }
     out.sentence(&sentence)?;
-    // List the keys only if all were restored. After a conflict, a failure or a signal, some have another value.
+    // List the keys only if all were restored. After a conflict, a failure or a signal, some have
+    // another value.
     let done = tally.written + tally.unchanged;
     let Some(keys) = restored.filter(|keys| keys.total == Some(done)) else {
         return Ok(());

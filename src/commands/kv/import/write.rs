@@ -87,7 +87,8 @@ async fn write(
     let is_confirmed = plan.confirmed_at.is_some();
     let mut importer = Importer::new(connection, cx.command_timeout(), plan, undo);
     let (mut first, mut formats, mut is_whole) = (Some(first), Vec::new(), true);
-    // The outer error aborts the import. The inner one means that a file is broken; the keys before that point are written.
+    // The outer error aborts the import. The inner one means that a file is broken; the keys before
+    // that point are written.
     let written: Result<Result<()>> = async {
         for source in sources {
             let feed = match first.take() {
@@ -110,7 +111,8 @@ async fn write(
         if stale.is_empty() || *stop.borrow() {
             return Ok(Ok(()));
         }
-        // Prune only if all keys were written, because an unwritten key may be the replacement for a stale one.
+        // Prune only if all keys were written, because an unwritten key may be the replacement for
+        // a stale one.
         if check_tally(importer.stats()).is_ok() {
             Box::pin(importer.prune(stale, &mut stop, &progress)).await?;
         } else {
@@ -135,7 +137,8 @@ async fn write(
     }
     let ended = match written {
         Ok(ended) => ended,
-        // After a signal the writer stops waiting for the cluster, so report the interruption instead of this error.
+        // After a signal the writer stops waiting for the cluster, so report the interruption
+        // instead of this error.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => Ok(()),
         Err(error) => return Err(error.after_writing(tally.written)),
     };

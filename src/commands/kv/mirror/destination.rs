@@ -21,7 +21,8 @@ pub(crate) async fn connect(settings: ConnectionSettings, cx: &Context) -> Resul
     connect_with(settings, ask, cx).await
 }
 
-/// Connects to a cluster other than the current one. `ask` returns a user's password if the settings have none.
+/// Connects to a cluster other than the current one. `ask` returns a user's password if the
+/// settings have none.
 pub(in crate::commands) async fn connect_with(
     mut settings: ConnectionSettings,
     ask: impl Fn(&str) -> Result<SecretString>,
@@ -59,8 +60,9 @@ pub(crate) fn loop_error() -> Error {
         .hint("within one cluster, neither --prefix nor --dest-prefix may begin with the other")
 }
 
-/// Whether both connections reach the same cluster. Clusters started with the same names and URLs share an ID, so this also
-/// checks that the destination's revision lies between two reads of the source's.
+/// Whether both connections reach the same cluster. Clusters started with the same names and URLs
+/// share an ID, so this also checks that the destination's revision lies between two reads of the
+/// source's.
 pub(in crate::commands) async fn is_same_cluster(
     source: &Connection,
     destination: &Connection,
@@ -80,7 +82,8 @@ pub(in crate::commands) async fn is_same_cluster(
     Ok((before.revision..=after.revision).contains(&other.revision))
 }
 
-/// Reads a response header. It reads at `prefix`, because the user may have no access to other keys.
+/// Reads a response header. It reads at `prefix`, because the user may have no access to other
+/// keys.
 async fn header(connection: &Connection, prefix: &[u8]) -> Result<PbResponseHeader> {
     let key = KeyRange::single(prefix).for_reading();
     let read = connection.kv().await?.get(key.key(), None).await?;

@@ -158,7 +158,8 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         mirror.warn_of_leases(differences.leases_dropped);
         printer.print(&differences)?;
         if differences.extra > 0 {
-            // A running mirror repeats each deletion of the source, even of a key that it has never copied.
+            // A running mirror repeats each deletion of the source, even of a key that it has never
+            // copied.
             let bound = if args.once || args.prune { "" } else { "at least " };
             let deleted = counted(differences.removed, "key", "keys");
             let extra = counted(differences.extra, "key exists", "keys exist");
@@ -209,8 +210,9 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
     Ok(())
 }
 
-/// Returns an error once TLS to either cluster has kept failing for a while; the mirror itself would wait for a new certificate.
-/// A single failure is ignored, because a load balancer also closes connections while its members restart.
+/// Returns an error once TLS to either cluster has kept failing for a while; the mirror itself
+/// would wait for a new certificate. A single failure is ignored, because a load balancer also
+/// closes connections while its members restart.
 async fn lasting_tls_error(mirror: &ContinuousMirror) -> Error {
     const INTERVAL: Duration = Duration::from_secs(2);
     const LIMIT: Duration = Duration::from_secs(20);
@@ -234,8 +236,8 @@ async fn lasting_tls_error(mirror: &ContinuousMirror) -> Error {
     }
 }
 
-/// Waits for both clusters, and checks that the mirror would not read its own copies. An untrusted certificate is an error only
-/// here, because later it is probably just being renewed.
+/// Waits for both clusters, and checks that the mirror would not read its own copies. An untrusted
+/// certificate is an error only here, because later it is probably just being renewed.
 async fn check(
     source: &Connection,
     destination: &Connection,

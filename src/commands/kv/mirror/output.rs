@@ -19,7 +19,8 @@ pub struct MirrorOutput {
     pub deletes: u64,
     /// Last revision of the source that is complete at the destination; 0 during the first copy.
     pub revision: i64,
-    /// Number of keys that only the destination had after the last comparison of all keys; null if there was none.
+    /// Number of keys that only the destination had after the last comparison of all keys; null if
+    /// there was none.
     pub extra: Option<u64>,
     /// Whether plain text is only the number of changes, as in etcdctl and for scripts.
     #[serde(skip)]

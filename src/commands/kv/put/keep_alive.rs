@@ -1,7 +1,7 @@
 //! `put --keep-alive`: a key that exists while a command runs, or until a signal.
 //!
-//! Only the first write can replace a value; later writes require the key to be absent. The key is deleted only by revoking the
-//! lease, so a key that another client has taken over is left alone.
+//! Only the first write can replace a value; later writes require the key to be absent. The key is
+//! deleted only by revoking the lease, so a key that another client has taken over is left alone.
 
 use std::convert::Infallible;
 use std::io;
@@ -56,7 +56,8 @@ pub(super) async fn run(
 
 struct Registration<'a> {
     cx: &'a Context,
-    /// Reuses its lease ID after losing the lease, so that a key that survived an outage is still recognized as ours.
+    /// Reuses its lease ID after losing the lease, so that a key that survived an outage is still
+    /// recognized as ours.
     session: Session,
     request: PutRequest,
     /// The lease's TTL in seconds.
@@ -79,7 +80,8 @@ impl Registration<'_> {
         printer: &mut Printer,
     ) -> Result<Outcome> {
         let put = signals.until_signal(self.register(args)).await?;
-        // Standard output belongs to the command, so print the result only if there is no command or the write was refused.
+        // Standard output belongs to the command, so print the result only if there is no command
+        // or the write was refused.
         if args.command.is_empty() || !put.written {
             show(args, &put, printer)?;
         }
@@ -144,7 +146,8 @@ impl Registration<'_> {
                     "another client has written '{key}': waiting until that key is deleted"
                 )),
                 Err(error) => {
-                    // NotFound means that the lease is gone, so reopen it without waiting for the next renewal to fail.
+                    // NotFound means that the lease is gone, so reopen it without waiting for the
+                    // next renewal to fail.
                     is_lost |= error.kind() == Kind::NotFound;
                     Some(format!("cannot check or restore '{key}': {}", error.summary()))
                 }
@@ -160,7 +163,8 @@ impl Registration<'_> {
     async fn restore(&self) -> Result<Found> {
         let connection = self.session.connection().with_command_timeout();
         let key = self.request.key.as_slice();
-        // Read first, because a transaction that contains a write would be appended to every member's log on each check.
+        // Read first, because a transaction that contains a write would be appended to every
+        // member's log on each check.
         let mut present = connection.kv().await?.get(key, None).await?.0.kvs.pop();
         if present.is_none() {
             let absent = [condition::equal(key, CompareTarget::CreateRevision(0))];

@@ -46,8 +46,8 @@ A key that another client has written meanwhile is neither overwritten nor delet
 
 /// Write a key
 ///
-/// Without VALUE and --file, the value is read from standard input. Input above 256 MiB is refused, unless --max-request-bytes
-/// is higher.
+/// Without VALUE and --file, the value is read from standard input. Input above 256 MiB is refused,
+/// unless --max-request-bytes is higher.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct PutArgs {
@@ -92,7 +92,8 @@ pub struct PutArgs {
 }
 
 impl PutArgs {
-    /// Builds the request. `stdin` supplies the value if the arguments have none. `limit` is the maximum size of `--file`.
+    /// Builds the request. `stdin` supplies the value if the arguments have none. `limit` is the
+    /// maximum size of `--file`.
     pub fn request(
         &self,
         limit: u64,
@@ -179,7 +180,8 @@ fn show(args: &PutArgs, put: &PutOutput, printer: &mut Printer) -> Result<Outcom
         printer.print(put)?;
         return Ok(Outcome::DONE);
     }
-    // Print the result only in our own formats, because etcdctl's cannot express a failed condition.
+    // Print the result only in our own formats, because etcdctl's cannot express a failed
+    // condition.
     if matches!(printer.format(), Format::Ours(_)) {
         printer.print(put)?;
     }
@@ -233,7 +235,8 @@ async fn put_with_ttl(
     let put = put_if(connection, &request, conditions, fence).await;
     let is_unwritten = match &put {
         Ok(put) => !put.written,
-        // Keep the lease if the write may have been applied, because revoking it would delete the key.
+        // Keep the lease if the write may have been applied, because revoking it would delete the
+        // key.
         Err(error) => !error.may_have_written(),
     };
     if is_unwritten {

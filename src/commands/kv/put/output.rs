@@ -16,9 +16,11 @@ use crate::settings::options::WriteOut;
 pub struct PutOutput {
     /// Response header.
     pub header: Header,
-    /// Whether the key was written; false if a condition was not met, or if the filter of `edit` has not changed the value.
+    /// Whether the key was written; false if a condition was not met, or if the filter of `edit`
+    /// has not changed the value.
     pub written: bool,
-    /// ID of the key's lease, in hex; null without a lease, with `--ignore-lease`, and if nothing was written.
+    /// ID of the key's lease, in hex; null without a lease, with `--ignore-lease`, and if nothing
+    /// was written.
     lease: Option<String>,
     /// The previous key and value, with `--prev-kv`; null if the key did not exist.
     prev_kv: Option<OwnedKeyValue>,

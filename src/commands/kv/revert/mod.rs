@@ -39,7 +39,8 @@ with exit code 5 on another cluster.";
 
 /// Restore the earlier values of keys
 ///
-/// By default it undoes the last change to KEY. Asks for confirmation on a terminal before it changes more than one key.
+/// By default it undoes the last change to KEY. Asks for confirmation on a terminal before it
+/// changes more than one key.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("rev", |rev| rev.help("Restore the state as of REVISION [default: before the last change]")))]

@@ -45,8 +45,8 @@ pub(crate) struct RestoreOptions {
     undo: Option<PathBuf>,
     /// What to do with keys whose lease has ended [default: ask, or else permanent]
     ///
-    /// skip leaves them out. renew grants a lease with the old TTL, which only a snapshot or a write-ahead log has. permanent
-    /// writes them without a lease.
+    /// skip leaves them out. renew grants a lease with the old TTL, which only a snapshot or a
+    /// write-ahead log has. permanent writes them without a lease.
     #[arg(long, value_name = "ACTION")]
     pub(crate) ended_leases: Option<EndedLeases>,
     #[command(flatten)]
@@ -80,7 +80,8 @@ impl RestoreOptions {
         changes.map_err(mention_snapshot)
     }
 
-    /// Plans writing the old values, which come from `state`. On a terminal, asks what to do with keys whose lease has ended.
+    /// Plans writing the old values, which come from `state`. On a terminal, asks what to do with
+    /// keys whose lease has ended.
     pub(crate) async fn plan(
         &self,
         mut differences: Vec<KeyDifference>,
@@ -130,7 +131,8 @@ async fn renew_leases(restoration: &mut Restoration, cx: &Context) -> Result<()>
     Ok(())
 }
 
-/// Runs the plan, or prints it with `--dry-run`. `undecided` is set only if the source is a write-ahead log.
+/// Runs the plan, or prints it with `--dry-run`. `undecided` is set only if the source is a
+/// write-ahead log.
 pub(crate) async fn restore(
     options: &RestoreOptions,
     mut restoration: Restoration,
@@ -149,10 +151,11 @@ pub(crate) async fn restore(
         show(restoration.differences, undecided.as_deref(), cx, printer)?;
         return Ok(Outcome::DONE);
     }
-    // A time without a zone may mean a different day than the user intended, so confirm even a single key.
+    // A time without a zone may mean a different day than the user intended, so confirm even a
+    // single key.
     let doubtful = options.when.time.at.as_ref().filter(|at| at.warning.is_some());
-    // With --backups, also confirm a single key after any warning, because only a warning shows that the backups come from
-    // another cluster or history.
+    // With --backups, also confirm a single key after any warning, because only a warning shows
+    // that the backups come from another cluster or history.
     let is_plain = doubtful.is_none()
         && (options.when.time.backups().is_none() || cx.reporter().warnings().is_empty());
     if cx.must_ask(options.guard) && differences.len() > usize::from(is_plain) {

@@ -35,7 +35,8 @@ impl ConditionOptions {
         targets.map(|target| equal(key, target)).collect()
     }
 
-    /// Fails as the write would if a condition does not hold. `done` is the verb for the error message, such as "deleted".
+    /// Fails as the write would if a condition does not hold. `done` is the verb for the error
+    /// message, such as "deleted".
     pub(crate) async fn check(&self, key: &[u8], done: &str, cx: &Context) -> Result<()> {
         let conditions = self.compares(key);
         if conditions.is_empty() && !self.fence.is_given() {
@@ -66,7 +67,8 @@ pub(crate) async fn run_if(
     conditions: &[kv::Compare],
     operation: impl Into<Option<TxnOp>>,
 ) -> Result<Conditional> {
-    // Read the key only if there are conditions, so that the user otherwise needs no read permission.
+    // Read the key only if there are conditions, so that the user otherwise needs no read
+    // permission.
     let read = conditions.first().map(|_| TxnOp::get(key, None));
     let conditions = conditions.iter().map(Compare::from).collect();
     let (write, read) = (Vec::from_iter(operation.into()), Vec::from_iter(read));

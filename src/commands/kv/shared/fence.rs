@@ -1,7 +1,7 @@
 //! `--fence`: writes that require a lock.
 //!
-//! The lock is added as one more condition of the transaction. A nested transaction would be simpler, but many servers do not
-//! check permissions inside one.
+//! The lock is added as one more condition of the transaction. A nested transaction would be
+//! simpler, but many servers do not check permissions inside one.
 
 use std::ffi::OsString;
 
@@ -16,7 +16,8 @@ use etcdtool_client::kv::{Operation, TxnRequest};
 
 use crate::settings::options::bytes_of;
 
-/// The maximum number of attempts while other clients keep changing the keys in the transaction's conditions.
+/// The maximum number of attempts while other clients keep changing the keys in the transaction's
+/// conditions.
 const ATTEMPTS: usize = 20;
 
 #[derive(Args, Clone, Debug, Default)]
@@ -54,7 +55,8 @@ impl FenceOptions {
         let lock = self.lock()?;
         if let Some((key, lease)) = &lock {
             connection.require_one_cluster().await?;
-            // Compare the key's lease, because the key alone could have been restored from a backup.
+            // Compare the key's lease, because the key alone could have been restored from a
+            // backup.
             conditions.push(Compare::lease(key.as_slice(), CompareOp::Equal, *lease));
             reads.push(TxnOp::get(key.as_slice(), None));
         }
@@ -83,7 +85,8 @@ impl FenceOptions {
         if !self.is_given() || request.failure.iter().all(is_read) {
             return first_part(operations(&request.failure)).await;
         }
-        // Writes in the failure branch need their own fenced transaction, which requires the compared keys to be unchanged.
+        // Writes in the failure branch need their own fenced transaction, which requires the
+        // compared keys to be unchanged.
         let keys = || request.compares.iter().map(|it| it.key.as_slice());
         for _ in 0..ATTEMPTS {
             let response = first_part(keys().map(|key| TxnOp::get(key, None)).collect()).await?;

@@ -1,4 +1,5 @@
-//! Protects Kubernetes objects, because one unreadable object keeps the API server from listing any object of that kind.
+//! Protects Kubernetes objects, because one unreadable object keeps the API server from listing any
+//! object of that kind.
 
 use etcdtool_client::Connection;
 use etcdtool_client::base::error::Result;
@@ -20,8 +21,8 @@ pub(crate) fn warn(broken: &BrokenObjects, cx: &Context) {
     ));
 }
 
-/// Returns the connection for these writes. If they would replace Kubernetes objects with other data, warns first, and asks on a
-/// terminal.
+/// Returns the connection for these writes. If they would replace Kubernetes objects with other
+/// data, warns first, and asks on a terminal.
 pub(crate) async fn connect_to_put<'a>(
     puts: impl Iterator<Item = &'a PutRequest>,
     cx: &Context,

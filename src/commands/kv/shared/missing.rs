@@ -6,7 +6,8 @@ use etcdtool_keys::{KeySource, count_keys};
 
 use crate::settings::context::Context;
 
-/// Suggests `--prefix` if the missing key has other keys below it, like a directory. `request` is the read of the missing key.
+/// Suggests `--prefix` if the missing key has other keys below it, like a directory. `request` is
+/// the read of the missing key.
 pub(crate) async fn mention_prefix(source: KeySource, request: &GetRequest, cx: &Context) {
     mention_wildcard(request.range.key(), cx);
     mention_keys_below(source, request, cx).await;
@@ -45,7 +46,8 @@ async fn mention_keys_below(source: KeySource, request: &GetRequest, cx: &Contex
     }
 }
 
-/// Explains on a terminal that `get A B` reads a range, if the user has probably meant two keys: B exists, or is not after A.
+/// Explains on a terminal that `get A B` reads a range, if the user has probably meant two keys: B
+/// exists, or is not after A.
 pub(crate) async fn mention_each(source: KeySource, request: &GetRequest, cx: &Context) {
     let key = request.range.key();
     let Some(end) = request.range.end() else {
@@ -74,7 +76,8 @@ pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
     if !key.contains(&b'*') || !cx.reporter().is_human_readable() {
         return;
     }
-    // Suggest --prefix only for a trailing star, because the text before a star in the middle would select too many keys.
+    // Suggest --prefix only for a trailing star, because the text before a star in the middle would
+    // select too many keys.
     let is_prefix = key.strip_suffix(b"*").is_some_and(|start| !start.contains(&b'*'));
     let advice = if key == b"*" {
         "'' --prefix selects all keys"

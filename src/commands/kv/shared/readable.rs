@@ -35,7 +35,8 @@ pub(crate) async fn readable(request: &GetRequest, cx: &Context) -> Result<Vec<G
     Ok(requests)
 }
 
-/// The keys that the user's roles may read, as sorted ranges that neither overlap nor touch. `None` for the root role.
+/// The keys that the user's roles may read, as sorted ranges that neither overlap nor touch. `None`
+/// for the root role.
 pub(crate) async fn permitted_ranges(
     user: &str,
     connection: &Connection,

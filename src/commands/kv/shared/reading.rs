@@ -7,7 +7,8 @@ use etcdtool_keys::{KeySource, count_keys};
 
 use crate::settings::context::Context;
 
-/// A progress bar for the keys in these ranges. The total is counted only if the bar is shown on a terminal.
+/// A progress bar for the keys in these ranges. The total is counted only if the bar is shown on a
+/// terminal.
 pub(crate) async fn progress(
     action: &str,
     ranges: impl IntoIterator<Item = (&KeySource, GetRequest)>,

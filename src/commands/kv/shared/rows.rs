@@ -32,7 +32,8 @@ pub trait Row: Sized + 'static {
     }
 }
 
-/// A table of keys with these columns, and with one for the names of Kubernetes objects if there are any.
+/// A table of keys with these columns, and with one for the names of Kubernetes objects if there
+/// are any.
 pub(crate) fn table_of_keys(headings: &[&'static str], names: Option<KeyNames>) -> Table {
     let headings = headings.iter().copied().chain(names.map(|_| "KUBERNETES"));
     Table::new(&Vec::from_iter(headings)).if_empty("no keys")
@@ -44,7 +45,8 @@ pub(crate) fn name_cell(key: &[u8], names: Option<KeyNames>) -> Option<Cell> {
     Some(Cell::unwrapped(printable(name.as_bytes())))
 }
 
-/// The column width for keys that are followed by an object name. Rows are streamed, so a longer key just shifts its name.
+/// The column width for keys that are followed by an object name. Rows are streamed, so a longer
+/// key just shifts its name.
 const KEY_WIDTH: usize = 48;
 
 /// Writes the name of a Kubernetes object after its key.

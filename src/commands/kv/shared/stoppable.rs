@@ -7,8 +7,9 @@ use tokio::sync::watch;
 
 use crate::settings::context::Context;
 
-/// Waits for the writes to finish. The first signal sets `stopper`, so that only the writes in flight complete; a second one
-/// exits at once. Show any prompt before calling this, because a prompt would delay the signals.
+/// Waits for the writes to finish. The first signal sets `stopper`, so that only the writes in
+/// flight complete; a second one exits at once. Show any prompt before calling this, because a
+/// prompt would delay the signals.
 pub(crate) async fn run_until_signal(
     writes: impl Future<Output = Result<()>>,
     stopper: watch::Sender<bool>,
@@ -35,7 +36,8 @@ pub(crate) async fn run_until_signal(
     }
 }
 
-/// Reports how far the writes got, even with `--quiet`. `done` is the verb for the message, such as "copied".
+/// Reports how far the writes got, even with `--quiet`. `done` is the verb for the message, such as
+/// "copied".
 pub(crate) fn report_interruption(keys: u64, total: Option<u64>, done: &str, cx: &Context) {
     let total = total.map(|total| format!(" of {}", grouped(total)));
     let (keys, total) = (grouped(keys), total.unwrap_or_default());

@@ -5,8 +5,8 @@ use etcdtool_keys::{Revisions, WriteChecksum};
 
 use crate::settings::context::Context;
 
-/// Prints the command that undoes the writes, if there were any. All of them must be to `key`, or to keys with that prefix.
-/// `has_unknown` is whether there may be writes outside `revisions`.
+/// Prints the command that undoes the writes, if there were any. All of them must be to `key`, or
+/// to keys with that prefix. `has_unknown` is whether there may be writes outside `revisions`.
 pub(crate) fn report(
     revisions: &Revisions,
     checksum: WriteChecksum,
@@ -30,7 +30,8 @@ pub(crate) fn report(
     if has_unknown {
         reporter.warn("a response was lost: the undo command may miss the keys of that request");
     }
-    // An argument cannot contain a NUL, so name the keys by the part before it. The revisions still select only our writes.
+    // An argument cannot contain a NUL, so name the keys by the part before it. The revisions still
+    // select only our writes.
     let (key, is_prefix) = match key.iter().position(|byte| *byte == 0) {
         Some(nul) => (key.split_at(nul).0, true),
         None => (key, is_prefix),

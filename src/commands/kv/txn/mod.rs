@@ -126,8 +126,8 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         printer.print(&TxnOutput { response })?;
     }
     if failed {
-        // The output already shows the failed comparison, so print no error. Under the name etcdctl this counts as success, even
-        // with etcdtool's flags.
+        // The output already shows the failed comparison, so print no error. Under the name etcdctl
+        // this counts as success, even with etcdtool's flags.
         return Err(Error::already_reported(Kind::ConditionNotMet).etcdctl_code(exit::OK));
     }
     Ok(Outcome::DONE)
@@ -173,7 +173,8 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
             break;
         }
         if is_wrong && line.trim_ascii().is_empty() {
-            // Do not end the part after a rejected line, because that line may have been the transaction's only condition.
+            // Do not end the part after a rejected line, because that line may have been the
+            // transaction's only condition.
             cx.reporter()
                 .line("the last line was invalid: type it again, or press Ctrl-C to cancel");
             continue;
@@ -247,7 +248,8 @@ impl Request {
         }
     }
 
-    /// Rejects options that have no effect inside a transaction; `del --dry-run`, for example, would really delete.
+    /// Rejects options that have no effect inside a transaction; `del --dry-run`, for example,
+    /// would really delete.
     pub(crate) fn check(&self, line: &Line) -> Result<()> {
         let flag = match self {
             Self::Put(put) if !put.conditions().is_empty() => {

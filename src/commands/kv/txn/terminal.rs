@@ -29,7 +29,8 @@ pub(super) fn show(
     printer: &mut Printer,
 ) -> Result<()> {
     let lines = lines(request, response);
-    // Running a transaction again with `-o wide` would repeat its writes, so its values are cut only if it has none.
+    // Running a transaction again with `-o wide` would repeat its writes, so its values are cut
+    // only if it has none.
     let table = table_of(&lines, !request.has_writes());
     printer.text(|out| write_headline(request, response, out))?;
     if printer.is_table_on_terminal() {
@@ -97,7 +98,8 @@ fn lines<'a>(request: &TxnRequest, response: &'a PbTxnResponse) -> Vec<Line<'a>>
     lines
 }
 
-/// Adds the lines of a get. Results that are not values are in parentheses, and a value that looks like them is quoted.
+/// Adds the lines of a get. Results that are not values are in parentheses, and a value that looks
+/// like them is quoted.
 fn add_read<'a>(get: &GetRequest, response: &'a PbRangeResponse, lines: &mut Vec<Line<'a>>) {
     let mut note = |text: String| lines.push(Line::sentence("get", describe(&get.range), text));
     if get.count_only {

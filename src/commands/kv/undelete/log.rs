@@ -19,7 +19,8 @@ use crate::output::Printer;
 use crate::output::undecided::UndecidedKey;
 use crate::settings::context::Context;
 
-/// Restores deleted keys from the log. `index` is the entry of the chosen state, or else the last entry to search for a deletion.
+/// Restores deleted keys from the log. `index` is the entry of the chosen state, or else the last
+/// entry to search for a deletion.
 pub(super) async fn run(
     args: &UndeleteArgs,
     log: &Arc<LoggedHistory>,
@@ -68,7 +69,8 @@ async fn find_deletion(
     let (deletion, notice) = accept(found, &range, &LOG)?;
     report_notices([&notice], cx);
     report_notices(&refusal_warning(&deletion, &doubtful), cx);
-    // A copied log or a stopped member's log is soon out of date, so check that this deletion is still the last one.
+    // A copied log or a stopped member's log is soon out of date, so check that this deletion is
+    // still the last one.
     if has_later_entries(log.log(), cx).await? {
         let state = args.options.open(&When::entry(log, end), cx).await?;
         let differences = args.options.changes(&state, cx).await?.differences;
@@ -78,8 +80,8 @@ async fn find_deletion(
     Ok((deletion, last_incomplete))
 }
 
-/// Whether the log belongs to the current cluster, and that cluster has entries beyond the end of the log. If the cluster
-/// refuses a check, that part is assumed to be true.
+/// Whether the log belongs to the current cluster, and that cluster has entries beyond the end of
+/// the log. If the cluster refuses a check, that part is assumed to be true.
 async fn has_later_entries(log: &WriteAheadLog, cx: &Context) -> Result<bool> {
     let connection = cx.endless_connection().with_command_timeout();
     // Ignore a failure, because some etcd versions allow the status call only for root.

@@ -28,8 +28,8 @@ its environment. If the leadership is lost, the command is terminated and the ex
 
 /// Campaign in an election, or show its leader
 ///
-/// As leader it prints its key and proposal, and leads until a signal. Other clients that use etcd's
-/// election recipe, such as etcdctl, compete in the same election.
+/// As leader it prints its key and proposal, and leads until a signal. Other clients that use
+/// etcd's election recipe, such as etcdctl, compete in the same election.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ElectArgs {

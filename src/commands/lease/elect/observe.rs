@@ -44,8 +44,9 @@ pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> 
     outcome
 }
 
-/// Shows each new leader, failing over to another member if necessary. Returns the error if the first connection fails,
-/// if no member responds within the command timeout, or if the failure is not about reaching a member.
+/// Shows each new leader, failing over to another member if necessary. Returns the error if the
+/// first connection fails, if no member responds within the command timeout, or if the failure is
+/// not about reaching a member.
 pub(crate) async fn show_leaders(
     name: &[u8],
     cx: &Context,
@@ -59,7 +60,8 @@ pub(crate) async fn show_leaders(
         let show_new = |leader: PbLeaderResponse| {
             last_answer = Instant::now();
             let this = leader.kv.as_ref().map(|kv| (kv.key.clone(), kv.mod_revision));
-            // Skip a repeated leader, because after a failover the new member sends the current one again.
+            // Skip a repeated leader, because after a failover the new member sends the current one
+            // again.
             if last == this {
                 return Ok(());
             }
@@ -73,7 +75,8 @@ pub(crate) async fn show_leaders(
         let failed = connection.endpoint();
         was_connected |= failed.is_some();
         if failed.is_some() && begun.elapsed() > PAUSE {
-            // The stream stayed open for a while, so count that as a response even though the leader did not change.
+            // The stream stayed open for a while, so count that as a response even though the
+            // leader did not change.
             last_answer = Instant::now();
         }
         let is_over = last_answer.elapsed() > connection.command_timeout();

@@ -1,4 +1,5 @@
-//! The common part of `lock` and `elect`: acquires a claim, holds it while a command runs or until a signal, releases it.
+//! The common part of `lock` and `elect`: acquires a claim, holds it while a command runs or until
+//! a signal, releases it.
 
 use std::ffi::OsString;
 use std::io;
@@ -18,7 +19,8 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::os_string;
 
-/// How long the command gets to exit after the claim is lost. Another client may already be running its own command.
+/// How long the command gets to exit after the claim is lost. Another client may already be running
+/// its own command.
 const TERMINATION_TIMEOUT: Duration = Duration::from_secs(3);
 const LOST_HINT: &str =
     "another client may hold it by now: check the state of your work before you try again";
@@ -205,11 +207,12 @@ impl Claim<'_> {
         because(Error::new(kind, message), why)
     }
 
-    /// The error for a failed acquisition. `closed` is the result of revoking the lease; if that succeeded, the claim is not
-    /// held.
+    /// The error for a failed acquisition. `closed` is the result of revoking the lease; if that
+    /// succeeded, the claim is not held.
     pub(super) fn not_acquired(&self, error: Error, closed: Result<bool>) -> Error {
         match closed {
-            // Ignore a failed revocation on kine, because nothing was written and its leases are only numbers.
+            // Ignore a failed revocation on kine, because nothing was written and its leases are
+            // only numbers.
             _ if error.is(ServerError::Kine) => error,
             Err(unrevoked) => self.not_released(&unrevoked).because(&error),
             Ok(_) if error.kind() == Kind::OutcomeUnknown => {

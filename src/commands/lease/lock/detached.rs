@@ -71,7 +71,8 @@ pub(super) async fn release(token: &[u8], cx: &Context) -> Result<DoneOutput> {
     Ok(DoneOutput::new(revoked.header, message))
 }
 
-/// Returns the lease of a held lock. Keys that are not locks are rejected, because their lease may belong to other data.
+/// Returns the lease of a held lock. Keys that are not locks are rejected, because their lease may
+/// belong to other data.
 async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
     let Some(lease) = lease_of_key(token) else {
         let message = format!("'{}' is not a lock token", printable(token));

@@ -17,7 +17,8 @@ use crate::output::key_value::OwnedKeyValue;
 use crate::output::{Auto, Cell, Header, Lines, Output, Table, Text, table};
 use crate::settings::context::Context;
 
-/// The maximum number of keys to show, because the lock's name may also be the prefix of other data.
+/// The maximum number of keys to show, because the lock's name may also be the prefix of other
+/// data.
 const MAX_SHOWN: i64 = 1000;
 /// Number of concurrent requests for leases.
 const CONCURRENT: usize = 64;
@@ -25,7 +26,8 @@ const CONCURRENT: usize = 64;
 pub(super) async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput> {
     let connection = cx.endless_connection();
     connection.require_one_cluster().await?;
-    // Read every key below the name, because waiting clients treat all of them as part of the queue.
+    // Read every key below the name, because waiting clients treat all of them as part of the
+    // queue.
     let request = GetRequest {
         limit: MAX_SHOWN,
         sort: Sort { target: SortTarget::Create, order: SortOrder::Ascend },

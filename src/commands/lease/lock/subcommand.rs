@@ -1,4 +1,5 @@
-//! Catches lock and election names that were meant as a subcommand: `lock status deploy` would run the program `deploy`.
+//! Catches lock and election names that were meant as a subcommand: `lock status deploy` would run
+//! the program `deploy`.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -19,8 +20,8 @@ fn like_subcommand(name: &[u8]) -> Option<&'static str> {
     words.find(|word| word.as_bytes() == name)
 }
 
-/// Warns, and asks on a terminal, if the lock's name looks like a subcommand. Skipped if `command` has arguments or is a file,
-/// because it then cannot be the intended lock name.
+/// Warns, and asks on a terminal, if the lock's name looks like a subcommand. Skipped if `command`
+/// has arguments or is a file, because it then cannot be the intended lock name.
 pub(super) fn confirm_lock(
     name: &[u8],
     command: &[OsString],

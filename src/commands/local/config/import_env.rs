@@ -75,7 +75,8 @@ fn value(cx: &Context, name: &str) -> Option<String> {
     Some(found.value)
 }
 
-/// The settings to import from the environment. If two exclude each other, keeps the one that takes precedence.
+/// The settings to import from the environment. If two exclude each other, keeps the one that takes
+/// precedence.
 fn found(cx: &Context) -> Result<Vec<(&'static Setting, String)>> {
     let has = |name: &str| value(cx, name).is_some();
     let is_outranked = |name: &str| match name {

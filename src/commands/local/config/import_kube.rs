@@ -1,4 +1,5 @@
-//! `config import-kube`: a context for the etcd of the Kubernetes cluster on this machine, or on an SSH host.
+//! `config import-kube`: a context for the etcd of the Kubernetes cluster on this machine, or on an
+//! SSH host.
 
 use std::path::Path;
 use std::time::Duration;
@@ -93,7 +94,8 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
             warning = Message::join([warning, hint.clone()], "; ");
         }
         cx.reporter().warn_always(&warning);
-        // k3s has no API server process whose flags would reveal kine, so mention it as a possible cause.
+        // k3s has no API server process whose flags would reveal kine, so mention it as a possible
+        // cause.
         if tunnel.is_some() && error.kind() == Kind::Unreachable && !access.is_of_server {
             cx.reporter().warn_always("a cluster on kine, such as k3s with SQLite, has only a Unix socket, which no tunnel reaches");
         }
@@ -109,7 +111,8 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
     Ok(Outcome::DONE)
 }
 
-/// Reads the cluster with the saved context. Fails if that is impossible, and warns of each part that does not work.
+/// Reads the cluster with the saved context. Fails if that is impossible, and warns of each part
+/// that does not work.
 async fn try_context(name: &str, cx: &Context) -> Result<()> {
     let mut settings = of_context(&format!("@{name}"), cx)?;
     // Reuse the open tunnel, so that the user logs in only once.
@@ -152,8 +155,9 @@ fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static str, &Path)>
     files.into_iter().filter_map(|(name, path)| Some((name, path.as_deref()?)))
 }
 
-/// Drops the installations whose CA file cannot be read, unless that would leave none. This is needed because below a folder
-/// that only root can enter, every kind of installation appears to be present.
+/// Drops the installations whose CA file cannot be read, unless that would leave none. This is
+/// needed because below a folder that only root can enter, every kind of installation appears to be
+/// present.
 async fn with_readable_authority(found: Vec<EtcdAccess>, tunnel: &Tunnel) -> Vec<EtcdAccess> {
     let mut readable = Vec::new();
     for access in found.iter().filter(|_| found.len() > 1) {
@@ -183,7 +187,8 @@ async fn settings_on_host(
         match tunnel.read_on_host(path, &paths).await {
             Ok(_) => settings.push((name, file_on_host(file).display().to_string())),
             Err(error) if Some((*name, *file)) != keys => return Err(error),
-            // Do not warn about a missing encryption config, because k3s has that file only if encryption is enabled.
+            // Do not warn about a missing encryption config, because k3s has that file only if
+            // encryption is enabled.
             Err(error) if error.kind() == Kind::Usage && !access.is_of_server => {
                 cx.reporter().detail(&error.reason())
             }

@@ -297,7 +297,8 @@ impl From<&Explained> for ExplainedSetting {
 }
 
 impl ExplainedSetting {
-    /// The source of the value, and why the value is invalid. The file is left out in the table, where it has its own row.
+    /// The source of the value, and why the value is invalid. The file is left out in the table,
+    /// where it has its own row.
     fn origin(&self, context: Option<&str>, with_file: bool) -> String {
         let context = context.unwrap_or_default();
         let origin = match (self.source, &self.place) {

@@ -49,7 +49,8 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
             .flat_map(|(context, server)| [("kube-context", context), ("kube-server", server)]);
         let recorded =
             recorded.filter_map(|(key, value)| Some((setting_named(key)?, value.as_str())));
-        // Remove follow-kubectl when recording a kubectl context, because the two settings contradict each other.
+        // Remove follow-kubectl when recording a kubectl context, because the two settings
+        // contradict each other.
         let follow = setting_named("follow-kubectl")
             .filter(|_| record.as_ref().is_some_and(|it| !it.0.is_empty()));
         let recorded = recorded.chain(follow.map(|setting| (setting, "")));
@@ -72,7 +73,8 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
     Ok(Outcome::DONE)
 }
 
-/// The new values for `kube-context` and `kube-server`. Existing values are kept unless the user names another kubectl context.
+/// The new values for `kube-context` and `kube-server`. Existing values are kept unless the user
+/// names another kubectl context.
 async fn kube_record(
     name: &str,
     settings: &[(&Setting, &str)],

@@ -1,4 +1,5 @@
-//! Lays out the tables of the manual for a terminal. Cells hold whole sentences, which are hard to read in narrow columns.
+//! Lays out the tables of the manual for a terminal. Cells hold whole sentences, which are hard to
+//! read in narrow columns.
 
 use clap::builder::styling::Style;
 
@@ -8,7 +9,8 @@ const GAP: usize = 2;
 /// The minimum width to which the last column is wrapped.
 const MIN_WRAPPED: usize = 36;
 
-/// Lays out a table whose first row is the heading: in columns if they fit, and otherwise with the cells stacked.
+/// Lays out a table whose first row is the heading: in columns if they fit, and otherwise with the
+/// cells stacked.
 pub(super) fn lines(rows: &[Vec<String>], width: usize, style: &Style) -> Vec<String> {
     let Some(heading) = rows.first() else {
         return Vec::new();

@@ -47,8 +47,8 @@ pub const PAGES: &[Page] = pages! {
     "measurements"    "Reference: speed, size and accuracy"
 };
 
-/// Further topics: the name, the page, and the headings of its sections, or none for the whole page. Hints and users'
-/// scripts refer to these names, so do not remove any.
+/// Further topics: the name, the page, and the headings of its sections, or none for the whole
+/// page. Hints and users' scripts refer to these names, so do not remove any.
 #[rustfmt::skip]
 const PARTS: &[(&str, &str, &[&str])] = &[
     ("auth",              "security",        &[]),

@@ -112,8 +112,8 @@ impl AlarmCommand {
     }
 }
 
-/// Warns about members that are still nearly full and will soon raise the alarm again. Members before etcd 3.6 are skipped,
-/// because they don't report their quota.
+/// Warns about members that are still nearly full and will soon raise the alarm again. Members
+/// before etcd 3.6 are skipped, because they don't report their quota.
 async fn warn_of_full_members(cx: &Context) {
     let Ok(endpoints) = endpoint::endpoints(true, cx).await else {
         return;
@@ -137,7 +137,8 @@ impl DisarmArgs {
         members: &[PbMember],
     ) -> Result<Vec<PbAlarmMember>> {
         if let Some(name) = &self.member {
-            // A removed member is no longer listed but can still have an alarm, so make its ID selectable too.
+            // A removed member is no longer listed but can still have an alarm, so make its ID
+            // selectable too.
             let removed = alarms.iter().map(|alarm| alarm.member_id);
             let removed = removed.filter(|id| members.iter().all(|member| member.id != *id));
             let mut known = members.to_vec();

@@ -45,7 +45,8 @@ impl AlarmOutput {
         Self { alarms: alarms.collect(), response }
     }
 
-    /// Writes a sentence for each disarmed alarm, because a table would look like the active alarms of `alarm list`.
+    /// Writes a sentence for each disarmed alarm, because a table would look like the active alarms
+    /// of `alarm list`.
     pub(super) fn write_disarmed(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.alarms.iter().try_for_each(|alarm| {
             let name = alarm.name.as_deref().unwrap_or_default();
@@ -54,7 +55,8 @@ impl AlarmOutput {
         })
     }
 
-    /// The table of `alarm disarm` on a terminal, with another heading than the table of active alarms.
+    /// The table of `alarm disarm` on a terminal, with another heading than the table of active
+    /// alarms.
     pub(super) fn table_of_disarmed(&self) -> Table {
         self.table().renamed("ALARM", "DISARMED").if_empty("")
     }

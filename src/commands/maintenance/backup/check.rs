@@ -34,7 +34,8 @@ not 0.
 After 'backup follow', each checked snapshot must match the previous snapshot plus the changes in
 between. Later changes are read completely.";
 
-/// The maximum number of attempts, if another job keeps removing the backups that are being checked.
+/// The maximum number of attempts, if another job keeps removing the backups that are being
+/// checked.
 const MAX_REPEATS: usize = 5;
 
 /// Check the newest backup of each cluster for damage
@@ -61,7 +62,8 @@ pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -
         .hint("configure the other job to keep more backups"))
 }
 
-/// Checks the selected backups once. Returns `None` if another job replaced all backups of a cluster during the check.
+/// Checks the selected backups once. Returns `None` if another job replaced all backups of a
+/// cluster during the check.
 async fn check_location(
     args: &CheckArgs,
     cx: &Context,
@@ -87,7 +89,8 @@ async fn check_location(
     };
     backups.retain(|it| !it.is_piped);
     if !args.all {
-        // Keep each cluster's newest good backup and all newer ones, because a backup with a problem may have a wrong time.
+        // Keep each cluster's newest good backup and all newer ones, because a backup with a
+        // problem may have a wrong time.
         let mut clusters = HashSet::new();
         backups.reverse();
         backups.retain(|it| {
@@ -99,7 +102,8 @@ async fn check_location(
         });
         backups.reverse();
     }
-    // Collect the errors, so that one uncheckable backup (encrypted for an older key, say) does not stop the other checks.
+    // Collect the errors, so that one uncheckable backup (encrypted for an older key, say) does not
+    // stop the other checks.
     let mut unchecked = Vec::new();
     for backup in &mut backups {
         match check(backup, &location, args, cx).await {
@@ -143,8 +147,8 @@ async fn check_location(
     for (cluster, catalog) in whole.iter().flat_map(|it| it.clusters().into_iter().zip(repeat(it)))
     {
         let own = Vec::from_iter(backups.iter().filter(|it| it.name.cluster == cluster).cloned());
-        // Skip the changes if the newest snapshot could not be checked: they would fail for the same reason, such as a missing
-        // key.
+        // Skip the changes if the newest snapshot could not be checked: they would fail for the
+        // same reason, such as a missing key.
         let newest = own.last().map(|it| it.name);
         let Some(name) = newest.filter(|it| unchecked.iter().all(|(name, _)| name != it)) else {
             continue;
@@ -168,7 +172,8 @@ async fn check_location(
     Outcome::of_verdict(printer.print(&BackupListOutput::from(backups)), failure).map(Some)
 }
 
-/// Splits the address into directory and file name, if it refers to a single snapshot rather than a backup location.
+/// Splits the address into directory and file name, if it refers to a single snapshot rather than a
+/// backup location.
 fn split_snapshot<'a>(address: &'a Address, cx: &Context) -> Option<(Address, &'a str)> {
     let (directory, name) = address.split()?;
     let has_form = |form: &Form| name.ends_with(&format!(".db{}", form.suffix()));
@@ -176,8 +181,8 @@ fn split_snapshot<'a>(address: &'a Address, cx: &Context) -> Option<(Address, &'
     let is_one = match cx.storage().bucket(address).ok()? {
         None => address.as_written().is_file() || is_named && !address.as_written().exists(),
         Some(_) if Form::ALL.iter().any(has_form) => true,
-        // An object at this address need not be a snapshot: some programs create an empty object for a folder, and an object can
-        // share its name with a prefix that holds backups.
+        // An object at this address need not be a snapshot: some programs create an empty object
+        // for a folder, and an object can share its name with a prefix that holds backups.
         Some(object) => {
             (is_named || matches!(object.size(), Ok(Some(1..))))
                 && !Location::Bucket(Box::new(object)).has_backups()
@@ -186,8 +191,8 @@ fn split_snapshot<'a>(address: &'a Address, cx: &Context) -> Option<(Address, &'
     is_one.then_some((directory, name))
 }
 
-/// Checks one backup, updates `backup` with the verdict, and records the verdict in the store. An error means that there is no
-/// verdict.
+/// Checks one backup, updates `backup` with the verdict, and records the verdict in the store. An
+/// error means that there is no verdict.
 async fn check(
     backup: &mut Backup,
     location: &Location,
@@ -212,7 +217,8 @@ async fn check(
         Err(error) if error.kind() == Kind::Unhealthy => Verdict::Damaged(error.to_string()),
         Err(error) => return Err(error),
     };
-    // Don't record a failure with --boot, because the installed etcd may be at fault rather than the backup.
+    // Don't record a failure with --boot, because the installed etcd may be at fault rather than
+    // the backup.
     if matches!(verdict, Verdict::Good) || !args.boot.is_given() {
         backup.record(&verdict, location, cx.reporter());
     }

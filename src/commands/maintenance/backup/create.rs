@@ -1,4 +1,5 @@
-//! `backup create`: a snapshot that appears in the directory or the bucket once it is complete and checked.
+//! `backup create`: a snapshot that appears in the directory or the bucket once it is complete and
+//! checked.
 
 use std::fs::DirBuilder;
 use std::io::ErrorKind;
@@ -89,7 +90,8 @@ pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) 
     Ok(Outcome::DONE)
 }
 
-/// Offers to create a missing directory, but only interactively, because in a script the cause is often an unmounted disk.
+/// Offers to create a missing directory, but only interactively, because in a script the cause is
+/// often an unmounted disk.
 fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
     let Some(path) = address.file().filter(|_| cx.is_interactive()) else {
         return Ok(());
@@ -111,8 +113,8 @@ fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
 }
 
 impl CreateArgs {
-    /// The arguments for the snapshots of `backup follow`. These must be current, because the change files record which users a
-    /// snapshot has.
+    /// The arguments for the snapshots of `backup follow`. These must be current, because the
+    /// change files record which users a snapshot has.
     pub(super) fn new(location: &Address, encoding: &EncodingOptions, keep: &KeepOptions) -> Self {
         Self {
             location: Some(location.clone()),
@@ -138,8 +140,8 @@ async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
     Ok(BackupCreateOutput::new(name, location.as_ref(), record, &removed))
 }
 
-/// Warns if the store's listing lacks the new backup, as happens on MinIO when the location is also an object's name. With a
-/// retention policy, pruning fails instead.
+/// Warns if the store's listing lacks the new backup, as happens on MinIO when the location is also
+/// an object's name. With a retention policy, pruning fails instead.
 async fn warn_if_unlisted(location: &Location, name: BackupName, cx: &Context) {
     let last = in_thread(location, move |it| it.last_name(name.cluster)).await;
     if last.is_ok_and(|last| last < Some(name)) {
@@ -164,8 +166,8 @@ pub(super) async fn save_backup(
         match Box::pin(back_up(args, location.as_ref(), &encoding, cx)).await {
             Err(error) if error.kind() == Kind::ConditionNotMet && conflicts < MAX_CONFLICTS => {
                 conflicts += 1;
-                // Wait before retrying: the store may not list the other backup yet, and then the name changes only with the next
-                // second.
+                // Wait before retrying: the store may not list the other backup yet, and then the
+                // name changes only with the next second.
                 tokio::time::sleep(Duration::from_millis(250)).await;
             }
             made => break made?,
@@ -239,13 +241,14 @@ async fn back_up(
             name.timestamp()
         ));
     }
-    // Read the catalog before taking the snapshot, because a backup that another machine makes meanwhile can have a higher
-    // revision.
+    // Read the catalog before taking the snapshot, because a backup that another machine makes
+    // meanwhile can have a higher revision.
     let recent = match location {
         Some(location) => Some(in_thread(location, move |it| Catalog::recent(it, cluster)).await?),
         None => None,
     };
-    // Warn only if there is no retention policy, because pruning later reads all backups and reports their problems.
+    // Warn only if there is no retention policy, because pruning later reads all backups and
+    // reports their problems.
     if let Some(problems) =
         recent.as_ref().filter(|_| args.keep.policy().is_empty()).and_then(Catalog::problems)
     {
@@ -284,7 +287,8 @@ async fn back_up(
     source.warn_if_old(cx);
     if let Some(position) = &position {
         record.set_position(position);
-        // The snapshot can still be stale, because a proxy may send each request to a different member.
+        // The snapshot can still be stale, because a proxy may send each request to a different
+        // member.
         if record.revision < position.revision {
             cx.reporter().warn_always(&format!(
                 "the snapshot is missing confirmed writes: it has revision {}, and the cluster had {}; connect to the members",
@@ -303,16 +307,16 @@ async fn back_up(
         let record = record.clone();
         in_thread(location, move |it| it.write_record(name, &record)).await?;
     }
-    // Print the reminder only for a location's first backup. Without a location, print it only for a person, because a scheduled
-    // job would repeat it in every run.
+    // Print the reminder only for a location's first backup. Without a location, print it only for
+    // a person, because a scheduled job would repeat it in every run.
     if previous.is_none() && (location.is_some() || cx.reporter().is_human_readable()) {
         mention_kubernetes(&source.endpoint, cx).await;
     }
     Ok((name, record))
 }
 
-/// Waits for the member to catch up. Returns the saved changes and the cluster's position, or neither if no position was
-/// confirmed.
+/// Waits for the member to catch up. Returns the saved changes and the cluster's position, or
+/// neither if no position was confirmed.
 async fn locate_in_history(
     args: &CreateArgs,
     recent: Option<&Catalog>,
@@ -370,7 +374,8 @@ async fn store(
     Ok(record)
 }
 
-/// Applies the retention policy to the `new` backup's cluster. Returns the names of the removed backups.
+/// Applies the retention policy to the `new` backup's cluster. Returns the names of the removed
+/// backups.
 fn remove_old(
     location: &Location,
     new: BackupName,

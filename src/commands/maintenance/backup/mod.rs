@@ -57,7 +57,8 @@ pub struct SelectionArgs {
 }
 
 impl SelectionArgs {
-    /// Reads the selected backups. If the location has none, notes list snapshots of other programs, and backups further down.
+    /// Reads the selected backups. If the location has none, notes list snapshots of other
+    /// programs, and backups further down.
     fn catalog(&self, cx: &Context) -> Result<Catalog> {
         Ok(self.all_until(None, cx)?.of_cluster(self.cluster))
     }
@@ -78,7 +79,8 @@ impl SelectionArgs {
         Some(backup.snapshot(&location, &cx.storage()))
     }
 
-    /// Reads the catalog of all clusters, giving priority to the selected cluster's backups up to `time`.
+    /// Reads the catalog of all clusters, giving priority to the selected cluster's backups up to
+    /// `time`.
     fn all_until(&self, time: Option<i64>, cx: &Context) -> Result<Catalog> {
         let is_needed = |name: BackupName| {
             name.is_until(time) && self.cluster.is_none_or(|id| id == name.cluster)
@@ -136,7 +138,8 @@ fn mention_foreign(catalog: &Catalog, cx: &Context) {
     ));
 }
 
-/// Runs blocking work on a location in another thread, so that a signal can interrupt the wait for an object store.
+/// Runs blocking work on a location in another thread, so that a signal can interrupt the wait for
+/// an object store.
 async fn in_thread<T: Send + 'static>(
     location: &Location,
     work: impl FnOnce(&Location) -> Result<T> + Send + 'static,

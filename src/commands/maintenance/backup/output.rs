@@ -41,7 +41,8 @@ pub(super) struct ListedBackup {
     problem: Option<String>,
     /// The same as `problem`.
     error: Option<String>,
-    /// Time of the last check of all pages, in UTC; null if a build before 1.0.0 verified only the checksum.
+    /// Time of the last check of all pages, in UTC; null if a build before 1.0.0 verified only the
+    /// checksum.
     checked: Option<String>,
     /// The public keys that the snapshot is encrypted for; empty if a build before 1.0.0 made it.
     recipients: Vec<String>,

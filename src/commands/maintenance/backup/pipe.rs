@@ -1,4 +1,5 @@
-//! `backup create --pipe`: passes the snapshot to a command, for other kinds of encryption and storage.
+//! `backup create --pipe`: passes the snapshot to a command, for other kinds of encryption and
+//! storage.
 
 use std::ffi::OsStr;
 
@@ -11,16 +12,16 @@ use etcdtool_client::base::process::{self, Consumer, ConsumerError};
 use crate::commands::maintenance::snapshot::save::Source;
 use crate::settings::context::Context;
 
-/// A shell script that runs `$1` with `pipefail`, falling back to `bash` if `sh` lacks that option. The command's output goes to
-/// stderr, because stdout is for etcdtool's own output.
+/// A shell script that runs `$1` with `pipefail`, falling back to `bash` if `sh` lacks that option.
+/// The command's output goes to stderr, because stdout is for etcdtool's own output.
 const SCRIPT: &str = r#"exec >&2
 if (set -o pipefail) 2>/dev/null; then set -o pipefail
 elif command -v bash >/dev/null; then exec bash -o pipefail -c "$1"
 fi
 eval "$1""#;
 
-/// Keeps Ctrl-C from ending one program of a pipeline, because the next one would take that for the end of the snapshot. After a
-/// signal, etcdtool kills all of them instead.
+/// Keeps Ctrl-C from ending one program of a pipeline, because the next one would take that for the
+/// end of the snapshot. After a signal, etcdtool kills all of them instead.
 const IGNORE_SIGNALS: &str = "trap '' HUP INT QUIT TERM\n";
 
 /// Passes a snapshot to the command.
@@ -44,8 +45,9 @@ pub(super) async fn pipe(
     Ok(record)
 }
 
-/// Warns when it is dropped, so that a signal cannot skip the warning. Killing the command is not always enough: if systemd ends
-/// the first program of a pipeline, the next one can publish its input before we have killed it.
+/// Warns when it is dropped, so that a signal cannot skip the warning. Killing the command is not
+/// always enough: if systemd ends the first program of a pipeline, the next one can publish its
+/// input before we have killed it.
 struct IncompleteWarning<'a> {
     name: BackupName,
     reporter: &'a Reporter,
@@ -72,7 +74,8 @@ struct Receiver {
 
 impl Receiver {
     fn start(command: &str, name: BackupName, revision: i64, cx: &Context) -> Result<Self> {
-        // On a terminal, the command shares our process group, because only that group can prompt for a passphrase.
+        // On a terminal, the command shares our process group, because only that group can prompt
+        // for a passphrase.
         let shares_group = cx.is_interactive();
         let script =
             if shares_group { [IGNORE_SIGNALS, SCRIPT].concat() } else { SCRIPT.to_owned() };

@@ -163,7 +163,8 @@ fn verified_plan(
     }
 }
 
-/// Carries out a prune plan. If one backup cannot be removed, for example because it is locked, the others still are.
+/// Carries out a prune plan. If one backup cannot be removed, for example because it is locked, the
+/// others still are.
 pub(super) fn remove(plan: &PrunePlan, location: &Location) -> Result<()> {
     for backup in plan.unrecorded() {
         location.record_history(backup).map_err(|error| {

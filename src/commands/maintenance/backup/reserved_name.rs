@@ -13,9 +13,10 @@ use super::in_thread;
 /// The pause before trying again if a name is taken. Names have a resolution of one second.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// A backup name that sorts after all others of its cluster, even if clocks differ. Retention and restore detection rely on that
-/// order. In a directory, a lock file reserves the name until this is dropped. A bucket has no lock, because that would need
-/// permission to delete; instead it refuses a second upload with the same name.
+/// A backup name that sorts after all others of its cluster, even if clocks differ. Retention and
+/// restore detection rely on that order. In a directory, a lock file reserves the name until this
+/// is dropped. A bucket has no lock, because that would need permission to delete; instead it
+/// refuses a second upload with the same name.
 pub(super) struct ReservedName {
     pub(super) name: BackupName,
     lock: Option<PathBuf>,
@@ -35,7 +36,8 @@ impl ReservedName {
                     _ => return Ok(reserved),
                 }
             }
-            // Use a future time only if an existing name is already ahead of this clock; otherwise wait for the next second.
+            // Use a future time only if an existing name is already ahead of this clock; otherwise
+            // wait for the next second.
             if name > BackupName::now(cluster) {
                 name = name.next();
             } else {

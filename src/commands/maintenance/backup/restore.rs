@@ -40,7 +40,8 @@ pub struct RestoreArgs {
     selection: SelectionArgs,
     /// Restore the last saved state before TIME, in UTC by default
     ///
-    /// For another zone, write '14:02 local' or 14:02+01:00. The name of a backup selects that backup.
+    /// For another zone, write '14:02 local' or 14:02+01:00. The name of a backup selects that
+    /// backup.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse)]
     at: Option<TypedTime>,
     /// Restore REVISION, with the changes of `backup follow`
@@ -81,7 +82,8 @@ impl RestoreArgs {
     }
 }
 
-/// A database with appended changes is compacted if it exceeds this size, which is half of etcd's default quota.
+/// A database with appended changes is compacted if it exceeds this size, which is half of etcd's
+/// default quota.
 const MAX_SIZE: u64 = 1 << 30;
 
 pub(super) async fn run(
@@ -156,7 +158,8 @@ async fn restore_changes(
 ) -> Result<Outcome> {
     args.options.check_early(cx.reporter(), printer)?;
     let snapshot = route.open(MAX_SIZE, Damage::Record, &cx.storage())?;
-    // Pin the last file in the printed command, so that all machines restore the same state while `backup follow` keeps running.
+    // Pin the last file in the printed command, so that all machines restore the same state while
+    // `backup follow` keeps running.
     let mut command = ["backup", "restore"].map(str::to_owned).to_vec();
     command.push(args.selection.location.to_string());
     let flags = [

@@ -80,7 +80,8 @@ async fn measure(
     Ok(Report { parts, ..Report::from(measured) })
 }
 
-/// Renews a lease on the client's stream. A failed stream is dropped, and the next call opens a new one.
+/// Renews a lease on the client's stream. A failed stream is dropped, and the next call opens a new
+/// one.
 async fn renew(connection: &Connection, stream: &RefCell<Option<Renewals>>, id: i64) -> Result<()> {
     let renewals = match stream.take() {
         Some(mut renewals) => {

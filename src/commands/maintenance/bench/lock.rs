@@ -48,7 +48,8 @@ pub(super) async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) ->
     let keys = Keys::new(&args.prefix, DIGITS, 0);
     let mut session = Session::start("lock", &args.load, Some(&keys), cx, printer).await?;
     let clients = session.plan.clients;
-    // Leases are renewed three times per TTL, so use a longer TTL for many clients; otherwise the renewals would add load.
+    // Leases are renewed three times per TTL, so use a longer TTL for many clients; otherwise the
+    // renewals would add load.
     let ttl = args.ttl.unwrap_or_else(|| (clients as i64 / 50).max(10));
     let locks = args.locks.map_or(clients, |locks| locks as usize);
     let mut sessions = Vec::new();

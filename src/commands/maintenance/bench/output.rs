@@ -73,12 +73,14 @@ pub struct BenchDocument<'a> {
     requests_per_second: f64,
     /// `--rate`; null without it.
     wanted_per_second: Option<u32>,
-    /// Latency of the requests, with `--rate` from the time at which each was due; null if none succeeded.
+    /// Latency of the requests, with `--rate` from the time at which each was due; null if none
+    /// succeeded.
     latency: Option<Latency>,
     /// Histogram of the latencies.
     histogram: Vec<Bucket>,
-    /// Separate measurements of what a request consists of or causes: `event` for `watch`, from sending the put to each
-    /// watcher; `grant`, `keep-alive` and `revoke` for `lease`; `lock` and `unlock` for `lock`.
+    /// Separate measurements of what a request consists of or causes: `event` for `watch`, from
+    /// sending the put to each watcher; `grant`, `keep-alive` and `revoke` for `lease`; `lock` and
+    /// `unlock` for `lock`.
     parts: Vec<PartView>,
     /// The watchers; null except for `watch`.
     watching: Option<Watching>,

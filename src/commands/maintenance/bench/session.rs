@@ -111,7 +111,8 @@ impl From<Measured> for Report {
 }
 
 impl<'a> Session<'a> {
-    /// Checks that the keys are unused, asks for confirmation if the cluster has other keys, and connects.
+    /// Checks that the keys are unused, asks for confirmation if the cluster has other keys, and
+    /// connects.
     pub(super) async fn start(
         name: &'static str,
         options: &LoadOptions,

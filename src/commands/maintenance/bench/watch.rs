@@ -121,7 +121,8 @@ struct Puts<'a> {
 }
 
 impl Puts<'_> {
-    /// Creates the watchers, starting after the current revision, and returns the streams that they are spread over.
+    /// Creates the watchers, starting after the current revision, and returns the streams that they
+    /// are spread over.
     async fn watchers(&self, session: &Session<'_>, mut kv: KvClient) -> Result<Vec<Watcher>> {
         let count = GetOptions::new().with_count_only();
         let present = kv.get(self.keys.key(0), Some(count)).await?;
@@ -153,7 +154,8 @@ impl Puts<'_> {
         Ok(streams)
     }
 
-    /// Sends every watcher one event and waits for it to arrive, so that all watches are active before the measurement.
+    /// Sends every watcher one event and waits for it to arrive, so that all watches are active
+    /// before the measurement.
     async fn reach_each_watcher(&self, kv: &KvClient) -> Result<()> {
         let keys =
             if self.args.per_key { self.keys.count.min(u64::from(self.args.watchers)) } else { 1 };

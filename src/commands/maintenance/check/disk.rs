@@ -65,7 +65,8 @@ pub(super) struct CheckDiskOutput {
 pub struct CheckDiskDocument {
     /// The same as `passed`.
     ok: bool,
-    /// Whether the 99th percentile of the syncs is below the limit, and the directory is not in memory.
+    /// Whether the 99th percentile of the syncs is below the limit, and the directory is not in
+    /// memory.
     passed: bool,
     /// The directory.
     directory: FilePath,

@@ -80,8 +80,8 @@ impl LoadOptions {
         }
     }
 
-    /// Writes a new key with each request, awaits `then`, and deletes the keys. The result includes the signal that interrupted
-    /// the run, if any.
+    /// Writes a new key with each request, awaits `then`, and deletes the keys. The result includes
+    /// the signal that interrupted the run, if any.
     pub(crate) async fn run<T>(
         &self,
         load: &mut Load<'_>,

@@ -75,7 +75,8 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     let is_on_terminal = printer.is_terminal() && matches!(printer.format(), Format::Ours(_));
     let mut show = printer.series::<DefragOutput>()?;
-    // Free space comes in pages of at least 4 KiB, so the user probably forgot the unit of a smaller size.
+    // Free space comes in pages of at least 4 KiB, so the user probably forgot the unit of a
+    // smaller size.
     if let Some(MinFree::Bytes(bytes @ 1.0..4096.0)) = args.if_free {
         cx.reporter().warn(&format!(
             "--if-free {bytes} means {bytes} bytes, which nearly every member can free: add a unit, as in 20% or 500MB"
@@ -128,7 +129,8 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     if !args.keep_going
         && let Some(error) = failure
     {
-        // If no member responds, --keep-going would not help, so prefer the connection error's own hint.
+        // If no member responds, --keep-going would not help, so prefer the connection error's own
+        // hint.
         let own = targets.failed.iter().find_map(|(_, it)| it.hint_message());
         return Err(match own.filter(|_| !has_response) {
             Some(hint) => error.hint(hint),
@@ -210,7 +212,8 @@ async fn defragment(
         return Ok(Outcome::DONE);
     };
     let kind = match first.kind() {
-        // Exit code 3 would mean that nothing was changed, so use 6 once a member has been defragmented.
+        // Exit code 3 would mean that nothing was changed, so use 6 once a member has been
+        // defragmented.
         Kind::Unreachable if has_changed => Kind::Unhealthy,
         kind => kind,
     };
@@ -225,8 +228,9 @@ async fn defragment(
     })
 }
 
-/// Defragments member `number` of `count`, and returns its new status. A signal ends the command, but the member carries on. If
-/// `is_replaced`, the progress line on a terminal is temporary, and the caller prints the result in its place.
+/// Defragments member `number` of `count`, and returns its new status. A signal ends the command,
+/// but the member carries on. If `is_replaced`, the progress line on a terminal is temporary, and
+/// the caller prints the result in its place.
 pub(in crate::commands) async fn defragment_one(
     target: &Target,
     (number, count): (usize, usize),

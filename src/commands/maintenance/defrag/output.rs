@@ -29,7 +29,8 @@ enum State {
     Failed,
 }
 
-/// The result for one member. `defrag` writes a list of these, in the order of the defragmentations.
+/// The result for one member. `defrag` writes a list of these, in the order of the
+/// defragmentations.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct DefragOutput {
     /// Endpoint of the member.

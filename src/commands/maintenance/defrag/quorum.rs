@@ -1,4 +1,5 @@
-//! Warns if the cluster has no quorum while a member defragments, because that member serves nothing meanwhile.
+//! Warns if the cluster has no quorum while a member defragments, because that member serves
+//! nothing meanwhile.
 
 use std::time::Duration;
 
@@ -9,10 +10,12 @@ use etcdtool_cluster::{Survey, naming};
 
 use crate::settings::context::Context;
 
-/// The timeout for each step of the check. It is short, because the check must not delay the defragmentation.
+/// The timeout for each step of the check. It is short, because the check must not delay the
+/// defragmentation.
 const STEP_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// A member counts as down only if another member confirms that. One that merely cannot be reached from here does not.
+/// A member counts as down only if another member confirms that. One that merely cannot be reached
+/// from here does not.
 pub(super) async fn warn_if_blocked(targets: &[Target], cx: &Context) {
     let Some(first) = targets.first() else {
         return;

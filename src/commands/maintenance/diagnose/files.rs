@@ -38,8 +38,8 @@ pub(super) struct Files {
 }
 
 impl FileOptions {
-    /// Whether to use only the files and no cluster. The files may come from any cluster, so the default endpoint is not used
-    /// with them.
+    /// Whether to use only the files and no cluster. The files may come from any cluster, so the
+    /// default endpoint is not used with them.
     pub(super) fn are_alone(&self, cx: &Context) -> bool {
         let mut settings = cx.settings().explained.iter();
         let has_cluster = settings.any(|it| {
@@ -73,7 +73,8 @@ impl FileOptions {
 }
 
 impl Files {
-    /// Sets the time that the diagnosis is about: now if a cluster responds, and otherwise the end of each log.
+    /// Sets the time that the diagnosis is about: now if a cluster responds, and otherwise the end
+    /// of each log.
     pub(super) fn set_time(&mut self, seen: Option<&Observation>) {
         for log in &mut self.logs {
             match seen {

@@ -91,7 +91,8 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
     Outcome::of_verdict(shown, output.failure())
 }
 
-/// Prints the notes about the logs on stderr. Repeated messages are limited to the most frequent ones.
+/// Prints the notes about the logs on stderr. Repeated messages are limited to the most frequent
+/// ones.
 fn report_notes(output: &DiagnoseOutput, cx: &Context) {
     let notes = || output.log_notes.iter().enumerate();
     let mut messages =

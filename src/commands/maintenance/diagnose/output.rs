@@ -37,7 +37,8 @@ pub(super) struct LogNoteView {
     source: String,
     /// What happened, and when.
     summary: String,
-    /// Time of the first line, in UTC; a time without a zone is taken as UTC. Null if the log has no times.
+    /// Time of the first line, in UTC; a time without a zone is taken as UTC. Null if the log has
+    /// no times.
     first: Option<String>,
     /// Time of the last line.
     last: Option<String>,
@@ -111,7 +112,8 @@ struct RemedyStep {
     text: String,
     /// Whether `text` is a command for the shell.
     is_command: bool,
-    /// Whether `text` is a command, or ends with one. Wrapping could separate that from its last flags.
+    /// Whether `text` is a command, or ends with one. Wrapping could separate that from its last
+    /// flags.
     #[serde(skip)]
     is_one_line: bool,
 }
@@ -191,7 +193,8 @@ impl FoundCause {
     }
 }
 
-/// Writes a labelled line. The text is escaped, because it can contain parts of logs, keys and names.
+/// Writes a labelled line. The text is escaped, because it can contain parts of logs, keys and
+/// names.
 fn line(out: &mut Text<'_>, label: &str, text: &str) -> io::Result<()> {
     out.item(label, Tone::Plain, &printable(text.as_bytes()))
 }

@@ -8,13 +8,15 @@ use etcdtool_cluster::causes::{Diagnosis, Gap};
 use crate::commands::maintenance::top::writes::sample;
 use crate::settings::context::Context;
 
-/// The IDs of the causes that come from a write load, for which the busiest key prefix is useful evidence.
+/// The IDs of the causes that come from a write load, for which the busiest key prefix is useful
+/// evidence.
 const OF_WRITES: [&str; 3] = ["write-flood", "many-watchers", "lease-flood"];
 const SAMPLE: Duration = Duration::from_millis(1500);
 /// The number of path levels in a prefix, as in `/registry/pods/`.
 const LEVELS: usize = 2;
 
-/// Adds the busiest prefix as evidence. Watches all keys only briefly, and only if a cause needs it, because the watch adds load.
+/// Adds the busiest prefix as evidence. Watches all keys only briefly, and only if a cause needs
+/// it, because the watch adds load.
 pub(super) async fn add(diagnosis: &mut Diagnosis, cx: &Context) {
     let mut causes = diagnosis.causes.iter_mut();
     let Some(cause) = causes.find(|it| OF_WRITES.contains(&it.id)) else {

@@ -49,7 +49,8 @@ impl EndpointArgs {
     }
 }
 
-/// The endpoints to query: with `all`, every member's client URLs, each tied to that member; otherwise --endpoints.
+/// The endpoints to query: with `all`, every member's client URLs, each tied to that member;
+/// otherwise --endpoints.
 pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     if !all {
         return Ok(cx.settings().connection.endpoints.clone());
@@ -76,8 +77,8 @@ fn left_out(member: &PbMember) -> String {
     format!("the member at {peer_urls} has not started; skipping it")
 }
 
-/// Builds an error without a message, because the rows already show the reasons. If every endpoint failed, it carries the first
-/// error's hint, which the rows do not show.
+/// Builds an error without a message, because the rows already show the reasons. If every endpoint
+/// failed, it carries the first error's hint, which the rows do not show.
 pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Error>>) -> Error {
     let verdict = Error::already_reported(kind);
     let errors: Option<Vec<_>> = errors.collect();
@@ -94,7 +95,8 @@ pub(super) fn warn(warnings: impl Iterator<Item = String>, cx: &Context) {
     }
 }
 
-/// Reports failed endpoints on stderr if the output format is etcdctl's, which has no rows for them.
+/// Reports failed endpoints on stderr if the output format is etcdctl's, which has no rows for
+/// them.
 pub(super) fn warn_of_missing_rows<T>(
     answers: &[(String, Result<T>)],
     subject: &str,
@@ -112,7 +114,8 @@ pub(super) fn warn_of_missing_rows<T>(
     }
 }
 
-/// Succeeds if all endpoints responded. Fails with exit code 6 if only some did, and with the failure's own code if none did.
+/// Succeeds if all endpoints responded. Fails with exit code 6 if only some did, and with the
+/// failure's own code if none did.
 pub(super) fn outcome<T>(answers: &[(String, Result<T>)]) -> Result<Outcome> {
     if answers.iter().all(|(_, answer)| answer.is_ok()) {
         return Ok(Outcome::DONE);
@@ -122,7 +125,8 @@ pub(super) fn outcome<T>(answers: &[(String, Result<T>)]) -> Result<Outcome> {
     Err(verdict(kind, errors))
 }
 
-/// The error kind to report if all endpoints failed, preferring `Refused`. `None` if any endpoint succeeded.
+/// The error kind to report if all endpoints failed, preferring `Refused`. `None` if any endpoint
+/// succeeded.
 pub(super) fn common_failure<T>(answers: &[(String, Result<T>)]) -> Option<Kind> {
     let kind = |(_, answer): &(String, Result<T>)| answer.as_ref().err().map(Error::kind);
     let kinds: Vec<_> = answers.iter().map(kind).collect::<Option<_>>()?;

@@ -57,7 +57,8 @@ pub struct HealthArgs {
     fail_on: FailOn,
     /// Show the findings of CHECK, but leave them out of the verdict
     ///
-    /// Separate several checks by commas. `etcdtool help monitoring` describes them. The quorum cannot be excluded.
+    /// Separate several checks by commas. `etcdtool help monitoring` describes them. The quorum
+    /// cannot be excluded.
     #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = excludable_check(), hide_possible_values = true)]
     exclude: Vec<String>,
     /// Meaning of the exit codes
@@ -147,8 +148,9 @@ impl HealthArgs {
         }
     }
 
-    /// Suggests `--exclude versions`, once, if the etcd version is the only problem, because waiting won't fix that. Mixed
-    /// versions get no suggestion, because an upgrade may still be running.
+    /// Suggests `--exclude versions`, once, if the etcd version is the only problem, because
+    /// waiting won't fix that. Mixed versions get no suggestion, because an upgrade may still be
+    /// running.
     fn suggest_excluding_versions(&self, seen: &Observation, findings: &[Finding], cx: &Context) {
         const ADVICE: &str =
             "the etcd version is the only problem: add --exclude versions to ignore it";
@@ -247,7 +249,8 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         if args.nagios_code(&findings) == nagios::OK || start.elapsed() >= limit {
             break seen;
         }
-        // Compare checks and levels rather than messages, because messages contain measured values that differ every time.
+        // Compare checks and levels rather than messages, because messages contain measured values
+        // that differ every time.
         let problems = health::not_excluded(&findings).filter(|it| it.level >= Level::Unknown);
         let problems = Some(Vec::from_iter(problems.map(|it| (it.check, it.level))));
         if problems != reported {
@@ -266,8 +269,9 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     Ok(seen)
 }
 
-/// Names each endpoint that could not be used, and the reason. While `--wait` waits, the reason can change, for example from a
-/// refused connection to a wrong password. `warned` has the failures that were reported before.
+/// Names each endpoint that could not be used, and the reason. While `--wait` waits, the reason can
+/// change, for example from a refused connection to a wrong password. `warned` has the failures
+/// that were reported before.
 fn warn_of_new_failures(seen: &Observation, warned: &mut HashSet<String>, cx: &Context) {
     for failure in &seen.connection_failures {
         if warned.insert(failure.clone()) {

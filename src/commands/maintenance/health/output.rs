@@ -23,12 +23,14 @@ pub struct HealthOutput {
     measured_at: String,
     /// The results of all checks, the worst first.
     findings: Vec<HealthFinding>,
-    /// The checks that have no finding because nothing was measured. They do not affect the verdict.
+    /// The checks that have no finding because nothing was measured. They do not affect the
+    /// verdict.
     pub unmeasured: Vec<&'static str>,
     /// Unix time of the measurement, in seconds.
     #[serde(skip)]
     taken: i64,
-    /// Whether the first line has the worst finding, too. Monitoring systems show only that line in lists and notifications.
+    /// Whether the first line has the worst finding, too. Monitoring systems show only that line in
+    /// lists and notifications.
     #[serde(skip)]
     pub is_for_plugin: bool,
 }
@@ -115,7 +117,8 @@ impl HealthOutput {
     }
 }
 
-/// If the quorum is lost, suggests only `diagnose`, which has the remedy, because the other findings are consequences.
+/// If the quorum is lost, suggests only `diagnose`, which has the remedy, because the other
+/// findings are consequences.
 pub(super) fn reduce_commands(findings: &mut [Finding]) {
     let is_lost = |finding: &Finding| finding.check == QUORUM && finding.level == Level::Critical;
     // Leave a single finding alone, because its command already fits its cause.
@@ -134,7 +137,8 @@ impl Output for HealthOutput {
     /// Writes the verdict and what needs attention.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.in_tone(tone_of_verdict(self.verdict), |out| write!(out, "{}", self.verdict.name()))?;
-        // Hide release notes from scripts, because they compare a healthy cluster's output with the bare verdict.
+        // Hide release notes from scripts, because they compare a healthy cluster's output with the
+        // bare verdict.
         let shows_notes = out.is_human_readable() && !self.is_for_plugin;
         let is_shown =
             |it: &CheckResult| it.level != Level::Ok && (shows_notes || !it.is_release_note);
@@ -161,7 +165,8 @@ impl Output for HealthOutput {
         text.family("health_findings", "Number of results of a check.");
         for ((check, member, level, is_excluded), count) in levels {
             let mut labels = vec![("check", check), ("member", member), ("level", level)];
-            // Add the label only to excluded findings; otherwise users without --exclude would get new time series.
+            // Add the label only to excluded findings; otherwise users without --exclude would get
+            // new time series.
             labels.extend(is_excluded.then_some(("excluded", "true")));
             text.sample(&labels, count);
         }

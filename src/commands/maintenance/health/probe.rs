@@ -62,7 +62,8 @@ fn unless_refused<T>(answer: Result<T>) -> std::result::Result<Option<T>, String
     }
 }
 
-/// A connection to the member's peer port: `url` if given, or port 2380 if the endpoint uses etcd's default port 2379.
+/// A connection to the member's peer port: `url` if given, or port 2380 if the endpoint uses etcd's
+/// default port 2379.
 fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
     let default = match cx.settings().connection.endpoints.first().map(Endpoint::address) {
         Some(Address::Tcp(host, 2379)) if host.contains(':') => Some(format!("[{host}]:2380")),
@@ -73,9 +74,9 @@ fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
     Ok(url.transpose()?.map(|it| cx.connector().connection_to([it], cx.connector().deadline())))
 }
 
-/// The liveness probe. It also passes for two kinds of unresponsive member, because a restart would only make them start over:
-/// one that is defragmenting, and one that has just started and is waiting for a quorum. The latter accepts client connections
-/// but sends nothing.
+/// The liveness probe. It also passes for two kinds of unresponsive member, because a restart would
+/// only make them start over: one that is defragmenting, and one that has just started and is
+/// waiting for a quorum. The latter accepts client connections but sends nothing.
 async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
     let busy_reason = async {
         sleep((connection.command_timeout() / 3).min(connection.dial_timeout() / 2)).await;
@@ -105,7 +106,8 @@ async fn ready(connection: &Connection) -> Probed {
         if status.leader == 0 {
             return Err("the member has no leader".to_owned());
         }
-        // Like etcd's own /readyz, fail on any member's CORRUPT alarm, because the whole cluster then refuses writes.
+        // Like etcd's own /readyz, fail on any member's CORRUPT alarm, because the whole cluster
+        // then refuses writes.
         let mut alarms = alarms(&status.errors).into_iter();
         if alarms.any(|alarm| alarm.name == "CORRUPT") {
             return Err("the alarm CORRUPT is raised".to_owned());

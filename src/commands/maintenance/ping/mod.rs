@@ -89,7 +89,8 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
             times.add(probed);
         }
         failures.push(failure(&pinged));
-        // Drop repeats, because the exit code depends only on whether all rounds had the same result.
+        // Drop repeats, because the exit code depends only on whether all rounds had the same
+        // result.
         failures.dedup();
     }
     show.end()?;

@@ -7,7 +7,8 @@ use etcdtool_cluster::naming::Names;
 
 use crate::settings::context::Context;
 
-/// Lists the members in order to show their names. Returns an empty list on error, because the names are optional.
+/// Lists the members in order to show their names. Returns an empty list on error, because the
+/// names are optional.
 pub(crate) async fn known(connection: &Connection) -> Vec<PbMember> {
     list(connection).await.members
 }
@@ -17,7 +18,8 @@ async fn list(connection: &Connection) -> PbMemberListResponse {
     listed.unwrap_or_default()
 }
 
-/// Queries all endpoints at once. Returns the responses in the order of the endpoints, and the names of their members.
+/// Queries all endpoints at once. Returns the responses in the order of the endpoints, and the
+/// names of their members.
 pub(crate) async fn ask_each<T, F: Future<Output = T>>(
     endpoints: &[Endpoint],
     cx: &Context,
@@ -27,7 +29,8 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
         let answer = ask(connection.clone());
         async move {
             let answer = answer.await;
-            // List the members only if `ask` connected, because a second connection attempt would take just as long to fail.
+            // List the members only if `ask` connected, because a second connection attempt would
+            // take just as long to fail.
             let listed = match connection.endpoint() {
                 Some(_) => list(&connection).await,
                 None => PbMemberListResponse::default(),
@@ -54,8 +57,8 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
     (answers.map(|(endpoint, (answer, _))| (endpoint, answer)).collect(), names)
 }
 
-/// Whether a member's client URL is this endpoint. For a person, the spelling may differ, as without a scheme. In a pipe it may
-/// not, because an added name would change the output.
+/// Whether a member's client URL is this endpoint. For a person, the spelling may differ, as
+/// without a scheme. In a pipe it may not, because an added name would change the output.
 fn is_same_endpoint(url: &Endpoint, endpoint: &Endpoint, cx: &Context) -> bool {
     url.as_str() == endpoint.as_str() || cx.shows_terminal_tables() && url.is_same_address(endpoint)
 }

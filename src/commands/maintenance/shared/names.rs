@@ -4,7 +4,8 @@ use std::collections::HashSet;
 
 use etcdtool_client::base::error::{Error, Kind};
 
-/// A word or two for the row of a member whose request has failed. The error itself follows the table.
+/// A word or two for the row of a member whose request has failed. The error itself follows the
+/// table.
 pub(crate) fn failure(error: &Error) -> &'static str {
     match error.kind() {
         _ if error.is_untried() => "not checked",
@@ -14,7 +15,8 @@ pub(crate) fn failure(error: &Error) -> &'static str {
     }
 }
 
-/// The columns that a narrow terminal may hide. ENDPOINT is kept unless every row has a unique member name.
+/// The columns that a narrow terminal may hide. ENDPOINT is kept unless every row has a unique
+/// member name.
 pub(crate) fn expendable<'a>(
     columns: &[&'static str],
     names: impl IntoIterator<Item = Option<&'a str>>,

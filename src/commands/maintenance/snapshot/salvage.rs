@@ -25,10 +25,12 @@ use crate::settings::context::Context;
 
 /// Save a damaged snapshot's readable keys to a file
 ///
-/// FILE is a snapshot, the `db` file of a member, or a member's data directory. KEYS gets the format of `export`.
+/// FILE is a snapshot, the `db` file of a member, or a member's data directory. KEYS gets the
+/// format of `export`.
 ///
-/// If a key's newest change is lost, the key has an older value, or reappears although it was deleted. A wrong checksum
-/// shows that values can be damaged, but not which ones. A member's database has no checksum.
+/// If a key's newest change is lost, the key has an older value, or reappears although it was
+/// deleted. A wrong checksum shows that values can be damaged, but not which ones. A member's
+/// database has no checksum.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -62,7 +64,8 @@ pub(super) async fn run(
     printer.check::<SnapshotSalvageOutput>()?;
     let (file, mut loss) = KeyFile::salvage(&args.damaged, &cx.storage())?;
     let log = file.snapshot().missing_writes();
-    // If the database may lack log entries, the loss is unknown, because an entry can contain any number of changes.
+    // If the database may lack log entries, the loss is unknown, because an entry can contain any
+    // number of changes.
     if log.is_some_and(|log| !log.is_complete()) {
         loss.changes = None;
     }
@@ -113,7 +116,8 @@ pub struct SnapshotSalvageOutput {
     lost_changes: Option<u64>,
     /// Number of entries of the log that the database lacks; null without a readable log.
     missing_entries: Option<u64>,
-    /// Whether the checksum of the damaged file is correct. Unless it is, the saved keys and values can be damaged.
+    /// Whether the checksum of the damaged file is correct. Unless it is, the saved keys and values
+    /// can be damaged.
     checksum: ChecksumView,
     #[serde(skip)]
     written: ExportOutput,

@@ -50,7 +50,8 @@ pub struct Sizes {
 pub struct SpaceDocument<'a> {
     /// The databases of the members, or the file.
     databases: Vec<DatabaseView<'a>>,
-    /// Alarms of members that are not in the cluster: removed members, or members from a restored backup.
+    /// Alarms of members that are not in the cluster: removed members, or members from a restored
+    /// backup.
     stray_alarms: Vec<StrayAlarmView<'a>>,
     /// The keys; null unless they were read.
     keys: Option<KeySpaceView<'a>>,
@@ -87,7 +88,8 @@ struct SizesView<'a> {
     in_use: u64,
     /// Size of the free pages, in bytes: a defragmentation returns them to the disk.
     free: u64,
-    /// Maximum size of the database, in bytes; null for a file, without a limit, and if it is unknown.
+    /// Maximum size of the database, in bytes; null for a file, without a limit, and if it is
+    /// unknown.
     quota: Option<u64>,
     /// Whether the quota is unknown, because the member does not report it.
     quota_is_assumed: bool,
@@ -110,13 +112,15 @@ pub(super) struct KeySpaceView<'a> {
     bytes: u64,
     /// Size of all keys and values that were written since the oldest revision, in bytes.
     written_bytes: u64,
-    /// Size of old keys and values, in bytes. Null for a cluster; there it is roughly the size in use minus `bytes`.
+    /// Size of old keys and values, in bytes. Null for a cluster; there it is roughly the size in
+    /// use minus `bytes`.
     old_bytes: Option<u64>,
     /// The directories with the most bytes, up to the second `/`, each with all keys below it.
     prefixes: Vec<PrefixView<'a>>,
 }
 
-/// The keys with a common prefix, which is text in `key` if it is UTF-8, else base64 in `key_base64`.
+/// The keys with a common prefix, which is text in `key` if it is UTF-8, else base64 in
+/// `key_base64`.
 #[derive(Serialize, JsonSchema)]
 struct PrefixView<'a> {
     #[serde(flatten)]
@@ -223,7 +227,8 @@ impl SpaceOutput {
         Ok(())
     }
 
-    /// Describes the size of old revisions. For a cluster, it is estimated as the size in use minus the current keys.
+    /// Describes the size of old revisions. For a cluster, it is estimated as the size in use minus
+    /// the current keys.
     fn old_revisions(&self) -> Option<String> {
         let keys = self.keys.as_ref()?;
         if let Some(exact) = keys.old_bytes {

@@ -15,7 +15,8 @@ use crate::output::human_duration;
 
 /// The gap before each chart, in columns.
 const SPACE: u16 = 2;
-/// The minimum chart width. It fits the longest heading, because a truncated scale would show a wrong number.
+/// The minimum chart width. It fits the longest heading, because a truncated scale would show a
+/// wrong number.
 const MIN_WIDTH: u16 = 15;
 const MAX_NAME: u16 = 20;
 /// The width reserved for the current value next to a one-line chart.
@@ -25,7 +26,8 @@ const FRAME: u16 = 2;
 /// The number of heights that a character can show.
 const EIGHTHS: f64 = 8.0;
 
-/// The layout of the charts: the metrics side by side, in one or two bands. Each band has a row per member.
+/// The layout of the charts: the metrics side by side, in one or two bands. Each band has a row per
+/// member.
 pub(super) struct Charts<'a> {
     members: &'a [&'a MemberLoad],
     bands: u16,
@@ -43,7 +45,8 @@ impl<'a> Charts<'a> {
         let names = members.iter().map(|it| Span::raw(it.label()).width());
         let name_width = u16::try_from(names.max()?).unwrap_or(u16::MAX);
         let name_width = name_width.min(MAX_NAME).min(width / 7);
-        // Prefer two bands for a single member, because one band would make its charts tall and narrow.
+        // Prefer two bands for a single member, because one band would make its charts tall and
+        // narrow.
         let mut bands = if count == 1 { [2, 1] } else { [1, 2] }.into_iter();
         bands.find_map(|bands| {
             let per_band = METRICS.len() as u16 / bands;
@@ -124,7 +127,8 @@ impl<'a> Charts<'a> {
         for ((member, bars), row) in self.members.iter().zip(bars).zip(self.rows(column)) {
             let current = (metric.value)(member).map_or_else(|| "-".to_owned(), metric.format);
             frame.render_widget(Line::from(current).right_aligned(), row);
-            // A multi-line chart starts one line lower, so that the line with the value separates the members.
+            // A multi-line chart starts one line lower, so that the line with the value separates
+            // the members.
             let chart = Rect { y: row.y + u16::from(self.height > 1), width: self.bars(), ..row };
             let chart = chart.intersection(row);
             let steps = f64::from(chart.height) * EIGHTHS;

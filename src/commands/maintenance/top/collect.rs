@@ -29,7 +29,8 @@ pub(super) struct Options {
     pub(super) levels: usize,
 }
 
-/// Collects the measurements for `top`. On an idle cluster, that costs each member about 7 ms of CPU time per interval.
+/// Collects the measurements for `top`. On an idle cluster, that costs each member about 7 ms of
+/// CPU time per interval.
 pub(super) struct Collector<'c> {
     cx: &'c Context,
     members: Members<'c>,
@@ -53,8 +54,8 @@ impl<'c> Collector<'c> {
         })
     }
 
-    /// Waits for the end of the interval and returns its document. The first document is returned at once and has no rates.
-    /// Cancel-safe.
+    /// Waits for the end of the interval and returns its document. The first document is returned
+    /// at once and has no rates. Cancel-safe.
     pub(super) async fn next(&mut self, options: Options) -> TopOutput {
         if self.last.is_some() && options.counts_writes {
             self.writes.start(self.members.survey());
@@ -85,7 +86,8 @@ impl<'c> Collector<'c> {
         load
     }
 
-    /// Counts elections by the growth of the raft term, and drops elections that are no longer recent.
+    /// Counts elections by the growth of the raft term, and drops elections that are no longer
+    /// recent.
     fn count_elections(&mut self, now: Instant) {
         let members = self.members.survey().members.iter();
         let terms = members.filter_map(MemberStatus::status);

@@ -20,7 +20,8 @@ use crate::output::go_duration;
 /// The columns that a narrow terminal hides, in this order.
 const EXPENDABLE: [&str; 9] =
     ["IN-USE", "MEM", "CPU", "VERSION", "WATCH", "DB", "READ", "PEERS", "ROLE"];
-/// The charts leave a third of the free lines for the table of writes by prefix, within these limits.
+/// The charts leave a third of the free lines for the table of writes by prefix, within these
+/// limits.
 const MIN_WRITES: u16 = 2;
 const MAX_WRITES: u16 = 9;
 const MIN_NAME: usize = 8;
@@ -69,7 +70,8 @@ pub(super) fn draw(
         let lines = wrap_words(&text, usize::from(area.width).saturating_sub(INDENT.len()));
         lines.into_iter().enumerate().map(move |(index, line)| {
             let indent = if index == 0 { "" } else { INDENT };
-            // Style a span rather than the line, because a line's highlight would extend to the right edge.
+            // Style a span rather than the line, because a line's highlight would extend to the
+            // right edge.
             Line::from(vec![indent.into(), Span::styled(line, styles.of(level))])
         })
     });
@@ -172,7 +174,8 @@ fn alignment(column: &Column) -> Alignment {
     }
 }
 
-/// The columns that fit, and their widths. Names are truncated if hiding columns is not enough. The sort column is never hidden.
+/// The columns that fit, and their widths. Names are truncated if hiding columns is not enough. The
+/// sort column is never hidden.
 fn fitting(members: &[&MemberLoad], sort: &Column, width: usize) -> Vec<(&'static Column, u16)> {
     let widest = |column: &Column| {
         let cells = members.iter().map(|member| (column.cell)(member).text);

@@ -7,12 +7,13 @@ use ratatui::style::Color;
 
 use super::output::{MemberLoad, latency, rate, size};
 
-/// The time span that the charts cover once enough values are collected. With long intervals they cover more.
+/// The time span that the charts cover once enough values are collected. With long intervals they
+/// cover more.
 const PERIOD: Duration = Duration::from_secs(5 * 60);
 /// The maximum number of points per member: enough to cover `PERIOD` at the shortest interval.
 const MAX_POINTS: usize = 3_000;
-/// How late an interval may end, for example because a member does not respond. A longer delay, as after Ctrl-Z, is drawn as a
-/// gap.
+/// How late an interval may end, for example because a member does not respond. A longer delay, as
+/// after Ctrl-Z, is drawn as a gap.
 const MAX_DELAY: Duration = Duration::from_secs(5);
 
 pub(super) struct Metric {
@@ -105,7 +106,8 @@ impl History {
         self.interval.saturating_mul(intervals.max(1))
     }
 
-    /// The highest value within each bar's time span, newest first; `None` for a bar without a value.
+    /// The highest value within each bar's time span, newest first; `None` for a bar without a
+    /// value.
     pub(super) fn bars(&self, member: &str, metric: usize, bars: u16) -> Vec<Option<f64>> {
         let bar_time = self.bar_time(bars).as_millis().max(1);
         // Bars begin at fixed times, so that they keep their heights while they move.

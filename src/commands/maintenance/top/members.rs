@@ -22,14 +22,16 @@ pub(super) struct Members<'c> {
     /// The connections by endpoint and member ID, kept open between intervals.
     connections: HashMap<(String, Option<u64>), Connection>,
     survey: Survey,
-    /// The latest metrics by member ID. Members that did not respond in the last interval are missing.
+    /// The latest metrics by member ID. Members that did not respond in the last interval are
+    /// missing.
     samples: HashMap<u64, Latest>,
 }
 
 /// The latest metrics of a member.
 struct Latest {
     sample: Sample,
-    /// The last known peer round-trip time, carried over because most intervals have no new measurement.
+    /// The last known peer round-trip time, carried over because most intervals have no new
+    /// measurement.
     peer_round_trip: Option<f64>,
     cpu_cores: Option<f64>,
     writes_per_second: Option<f64>,
@@ -46,7 +48,8 @@ impl<'c> Members<'c> {
     /// Lists the members. Fails if none can be reached.
     pub(super) async fn find(cx: &'c Context) -> Result<Self> {
         let listed = match cluster::list_members(&cx.connection(), false).await {
-            // Some versions of etcd list the members for root only. They may still return their status.
+            // Some versions of etcd list the members for root only. They may still return their
+            // status.
             Err(error) if error.kind() == Kind::Refused => {
                 maintenance::status(&cx.connection()).await?;
                 PbMemberListResponse::default()
@@ -72,7 +75,8 @@ impl<'c> Members<'c> {
         &self.survey
     }
 
-    /// Measures all members at once, each for at most `timeout` per step. `interval` is the time since the last call.
+    /// Measures all members at once, each for at most `timeout` per step. `interval` is the time
+    /// since the last call.
     pub(super) async fn observe(&mut self, interval: Duration, timeout: Duration) -> Observation {
         let endpoints = self.endpoints().into_iter();
         let requests: Vec<_> =
@@ -126,8 +130,8 @@ impl<'c> Members<'c> {
         self.connections.entry(name).or_insert_with(connect).clone()
     }
 
-    /// The endpoints to query: one per responding member, plus all other endpoints while any member is unresponsive or has a
-    /// copy.
+    /// The endpoints to query: one per responding member, plus all other endpoints while any member
+    /// is unresponsive or has a copy.
     fn endpoints(&self) -> Vec<Endpoint> {
         let members = self.survey.members.iter();
         let working = members.clone().filter_map(|it| it.endpoint().ok());
@@ -141,7 +145,8 @@ impl<'c> Members<'c> {
         endpoints
     }
 
-    /// The member list from the most up-to-date member, because members may have joined or left since the last interval.
+    /// The member list from the most up-to-date member, because members may have joined or left
+    /// since the last interval.
     fn newest_list(&self, responses: &[Response]) -> PbMemberListResponse {
         let lists = responses.iter().filter_map(|it| {
             let status = it.status.as_ref().ok();

@@ -12,7 +12,8 @@ const MAX_FINDINGS: usize = 6;
 /// The findings to show below the members, worst first.
 pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, String)> {
     let findings = load.findings.iter().filter(|it| it.level > Level::Ok && !it.is_release_note());
-    // Hide the quorum finding while there is a quorum, because the summary line already shows the number of voters.
+    // Hide the quorum finding while there is a quorum, because the summary line already shows the
+    // number of voters.
     let findings = findings.filter(|it| it.check != QUORUM || !load.has_quorum);
     let mut notes: Vec<_> =
         findings.map(|finding| (finding.level, finding.sentence().render(flags))).collect();
@@ -31,7 +32,8 @@ pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, St
     notes
 }
 
-/// Warnings that a document's numbers do not cover all servers, because of unreachable members or copies of members.
+/// Warnings that a document's numbers do not cover all servers, because of unreachable members or
+/// copies of members.
 pub(super) fn warnings(load: &TopOutput) -> Vec<String> {
     let is_uncovered = |it: &&Finding| {
         it.level == Level::Critical || it.level == Level::Unknown && it.member.is_some()

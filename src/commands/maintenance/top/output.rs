@@ -52,8 +52,8 @@ pub struct MemberLoad {
     pub id: String,
     /// Member name; empty if the member has never started.
     pub name: String,
-    /// `leader`, `follower`, `learner`, `down`, or `unknown` if the user may not read the status, or if the member is not reached
-    /// from here.
+    /// `leader`, `follower`, `learner`, `down`, or `unknown` if the user may not read the status,
+    /// or if the member is not reached from here.
     pub role: &'static str,
     /// Why the member does not return its status; null if it does.
     pub problem: Option<String>,

@@ -4,13 +4,14 @@ use std::collections::HashMap;
 
 use super::output::PrefixWrites;
 
-/// At this many prefixes, the rare ones are dropped. A prefix with at least 1 in 2000 writes is always kept.
+/// At this many prefixes, the rare ones are dropped. A prefix with at least 1 in 2000 writes is
+/// always kept.
 const MAX_PREFIXES: usize = 4000;
 /// Prefixes are truncated to this length, because a key can be as long as a whole request.
 const MAX_LENGTH: usize = 256;
 
-/// Tracks the most frequent prefixes with the Misra-Gries algorithm: when there are too many, the median is subtracted from every
-/// count, which drops at least half of them.
+/// Tracks the most frequent prefixes with the Misra-Gries algorithm: when there are too many, the
+/// median is subtracted from every count, which drops at least half of them.
 #[derive(Debug, Default)]
 pub(super) struct PrefixCounts(HashMap<Vec<u8>, Count>);
 
@@ -60,7 +61,8 @@ impl PrefixCounts {
     }
 }
 
-/// The key's prefix of at most `levels` levels, up to and including a `/`. A leading `/` does not count as a level.
+/// The key's prefix of at most `levels` levels, up to and including a `/`. A leading `/` does not
+/// count as a level.
 fn directory(key: &[u8], levels: usize) -> &[u8] {
     let ends = key.iter().enumerate().skip(1).filter(|(_, byte)| **byte == b'/');
     let end = ends.take(levels).last().map(|(index, _)| index + 1);

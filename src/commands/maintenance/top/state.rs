@@ -1,4 +1,5 @@
-//! The view settings that key presses change. Independent of the terminal, so that tests can simulate key presses.
+//! The view settings that key presses change. Independent of the terminal, so that tests can
+//! simulate key presses.
 
 use std::time::Duration;
 

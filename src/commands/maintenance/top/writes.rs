@@ -16,7 +16,8 @@ use super::output::Writes;
 use super::prefixes::PrefixCounts;
 use crate::settings::context::Context;
 
-/// After this many bytes in one interval, the watch stops until the next interval, to limit the load on the cluster.
+/// After this many bytes in one interval, the watch stops until the next interval, to limit the
+/// load on the cluster.
 const MAX_BYTES: u64 = 16 << 20;
 /// Number of prefixes in the output.
 const MAX_LISTED: usize = 20;

@@ -10,8 +10,8 @@ use etcdtool_client::base::mode::Mode;
 use super::values;
 use crate::settings::options::{LeaseArgument, etcdctls_lease_id};
 
-/// Makes a command and its subcommands parse like cobra: flags may be repeated (the last one wins), take any next word as their
-/// value, and `=false` turns a switch off.
+/// Makes a command and its subcommands parse like cobra: flags may be repeated (the last one wins),
+/// take any next word as their value, and `=false` turns a switch off.
 pub fn like_cobra(command: Command, mode: Mode) -> Command {
     command
         .args_override_self(true)
@@ -31,7 +31,8 @@ fn argument(argument: Arg, mode: Mode) -> Arg {
         "lease_or_key" if mode.is_drop_in() => argument
             .value_name("LEASE_ID")
             .value_parser(|text: &str| etcdctls_lease_id(text).map(|_| OsString::from(text))),
-        // etcdctl's TTLs are plain numbers of seconds. Our own TTL arguments have another type, so they keep their parser.
+        // etcdctl's TTLs are plain numbers of seconds. Our own TTL arguments have another type, so
+        // they keep their parser.
         "ttl" if mode.is_drop_in() && is_integer(&argument) => {
             argument.value_parser(integer::parse)
         }

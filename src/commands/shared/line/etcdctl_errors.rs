@@ -1,4 +1,5 @@
-//! Reproduces the errors of etcdctl and its parser, cobra, for a line that clap rejects. They match word for word, for scripts.
+//! Reproduces the errors of etcdctl and its parser, cobra, for a line that clap rejects. They match
+//! word for word, for scripts.
 
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use etcdtool_client::base::golang::integer;
@@ -24,7 +25,8 @@ const NUMBERS: &[(&str, u32, &str)] = &[
 /// Switches with a short form, as cobra names them.
 const SHORT: &[(&str, &str)] =
     &[("--interactive", "-i, --interactive"), ("--listen", "-l, --listen")];
-/// Errors for mutually exclusive arguments. The first entry whose name appears in clap's message is used.
+/// Errors for mutually exclusive arguments. The first entry whose name appears in clap's message is
+/// used.
 const EXCLUSIVE: &[(&str, &str)] = &[
     (
         "RANGE_END",
@@ -111,7 +113,8 @@ pub(super) fn refuses_more_arguments(error: &Error) -> bool {
     too_many_arguments(&command(error)).is_some() || is_counted_by_cobra(error)
 }
 
-/// Whether this is an argument count error that cobra reports itself, with a different exit code than etcdctl's own.
+/// Whether this is an argument count error that cobra reports itself, with a different exit code
+/// than etcdctl's own.
 pub(super) fn is_counted_by_cobra(error: &Error) -> bool {
     let argument = text(error, ContextKind::InvalidArg);
     COUNTED_BY_COBRA.contains(&command(error).as_str())

@@ -1,4 +1,5 @@
-//! Errors of the command line in plain English. They never repeat an argument that may be a value or a password.
+//! Errors of the command line in plain English. They never repeat an argument that may be a value
+//! or a password.
 
 use std::ffi::OsString;
 
@@ -10,7 +11,8 @@ use super::{etcdctl_code, lossy};
 
 /// The longest argument that an error may quote. Longer ones are probably a key or a token.
 const MAX_LENGTH: usize = 40;
-/// Commands whose arguments include values or passwords, so an apparent unknown flag may be part of a secret.
+/// Commands whose arguments include values or passwords, so an apparent unknown flag may be part of
+/// a secret.
 const WITH_SECRETS: &[&str] = &["put", "elect", "user add", "user passwd"];
 
 /// Converts a clap error, and adds the usage line as its hint.
@@ -68,7 +70,8 @@ pub fn may_be_secret(error: &clap::Error) -> bool {
     WITH_SECRETS.contains(&command(error).as_str())
 }
 
-/// Whether `flag` looks like one of our long flags, a few lowercase words, and so is unlikely to be a password.
+/// Whether `flag` looks like one of our long flags, a few lowercase words, and so is unlikely to be
+/// a password.
 fn is_in_words(flag: &str) -> bool {
     let is_word = |word: &str| {
         (1..=12).contains(&word.len()) && word.bytes().all(|it| it.is_ascii_lowercase())

@@ -1,5 +1,6 @@
-//! Parses lines with clap as etcdctl's parser, cobra, would parse them: the command line, the requests of `txn`, and the lines
-//! of `watch -i`. Errors exist in plain English and in etcdctl's words.
+//! Parses lines with clap as etcdctl's parser, cobra, would parse them: the command line, the
+//! requests of `txn`, and the lines of `watch -i`. Errors exist in plain English and in etcdctl's
+//! words.
 
 mod cobra;
 mod etcdctl_errors;
@@ -48,7 +49,8 @@ pub fn read_line<T: CommandFactory + FromArgMatches>(
     }
 }
 
-/// Whether the error is about an extra argument that the drop-in must ignore, as most etcdctl commands do.
+/// Whether the error is about an extra argument that the drop-in must ignore, as most etcdctl
+/// commands do.
 pub fn is_superfluous(error: &clap::Error, mode: Mode) -> bool {
     if mode.is_native() || error.kind() != ErrorKind::UnknownArgument {
         return false;
@@ -67,7 +69,8 @@ pub fn ignoring(grammar: Grammar) -> Grammar {
     let last = grammar.get_positionals().find(|arg| arg.is_last_set());
     match last.map(|last| (last.get_id().clone(), last.is_required_set())) {
         None => grammar.arg(words),
-        // Insert the ignored words before the `--` argument, because the words after the separator must still be parsed.
+        // Insert the ignored words before the `--` argument, because the words after the separator
+        // must still be parsed.
         Some((last, false)) => {
             grammar.arg(words.index(position)).mut_arg(last, |last| last.index(position + 1))
         }
@@ -75,7 +78,8 @@ pub fn ignoring(grammar: Grammar) -> Grammar {
     }
 }
 
-/// After an argument conflict, finds a switch that `=false` turns off, so that the caller can remove it and parse again.
+/// After an argument conflict, finds a switch that `=false` turns off, so that the caller can
+/// remove it and parse again.
 pub fn turned_off(error: &clap::Error, words: &[OsString]) -> Option<usize> {
     if error.kind() != ErrorKind::ArgumentConflict {
         return None;
@@ -93,7 +97,8 @@ pub fn turned_off(error: &clap::Error, words: &[OsString]) -> Option<usize> {
     same.next().map(|(first, _)| first.min(position))
 }
 
-/// etcdctl's message and exit code for an invalid request in a transaction; `None` if etcdctl reports the whole line as invalid.
+/// etcdctl's message and exit code for an invalid request in a transaction; `None` if etcdctl
+/// reports the whole line as invalid.
 pub fn request_error(error: &clap::Error, words: &[OsString]) -> Option<(String, u8)> {
     let words = lossy(words);
     let code = etcdctl_code(error, &words);

@@ -2,8 +2,8 @@
 
 const TABLE: &str = include_str!("suggestions.txt");
 
-/// The hint for an unknown subcommand or flag of `command`, which is empty at the top level. Hints for top-level flags apply to
-/// every command.
+/// The hint for an unknown subcommand or flag of `command`, which is empty at the top level. Hints
+/// for top-level flags apply to every command.
 pub fn suggestion(command: &str, word: &str) -> Option<&'static str> {
     let word = word.to_lowercase();
     let mut rows = rows();

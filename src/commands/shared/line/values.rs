@@ -1,7 +1,7 @@
 //! Values that begin with a dash and cannot be flags: a PEM file, a YAML list, a negative number.
 //!
-//! clap takes each word with a dash for a flag unless `--` precedes it. So such a value is marked before clap reads the
-//! line, and the grammar's parsers remove the mark.
+//! clap takes each word with a dash for a flag unless `--` precedes it. So such a value is marked
+//! before clap reads the line, and the grammar's parsers remove the mark.
 
 use std::any::TypeId;
 use std::ffi::OsString;
@@ -15,10 +15,12 @@ use secrecy::SecretString;
 
 use crate::settings::options::{bytes_of, os_string};
 
-/// The prefix that marks a value. A transaction's word that already begins with it is marked too, so that it survives unmarking.
+/// The prefix that marks a value. A transaction's word that already begins with it is marked too,
+/// so that it survives unmarking.
 const MARK: &str = "\0";
 
-/// Marks the values that begin with a dash. The drop-in does not mark them, because etcdctl rejects them.
+/// Marks the values that begin with a dash. The drop-in does not mark them, because etcdctl rejects
+/// them.
 pub fn mark(words: &mut [OsString], mode: Mode) {
     let mut has_flags = mode.is_native();
     let mut is_after_flag = false;
@@ -35,7 +37,8 @@ pub fn mark(words: &mut [OsString], mode: Mode) {
     }
 }
 
-/// Whether a word that begins with a dash is a value. A number after a flag is excluded, because it may belong to that flag.
+/// Whether a word that begins with a dash is a value. A number after a flag is excluded, because it
+/// may belong to that flag.
 fn is_value(word: &str, is_after_flag: bool) -> bool {
     let is_number = word.parse().is_ok_and(f64::is_finite) && word != "-0";
     word != "-" && !begins_as_flag(word) || is_number && !is_after_flag
@@ -51,8 +54,8 @@ fn begins_as_flag(word: &str) -> bool {
     })
 }
 
-/// Gives a text, path, secret or pattern argument a parser that removes the mark. This replaces the existing parser, so an
-/// argument whose parser validates something needs a type of its own.
+/// Gives a text, path, secret or pattern argument a parser that removes the mark. This replaces the
+/// existing parser, so an argument whose parser validates something needs a type of its own.
 pub(super) fn unmarking(argument: Arg) -> Arg {
     let kind = argument.get_value_parser().type_id();
     let words = OsStringValueParser::new();
@@ -78,7 +81,8 @@ pub(super) fn unmarking(argument: Arg) -> Arg {
     }
 }
 
-/// Parses RANGE_END. Rejects several flags in one word, such as "--prefix --keys-only", which would give an empty range.
+/// Parses RANGE_END. Rejects several flags in one word, such as "--prefix --keys-only", which would
+/// give an empty range.
 fn range_end(word: OsString) -> Result<OsString, String> {
     let text = word.to_string_lossy();
     let first = unmarked_text(&text).split_whitespace().next();

@@ -76,8 +76,8 @@ impl Watches<'_> {
             format!("revision {next} was compacted, the oldest one is {oldest}")
         };
         let restart = if self.is_tracked() {
-            // Suggest a new file, because --rev has no effect with an existing one. Old members lose part of the oldest revision,
-            // so skip that revision if it is the one that failed.
+            // Suggest a new file, because --rev has no effect with an existing one. Old members
+            // lose part of the oldest revision, so skip that revision if it is the one that failed.
             let first = if oldest == next { oldest + 1 } else { oldest };
             format!("start with another cursor file and --rev {first}")
         } else {

@@ -38,7 +38,8 @@ use crate::settings::context::Context;
 
 /// Minimum time between two saves of the cursor.
 const SAVE_INTERVAL: Duration = Duration::from_millis(100);
-/// The minimum time that `--timeout` leaves after a resync, so that the watch restarts and the next prefix gets its turn.
+/// The minimum time that `--timeout` leaves after a resync, so that the watch restarts and the next
+/// prefix gets its turn.
 const AFTER_RESYNC: Duration = Duration::from_secs(1);
 
 pub(crate) struct Watches<'a> {
@@ -57,7 +58,8 @@ pub(crate) struct Watches<'a> {
     pub(super) filter: KeyFilter,
     /// Whether this filter or the server leaves out events, which rules out `--resync`.
     pub(super) is_filtered: bool,
-    /// With `--debounce`, the events that wait for the command. All watches use the first queue then.
+    /// With `--debounce`, the events that wait for the command. All watches use the first queue
+    /// then.
     pub(super) burst: Option<Burst>,
     /// The end of `--timeout`.
     pub(super) deadline: Deadline,
@@ -170,8 +172,9 @@ impl<'a> Watches<'a> {
         self.watcher.is_idle() && self.commands.is_empty()
     }
 
-    /// Runs the watches until they end or time out. The inner error is a watch that has ended, after which the caller still
-    /// closes the output's document. The outer error aborts the output.
+    /// Runs the watches until they end or time out. The inner error is a watch that has ended,
+    /// after which the caller still closes the output's document. The outer error aborts the
+    /// output.
     async fn run_to_end(&mut self) -> Result<Result<Outcome>> {
         match self.run_until(self.deadline).await? {
             Some(end) => Ok(self.outcome(end)),
@@ -183,11 +186,12 @@ impl<'a> Watches<'a> {
     async fn run_until(&mut self, mut deadline: Deadline) -> Result<Option<End>> {
         let mut extensions = 0..self.watches.len();
         loop {
-            // Ignore the deadline during a resync, because an interruption would kill its command and the next run would repeat
-            // the resync.
+            // Ignore the deadline during a resync, because an interruption would kill its command
+            // and the next run would repeat the resync.
             let is_resync = self.commands.is_empty() && !self.missing.is_empty();
             let step = tokio::select! {
-                // Check the deadline first, because during a flood of events the next step is always ready.
+                // Check the deadline first, because during a flood of events the next step is
+                // always ready.
                 biased;
                 () = deadline.over(), if !is_resync => return Ok(None),
                 step = self.step() => step?,
@@ -221,7 +225,8 @@ impl<'a> Watches<'a> {
         if std::mem::take(&mut self.is_buffered) { self.show.flush() } else { Ok(()) }
     }
 
-    /// Saves the cursors. Flushes the output first, so that a cursor is never ahead of the printed events.
+    /// Saves the cursors. Flushes the output first, so that a cursor is never ahead of the printed
+    /// events.
     fn save(&mut self) -> Result<()> {
         self.flush()?;
         for tracker in &mut self.trackers {
@@ -255,13 +260,14 @@ impl<'a> Watches<'a> {
                 Err(error) => self.fail(error).await,
             },
             () = sleep(time_left.unwrap_or_default()), if time_left.is_some() => Ok(None),
-            // Flush only when nothing else is ready, so that a flood of events is written in large chunks.
+            // Flush only when nothing else is ready, so that a flood of events is written in large
+            // chunks.
             () = ready(()), if self.is_buffered => self.flush().map(|()| None),
         }
     }
 
-    /// Fails with the watcher's error. Runs the command for the collected events first, because the error suggests resuming after
-    /// them.
+    /// Fails with the watcher's error. Runs the command for the collected events first, because the
+    /// error suggests resuming after them.
     async fn fail(&mut self, error: Error) -> Result<Option<End>> {
         self.flush()?;
         if self.has_burst() {
@@ -285,7 +291,8 @@ impl<'a> Watches<'a> {
         let Some(watch) = self.watches.get_mut(number) else {
             return Ok(None);
         };
-        // Split the message by revision, so that the cursor can advance and --timeout can stop after each revision's commands.
+        // Split the message by revision, so that the cursor can advance and --timeout can stop
+        // after each revision's commands.
         if ends_between_revisions && !watch.command.is_empty() {
             watch.waiting.add(message.by_revision());
         } else {
@@ -294,7 +301,8 @@ impl<'a> Watches<'a> {
         self.show_waiting(number)
     }
 
-    /// Shows a watch's waiting messages. Stops when its command starts or a resync is due, because a resync runs commands too.
+    /// Shows a watch's waiting messages. Stops when its command starts or a resync is due, because
+    /// a resync runs commands too.
     fn show_waiting(&mut self, number: WatchNumber) -> Result<Option<End>> {
         while self.missing.is_empty()
             && self.stopper.borrow().is_none()

@@ -1,4 +1,5 @@
-//! The messages that wait for a command. Several prefixes can share a queue, and their oldest event comes first.
+//! The messages that wait for a command. Several prefixes can share a queue, and their oldest event
+//! comes first.
 
 use std::collections::VecDeque;
 
@@ -21,12 +22,14 @@ struct Part {
 }
 
 impl Queue {
-    /// Counts whole messages, because one busy prefix would otherwise keep the other prefixes from being read.
+    /// Counts whole messages, because one busy prefix would otherwise keep the other prefixes from
+    /// being read.
     pub(super) fn is_full(&self) -> bool {
         self.messages >= MAX_WAITING
     }
 
-    /// Adds the parts of one message. A part goes before the newer events of other watches, but stays behind its own watch.
+    /// Adds the parts of one message. A part goes before the newer events of other watches, but
+    /// stays behind its own watch.
     pub(super) fn add(&mut self, parts: impl IntoIterator<Item = Message>) {
         let mut parts = parts.into_iter().peekable();
         while let Some(message) = parts.next() {

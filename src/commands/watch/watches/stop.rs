@@ -1,4 +1,5 @@
-//! The end of a watch after a signal. A running command gets the same grace period as the command of `lock`.
+//! The end of a watch after a signal. A running command gets the same grace period as the command
+//! of `lock`.
 
 use std::pin::pin;
 use std::thread;
@@ -16,14 +17,15 @@ use tokio::time::{sleep, timeout};
 use super::Watches;
 use crate::commands::next_signal;
 
-/// How long the watch may take to notice a signal, and again to save its cursor after its command has ended.
+/// How long the watch may take to notice a signal, and again to save its cursor after its command
+/// has ended.
 const REACTION_TIME: Duration = Duration::from_secs(3);
 /// Longer than the grace period of a command, together with the time for killing it.
 const MAX_COMMAND_TIME: Duration = Duration::from_secs(15);
 
 impl Watches<'_> {
-    /// Runs until a watch or a command ends, or until the deadline. Handles signals only if there is a command to stop, a cursor
-    /// to save or an output document to close.
+    /// Runs until a watch or a command ends, or until the deadline. Handles signals only if there
+    /// is a command to stop, a cursor to save or an output document to close.
     pub(in crate::commands::watch) async fn run(mut self) -> Result<Outcome> {
         self.watcher.follow_progress();
         self.watcher.expect_proxy(ProxyHandling::Warn);
@@ -43,8 +45,8 @@ impl Watches<'_> {
         self.watches.iter().any(|watch| !watch.command.is_empty())
     }
 
-    /// Ends the process after a signal if the main thread is blocked in a write that nobody reads. The watchdog stops
-    /// when the returned sender is dropped.
+    /// Ends the process after a signal if the main thread is blocked in a write that nobody reads.
+    /// The watchdog stops when the returned sender is dropped.
     pub(in crate::commands::watch) fn start_watchdog(&self) -> oneshot::Sender<()> {
         let (alive, stopped) = oneshot::channel::<()>();
         let stopper = self.stopper.clone();
@@ -79,7 +81,8 @@ impl Watches<'_> {
             ended = &mut running => return ended,
         };
         stopper.send_replace(Some(signal));
-        // Keep the watch running while it has a command, because dropping a resync would kill that command.
+        // Keep the watch running while it has a command, because dropping a resync would kill that
+        // command.
         if !stopper.is_closed() {
             tokio::select! {
                 biased;
@@ -90,8 +93,8 @@ impl Watches<'_> {
         Ok(Ok(Outcome::exit_code(signal.exit_code())))
     }
 
-    /// Stops the commands that are still running, with `signal` unless they have got one before. The cursors move only past the
-    /// events whose command succeeds.
+    /// Stops the commands that are still running, with `signal` unless they have got one before.
+    /// The cursors move only past the events whose command succeeds.
     pub(in crate::commands::watch) async fn stop_commands(&mut self, signal: Signal) {
         self.stopper.send_modify(|sent| *sent = sent.or(Some(signal)));
         while let Some(finished) = self.commands.next().await {

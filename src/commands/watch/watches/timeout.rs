@@ -14,15 +14,17 @@ use crate::output::go_duration;
 
 /// The minimum timeout for the final check of the member, even if `--timeout` is shorter.
 const MIN_CHECK: Duration = Duration::from_secs(1);
-/// How long each round waits for more events after the final check. etcd sends past events every 100 ms.
+/// How long each round waits for more events after the final check. etcd sends past events every
+/// 100 ms.
 const ROUND: Duration = Duration::from_millis(250);
 
 impl Watches<'_> {
-    /// Takes the last events, and runs the command for all events that were shown. The two errors are as for
-    /// [`Watches::run_to_end`].
+    /// Takes the last events, and runs the command for all events that were shown. The two errors
+    /// are as for [`Watches::run_to_end`].
     pub(super) async fn end_at_timeout(&mut self) -> Result<Result<Outcome>> {
         self.flush()?;
-        // Without this check, the silence of a dead or lagging member would look like a time without changes.
+        // Without this check, the silence of a dead or lagging member would look like a time
+        // without changes.
         let limit = self.deadline.allowed().max(MIN_CHECK).min(self.cx.command_timeout());
         let current = self.watcher.current_revision(limit).await;
         let is_behind = match current {
@@ -66,8 +68,9 @@ impl Watches<'_> {
         Ok(Ok(Outcome::DONE))
     }
 
-    /// Keeps watching briefly, so that the events up to the revision `current` can arrive. Returns `Break` if the watch has ended
-    /// meanwhile, and otherwise whether some of those events are still missing.
+    /// Keeps watching briefly, so that the events up to the revision `current` can arrive. Returns
+    /// `Break` if the watch has ended meanwhile, and otherwise whether some of those events are
+    /// still missing.
     async fn catch_up(&mut self, current: i64) -> Result<ControlFlow<End, bool>> {
         let (limit, mut is_first) = (Deadline::after(self.cx.command_timeout()), true);
         loop {
@@ -77,9 +80,11 @@ impl Watches<'_> {
                 return Ok(ControlFlow::Break(end));
             }
             let has_received = self.oldest_received.is_some_and(|it| it <= current);
-            // Without a progress notification, assume that the watch is behind as long as rounds keep receiving old events.
+            // Without a progress notification, assume that the watch is behind as long as rounds
+            // keep receiving old events.
             let is_behind = self.watcher.is_behind(current).unwrap_or(has_received);
-            // A member can need seconds for its first events. Wait for them, or repeated short runs would never get any.
+            // A member can need seconds for its first events. Wait for them, or repeated short runs
+            // would never get any.
             let is_stalled = !has_received && self.commands.is_empty() && !self.has_burst();
             let goes_on = std::mem::take(&mut is_first) || is_stalled;
             if !is_behind || !goes_on || limit.left() == Some(Duration::ZERO) {
@@ -88,8 +93,8 @@ impl Watches<'_> {
         }
     }
 
-    /// Moves the cursors past revisions without events, so that the next run is not affected if they are compacted. Call this
-    /// only after handling every message from the watcher.
+    /// Moves the cursors past revisions without events, so that the next run is not affected if
+    /// they are compacted. Call this only after handling every message from the watcher.
     fn advance_cursors(&mut self) {
         for (number, tracker) in self.trackers.iter_mut().enumerate() {
             if let Some(next) = self.watcher.next_revision(number) {
@@ -98,7 +103,8 @@ impl Watches<'_> {
         }
     }
 
-    /// How long a resync waits for a member. It is not interrupted, so with `--timeout` it must give up by itself.
+    /// How long a resync waits for a member. It is not interrupted, so with `--timeout` it must
+    /// give up by itself.
     pub(super) fn resync_policy(&self) -> RetryPolicy {
         match (self.retry_policy, self.deadline.left()) {
             (RetryPolicy::Native { give_up_after }, Some(left)) => {

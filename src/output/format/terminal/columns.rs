@@ -1,4 +1,5 @@
-//! Chooses the columns of a table on a terminal: their order, their widths, and which of them are hidden.
+//! Chooses the columns of a table on a terminal: their order, their widths, and which of them are
+//! hidden.
 
 use unicode_width::UnicodeWidthStr;
 
@@ -31,7 +32,8 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    /// Fits the table into `width`. If even its essential columns are wider, its rows are wider than the terminal.
+    /// Fits the table into `width`. If even its essential columns are wider, its rows are wider
+    /// than the terminal.
     pub(super) fn choose(table: &Table, more: MoreRows, width: Option<usize>) -> Self {
         let header = table.terminal_header();
         let mut all = Vec::new();
@@ -60,8 +62,8 @@ impl Columns {
     }
 }
 
-/// The indexes of all columns from left to right. A member's name comes first, and a value last, where it can use the rest of
-/// the line.
+/// The indexes of all columns from left to right. A member's name comes first, and a value last,
+/// where it can use the rest of the line.
 fn order(table: &Table, header: &[&str]) -> Vec<usize> {
     let mut indexes: Vec<usize> = (0..header.len()).collect();
     indexes.sort_by_key(|index| {
@@ -79,7 +81,8 @@ fn is_empty(table: &Table, index: usize) -> bool {
     table.column(index).all(|cell| cell.shown().is_empty())
 }
 
-/// Whether a column is left out at any width, because it is empty, and is optional or only holds errors.
+/// Whether a column is left out at any width, because it is empty, and is optional or only holds
+/// errors.
 fn is_left_out(table: &Table, index: usize, more: MoreRows) -> bool {
     let heading = table.header.get(index).copied().unwrap_or_default();
     let is_optional = table.optional.contains(&heading) && more == MoreRows::None;
@@ -161,7 +164,8 @@ fn fit(table: &Table, all: &[Column], more: MoreRows, width: usize) -> Vec<Colum
     shown
 }
 
-/// Removes empty columns and then the details, until the others fit without wrapping or cutting anything.
+/// Removes empty columns and then the details, until the others fit without wrapping or cutting
+/// anything.
 fn without_details(table: &Table, all: &[Column], more: MoreRows, width: usize) -> Vec<Column> {
     let indexes = all.iter().map(|column| column.index);
     // While more rows can follow, an empty column may still get content.
@@ -177,7 +181,8 @@ fn without_details(table: &Table, all: &[Column], more: MoreRows, width: usize) 
     kept
 }
 
-/// The columns that are hidden if the others do not fit otherwise: the expendable ones, and then those with commands.
+/// The columns that are hidden if the others do not fit otherwise: the expendable ones, and then
+/// those with commands.
 fn hiding_order(table: &Table, all: &[Column]) -> Vec<usize> {
     let mut order: Vec<usize> = table.indexes_of(&table.expendable).collect();
     for column in all {
@@ -193,7 +198,8 @@ fn total_width(columns: &[Column]) -> usize {
     widths.saturating_sub(GAP)
 }
 
-/// Whether at least two thirds of the column are numbers. A failure, such as `unknown` for a dead member, does not count.
+/// Whether at least two thirds of the column are numbers. A failure, such as `unknown` for a dead
+/// member, does not count.
 fn is_numeric(table: &Table, index: usize) -> bool {
     let filled =
         table.column(index).filter(|cell| !cell.shown().is_empty() && cell.tone != Tone::Bad);

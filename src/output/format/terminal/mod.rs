@@ -1,5 +1,5 @@
-//! Draws a table for a person: without borders, and within the terminal's width. Whatever is hidden or cut for that is
-//! announced on stderr.
+//! Draws a table for a person: without borders, and within the terminal's width. Whatever is hidden
+//! or cut for that is announced on stderr.
 
 mod columns;
 mod losses;
@@ -111,7 +111,8 @@ impl TerminalTable {
         Ok(())
     }
 
-    /// The lines of a row, followed by the essential cells of hidden columns. Keeps the row's errors for the end.
+    /// The lines of a row, followed by the essential cells of hidden columns. Keeps the row's
+    /// errors for the end.
     fn row(&mut self, row: &[Cell]) -> Vec<String> {
         let mut lines = self.lines(row);
         for &index in &self.columns.hidden {
@@ -145,7 +146,8 @@ impl TerminalTable {
         texts.find(|text| !text.is_empty()).unwrap_or_default()
     }
 
-    /// The lines of a row's visible cells. A cell that is wider than its column moves the rest of its line to the right.
+    /// The lines of a row's visible cells. A cell that is wider than its column moves the rest of
+    /// its line to the right.
     fn lines(&mut self, row: &[Cell]) -> Vec<String> {
         // Each line with its width, which differs from its length if it has colours.
         let mut lines: Vec<(String, usize)> = Vec::new();
@@ -202,7 +204,8 @@ fn sort_members(table: &mut Table) {
     }
 }
 
-/// The short form of a value that is binary or wider than `room`; `None` if the cell is shown whole.
+/// The short form of a value that is binary or wider than `room`; `None` if the cell is shown
+/// whole.
 fn shortened(cell: &Cell, room: usize, style: TableStyle) -> Option<String> {
     let room = if room < MIN_VALUE { PREFERRED_VALUE } else { room };
     match cell.kind {

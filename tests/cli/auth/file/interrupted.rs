@@ -44,7 +44,8 @@ fn access_that_the_file_keeps_exists_after_each_request() {
                 for key in ["k1", "x", "y"] {
                     results.push(alice.get(key, None).await.map(drop));
                 }
-                // A frame that is no response can pass during a change, which etcd reports with another error.
+                // A frame that is no response can pass during a change, which etcd reports with
+                // another error.
                 let mut errors = results.into_iter().filter_map(Result::err);
                 !errors.any(|it| it.to_string().contains("permission denied"))
             });
@@ -85,8 +86,8 @@ fn second_run_completes_after_an_interruption() {
     let state = || ["auth export", "role list"].map(|line| setup.stdout(line));
     let expected = state();
     assert!(requests > 15, "{requests}");
-    // The simulation tries every request. Here the run ends while bob has a random password, while only a temporary role
-    // has a permission, and before the check of the result.
+    // The simulation tries every request. Here the run ends while bob has a random password, while
+    // only a temporary role has a permission, and before the check of the result.
     let mut temporary_roles = String::new();
     for made in [6, 14, requests] {
         let (last, member) = (reset() + made, endpoint.clone());

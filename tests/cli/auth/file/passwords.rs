@@ -71,7 +71,8 @@ fn passwords_move_through_a_private_file_and_the_empty_one_never_works() {
         let new = Setup::new(&version, 1, &[]).with_auth();
         let (endpoint, results) = (new.cluster.endpoints[0].clone(), Arc::default());
         let seen: Arc<Mutex<Vec<bool>>> = Arc::clone(&results);
-        // The proxy keeps each response meanwhile, so that every state between two requests is tried.
+        // The proxy keeps each response meanwhile, so that every state between two requests is
+        // tried.
         let proxy = Proxy::filtering(&new.cluster.endpoints[0], move |_, _| {
             let works = block_on(log_in(&endpoint, "alice", "")).is_some();
             seen.lock().unwrap().push(works);

@@ -8,8 +8,9 @@ use crate::support::{
     in_parallel, newest, offline_line, run, tool, tool_as, versions, words,
 };
 
-/// Adds and deletes a role in a loop while `work` runs. Each change makes etcd refuse the calls in progress. The pause between
-/// two changes is `calls` times as long as a change, so that other calls can succeed also on a busy machine.
+/// Adds and deletes a role in a loop while `work` runs. Each change makes etcd refuse the calls in
+/// progress. The pause between two changes is `calls` times as long as a change, so that other
+/// calls can succeed also on a busy machine.
 fn while_roles_change(server: &Cluster, calls: u32, work: impl FnOnce()) {
     let connection = connections(server, 1).remove(0);
     let is_done = AtomicBool::new(false);

@@ -66,7 +66,8 @@ fn data(srv: &Srv) -> Vec<u8> {
     data
 }
 
-/// A response (RFC 1035, 4.1): the header, the question, and the records, each with a pointer to the name in the question.
+/// A response (RFC 1035, 4.1): the header, the question, and the records, each with a pointer to
+/// the name in the question.
 fn answer(question: &[u8], zone: &HashMap<Vec<u8>, Vec<Vec<u8>>>) -> Vec<u8> {
     let end = 12 + question[12..].iter().position(|&byte| byte == 0).unwrap() + 1;
     let known = zone.get(&question[12..end].to_ascii_lowercase());

@@ -1,5 +1,5 @@
-//! `--via kube://`. kubectl, the API server and the members are real. The pods are objects without containers, and
-//! [`kubelet`] forwards their ports to the members on loopback.
+//! `--via kube://`. kubectl, the API server and the members are real. The pods are objects without
+//! containers, and [`kubelet`] forwards their ports to the members on loopback.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;

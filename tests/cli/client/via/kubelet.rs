@@ -1,4 +1,5 @@
-//! A stand-in for the port forwarding of a kubelet. The API server passes the SPDY frames of kubectl to it.
+//! A stand-in for the port forwarding of a kubelet. The API server passes the SPDY frames of
+//! kubectl to it.
 
 use std::collections::HashMap;
 use std::io;
@@ -59,7 +60,8 @@ fn dictionary(kubectl: &Path) -> Vec<u8> {
     program[start..start + 1423].to_vec()
 }
 
-/// Serves one `kubectl port-forward`. For each socket, kubectl opens a stream for errors and then one for data.
+/// Serves one `kubectl port-forward`. For each socket, kubectl opens a stream for errors and then
+/// one for data.
 async fn serve(
     socket: TcpStream,
     tls: TlsAcceptor,

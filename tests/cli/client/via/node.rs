@@ -1,7 +1,7 @@
 //! `config import-kube --via ssh://`, on a node whose keys only sudo reads.
 //!
-//! sshd is real, and has namespaces of its own for mounts and processes. sudo is a stand-in, which gets its permissions from a user
-//! namespace.
+//! sshd is real, and has namespaces of its own for mounts and processes. sudo is a stand-in, which
+//! gets its permissions from a user namespace.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;

@@ -9,7 +9,8 @@ use super::processes_with;
 use super::ssh::{Site, append};
 use crate::support::{Program, Running, Terminal, lines, signal, stderr_of, wait_for, words};
 
-/// Adds the host `relayed`, whose connection passes through `cat` after these commands have succeeded.
+/// Adds the host `relayed`, whose connection passes through `cat` after these commands have
+/// succeeded.
 fn add_relay(site: &Site, commands: &str) {
     let (config, relay) = (site.bastion.file("config"), site.bastion.file("relay"));
     let script = format!(

@@ -1,4 +1,5 @@
-//! What `member add`, `remove`, `update` and `promote` have in common: the check of the quorum, and the formats.
+//! What `member add`, `remove`, `update` and `promote` have in common: the check of the quorum, and
+//! the formats.
 
 use rustix::process::Signal;
 

@@ -1,4 +1,5 @@
-//! `member replace --data-dir`: refusals, interruptions, and settings that are flags. The runbooks have the usual course.
+//! `member replace --data-dir`: refusals, interruptions, and settings that are flags. The runbooks
+//! have the usual course.
 
 use std::fs;
 

@@ -316,7 +316,8 @@ fn running_member_is_not_replaced() {
     assert!(folder.names().is_empty());
 }
 
-/// Under load, the leader syncs other entries before it finishes the removal, which the follower has confirmed by then.
+/// Under load, the leader syncs other entries before it finishes the removal, which the follower
+/// has confirmed by then.
 #[test]
 #[ignore = "slow: faults and timeouts"]
 fn slow_leader_does_not_drop_the_new_member() {

@@ -18,7 +18,8 @@ fn write(server: &Cluster, prefix: &str) {
     write_keys(server, keys, &[b'v'; 4000]);
 }
 
-/// Adds one to the count of the whole range. `breaks_off`: the first response ends after some of its keys.
+/// Adds one to the count of the whole range. `breaks_off`: the first response ends after some of
+/// its keys.
 fn counting_one_more(server: &Cluster, breaks_off: bool) -> Proxy {
     let breaks_off = Arc::new(AtomicBool::new(breaks_off));
     Proxy::filtering(&server.endpoints[0], move |chunk, before| {

@@ -10,7 +10,8 @@ use crate::support::{
 };
 
 static SERVERS: Servers = Servers::new();
-/// Separate servers, because writes of other tests would change the revision in the compared output.
+/// Separate servers, because writes of other tests would change the revision in the compared
+/// output.
 static SAME: Servers = Servers::new();
 static CUT: Servers = Servers::new();
 

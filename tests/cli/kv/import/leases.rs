@@ -28,7 +28,8 @@ fn leases_new_grants_one_lease_per_lease_in_the_file() {
         assert_eq!(left.json()["granted_ttl"], 600, "{left}");
     }
 
-    // New leases differ on each import, so leased keys are never equal. The dry run counts like the import.
+    // New leases differ on each import, so leased keys are never equal. The dry run counts like the
+    // import.
     let flags = "--leases new --lease-ttl 600 --skip-equal -o json";
     let dry_run = import_text(server, &text, &format!("{flags} --dry-run")).expect(0);
     assert_eq!(["new", "changed", "equal"].map(|name| count(&dry_run, name)), [0, 3, 1]);

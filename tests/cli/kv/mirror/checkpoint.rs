@@ -57,7 +57,8 @@ fn mirror_deletes_only_keys_that_it_has_written() {
     assert!(finished.stderr_text().contains("2 keys exist only at the destination"), "{finished}");
 }
 
-/// The checkpoint can be in the middle of a revision; the keys that were written count as the mirror's own.
+/// The checkpoint can be in the middle of a revision; the keys that were written count as the
+/// mirror's own.
 #[test]
 fn mirror_deletes_keys_of_a_revision_that_was_copied_in_part() {
     let (source, destination) = (cluster(), cluster());

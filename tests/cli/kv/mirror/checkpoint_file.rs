@@ -108,8 +108,8 @@ fn checkpoint_file_of_another_mirror_is_refused() {
     tool(&source, nowhere).run().expect(2);
 }
 
-/// The user at the destination needs permission only for the copied keys. It cannot write other keys, also not on old
-/// versions, which don't check the permissions of nested transactions.
+/// The user at the destination needs permission only for the copied keys. It cannot write other
+/// keys, also not on old versions, which don't check the permissions of nested transactions.
 #[test]
 fn mirror_with_a_checkpoint_file_needs_permission_only_for_the_copies() {
     let source = Member::start(&newest(), &[]);

@@ -81,7 +81,8 @@ fn metrics_show_counts_lag_and_reconnects() {
     }
 }
 
-/// Progress notifications move the checkpoint, so a compaction of other keys' revisions causes no gap.
+/// Progress notifications move the checkpoint, so a compaction of other keys' revisions causes no
+/// gap.
 #[test]
 fn checkpoint_moves_on_while_no_mirrored_key_changes() {
     let destination = cluster();

@@ -12,7 +12,8 @@ use crate::support::{
     Action, Cluster, Member, Proxy, Running, newest, run, signal, tool, versions, wait_for, words,
 };
 
-/// Kills the mirror and the members of both clusters. The transactions are larger than the destination accepts.
+/// Kills the mirror and the members of both clusters. The transactions are larger than the
+/// destination accepts.
 #[test]
 #[ignore = "slow: faults and timeouts"]
 fn mirror_loses_and_repeats_nothing_after_crashes() {
@@ -24,7 +25,8 @@ fn mirror_loses_and_repeats_nothing_after_crashes() {
     let start = |source: &Member, destination: &Member| {
         Running::start(source.tool(["mirror", "--prefix", "k/", &destination.url]))
     };
-    // The mirror starts before the first write, so that it follows every change and the keys' versions are equal.
+    // The mirror starts before the first write, so that it follows every change and the keys'
+    // versions are equal.
     let mut mirror = start(&source, &destination);
     wait_for("the checkpoint", || {
         let words = ["get", "__etcdtool/mirror/", "--prefix", "--print-value-only"];

@@ -46,7 +46,8 @@ pub(super) fn lock(model: &mut Model, prefix: &[u8]) -> Vec<u8> {
     key
 }
 
-/// Runs the command while the lock is written again and again, so that the revisions of both clients alternate.
+/// Runs the command while the lock is written again and again, so that the revisions of both
+/// clients alternate.
 pub(super) fn during(model: &Model, lock: &[u8], command: impl FnOnce() -> Finished) -> Finished {
     let goes_on = AtomicBool::new(true);
     std::thread::scope(|scope| {
@@ -57,7 +58,8 @@ pub(super) fn during(model: &Model, lock: &[u8], command: impl FnOnce() -> Finis
     })
 }
 
-/// Changes some of these keys and a new one, each at most once: to a value that no key has had, or by a deletion.
+/// Changes some of these keys and a new one, each at most once: to a value that no key has had, or
+/// by a deletion.
 pub(super) fn change(model: &mut Model, prefix: &[u8], mut keys: Vec<Vec<u8>>) {
     let (lease, unique) = (writes::lease(model), model.random.u64(..).to_string());
     model.random.shuffle(&mut keys);

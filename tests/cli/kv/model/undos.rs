@@ -1,4 +1,5 @@
-//! Steps with an undo: it takes back only the writes of its command, and only of keys that are unchanged since.
+//! Steps with an undo: it takes back only the writes of its command, and only of keys that are
+//! unchanged since.
 
 use super::data::{FILTERS, State, below, differing};
 use super::{Model, other_client, writes};
@@ -64,7 +65,8 @@ fn printed_undo(finished: &Finished) -> String {
     command.lines().next().unwrap().to_owned()
 }
 
-/// Lets the other client work, and then runs the undo of the command that has changed the state `before`.
+/// Lets the other client work, and then runs the undo of the command that has changed the state
+/// `before`.
 fn undo(model: &mut Model, prefix: &[u8], before: &State, command: &str) {
     let after = model.now.clone();
     let written: Vec<_> = differing(before, &after).into_iter().cloned().collect();

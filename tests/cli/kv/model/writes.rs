@@ -1,4 +1,5 @@
-//! Steps that write keys. A dry run says what the real run does, and a command that fails changes nothing.
+//! Steps that write keys. A dry run says what the real run does, and a command that fails changes
+//! nothing.
 
 use super::Model;
 use super::data::{State, below, bytes, differing, json_lines, record};

@@ -11,7 +11,8 @@ use crate::support::{
     Cluster, Program, Running, drop_in, etcdctl, newest, repeats, scratch, tool, versions,
 };
 
-/// The critical section. Two holders at a time would both create the file, or lose an increment of the count.
+/// The critical section. Two holders at a time would both create the file, or lose an increment of
+/// the count.
 const SECTION: &str = r#"
 set -eC
 : > "$PLACE/held" || echo clash >> "$PLACE/clashes"

@@ -45,7 +45,8 @@ fn lost_response_to_the_lock_key_revokes_the_lease() {
     });
 }
 
-/// The lease was granted, but the response was lost. The client chose the ID and can revoke the lease.
+/// The lease was granted, but the response was lost. The client chose the ID and can revoke the
+/// lease.
 #[test]
 fn lost_response_to_the_grant_revokes_the_lease() {
     SERVERS.each(|server| {
@@ -106,8 +107,8 @@ fn lock_exits_with_8_if_it_cannot_be_released() {
     }
 }
 
-/// The only reachable member has no quorum for a while. The other endpoint, which the program tries in the meantime, accepts
-/// connections and never answers.
+/// The only reachable member has no quorum for a while. The other endpoint, which the program tries
+/// in the meantime, accepts connections and never answers.
 #[test]
 fn lock_is_released_once_there_is_a_quorum_again() {
     let cluster = Cluster::start(&newest(), 3, &[]);

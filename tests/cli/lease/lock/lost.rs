@@ -54,7 +54,8 @@ fn command_that_ignores_sigterm_is_killed() {
     wait_for("the command's end", || test_kill_process(pid).is_err());
 }
 
-/// A shell without a trap dies of SIGTERM at once, and leaves its step behind. One with a trap waits for the step.
+/// A shell without a trap dies of SIGTERM at once, and leaves its step behind. One with a trap
+/// waits for the step.
 #[test]
 #[ignore = "slow: faults and timeouts"]
 fn running_step_of_a_script_ends_before_the_lock() {

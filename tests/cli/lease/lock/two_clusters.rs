@@ -12,8 +12,8 @@ static OTHER: Servers = Servers::new();
 
 const DIFFERENT: &str = "the endpoints belong to different clusters";
 
-/// The endpoints of both clusters. The time for the second response grows with that of the first, so with these delays a
-/// busy machine makes no difference.
+/// The endpoints of both clusters. The time for the second response grows with that of the first,
+/// so with these delays a busy machine makes no difference.
 fn both(clusters: [&Cluster; 2]) -> String {
     let slow = |it: &Cluster| Proxy::slow(&it.endpoints[0], Duration::from_millis(100)).endpoint();
     clusters.map(slow).join(",")
@@ -46,7 +46,8 @@ fn locks_and_elections_refuse_endpoints_of_two_clusters() {
     assert!(!locked.stderr_text().contains(DIFFERENT), "{locked}");
 }
 
-/// The token of one cluster is of no use in the other, and newer servers refuse the status without one.
+/// The token of one cluster is of no use in the other, and newer servers refuse the status without
+/// one.
 #[test]
 fn two_clusters_with_authentication_are_refused() {
     for version in versions() {

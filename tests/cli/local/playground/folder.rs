@@ -1,4 +1,5 @@
-//! A private temporary folder for playgrounds, which shows the files and processes that they leave behind.
+//! A private temporary folder for playgrounds, which shows the files and processes that they leave
+//! behind.
 
 use std::io::Read;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,5 @@
-//! The `AZURE_*` variables. Each test names its own server as the store, the authority and the metadata service.
+//! The `AZURE_*` variables. Each test names its own server as the store, the authority and the
+//! metadata service.
 
 use super::SERVERS;
 use super::bucket::program;

@@ -121,7 +121,8 @@ fn take_objects(store: &Store) {
 fn concurrent_uploads_do_not_replace_each_other() {
     let minio = Store::minio();
     let key = Key::new();
-    // Each encryption has other bytes, so that a snapshot beside another one's JSON file is noticed.
+    // Each encryption has other bytes, so that a snapshot beside another one's JSON file is
+    // noticed.
     let line = format!("backup create s3://backups/concurrent {}", key.encrypt());
     in_parallel(&[(); 3], |()| {
         program(minio, SERVERS.newest(), &line).run().expect(0);
@@ -180,7 +181,8 @@ fn object_with_the_name_of_a_location_does_not_hide_backups_silently() {
         let saved = run("snapshot save STORE/hidden --quiet");
         assert!(saved.contains("is a location of backups"), "{saved}");
         if store.names("hidden").is_empty() {
-            // At least one of them begins in the second of a hidden backup, and must find another name.
+            // At least one of them begins in the second of a hidden backup, and must find another
+            // name.
             for _ in 0..3 {
                 let created = run("backup create STORE/hidden --quiet");
                 assert!(created.contains("does not list"), "{created}");

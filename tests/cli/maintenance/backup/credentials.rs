@@ -1,4 +1,5 @@
-//! The `AWS_*` variables. Each test names its own mock as the store, the token service and the metadata service.
+//! The `AWS_*` variables. Each test names its own mock as the store, the token service and the
+//! metadata service.
 
 use super::SERVERS;
 use crate::maintenance::snapshot::Folder;

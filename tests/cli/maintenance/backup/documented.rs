@@ -20,7 +20,8 @@ fn moved(text: &str, folder: &Folder) -> String {
     text.replace(DIRECTORY, folder.path("backups").to_str().unwrap())
 }
 
-/// Runs a script with our program and a stand-in for `gcloud`, which stores its input in the folder.
+/// Runs a script with our program and a stand-in for `gcloud`, which stores its input in the
+/// folder.
 fn shell(script: &str, folder: &Folder) -> Finished {
     let programs = folder.path("programs");
     std::fs::create_dir_all(&programs).unwrap();

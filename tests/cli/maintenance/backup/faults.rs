@@ -1,4 +1,5 @@
-//! Whatever fails on the way to the bucket, no incomplete backup counts as good, and no good one is gone.
+//! Whatever fails on the way to the bucket, no incomplete backup counts as good, and no good one is
+//! gone.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 

@@ -94,9 +94,11 @@ impl Followed {
         self.folder.path(&format!("b/changes/{}", file.unwrap()))
     }
 
-    /// Waits until a whole second after all earlier writes has begun and is saved; returns that as a flag.
+    /// Waits until a whole second after all earlier writes has begun and is saved; returns that as
+    /// a flag.
     fn next_second(&self) -> String {
-        // A write is dated when the follower receives it, which can be in a later second than the one in which `put` ended.
+        // A write is dated when the follower receives it, which can be in a later second than the
+        // one in which `put` ended.
         self.wait_until_confirmed(jiff::Timestamp::now().as_millisecond());
         let second = time::now() + 1;
         self.wait_until_confirmed(second * 1000);

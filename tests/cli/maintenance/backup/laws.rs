@@ -1,5 +1,5 @@
-//! The laws of every store. After any fault, no good backup is gone, no bad one counts as good, no secret is shown, and the
-//! command has ended.
+//! The laws of every store. After any fault, no good backup is gone, no bad one counts as good, no
+//! secret is shown, and the command has ended.
 
 use std::cell::Cell;
 use std::fs::File;
@@ -37,7 +37,8 @@ impl Scene {
         scene
     }
 
-    /// A new place with a good backup for each of the days. Returns its path, and those of the snapshots.
+    /// A new place with a good backup for each of the days. Returns its path, and those of the
+    /// snapshots.
     fn place<const DAYS: usize>(&self) -> (String, [String; DAYS]) {
         let place = format!("laws/{}", self.places.replace(self.places.get() + 1));
         let snapshots = std::array::from_fn(|day| {
@@ -82,7 +83,8 @@ impl Scene {
         good
     }
 
-    /// Runs `backup restore`, without writing a data directory. Returns the snapshot that it has taken.
+    /// Runs `backup restore`, without writing a data directory. Returns the snapshot that it has
+    /// taken.
     fn restored(program: Program) -> Result<String, Finished> {
         let finished = program.run();
         match finished.code {

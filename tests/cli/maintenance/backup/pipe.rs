@@ -102,7 +102,8 @@ fn command_that_leaves_a_small_snapshot_unread_is_an_error() {
     }
 }
 
-/// `timeout` moves the upload into a process group of its own, and `env -i` removes the variable that marks it.
+/// `timeout` moves the upload into a process group of its own, and `env -i` removes the variable
+/// that marks it.
 #[test]
 fn no_process_of_the_command_sees_the_end_of_a_broken_snapshot() {
     let server = large();
@@ -119,7 +120,8 @@ fn no_process_of_the_command_sees_the_end_of_a_broken_snapshot() {
                 })
             };
             if has_terminal {
-                // The shell outlives the program, because the end of a session would hang up the upload.
+                // The shell outlives the program, because the end of a session would hang up the
+                // upload.
                 let script =
                     "sh -c 'echo $$ >tool; exec \"$@\"' sh \"$@\"; echo finished; read -r line";
                 let mut terminal = Terminal::start(program.started_by(&["sh", "-c", script, "sh"]));

@@ -1,4 +1,5 @@
-//! `bench` ends by a signal, after --duration or without a reachable member, and removes what it wrote.
+//! `bench` ends by a signal, after --duration or without a reachable member, and removes what it
+//! wrote.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

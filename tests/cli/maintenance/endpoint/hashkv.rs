@@ -23,7 +23,8 @@ const SAME_CLUSTER: [&str; 3] = [
     "--etcd-arg=--initial-advertise-peer-urls=http://127.0.0.1:1",
 ];
 
-/// Two servers of the newest version with the same cluster ID and different keys, like members that have diverged.
+/// Two servers of the newest version with the same cluster ID and different keys, like members that
+/// have diverged.
 fn diverged_servers() -> [Cluster; 2] {
     ["one", "two"].map(|value| {
         let cluster = Cluster::start(&newest(), 1, &SAME_CLUSTER);

@@ -1,4 +1,5 @@
-//! Alarms whose cause is gone: the quota was raised, the member was removed, or the data comes from another cluster's backup.
+//! Alarms whose cause is gone: the quota was raised, the member was removed, or the data comes from
+//! another cluster's backup.
 
 use etcd_client::{AlarmAction, AlarmOptions, AlarmType, Client};
 

@@ -3,7 +3,8 @@
 use super::expect;
 use crate::support::{Members, newest, wait_for};
 
-/// Replaces a text in a file by another one of the same length. The pages of the database have no checksums.
+/// Replaces a text in a file by another one of the same length. The pages of the database have no
+/// checksums.
 fn replace(file: &std::path::Path, old: &[u8], new: &[u8]) {
     let mut bytes = std::fs::read(file).unwrap();
     let places: Vec<_> =

@@ -15,7 +15,8 @@ fn has(health: &Finished, check: &str, level: &str, start: &str) -> bool {
     found.any(|(of, message)| of == level && message.starts_with(start))
 }
 
-/// Three members that reach each other through proxies, which call `wait` with the place of their member. m1 leads.
+/// Three members that reach each other through proxies, which call `wait` with the place of their
+/// member. m1 leads.
 fn relayed(wait: impl Fn(usize) + Clone + Send + 'static) -> Members {
     let mut members = Members::planned(3);
     let listening = members.peer_urls.clone();

@@ -10,7 +10,8 @@ use crate::support::{Cluster, newest, offline_line, run};
 /// An empty SETTINGS frame, with which an HTTP/2 server begins.
 const SETTINGS: [u8; 9] = [0, 0, 0, 4, 0, 0, 0, 0, 0];
 
-/// Starts a member that accepts gRPC connections, answers no call, and serves metrics. Returns `HOST:PORT`.
+/// Starts a member that accepts gRPC connections, answers no call, and serves metrics. Returns
+/// `HOST:PORT`.
 fn silent_member(write_metrics: fn(&mut TcpStream)) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();

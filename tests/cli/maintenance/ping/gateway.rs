@@ -22,7 +22,8 @@ fn assert_has(text: &str, parts: &[&str]) {
     assert!(parts.iter().all(|part| text.contains(part)), "{text}");
 }
 
-/// A member that requires client certificates, and the flags for one with the common name `root` and for one without any.
+/// A member that requires client certificates, and the flags for one with the common name `root`
+/// and for one without any.
 fn with_certificates(version: &Version, server: &CertificateParams) -> (Members, [String; 2]) {
     let mut members = Members::planned(1);
     members.client_urls[0] = members.client_urls[0].replace("http:", "https:");

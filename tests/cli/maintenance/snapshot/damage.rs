@@ -59,7 +59,8 @@ impl Scene {
         copy.in_folder(&self.path("")).run().expect(0);
     }
 
-    /// Leaves the data directory `crashed`, in which `app/late` is only in the write-ahead log, and the snapshot `good.db`.
+    /// Leaves the data directory `crashed`, in which `app/late` is only in the write-ahead log, and
+    /// the snapshot `good.db`.
     fn crash(&self) {
         let etcd = self.start(RARE_COMMITS);
         self.run("put app/a old").expect(0);

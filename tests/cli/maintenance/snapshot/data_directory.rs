@@ -1,4 +1,5 @@
-//! The log, the `.snap` files and the database of a member. etcd itself shows whether each verdict is right.
+//! The log, the `.snap` files and the database of a member. etcd itself shows whether each verdict
+//! is right.
 
 use std::fs;
 use std::path::{Path, PathBuf};

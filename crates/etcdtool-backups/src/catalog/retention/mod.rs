@@ -25,7 +25,8 @@ pub struct RetentionPolicy {
 /// The reason to keep a backup that the policy would remove.
 pub(super) const UNCHECKED: &str = "the next backup was not checked";
 
-/// A retention rule: its name, the number of backups to keep, and the strftime format that maps a backup to its period.
+/// A retention rule: its name, the number of backups to keep, and the strftime format that maps a
+/// backup to its period.
 type Rule = (&'static str, u32, &'static str);
 
 /// A backup, and the reasons to keep it. Without any, it can be removed.
@@ -51,8 +52,9 @@ impl RetentionPolicy {
         ]
     }
 
-    /// Applies the policy separately to each history of each cluster, and separately to piped backups, whose snapshots are stored
-    /// elsewhere. Backups with a problem are not counted, and are kept unless they are remnants. The result is sorted by time.
+    /// Applies the policy separately to each history of each cluster, and separately to piped
+    /// backups, whose snapshots are stored elsewhere. Backups with a problem are not counted, and
+    /// are kept unless they are remnants. The result is sorted by time.
     pub fn apply(&self, backups: Vec<Backup>) -> Vec<Kept> {
         let kept = |backup: Backup| {
             let series = (backup.name.cluster, backup.is_piped, backup.history);
@@ -79,9 +81,9 @@ impl RetentionPolicy {
         all
     }
 
-    /// Makes remnants of one kind removable if a checked backup follows them and the policy would remove them even if they were
-    /// good. They compete only with backups that are at least as useful, so they never displace a better one. `series` is sorted
-    /// newest first.
+    /// Makes remnants of one kind removable if a checked backup follows them and the policy would
+    /// remove them even if they were good. They compete only with backups that are at least as
+    /// useful, so they never displace a better one. `series` is sorted newest first.
     fn release(&self, kind: Remnant, series: &mut [&mut Kept]) {
         let is_checked = |it: &&Backup| it.problem.is_none() && it.checked.is_some();
         let backups = series.iter().map(|it| &it.backup);
@@ -98,7 +100,8 @@ impl RetentionPolicy {
         keep_highest_revision(&mut rivals);
         trial.retain(|it| it.reasons.is_empty() && it.backup.remnant == Some(kind));
         let unwanted = BTreeSet::from_iter(trial.iter().map(|it| it.backup.name));
-        // Wait before removing a snapshot without a JSON file, because its job may be about to write that file.
+        // Wait before removing a snapshot without a JSON file, because its job may be about to
+        // write that file.
         let wait = if kind == Remnant::Snapshot { ABANDONED } else { Duration::ZERO };
         for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
             let age = Duration::try_from(successor.duration_since(backup.name.time));
@@ -117,7 +120,8 @@ impl RetentionPolicy {
             let mut left = count;
             for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
                 let period = Some(backup.name.time.strftime(format).to_string());
-                // While a rule has kept fewer backups than it allows, it also keeps the oldest backup.
+                // While a rule has kept fewer backups than it allows, it also keeps the oldest
+                // backup.
                 let is_needed = period != previous || Some(backup.name.time) == oldest;
                 if left == 0 || !is_needed {
                     continue;
@@ -142,8 +146,8 @@ impl RetentionPolicy {
     }
 }
 
-/// Keeps the last good backup before each possible rollback: if there was one, that backup is the last with the restored
-/// cluster's writes. `series` is sorted newest first.
+/// Keeps the last good backup before each possible rollback: if there was one, that backup is the
+/// last with the restored cluster's writes. `series` is sorted newest first.
 fn keep_before_possible_rollback(series: &mut [&mut Kept]) {
     let mut is_needed = false;
     for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
@@ -155,8 +159,8 @@ fn keep_before_possible_rollback(series: &mut [&mut Kept]) {
     }
 }
 
-/// Keeps the backup with the highest revision, because of two concurrent jobs the earlier name can have the newer state. `series`
-/// is sorted newest first.
+/// Keeps the backup with the highest revision, because of two concurrent jobs the earlier name can
+/// have the newer state. `series` is sorted newest first.
 fn keep_highest_revision(series: &mut [&mut Kept]) {
     let highest = series.iter_mut().rev().max_by_key(|it| it.backup.revision);
     if let Some(highest) = highest.filter(|it| it.reasons.is_empty()) {
@@ -164,8 +168,9 @@ fn keep_highest_revision(series: &mut [&mut Kept]) {
     }
 }
 
-/// Keeps a backup unless the next kept one had its pages checked, because the member's database may have been damaged. Piped
-/// backups are exempt, since only their JSON file is removed. `series` is sorted newest first.
+/// Keeps a backup unless the next kept one had its pages checked, because the member's database may
+/// have been damaged. Piped backups are exempt, since only their JSON file is removed. `series` is
+/// sorted newest first.
 fn keep_before_unchecked(series: Vec<&mut Kept>) {
     let mut is_next_checked = false;
     for Kept { backup, reasons } in series {
@@ -178,8 +183,8 @@ fn keep_before_unchecked(series: Vec<&mut Kept>) {
     }
 }
 
-/// If the store failed to return a backup's JSON file, keeps all older backups of that cluster, because the file may be the only
-/// evidence of a restore. `backups` is sorted by time.
+/// If the store failed to return a backup's JSON file, keeps all older backups of that cluster,
+/// because the file may be the only evidence of a restore. `backups` is sorted by time.
 fn keep_before_unread(backups: &mut [Kept]) {
     let mut clusters = Vec::new();
     for Kept { backup, reasons } in backups.iter_mut().rev() {

@@ -1,7 +1,7 @@
 //! Tracks the lease data that watch events do not carry: TTLs, and leases without keys.
 //!
-//! A lease without keys is saved only with the next change of any key. An ID that is granted twice within one interval gets the
-//! later TTL.
+//! A lease without keys is saved only with the next change of any key. An ID that is granted twice
+//! within one interval gets the later TTL.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,8 @@ use crate::changes::content::SavedLeases;
 pub(super) struct Leases {
     /// The lease data to write into the next file that has revisions.
     saved: SavedLeases,
-    /// Leases in events whose TTL is not known yet. They are looked up again for each file, because an ID can be reused.
+    /// Leases in events whose TTL is not known yet. They are looked up again for each file, because
+    /// an ID can be reused.
     unknown: BTreeSet<i64>,
     /// The cluster's last lease list. `new` holds the leases in it that are not looked up yet.
     listed: BTreeSet<i64>,
@@ -51,7 +52,8 @@ impl Leases {
         }
     }
 
-    /// Takes the lease data for the next file. A lease whose TTL is still unknown goes into a later file.
+    /// Takes the lease data for the next file. A lease whose TTL is still unknown goes into a later
+    /// file.
     pub(super) fn take(&mut self) -> SavedLeases {
         std::mem::take(&mut self.saved)
     }

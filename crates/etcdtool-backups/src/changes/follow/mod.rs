@@ -1,7 +1,7 @@
 //! The rules of `backup follow`: which files it stores, what is a gap, and when a snapshot is due.
 //!
-//! The command makes the requests and reads the clocks. It passes each result to [`FollowState::handle`], and performs the
-//! actions that this returns.
+//! The command makes the requests and reads the clocks. It passes each result to
+//! [`FollowState::handle`], and performs the actions that this returns.
 
 mod leases;
 mod snapshots;
@@ -27,7 +27,8 @@ use super::name::{ChangeFile, RECEIVED_LATE, UNCONFIRMED};
 
 /// A file is stored early once its events reach this many bytes.
 const MAX_BATCH: usize = 4 << 20;
-/// The largest backward clock step, in milliseconds, that is tolerated: files keep the last time until the clock catches up.
+/// The largest backward clock step, in milliseconds, that is tolerated: files keep the last time
+/// until the clock catches up.
 const MAX_CLOCK_STEP: i64 = 1000;
 
 pub struct FollowOptions {
@@ -54,17 +55,17 @@ pub struct TimedPosition {
 }
 
 pub enum Event {
-    /// The store was listed, as [`FollowState::needs_listing`] demands: the results of `Changes::last_file` and
-    /// `Changes::abandoned_positions`.
+    /// The store was listed, as [`FollowState::needs_listing`] demands: the results of
+    /// `Changes::last_file` and `Changes::abandoned_positions`.
     Listed(Option<(ChangeFile, i64)>, Vec<Position>),
     /// A watch was started after this position.
     Started(TimedPosition, Start),
     Received(WatchedRevision),
-    /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the [`ChangeFile::auth_marker`]
-    /// if it is known.
+    /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the
+    /// [`ChangeFile::auth_marker`] if it is known.
     Asked(TimedPosition, Option<u64>),
-    /// The revision of a linearizable read, and the uptime when the read was sent. Probes run every [`PROBE_INTERVAL`], but only
-    /// if `--interval` is longer than that.
+    /// The revision of a linearizable read, and the uptime when the read was sent. Probes run every
+    /// [`PROBE_INTERVAL`], but only if `--interval` is longer than that.
     Probed(i64, Duration),
     /// All leases of the cluster.
     ListedLeases(BTreeSet<i64>),
@@ -87,12 +88,14 @@ pub enum Action {
     SaveSnapshot {
         period: u64,
     },
-    /// Check that this file can be restored. If it is stored but cannot be, report an [`Event::Broken`] with this period.
+    /// Check that this file can be restored. If it is stored but cannot be, report an
+    /// [`Event::Broken`] with this period.
     CheckChain {
         period: u64,
         file: ChangeFile,
     },
-    /// Look up the [`FollowState::unknown_leases`] and report an [`Event::LookedUp`], because the next file waits for them.
+    /// Look up the [`FollowState::unknown_leases`] and report an [`Event::LookedUp`], because the
+    /// next file waits for them.
     LookUpLeases,
     Warn(String),
 }
@@ -113,7 +116,8 @@ pub struct FollowState {
     tip: Option<ChangeFile>,
     /// The last position of each earlier history. A rollback can bring one of them back.
     abandoned: Vec<Position>,
-    /// The fingerprint of `tip` including values, if this process has received the last revision of `tip`.
+    /// The fingerprint of `tip` including values, if this process has received the last revision of
+    /// `tip`.
     digest: Option<u32>,
     /// The next file so far. Its `until` is the time of the last confirmation.
     next: ChangeFile,
@@ -127,7 +131,8 @@ pub struct FollowState {
     time: i64,
     /// The time by which readers sort `tip`.
     order: i64,
-    /// Whether the clock was set back since the last confirmation, so that the age of that confirmation is unknown.
+    /// Whether the clock was set back since the last confirmation, so that the age of that
+    /// confirmation is unknown.
     was_set_back: bool,
     /// Whether `batch` has a revision that was received late.
     has_late: bool,
@@ -165,12 +170,14 @@ impl FollowState {
         self.next.last
     }
 
-    /// Whether the watch has yet to reach the last requested position. Until it has, no new position is needed.
+    /// Whether the watch has yet to reach the last requested position. Until it has, no new
+    /// position is needed.
     pub fn is_waiting(&self) -> bool {
         self.awaited.is_some()
     }
 
-    /// Whether the cluster at `position` still has the watch's history. If not, the watch must be restarted.
+    /// Whether the cluster at `position` still has the watch's history. If not, the watch must be
+    /// restarted.
     pub fn is_followed_by(&self, position: &Position) -> bool {
         !position.has_left(&self.next.position())
     }
@@ -184,7 +191,8 @@ impl FollowState {
         self.leases.unknown()
     }
 
-    /// Updates the state with an event, and returns the actions to perform. After an error, the watch must be restarted.
+    /// Updates the state with an event, and returns the actions to perform. After an error, the
+    /// watch must be restarted.
     pub fn handle(&mut self, event: Event, now: Now) -> Result<Vec<Action>> {
         match event {
             Event::Listed(last, abandoned) => {
@@ -247,7 +255,8 @@ impl FollowState {
             return;
         }
         let may_be_rolled_back = self.may_be_rolled_back(&tip, position);
-        // Link to the last file only across missing revisions, because readers take a link without a gap as a verified history.
+        // Link to the last file only across missing revisions, because readers take a link without
+        // a gap as a verified history.
         let is_linked = start != Start::Unrelated && revision > tip.last && !may_be_rolled_back;
         if self.tip.is_some() {
             if start == Start::Unrelated || may_be_rolled_back {
@@ -269,8 +278,8 @@ impl FollowState {
             )));
         }
         if !is_linked {
-            // Without a parent link, readers order histories by time alone, so the new one must not start before the old one's
-            // end.
+            // Without a parent link, readers order histories by time alone, so the new one must not
+            // start before the old one's end.
             self.time = self.time.max(self.order);
         }
         self.begin_period(revision);
@@ -290,8 +299,8 @@ impl FollowState {
         self.snapshots.begin_period(revision);
     }
 
-    /// If the clock was set back, writes a file with its highest time and one with its new time. Readers then know which times
-    /// have occurred twice.
+    /// If the clock was set back, writes a file with its highest time and one with its new time.
+    /// Readers then know which times have occurred twice.
     fn check_clock(&mut self, now: Now) -> Result<()> {
         let highest = self.time.max(self.next.until);
         if now.time + MAX_CLOCK_STEP >= highest {
@@ -302,8 +311,8 @@ impl FollowState {
         self.write(ChangeFile { until: now.time, ..self.next })?;
         (self.time, self.was_set_back, self.awaited) = (now.time, true, None);
         self.timing = Timing::default();
-        // Request a new snapshot, because this is a gap for earlier releases and for readers that ignore the first file as dated
-        // in the future.
+        // Request a new snapshot, because this is a gap for earlier releases and for readers that
+        // ignore the first file as dated in the future.
         self.snapshots.begin_period(self.next.last);
         let [highest, now] = [highest, now.time].map(|time| date_and_time(time / 1000));
         self.actions.push(Action::Warn(format!(
@@ -314,7 +323,8 @@ impl FollowState {
 
     fn receive(&mut self, revision: WatchedRevision, now: Now) -> Result<()> {
         let (number, last) = (revision.number, self.next.last);
-        // A watch starts by repeating the previous file's last revision, so do not store that one again.
+        // A watch starts by repeating the previous file's last revision, so do not store that one
+        // again.
         if number != last {
             if number - 1 != last {
                 let message = format!("the member has sent revision {number} after {last}");
@@ -358,7 +368,8 @@ impl FollowState {
         }
     }
 
-    /// Records that the watch has delivered all revisions up to the position, which confirms the history at that time.
+    /// Records that the watch has delivered all revisions up to the position, which confirms the
+    /// history at that time.
     fn confirm(
         &mut self,
         TimedPosition { time, position }: &TimedPosition,
@@ -371,14 +382,16 @@ impl FollowState {
         if let Some(saved) = snapshot
             && let Some(auth_marker) = self.snapshots.accept(&saved, position)
         {
-            // A file that names a snapshot carries the snapshot's auth marker. If the cluster's marker differs, write it in a
-            // separate file first, because it would otherwise be hidden.
+            // A file that names a snapshot carries the snapshot's auth marker. If the cluster's
+            // marker differs, write it in a separate file first, because it would otherwise be
+            // hidden.
             if auth_marker != self.next.auth_marker {
                 self.seal()?;
             }
             (self.next.snapshot, self.next.auth_marker) = (Some(saved.name), auth_marker);
         }
-        // Write a file even without revisions, because only a file shows readers that nothing has changed.
+        // Write a file even without revisions, because only a file shows readers that nothing has
+        // changed.
         self.seal()
     }
 

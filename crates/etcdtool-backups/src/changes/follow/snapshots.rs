@@ -17,12 +17,14 @@ pub struct SavedSnapshot {
 
 #[derive(Default)]
 pub(super) struct Snapshots {
-    /// The number of gaps so far. A snapshot continues only the files of the period in which it was requested.
+    /// The number of gaps so far. A snapshot continues only the files of the period in which it was
+    /// requested.
     period: u64,
-    /// The revision at which the current gap-free period began. Snapshots with a lower revision are rejected.
+    /// The revision at which the current gap-free period began. Snapshots with a lower revision are
+    /// rejected.
     start: i64,
-    /// If the watch was restarted since the last request, the revision up to which the history is verified. A snapshot with a
-    /// higher revision may be from before a restore.
+    /// If the watch was restarted since the last request, the revision up to which the history is
+    /// verified. A snapshot with a higher revision may be from before a restore.
     resumed_at: Option<i64>,
     /// The uptime of the last request; none if a snapshot is due.
     requested: Option<Duration>,
@@ -33,7 +35,8 @@ pub(super) struct Snapshots {
     checked: Duration,
     /// A snapshot that no file names yet.
     complete: Option<SavedSnapshot>,
-    /// The cluster's auth marker. `requested_auth_marker` is its value at the last snapshot request.
+    /// The cluster's auth marker. `requested_auth_marker` is its value at the last snapshot
+    /// request.
     auth_marker: u64,
     requested_auth_marker: u64,
 }
@@ -53,7 +56,8 @@ impl Snapshots {
         self.is_named.then_some(self.period)
     }
 
-    /// If it is time to check that the store still has the change files written since the last gap, returns their period number.
+    /// If it is time to check that the store still has the change files written since the last gap,
+    /// returns their period number.
     pub(super) fn check_if_due(&mut self, uptime: Duration, interval: Duration) -> Option<u64> {
         let is_idle = self.is_named && !self.is_running && self.complete.is_none();
         (is_idle && uptime.saturating_sub(self.checked) >= interval).then(|| {
@@ -97,8 +101,8 @@ impl Snapshots {
         self.complete
     }
 
-    /// Accepts a saved snapshot if it belongs to the watch's history at the later `position`, and returns its auth marker.
-    /// Otherwise makes another snapshot due.
+    /// Accepts a saved snapshot if it belongs to the watch's history at the later `position`, and
+    /// returns its auth marker. Otherwise makes another snapshot due.
     pub(super) fn accept(&mut self, saved: &SavedSnapshot, position: &Position) -> Option<u64> {
         self.complete = None;
         let has_history = saved.period == self.period

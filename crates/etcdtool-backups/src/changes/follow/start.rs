@@ -1,5 +1,5 @@
-//! Decides whether a new watch continues the last file. A restored cluster reuses revision numbers, so the events of the file's
-//! last revision are compared.
+//! Decides whether a new watch continues the last file. A restored cluster reuses revision numbers,
+//! so the events of the file's last revision are compared.
 
 use etcdtool_client::cluster::Position;
 
@@ -13,7 +13,8 @@ pub struct WatchedRevision {
     pub number: i64,
     pub events: EncodedEvents,
     pub leases: Vec<i64>,
-    /// Whether the member has begun to read its database at this revision, because the watch was behind.
+    /// Whether the member has begun to read its database at this revision, because the watch was
+    /// behind.
     pub is_first_of_read: bool,
 }
 
@@ -34,8 +35,8 @@ impl FollowState {
         self.tip.is_none_or(|tip| tip.cluster != cluster)
     }
 
-    /// Returns the last change file's last revision, so that a watch can restart there and compare its events with the file's.
-    /// If no comparison is possible, returns the reason as the error.
+    /// Returns the last change file's last revision, so that a watch can restart there and compare
+    /// its events with the file's. If no comparison is possible, returns the reason as the error.
     pub fn resume_revision(&self, position: &Position) -> Result<i64, Start> {
         match self.tip.filter(|tip| !position.has_left(&tip.position())) {
             Some(tip) if tip.fingerprint != 0 || tip.last == 1 => Ok(tip.last),
@@ -44,15 +45,17 @@ impl FollowState {
         }
     }
 
-    /// Whether the cluster has passed an abandoned history that was still ahead of the last file. A rollback to that history looks
-    /// like this, so only matching events could justify a link to the file.
+    /// Whether the cluster has passed an abandoned history that was still ahead of the last file. A
+    /// rollback to that history looks like this, so only matching events could justify a link to
+    /// the file.
     pub(super) fn may_be_rolled_back(&self, tip: &ChangeFile, position: &Position) -> bool {
         let before = Position { revision: tip.last, ..tip.start() };
         let mut ends = self.abandoned.iter();
         ends.any(|end| before.has_left(end) && !position.has_left(end))
     }
 
-    /// Whether a watch from the [`FollowState::resume_revision`] with this first revision has the history of the last file.
+    /// Whether a watch from the [`FollowState::resume_revision`] with this first revision has the
+    /// history of the last file.
     pub fn is_continued_by(&self, first: &WatchedRevision) -> bool {
         let WatchedRevision { number, events, .. } = first;
         self.tip.is_some_and(|tip| {

@@ -1,14 +1,15 @@
-//! Estimates when a revision was written, because etcd stores no times. Receiving the revision gives an upper bound, and the last
-//! request that saw a lower revision gives a lower bound.
+//! Estimates when a revision was written, because etcd stores no times. Receiving the revision
+//! gives an upper bound, and the last request that saw a lower revision gives a lower bound.
 
 use std::time::Duration;
 
 use super::Now;
 
-/// In milliseconds. `--at` has whole seconds, so a state is exact if the cluster had it within the second before.
+/// In milliseconds. `--at` has whole seconds, so a state is exact if the cluster had it within the
+/// second before.
 const RESOLUTION: i64 = 1000;
-/// How often the cluster's revision is polled. This leaves more than half of the one-second resolution for the response and the
-/// events.
+/// How often the cluster's revision is polled. This leaves more than half of the one-second
+/// resolution for the response and the events.
 pub const PROBE_INTERVAL: Duration = Duration::from_millis(400);
 
 /// Whether the bounds of a revision are too far apart for an exact state.
@@ -16,7 +17,8 @@ pub(super) fn is_late(made_since: i64, received: i64) -> bool {
     received - made_since > RESOLUTION
 }
 
-/// The lower bounds from polling. Times are uptimes, because the wall clock can jump between a request and its response.
+/// The lower bounds from polling. Times are uptimes, because the wall clock can jump between a
+/// request and its response.
 #[derive(Default)]
 pub(super) struct Timing {
     /// All revisions that are not received yet were written after this uptime.

@@ -9,7 +9,8 @@ use super::cluster::Cluster;
 use super::store::{Restored, Store, View};
 use crate::changes::route::Target;
 
-/// Times on the command line are whole seconds, so the state of one can be that of any moment in the second before it.
+/// Times on the command line are whole seconds, so the state of one can be that of any moment in
+/// the second before it.
 const SECOND: i64 = 1000;
 const MAX_LAG: i64 = 30;
 
@@ -53,7 +54,8 @@ pub(super) struct Checks<'a> {
     /// The ID of the cluster in `view`.
     pub cluster: u64,
     pub view: View<'a>,
-    /// Whether each file has its parent and at most one successor. Only then the names show each jump of the clock.
+    /// Whether each file has its parent and at most one successor. Only then the names show each
+    /// jump of the clock.
     pub is_one_chain: bool,
 }
 
@@ -90,7 +92,8 @@ impl Checks<'_> {
             }
             Ok(restored) => {
                 outcomes.inexact += usize::from(restored.is_inexact);
-                // Readers ignore the files of a clock that was far ahead, and with them the cause of a warning.
+                // Readers ignore the files of a clock that was far ahead, and with them the cause
+                // of a warning.
                 let is_named =
                     restored.is_inexact && (!is_called_exact || self.truth.clock.was_far_ahead());
                 assert!(!is_claimed || is_named, "status claims {second}: {restored:?}");
@@ -118,7 +121,8 @@ impl Checks<'_> {
         }
     }
 
-    /// `--rev` with `--backups` finds a saved revision, and the file that a warning names for it leads there.
+    /// `--rev` with `--backups` finds a saved revision, and the file that a warning names for it
+    /// leads there.
     fn check_revision(&self, revision: i64) {
         assert!(self.view.changes.has_revision(revision));
         if let Some(file) = self.view.changes.earlier_file_with(revision, None) {
@@ -143,7 +147,8 @@ impl Checks<'_> {
         Ok(restored)
     }
 
-    /// The state is that of a moment at which the clock showed the time. If the files cover several such moments, it is that of each.
+    /// The state is that of a moment at which the clock showed the time. If the files cover several
+    /// such moments, it is that of each.
     fn check_exact(&self, restored: &Restored, time: i64) {
         let (state, auth_marker) = (restored.state, restored.auth_marker);
         // No follower notices a step of its clock that is below a second.
@@ -178,7 +183,8 @@ impl Checks<'_> {
         }
     }
 
-    /// Without a warning, the state is not older than the newest file that has changes or can be restored.
+    /// Without a warning, the state is not older than the newest file that has changes or can be
+    /// restored.
     fn check_latest(&self, latest: &Restored) {
         let confirmed =
             self.store.files.iter().filter_map(|file| Some((file.confirmed?.0, file.name)));
@@ -193,7 +199,8 @@ impl Checks<'_> {
         }
     }
 
-    /// A good status means that a restore has a recent state, or finds damage that no check has found.
+    /// A good status means that a restore has a recent state, or finds damage that no check has
+    /// found.
     fn check_good_status(&self, latest: &Result<Restored>, now: i64) {
         let latest = match latest {
             Ok(latest) => latest,

@@ -1,4 +1,5 @@
-//! The truth of the simulation: three members, a record of all that they have confirmed, and a clock that can jump.
+//! The truth of the simulation: three members, a record of all that they have confirmed, and a
+//! clock that can jump.
 
 use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
 use etcd_files::{Record, Revision};
@@ -213,7 +214,8 @@ impl Cluster {
         self.data.entries += count;
     }
 
-    /// Until the next entry, the member that answers reports the term and the applied index of its first start.
+    /// Until the next entry, the member that answers reports the term and the applied index of its
+    /// first start.
     pub(super) fn catch_up_from_snapshot(&mut self) {
         self.snapshot_at = Some((self.eras.len(), self.data.entries));
     }

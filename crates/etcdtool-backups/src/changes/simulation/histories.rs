@@ -80,7 +80,8 @@ fn restored_cluster_that_overtakes_the_old_one_stays_one_history() {
         if !world.restore(rng) {
             return;
         }
-        // The first two backups stay behind the old cluster, since they have no write in common that could serve as evidence.
+        // The first two backups stay behind the old cluster, since they have no write in common
+        // that could serve as evidence.
         world.back_up(rng);
         for round in 0..8 {
             world.write(rng.usize(2..12));
@@ -123,7 +124,8 @@ fn rollback_keeps_the_last_backup_of_the_restored_cluster() {
         world.policy = Some(policy(1, None));
         world.write(rng.usize(1..30));
         world.cluster.grant_leases(50);
-        // The compaction leaves nothing under the revisions that only the restored cluster has written.
+        // The compaction leaves nothing under the revisions that only the restored cluster has
+        // written.
         world.write(rng.usize(30..60));
         world.cluster.compact(world.cluster.state().revision);
         world.back_up(rng);

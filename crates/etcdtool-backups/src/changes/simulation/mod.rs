@@ -1,5 +1,6 @@
-//! Random histories of a cluster, its followers and their store. After each step, a restore gives the true state of its time or
-//! names the gap, and `backup status` claims only what a restore delivers.
+//! Random histories of a cluster, its followers and their store. After each step, a restore gives
+//! the true state of its time or names the gap, and `backup status` claims only what a restore
+//! delivers.
 //!
 //! `tests/cli/maintenance/backup/follow/` shows that etcd behaves as `cluster.rs` does.
 

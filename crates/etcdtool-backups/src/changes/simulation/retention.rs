@@ -12,8 +12,9 @@ pub(super) struct Restorable {
 }
 
 impl Checks<'_> {
-    /// Only the last backup before a restore has the writes that the restore has dropped. It must stay if the restore has raised
-    /// the revision, or if the next job has seen it, and ran before any further write.
+    /// Only the last backup before a restore has the writes that the restore has dropped. It must
+    /// stay if the restore has raised the revision, or if the next job has seen it, and ran before
+    /// any further write.
     pub(super) fn check_last_backups(&self, plan: &PrunePlan, outcomes: &mut Outcomes) {
         let made = self.store.made.iter().filter(|(name, _)| name.cluster == self.cluster);
         for ((name, (last, last_job)), (_, (next, next_job))) in made.clone().zip(made.skip(1)) {
@@ -42,7 +43,8 @@ impl Checks<'_> {
         let newest = kept.clone().map(|kept| kept.backup.history).max();
         let kept = kept.filter(|kept| Some(kept.backup.history) == newest);
         let kept = Vec::from_iter(kept.map(|kept| Some(kept.backup.name)));
-        // Within the limit for changes, or else from the first file that names a snapshot of the policy in the last history on.
+        // Within the limit for changes, or else from the first file that names a snapshot of the
+        // policy in the last history on.
         let names = self.store.files.iter().map(|file| file.name);
         let named = names.clone().filter(|file| kept.contains(&file.snapshot));
         let named = named.map(|file| file.until);

@@ -1,4 +1,5 @@
-//! A follower that keeps running saves the present again by itself: its backup is complete, and its status is good.
+//! A follower that keeps running saves the present again by itself: its backup is complete, and its
+//! status is good.
 
 use std::time::Duration;
 
@@ -28,7 +29,8 @@ impl World {
         }
     }
 
-    /// Lets the follower work without new writes. The status must be good then, and a restore must have the last write.
+    /// Lets the follower work without new writes. The status must be good then, and a restore must
+    /// have the last write.
     fn settle(&mut self, rng: &mut Rng) -> ChangeStatus {
         for _ in 0..100 {
             self.pass(1000, rng);

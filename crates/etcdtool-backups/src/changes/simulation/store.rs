@@ -20,7 +20,8 @@ pub(super) struct StoredFile {
     pub name: ChangeFile,
     /// None if it is damaged.
     pub content: Option<Content>,
-    /// The true time at which the cluster gave the position of its `until`, and the error of the clock then.
+    /// The true time at which the cluster gave the position of its `until`, and the error of the
+    /// clock then.
     pub confirmed: Option<(i64, i64)>,
 }
 
@@ -33,7 +34,8 @@ pub(super) struct StoredSnapshot {
 #[derive(Default)]
 pub(super) struct Store {
     pub is_away: bool,
-    /// Whether jobs record and compare the last writes. Without that, the numbers alone must be enough.
+    /// Whether jobs record and compare the last writes. Without that, the numbers alone must be
+    /// enough.
     pub compares_writes: bool,
     /// In the order of their arrival.
     pub files: Vec<StoredFile>,

@@ -7,11 +7,14 @@ use lzma_rust2::XzReader;
 use super::gzip::Gzip;
 use super::zip;
 
-/// Memory limit for xz in KiB. No compression level needs this much, but a damaged file can ask for more.
+/// Memory limit for xz in KiB. No compression level needs this much, but a damaged file can ask for
+/// more.
 const XZ_MEMORY: u32 = 512 << 10;
-/// The largest window of `zstd --long`, as a power of two. Memory is used only as far as the content fills the window.
+/// The largest window of `zstd --long`, as a power of two. Memory is used only as far as the
+/// content fills the window.
 const ZSTD_WINDOW: u32 = if usize::BITS == 64 { 31 } else { 30 };
-/// zstd errors that can occur with intact files. They are matched by text, because the Rust crate has no error codes.
+/// zstd errors that can occur with intact files. They are matched by text, because the Rust crate
+/// has no error codes.
 const ZSTD_LIMITS: [&str; 3] = ["too much memory", "Allocation error", "Dictionary mismatch"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +38,8 @@ impl Compression {
         }
     }
 
-    /// Decompresses the input from its beginning. Of an archive, it returns the only file for which `is_wanted` is true.
+    /// Decompresses the input from its beginning. Of an archive, it returns the only file for which
+    /// `is_wanted` is true.
     pub fn decoder<'r>(
         self,
         input: impl BufRead + Send + 'r,

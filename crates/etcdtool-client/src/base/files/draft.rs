@@ -10,11 +10,13 @@ use super::links::behind_links;
 use super::private::{folder_of, private};
 use crate::base::error::{Error, Kind, Result, Stage, system_reason};
 
-/// A temporary file that becomes the target when finished. It is private to its owner, and removed when dropped.
+/// A temporary file that becomes the target when finished. It is private to its owner, and removed
+/// when dropped.
 #[derive(Debug)]
 pub struct Draft {
     file: File,
-    /// The temporary name next to the target. `None` for an unnamed file, which vanishes even if the process is killed.
+    /// The temporary name next to the target. `None` for an unnamed file, which vanishes even if
+    /// the process is killed.
     name: Option<TempPath>,
     /// The path as the user wrote it.
     target: PathBuf,
@@ -44,7 +46,8 @@ impl Draft {
             let shown = target.display();
             let error = Error::usage(format!("{shown} exists and is not a regular file"));
             if !target.is_dir() {
-                // There is no etcdctl message for this, because etcdctl replaces devices such as /dev/null if it can.
+                // There is no etcdctl message for this, because etcdctl replaces devices such as
+                // /dev/null if it can.
                 return Err(error);
             }
             return Err(error.etcdctl_message(format!(
@@ -102,7 +105,8 @@ impl Draft {
     /// Reserves disk space, if the file system supports it. Fails if the disk is full.
     pub fn reserve(&self, bytes: u64) -> Result<()> {
         match reserve(&self.file, bytes) {
-            // Ignore other errors: if reserving is unsupported, a full disk is noticed while writing.
+            // Ignore other errors: if reserving is unsupported, a full disk is noticed while
+            // writing.
             Err(error) if error.kind() == io::ErrorKind::StorageFull => Err(self.unwritten(&error)),
             _ => Ok(()),
         }
@@ -158,7 +162,8 @@ fn name_beside<T>(
     Ok(named.make_in(folder_of(destination), make)?.into_parts())
 }
 
-/// Creates a file without a name. Returns none if the file system or the kernel does not support that.
+/// Creates a file without a name. Returns none if the file system or the kernel does not support
+/// that.
 #[cfg(target_os = "linux")]
 fn create_unnamed(folder: &Path) -> Option<File> {
     use rustix::fs::{CWD, Mode, OFlags, openat};

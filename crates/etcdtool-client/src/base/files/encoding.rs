@@ -102,7 +102,8 @@ impl Encoder {
     }
 }
 
-/// Sends age's output to a channel, because age gives no access to its writer until it has finished.
+/// Sends age's output to a channel, because age gives no access to its writer until it has
+/// finished.
 struct Chunks(Sender<Vec<u8>>);
 
 impl Write for Chunks {

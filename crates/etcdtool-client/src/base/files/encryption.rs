@@ -26,12 +26,14 @@ pub struct Recipients {
 }
 
 impl Recipients {
-    /// Parses public keys. Each value can hold several. Errors never quote the input, because it may be a private key.
+    /// Parses public keys. Each value can hold several. Errors never quote the input, because it
+    /// may be a private key.
     pub fn parse(values: &[String]) -> Result<Self> {
         let mut texts = Vec::new();
         for value in values {
             let words = words_without_comments(value);
-            // Refuse a value without a key, because the backup would otherwise be stored unencrypted.
+            // Refuse a value without a key, because the backup would otherwise be stored
+            // unencrypted.
             if words.is_empty() {
                 return Err(no_public_key("it is empty"));
             }
@@ -88,14 +90,16 @@ fn no_public_key(reason: &str) -> Error {
         .hint("run `age-keygen -y key.txt` to print a key file's public key")
 }
 
-/// Splits text at whitespace, and skips the lines that begin with `#`, as age does in a file of recipients.
+/// Splits text at whitespace, and skips the lines that begin with `#`, as age does in a file of
+/// recipients.
 fn words_without_comments(text: &str) -> Vec<String> {
     let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
     let words = lines.flat_map(str::split_whitespace);
     words.map(str::to_owned).collect()
 }
 
-/// Whether every shared secret with the key is zero, as with a placeholder of zeros. age panics on such a key.
+/// Whether every shared secret with the key is zero, as with a placeholder of zeros. age panics on
+/// such a key.
 fn is_low_order(key: &str) -> bool {
     let point = bech32::decode(key).ok();
     let point = point.and_then(|(_, bytes)| bytes.try_into().ok());
@@ -177,7 +181,8 @@ impl<R: Read> Read for Decrypted<R> {
     }
 }
 
-/// Marks an I/O error as a decryption failure, so that it can be recognized after passing through a decompressor.
+/// Marks an I/O error as a decryption failure, so that it can be recognized after passing through a
+/// decompressor.
 #[derive(Debug)]
 pub struct Undecryptable;
 

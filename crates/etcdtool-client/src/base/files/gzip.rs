@@ -1,4 +1,5 @@
-//! Reads all members of a gzip file. Like gzip, it ignores trailing zeros, which tapes and `dd conv=sync` add as padding.
+//! Reads all members of a gzip file. Like gzip, it ignores trailing zeros, which tapes and
+//! `dd conv=sync` add as padding.
 
 use std::io::{self, BufRead, Read};
 

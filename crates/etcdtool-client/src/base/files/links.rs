@@ -8,8 +8,8 @@ use super::private::{check_owner, folder_of};
 /// Maximum number of links to follow, as in the operating system.
 const LINKS: usize = 40;
 
-/// Follows symbolic links to the final path, which need not exist. Fails on a cycle, and on another user's link
-/// in a shared folder.
+/// Follows symbolic links to the final path, which need not exist. Fails on a cycle, and on another
+/// user's link in a shared folder.
 pub fn behind_links(path: &Path) -> io::Result<PathBuf> {
     let mut resolved = PathBuf::new();
     for next in link_chain(path) {

@@ -65,7 +65,8 @@ impl Locked {
 
 impl Drop for Locked {
     fn drop(&mut self) {
-        // Unlock explicitly. Closing is not enough, because a newly forked child may still have the lock file open.
+        // Unlock explicitly. Closing is not enough, because a newly forked child may still have the
+        // lock file open.
         let _ = self.lock.unlock();
     }
 }

@@ -1,4 +1,5 @@
-//! Files that appear only once they are complete, compressed and encrypted files, and text in any encoding.
+//! Files that appear only once they are complete, compressed and encrypted files, and text in any
+//! encoding.
 
 mod compression;
 mod draft;

@@ -10,8 +10,8 @@ pub fn peek<R: BufRead>(input: R, length: usize) -> io::Result<(Vec<u8>, Peeked<
     peek_until(input, length, |_| false)
 }
 
-/// Like [`peek`], but stops as soon as `is_enough` returns true. Truncated compressed data is not an error here; the reader of
-/// the input gets that error later.
+/// Like [`peek`], but stops as soon as `is_enough` returns true. Truncated compressed data is not
+/// an error here; the reader of the input gets that error later.
 pub fn peek_until<R: BufRead>(
     mut input: R,
     length: usize,

@@ -13,7 +13,8 @@ pub fn private() -> OpenOptions {
     options
 }
 
-/// Opens a file for reading and writing, or creates it. Other users can't read it afterwards, even if they could before.
+/// Opens a file for reading and writing, or creates it. Other users can't read it afterwards, even
+/// if they could before.
 pub fn open_private(path: &Path) -> io::Result<File> {
     if path.symlink_metadata().is_ok() {
         check_owner(path)?;
@@ -39,8 +40,9 @@ fn hide(_: &File) -> io::Result<()> {
     Ok(())
 }
 
-/// Fails if another user put the file or link into a shared folder, because it could redirect data to that user or overwrite
-/// another file. Linux has the same rule, but not for links that a program resolves itself, and some systems turn it off.
+/// Fails if another user put the file or link into a shared folder, because it could redirect data
+/// to that user or overwrite another file. Linux has the same rule, but not for links that a
+/// program resolves itself, and some systems turn it off.
 #[cfg(unix)]
 pub(super) fn check_owner(entry: &Path) -> io::Result<()> {
     use std::os::unix::fs::MetadataExt;
@@ -61,7 +63,8 @@ pub(super) fn check_owner(_: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Whether an entry of a folder belongs to neither the user nor the folder's owner, and all users can write to the folder.
+/// Whether an entry of a folder belongs to neither the user nor the folder's owner, and all users
+/// can write to the folder.
 #[cfg(unix)]
 fn is_foreign(folder_mode: u32, folder_owner: u32, owner: u32, user: u32) -> bool {
     /// World-writable with the sticky bit, like /tmp.

@@ -1,4 +1,5 @@
-//! Reads user-supplied files in UTF-8 or UTF-16. Their size is limited, because a wrong path may lead to an endless stream.
+//! Reads user-supplied files in UTF-8 or UTF-16. Their size is limited, because a wrong path may
+//! lead to an endless stream.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -10,7 +11,8 @@ use crate::base::error::{Error, Result, Stage, system_reason};
 
 /// The limit for settings, certificates and the like.
 pub const SMALL: u64 = 16 << 20;
-/// The limit for a value, a transaction or a list. It is far above the 1.5 MiB that etcd accepts by default.
+/// The limit for a value, a transaction or a list. It is far above the 1.5 MiB that etcd accepts by
+/// default.
 pub const LARGE: u64 = 256 << 20;
 
 /// The whole content, which must not be larger than `limit`.
@@ -57,7 +59,8 @@ pub struct SavedFile {
 }
 
 impl SavedFile {
-    /// Reads a small file, such as settings. A large file is refused, because it must be the wrong one.
+    /// Reads a small file, such as settings. A large file is refused, because it must be the wrong
+    /// one.
     pub fn open(path: &Path) -> Result<Self> {
         Self::read(&shown_name(path), File::open(path), SMALL)
     }
@@ -94,7 +97,8 @@ impl SavedFile {
         })
     }
 
-    /// Like [`SavedFile::text`], but replaces invalid bytes. For formats that are ASCII except for comments.
+    /// Like [`SavedFile::text`], but replaces invalid bytes. For formats that are ASCII except for
+    /// comments.
     pub fn lossy_text(&self) -> String {
         decode_lossy(&self.bytes)
     }

@@ -1,4 +1,5 @@
-//! Keeps secrets out of messages. Users sometimes give a secret instead of its file's name, especially in variables.
+//! Keeps secrets out of messages. Users sometimes give a secret instead of its file's name,
+//! especially in variables.
 
 use std::borrow::Cow;
 use std::path::Path;
@@ -7,18 +8,20 @@ use regex::{Captures, Regex};
 
 const HIDDEN: &str = "(hidden: the content of a file instead of its name?)";
 
-/// Substrings that reveal file content: an age key, PEM, PEM in base64, a JSON web token, or several lines.
+/// Substrings that reveal file content: an age key, PEM, PEM in base64, a JSON web token, or
+/// several lines.
 const CONTENTS: [&str; 5] = ["AGE-SECRET-KEY-", "-----BEGIN ", "LS0tLS1CRUdJT", ".eyJ", "\n"];
 
-/// The file name to show in a message. It is hidden if no such file exists and the name looks like file content.
+/// The file name to show in a message. It is hidden if no such file exists and the name looks like
+/// file content.
 pub fn shown_name(path: &Path) -> Cow<'_, str> {
     let name = path.to_string_lossy();
     let is_content = CONTENTS.iter().any(|part| name.contains(part));
     if is_content && !path.exists() { HIDDEN.into() } else { name }
 }
 
-/// Like [`shown_name`], for a password file. A password can look like anything, so the name is shown only if the file
-/// exists or the name looks like a path.
+/// Like [`shown_name`], for a password file. A password can look like anything, so the name is
+/// shown only if the file exists or the name looks like a path.
 pub fn shown_password_file(path: &Path) -> Cow<'_, str> {
     let name = shown_name(path);
     let is_plain = |c: char| c.is_alphanumeric() || " ._-:/\\".contains(c);

@@ -91,7 +91,8 @@ pub fn is_stream(target: &Path) -> bool {
     target.metadata().is_ok_and(is_other) || descriptor(target).is_some() || is_nul(target)
 }
 
-/// Whether this is the Windows device that ignores its input. It has no metadata, and is in every folder.
+/// Whether this is the Windows device that ignores its input. It has no metadata, and is in every
+/// folder.
 fn is_nul(target: &Path) -> bool {
     let name = target.file_name().filter(|_| cfg!(windows));
     name.is_some_and(|name| name.eq_ignore_ascii_case("nul"))
@@ -117,8 +118,8 @@ async fn open(target: &Path) -> io::Result<File> {
     opened.await.map_err(io::Error::other).flatten()
 }
 
-/// Duplicates the inherited descriptor. Opening `/dev/fd/N` by name would not share the file offset with the
-/// shell that redirected it.
+/// Duplicates the inherited descriptor. Opening `/dev/fd/N` by name would not share the file offset
+/// with the shell that redirected it.
 #[cfg(target_os = "linux")]
 fn duplicate_inherited(number: &Path) -> io::Result<File> {
     use rustix::process::{PidfdFlags, PidfdGetfdFlags, getpid, pidfd_getfd, pidfd_open};

@@ -10,8 +10,9 @@ use memchr::memchr_iter;
 pub const SAMPLE: usize = 16;
 const BUFFER: usize = 1 << 16;
 
-/// The encoding that the first bytes show, and the length of the byte-order mark; `None` for UTF-8 without a mark and
-/// for binary data. UTF-16 without a mark is detected if the text begins with Western characters.
+/// The encoding that the first bytes show, and the length of the byte-order mark; `None` for UTF-8
+/// without a mark and for binary data. UTF-16 without a mark is detected if the text begins with
+/// Western characters.
 pub fn encoding_of(start: &[u8]) -> Option<(&'static Encoding, usize)> {
     Encoding::for_bom(start).or_else(|| {
         let is_text = |byte: u8| matches!(byte, b'\t' | b'\n' | b'\r' | b' '..=b'~' | 0xa0..);

@@ -1,5 +1,6 @@
-//! Reads one file from a zip archive without using the central directory at its end, so the archive can come from a pipe or be
-//! incomplete. The `zip` crate needs that directory for archives written by Go and macOS.
+//! Reads one file from a zip archive without using the central directory at its end, so the archive
+//! can come from a pipe or be incomplete. The `zip` crate needs that directory for archives written
+//! by Go and macOS.
 
 use std::io::{self, BufRead, Cursor, ErrorKind, Read, Take};
 
@@ -35,7 +36,8 @@ pub(super) fn open<R: BufRead>(mut input: R, is_wanted: Selector) -> io::Result<
     file.ok_or_else(|| io::Error::new(ErrorKind::NotFound, "the archive has no file"))
 }
 
-/// Finds the next selected file. `signature` is the next record's first four bytes, which were already read.
+/// Finds the next selected file. `signature` is the next record's first four bytes, which were
+/// already read.
 fn find<R: BufRead>(
     mut input: R,
     mut signature: [u8; 4],
@@ -120,7 +122,8 @@ impl<R: BufRead> Entry<R> {
         })
     }
 
-    /// Skips the rest of the data and verifies the checksum. Returns the input, and the signature that follows.
+    /// Skips the rest of the data and verifies the checksum. Returns the input, and the signature
+    /// that follows.
     fn finish(mut self) -> io::Result<(R, [u8; 4])> {
         io::copy(&mut self, &mut io::sink())?;
         let mut input = match self.data {

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 const SECOND: u64 = 1_000_000_000;
 
-/// The largest magnitude that a duration can have, in nanoseconds. Only a negative duration reaches it.
+/// The largest magnitude that a duration can have, in nanoseconds. Only a negative duration reaches
+/// it.
 const LARGEST: u64 = i64::MIN.unsigned_abs();
 
 /// Nanoseconds per unit. There are two micro signs in Unicode.

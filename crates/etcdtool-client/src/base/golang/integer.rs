@@ -18,18 +18,20 @@ pub fn hex_digits(text: &str) -> &str {
     digits.filter(|digits| !digits.starts_with(['+', '-'])).unwrap_or(text)
 }
 
-/// The suffix for an error about an invalid hex ID. Suggests the hex form of a decimal ID, as printed by `-w json`.
+/// The suffix for an error about an invalid hex ID. Suggests the hex form of a decimal ID, as
+/// printed by `-w json`.
 pub fn hex_form(text: &str) -> String {
     match text.parse::<u64>() {
-        // Offer no ID here, because etcd numbers its leases consecutively, so a rounded number often is another live lease.
+        // Offer no ID here, because etcd numbers its leases consecutively, so a rounded number
+        // often is another live lease.
         Ok(id) if may_be_rounded(id) => "; if this is a decimal ID from -w json, a tool such as jq 1.6 may have rounded it: -o json has the exact ID in hex".to_owned(),
         Ok(id) => format!("; if this is a decimal ID, as in -w json, use {id:x}"),
         Err(_) => String::new(),
     }
 }
 
-/// Whether the number can be the result of passing an integer through a 64-bit float. Programs print such a float exactly, or
-/// with at most 17 significant digits.
+/// Whether the number can be the result of passing an integer through a 64-bit float. Programs
+/// print such a float exactly, or with at most 17 significant digits.
 fn may_be_rounded(number: u64) -> bool {
     if number < 1 << f64::MANTISSA_DIGITS {
         return false;
@@ -79,7 +81,8 @@ fn radix(digits: &str) -> (u32, &str) {
     }
 }
 
-/// Removes the underscores. `None` for invalid digits, or for an underscore that is not between digits or after a prefix.
+/// Removes the underscores. `None` for invalid digits, or for an underscore that is not between
+/// digits or after a prefix.
 fn well_placed(digits: &str, radix: u32) -> Option<String> {
     let first = radix == 10 && digits.starts_with('_');
     let wrong = first || digits.ends_with('_') || digits.contains("__");

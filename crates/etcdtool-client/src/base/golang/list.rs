@@ -14,7 +14,8 @@ pub fn items(list: &str) -> Vec<String> {
     items
 }
 
-/// Strips the brackets from `[a,b]`, which is how Go prints a list. `None` if there are none, or they enclose an IPv6 address.
+/// Strips the brackets from `[a,b]`, which is how Go prints a list. `None` if there are none, or
+/// they enclose an IPv6 address.
 fn without_brackets(list: &str) -> Option<&str> {
     let inner = list.trim().strip_prefix('[')?.strip_suffix(']')?;
     let first = inner.split([']', '%']).next()?;

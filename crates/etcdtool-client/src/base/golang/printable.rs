@@ -1,6 +1,7 @@
 //! Go's classification of printable characters, which is based on Unicode 15.
 
-/// Whether Go's `%q` prints `c` unescaped: letters, marks, numbers, punctuation, symbols and the space.
+/// Whether Go's `%q` prints `c` unescaped: letters, marks, numbers, punctuation, symbols and the
+/// space.
 pub fn is_printable(c: char) -> bool {
     if c.is_ascii() {
         return matches!(c, ' '..='~');
@@ -13,7 +14,8 @@ fn is_escape_free(c: char) -> bool {
     c.escape_debug().len() == 1
 }
 
-/// Detects combining marks, which Go never escapes. Rust escapes them only at the start of a string.
+/// Detects combining marks, which Go never escapes. Rust escapes them only at the start of a
+/// string.
 fn is_mark(c: char) -> bool {
     String::from_iter(['a', c]).escape_debug().count() == 2
 }
@@ -43,8 +45,8 @@ const NEWER: &[(u32, u32)] = &[
 mod tests {
     use super::*;
 
-    /// FNV-1a over one byte per character (1 if printable), U+0000 to U+10FFFF without surrogates, as
-    /// computed with Go 1.26's `strconv.IsPrint`. If a newer Rust fails here, extend `NEWER`.
+    /// FNV-1a over one byte per character (1 if printable), U+0000 to U+10FFFF without surrogates,
+    /// as computed with Go 1.26's `strconv.IsPrint`. If a newer Rust fails here, extend `NEWER`.
     const GO_SUM: u64 = 0x23cf_2c1e_d413_9389;
 
     #[test]

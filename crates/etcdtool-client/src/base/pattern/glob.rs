@@ -1,4 +1,5 @@
-//! Globs, translated into regular expressions. The crates for globs match bytes, or need valid UTF-8.
+//! Globs, translated into regular expressions. The crates for globs match bytes, or need valid
+//! UTF-8.
 
 use std::ffi::OsString;
 use std::str::Chars;

@@ -1,6 +1,7 @@
 //! Regular expressions and globs for keys and values, which need not be text.
 //!
-//! Both match characters. A byte that is not a part of valid UTF-8 counts as one character, so that `.*` passes it.
+//! Both match characters. A byte that is not a part of valid UTF-8 counts as one character, so that
+//! `.*` passes it.
 
 mod glob;
 
@@ -24,7 +25,8 @@ pub struct Pattern {
 }
 
 impl Pattern {
-    /// Parses a regular expression. It matches raw bytes if it contains a byte escape above `\x7f`, or turns Unicode off.
+    /// Parses a regular expression. It matches raw bytes if it contains a byte escape above `\x7f`,
+    /// or turns Unicode off.
     pub fn parse(text: &str) -> Result<Self, String> {
         let unpaired = text.replace(r"\\", "");
         let mut escapes = unpaired.split(r"\x").skip(1);
@@ -50,7 +52,8 @@ impl Pattern {
     }
 }
 
-/// Sample texts for detecting a pattern that matches everything. A selective pattern rejects at least one of them.
+/// Sample texts for detecting a pattern that matches everything. A selective pattern rejects at
+/// least one of them.
 fn samples() -> impl Iterator<Item = String> {
     let characters = (' '..='~').chain(['\0', '\t', 'ü', 'я', '中']);
     let long = characters.clone().collect::<String>().repeat(100);

@@ -1,5 +1,5 @@
-//! A background program that does not outlive this process. It is not tied to an async runtime, because a
-//! command starts several runtimes in turn.
+//! A background program that does not outlive this process. It is not tied to an async runtime,
+//! because a command starts several runtimes in turn.
 
 use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, Read};
@@ -18,8 +18,9 @@ const MAX_LINE_BYTES: u64 = 2048;
 /// Time for a program to end after SIGTERM, and for its last output to arrive.
 const GRACE: Duration = Duration::from_millis(300);
 
-/// The program ends when this is dropped, and on Unix also when this process is killed. Its children get SIGTERM, too, such
-/// as a `ProxyCommand` or a credential plugin. Their children do not: one of them may be the user's browser.
+/// The program ends when this is dropped, and on Unix also when this process is killed. Its
+/// children get SIGTERM, too, such as a `ProxyCommand` or a credential plugin. Their children do
+/// not: one of them may be the user's browser.
 pub(crate) struct BoundChild {
     child: Child,
     guard: Option<Guard>,
@@ -45,7 +46,8 @@ impl BoundChild {
         Ok(bound)
     }
 
-    /// Like [`BoundChild::spawn`], but a thread collects the standard output, and the log has only stderr.
+    /// Like [`BoundChild::spawn`], but a thread collects the standard output, and the log has only
+    /// stderr.
     pub(crate) fn with_output(
         command: Command,
     ) -> io::Result<(Self, JoinHandle<io::Result<Vec<u8>>>)> {
@@ -83,8 +85,8 @@ impl BoundChild {
         self.folder.as_ref()
     }
 
-    /// Whether the program has exited. If so, drop this at once, because the system can reuse the process ID
-    /// that the guard holds.
+    /// Whether the program has exited. If so, drop this at once, because the system can reuse the
+    /// process ID that the guard holds.
     pub(crate) fn has_ended(&mut self) -> bool {
         !matches!(self.child.try_wait(), Ok(None))
     }
@@ -107,7 +109,8 @@ impl Drop for BoundChild {
         // SIGTERM comes first, so that a program at a prompt restores the terminal.
         if cfg!(unix) && !self.has_ended() {
             let id = self.child.id();
-            // Children are found only on Linux. Elsewhere, a `ProxyCommand` or a credential plugin can outlive a timeout.
+            // Children are found only on Linux. Elsewhere, a `ProxyCommand` or a credential plugin
+            // can outlive a timeout.
             for id in [id].into_iter().chain(family::children_of(id)) {
                 family::send(id, Request::End(Signal::Terminate));
             }
@@ -119,17 +122,20 @@ impl Drop for BoundChild {
 }
 
 impl Guard {
-    /// Starts the guard, which also removes `folder` when it terminates the program. `None` on a system without `sh`.
+    /// Starts the guard, which also removes `folder` when it terminates the program. `None` on a
+    /// system without `sh`.
     pub(crate) fn start(id: u32, folder: Option<&TempDir>) -> Option<Self> {
         start_guard(id, folder).map(Self)
     }
 
-    /// Starts a guard that keeps `input` open until it has killed all processes of the job, so that they never see the end of
-    /// their input if this process is killed. `None` on a system without `sh`.
+    /// Starts a guard that keeps `input` open until it has killed all processes of the job, so that
+    /// they never see the end of their input if this process is killed. `None` on a system without
+    /// `sh`.
     #[cfg(unix)]
     pub(super) fn of_input(job: &super::Job, input: std::os::fd::OwnedFd) -> Option<Self> {
-        // The processes are found by their variable, and by the process groups that they lead, which also works without `/proc`.
-        // The second round freezes those that have started during the first one.
+        // The processes are found by their variable, and by the process groups that they lead,
+        // which also works without `/proc`. The second round freezes those that have started during
+        // the first one.
         const SCRIPT: &str = r#"trap '' HUP INT QUIT TERM; read -r line
 for signal in STOP STOP KILL; do
     for id in $(grep -lsF "$1=1" /proc/[0-9]*/environ | cut -d / -f 3) "$0"; do kill -s $signal -- "-$id"; kill -s $signal "$id"; done
@@ -164,7 +170,8 @@ fn wait_briefly(mut is_done: impl FnMut() -> bool) {
 /// Starts a process that cleans up when its standard input closes, that is, when this process ends.
 #[cfg(unix)]
 fn start_guard(id: u32, folder: Option<&TempDir>) -> Option<Child> {
-    // Without `pgrep`, the children of the program, such as a `ProxyCommand` or a credential plugin, keep running.
+    // Without `pgrep`, the children of the program, such as a `ProxyCommand` or a credential
+    // plugin, keep running.
     const SCRIPT: &str = r#"trap '' HUP INT TERM; read -r line; kill "$0" $(pgrep -P "$0"); [ -z "$1" ] || rm -rf -- "$1""#;
     let mut command = Command::new("sh");
     command.args(["-c", SCRIPT, &id.to_string()]);
@@ -179,7 +186,8 @@ fn start_guard(_: u32, _: Option<&TempDir>) -> Option<Child> {
     None
 }
 
-/// Keeps terminal signals from reaching the program, because a command may still need it to clean up after Ctrl-C.
+/// Keeps terminal signals from reaching the program, because a command may still need it to clean
+/// up after Ctrl-C.
 #[cfg(unix)]
 pub fn detach(command: &mut Command) {
     std::os::unix::process::CommandExt::process_group(command, 0);

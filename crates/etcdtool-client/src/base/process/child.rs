@@ -10,14 +10,16 @@ use super::program::executable;
 use super::signals::{Request, Signal};
 use crate::base::exit;
 
-/// Builds a command that is killed when its handle is dropped. It stays in this process group, so that Ctrl-C reaches it too.
+/// Builds a command that is killed when its handle is dropped. It stays in this process group, so
+/// that Ctrl-C reaches it too.
 pub fn command(program: &OsStr, arguments: &[OsString]) -> Command {
     let mut command = Command::new(&*executable(program));
     command.args(arguments).kill_on_drop(true);
     command
 }
 
-/// Sends a signal to the child. Does nothing once the child has been waited for, because its ID may have been reused.
+/// Sends a signal to the child. Does nothing once the child has been waited for, because its ID may
+/// have been reused.
 pub fn send(child: &Child, signal: Signal) {
     if let Some(id) = child.id() {
         family::send(id, Request::End(signal));

@@ -13,8 +13,9 @@ use crate::base::Reporter;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
-/// Only [`Consumer::finish`] lets the job see the end of its input. If the consumer is dropped before that, or this process is
-/// killed, all processes of the job are killed first, because they would otherwise publish an incomplete stream.
+/// Only [`Consumer::finish`] lets the job see the end of its input. If the consumer is dropped
+/// before that, or this process is killed, all processes of the job are killed first, because they
+/// would otherwise publish an incomplete stream.
 pub struct Consumer {
     job: Job,
     input: Option<ChildStdin>,
@@ -50,7 +51,8 @@ impl Consumer {
 
     /// Waits until the job has read everything, ends its input, and waits for its exit.
     pub async fn finish(mut self) -> Result<(), ConsumerError> {
-        // A small stream fits into the pipe's buffer, so a successful write does not show that the job has read it.
+        // A small stream fits into the pipe's buffer, so a successful write does not show that the
+        // job has read it.
         while self.has_unread_input() {
             if let Ok(status) = tokio::time::timeout(POLL_INTERVAL, self.job.wait()).await
                 && self.has_unread_input()

@@ -1,9 +1,10 @@
 //! A child process and its descendants, such as the running step of a script.
 //!
-//! They are found through Linux's `/proc`, because a separate process group would hide them from Ctrl-C and from programs that
-//! kill our group. A process belongs to the family if its parent does, or if its environment has the family's variable. The
-//! variable identifies a process whose parent has already died. Regular scans find most of the processes that clear their
-//! environment, such as `sudo`, while their parent is still alive. On other systems a family is empty.
+//! They are found through Linux's `/proc`, because a separate process group would hide them from
+//! Ctrl-C and from programs that kill our group. A process belongs to the family if its parent
+//! does, or if its environment has the family's variable. The variable identifies a process whose
+//! parent has already died. Regular scans find most of the processes that clear their environment,
+//! such as `sudo`, while their parent is still alive. On other systems a family is empty.
 
 use std::collections::HashSet;
 use std::fs;
@@ -34,7 +35,8 @@ pub(super) struct Process {
     is_zombie: bool,
 }
 
-/// A new name for a family's variable. Each family has its own name, so that a nested family still belongs to the outer one.
+/// A new name for a family's variable. Each family has its own name, so that a nested family still
+/// belongs to the outer one.
 pub(super) fn new_variable() -> String {
     static COUNT: AtomicU64 = AtomicU64::new(0);
     let time = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
@@ -71,15 +73,17 @@ impl Family {
         self.scan(false);
     }
 
-    /// The running processes other than the child, including those whose parent has died. Parents come first.
+    /// The running processes other than the child, including those whose parent has died. Parents
+    /// come first.
     pub(super) fn descendants(&mut self) -> Vec<Process> {
         self.scan(true);
         let others = self.processes.iter().filter(|it| Some(it.id) != self.child);
         others.copied().collect()
     }
 
-    /// The descendants without the jobs of a nested etcdtool. The nested etcdtool must end its processes itself, because a second
-    /// signal could abort their clean-up, or let the last stage of a pipeline see the end of an incomplete input.
+    /// The descendants without the jobs of a nested etcdtool. The nested etcdtool must end its
+    /// processes itself, because a second signal could abort their clean-up, or let the last stage
+    /// of a pipeline see the end of an incomplete input.
     pub(super) fn own_descendants(&mut self) -> Vec<Process> {
         let all = self.descendants();
         let mut nested = HashSet::new();
@@ -100,8 +104,9 @@ impl Family {
         own
     }
 
-    /// The orphans in our process group that are younger than the child, but not known to be its descendants. They may be the steps
-    /// of a script that has cleared its environment and died, or belong to the script that has started us.
+    /// The orphans in our process group that are younger than the child, but not known to be its
+    /// descendants. They may be the steps of a script that has cleared its environment and died, or
+    /// belong to the script that has started us.
     pub(super) fn unknown_orphans(&mut self) -> Vec<Process> {
         let (Some(start), Some(ours)) = (self.start, Process::read(std::process::id())) else {
             return Vec::new();
@@ -182,14 +187,16 @@ impl Process {
 
     /// Parses `/proc/ID/stat`.
     fn parse(id: u32, stat: &str) -> Option<Self> {
-        // Split at the last parenthesis, because the process name before it can contain any character.
+        // Split at the last parenthesis, because the process name before it can contain any
+        // character.
         let (_, fields) = stat.rsplit_once(") ")?;
         let fields: Vec<&str> = fields.split(' ').collect();
         // proc(5) numbers the fields from 1, and the first two are the ID and the name.
         let field = |number: usize| fields.get(number - 3).copied();
         Some(Self {
             id,
-            // A process whose main thread has exited also has the state Z, but it still has other threads.
+            // A process whose main thread has exited also has the state Z, but it still has other
+            // threads.
             is_zombie: field(3)? == "Z" && field(20)? == "1",
             parent: field(4)?.parse().ok()?,
             group: field(5)?.parse().ok()?,
@@ -218,7 +225,8 @@ impl Process {
     }
 }
 
-/// Sends a signal to one process. Ignores errors: the process may have just exited, or belong to another user.
+/// Sends a signal to one process. Ignores errors: the process may have just exited, or belong to
+/// another user.
 #[cfg(unix)]
 pub(super) fn send(id: u32, request: Request) {
     if let Some(id) = pid(id) {

@@ -5,10 +5,12 @@ use std::path::Path;
 
 use tempfile::TempDir;
 
-/// A folder that only its owner can read. It is removed when it is dropped, and on Unix also when the process is killed.
+/// A folder that only its owner can read. It is removed when it is dropped, and on Unix also when
+/// the process is killed.
 pub struct TemporaryFolder {
     folder: TempDir,
-    /// The cleanup process, which is killed after `folder` is dropped. `None` on a system without `sh`.
+    /// The cleanup process, which is killed after `folder` is dropped. `None` on a system without
+    /// `sh`.
     #[cfg(unix)]
     _remover: Option<tokio::process::Child>,
 }
@@ -32,9 +34,11 @@ impl TemporaryFolder {
     }
 }
 
-/// Starts a process that removes the folder when its standard input closes, that is, when this process ends.
+/// Starts a process that removes the folder when its standard input closes, that is, when this
+/// process ends.
 ///
-/// A signal handler would miss SIGKILL. It also cannot be uninstalled, so Ctrl-C would no longer end the prompts that follow.
+/// A signal handler would miss SIGKILL. It also cannot be uninstalled, so Ctrl-C would no longer
+/// end the prompts that follow.
 #[cfg(unix)]
 fn start_remover(folder: &Path) -> io::Result<tokio::process::Child> {
     use std::process::Stdio;

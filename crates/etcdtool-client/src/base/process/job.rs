@@ -1,7 +1,8 @@
-//! A program that a command runs for the user, with all its descendants. Every such program is ended here.
+//! A program that a command runs for the user, with all its descendants. Every such program is
+//! ended here.
 //!
-//! A job that exits by itself may leave a daemon behind. A job that is stopped, or that a signal kills, has ended only when all its
-//! processes have ended.
+//! A job that exits by itself may leave a daemon behind. A job that is stopped, or that a signal
+//! kills, has ended only when all its processes have ended.
 
 use std::collections::HashSet;
 use std::io::{self, IsTerminal};
@@ -21,12 +22,15 @@ use crate::base::{Reporter, counted, go_duration};
 
 /// How long a job may take to end after SIGTERM or SIGHUP, before it is killed.
 const GRACE_PERIOD: Duration = Duration::from_secs(10);
-/// How long killed processes may take to disappear. The processes of another user stay, because we cannot kill them.
+/// How long killed processes may take to disappear. The processes of another user stay, because we
+/// cannot kill them.
 const KILL_TIMEOUT: Duration = Duration::from_secs(2);
-/// The longest interval between scans for descendants. Scans are spaced out because each one reads all of `/proc`.
+/// The longest interval between scans for descendants. Scans are spaced out because each one reads
+/// all of `/proc`.
 const MAX_TRACKING_INTERVAL: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
-/// Limits the search for new processes before a kill, because another user's processes cannot be frozen.
+/// Limits the search for new processes before a kill, because another user's processes cannot be
+/// frozen.
 const MAX_FREEZE_ROUNDS: usize = 100;
 
 pub struct Job {
@@ -37,7 +41,8 @@ pub struct Job {
     busy_since: Instant,
     sentinel: Option<Sentinel>,
     passed_on: Option<JobSignals>,
-    /// Whether a signal may have ended a descendant, so that the child's exit code does not show that its work is done.
+    /// Whether a signal may have ended a descendant, so that the child's exit code does not show
+    /// that its work is done.
     is_cut_short: bool,
 }
 
@@ -53,8 +58,8 @@ enum Reached {
 pub enum OnHangup {
     /// The job is stopped, as after SIGTERM.
     Stop,
-    /// The signal is only passed on, because many services reload their settings then. If the child then fails, or exits
-    /// before one of its earlier steps, its descendants are ended.
+    /// The signal is only passed on, because many services reload their settings then. If the child
+    /// then fails, or exits before one of its earlier steps, its descendants are ended.
     Forward,
 }
 
@@ -82,7 +87,8 @@ impl Job {
 
     /// Like [`Job::spawn`], for a job that [`Job::supervise`] waits for.
     pub fn spawn_supervised(command: &mut Command, reporter: &Reporter) -> io::Result<Self> {
-        // Listen first, because these signals would otherwise end this process and leave the job running.
+        // Listen first, because these signals would otherwise end this process and leave the job
+        // running.
         let passed_on = Some(JobSignals::listen()?);
         let sentinel = Sentinel::start();
         Ok(Self { sentinel, passed_on, ..Self::spawn(command, reporter)? })
@@ -100,7 +106,8 @@ impl Job {
 
     /// Waits for the job, and returns its exit code as a shell would.
     ///
-    /// - After SIGTERM, the job has 10 seconds to end. `on_hangup` decides whether SIGHUP is treated alike.
+    /// - After SIGTERM, the job has 10 seconds to end. `on_hangup` decides whether SIGHUP is
+    ///   treated alike.
     /// - After Ctrl-C, the job decides what to do, without a deadline.
     /// - SIGQUIT, SIGUSR1 and SIGUSR2 are only passed on.
     pub async fn supervise(
@@ -152,8 +159,9 @@ impl Job {
         Ok(exit_code(status))
     }
 
-    /// Waits for the job, and stops it if `stop` gives a signal first. Returns `None` if the child has succeeded although a
-    /// signal may have ended some of its steps, because a script can ignore a failed step.
+    /// Waits for the job, and stops it if `stop` gives a signal first. Returns `None` if the child
+    /// has succeeded although a signal may have ended some of its steps, because a script can
+    /// ignore a failed step.
     pub async fn wait_unless(
         &mut self,
         stop: impl Future<Output = Signal>,
@@ -180,10 +188,12 @@ impl Job {
         self.end(Signal::Terminate, Reached::NoProcess, timeout).await
     }
 
-    /// Kills all processes. They are frozen first, so that none of them can react to the end of another one.
+    /// Kills all processes. They are frozen first, so that none of them can react to the end of
+    /// another one.
     pub fn kill(&mut self) {
         let mut frozen = HashSet::new();
-        // Begin with the child's group, because the search for descendants leaves them time to react to someone else's signal.
+        // Begin with the child's group, because the search for descendants leaves them time to
+        // react to someone else's signal.
         self.send_to_own_group(Request::Freeze);
         self.send_to_child(Request::Freeze);
         let mut descendants = Vec::new();
@@ -199,7 +209,8 @@ impl Job {
                 break;
             }
         }
-        // Kill children before their parents, because the system resumes a frozen process group whose parent has died.
+        // Kill children before their parents, because the system resumes a frozen process group
+        // whose parent has died.
         for process in descendants.iter().rev() {
             family::send(process.id, Request::Kill);
         }
@@ -222,14 +233,16 @@ impl Job {
                 status = self.child.wait() => break status?,
                 () = time::sleep(interval) => {
                     self.family.track();
-                    // Start the sentinel only now, because it would double the cost of the short commands of a watch.
+                    // Start the sentinel only now, because it would double the cost of the short
+                    // commands of a watch.
                     if std::mem::take(&mut needs_sentinel) {
                         self.sentinel = Sentinel::start();
                     }
                 }
             }
         };
-        // A signal to the process group can end the child before the runtime has reported that signal to us.
+        // A signal to the process group can end the child before the runtime has reported that
+        // signal to us.
         let late_signal = if signal_of(status).is_some() {
             time::timeout(GROUP_SIGNAL_DELAY, signal).await.ok()
         } else {
@@ -239,7 +252,8 @@ impl Job {
         Ok(late_signal.map_or(Event::Exited(status), Event::Signal))
     }
 
-    /// Ends the descendants if a signal has killed the child, because they are then the unfinished steps of a script.
+    /// Ends the descendants if a signal has killed the child, because they are then the unfinished
+    /// steps of a script.
     async fn finish(&mut self, status: ExitStatus) -> io::Result<ExitStatus> {
         match signal_of(status) {
             Some(_) => self.end(Signal::Terminate, Reached::NoProcess, GRACE_PERIOD).await,
@@ -262,7 +276,8 @@ impl Job {
         Reached::OurGroup
     }
 
-    /// Sends a signal that this process has received to the child, unless the child has received it, too.
+    /// Sends a signal that this process has received to the child, unless the child has received
+    /// it, too.
     async fn pass_on(&mut self, request: Request) -> Reached {
         let reached = self.reached_by(request).await;
         if self.child.id().is_some_and(|id| !reached.includes(id)) {
@@ -282,13 +297,15 @@ impl Job {
         } else if status.success()
             && let Some(sentinel) = &mut self.sentinel
         {
-            // The sender of our signal may also have signalled the job's steps during the grace period.
+            // The sender of our signal may also have signalled the job's steps during the grace
+            // period.
             self.is_cut_short |= sentinel.has_been_signalled().await;
         }
         Ok(status)
     }
 
-    /// Waits for the processes that may belong to the job. They are never signalled, because they may also belong to someone else.
+    /// Waits for the processes that may belong to the job. They are never signalled, because they
+    /// may also belong to someone else.
     async fn wait_for_unknown_orphans(&mut self, deadline: Instant) {
         let mut orphans = self.family.unknown_orphans();
         while !orphans.is_empty() && Instant::now() < deadline {
@@ -304,10 +321,12 @@ impl Job {
         }
     }
 
-    /// Sends the signal once to each process that it has not reached, and kills those that are left after `timeout`.
+    /// Sends the signal once to each process that it has not reached, and kills those that are left
+    /// after `timeout`.
     ///
-    /// The child is first, because it may stop its own children in a certain order. The descendants follow when the child exits,
-    /// or after half of `timeout`, because a shell runs its trap only after the current command.
+    /// The child is first, because it may stop its own children in a certain order. The descendants
+    /// follow when the child exits, or after half of `timeout`, because a shell runs its trap only
+    /// after the current command.
     async fn end(
         &mut self,
         signal: Signal,
@@ -315,7 +334,8 @@ impl Job {
         timeout: Duration,
     ) -> io::Result<ExitStatus> {
         let start = Instant::now();
-        // A process that starts after the signal belongs to the clean-up, so it gets no signal while the child is running.
+        // A process that starts after the signal belongs to the clean-up, so it gets no signal
+        // while the child is running.
         let mut steps = self.family.descendants();
         if self.child.id().is_some_and(|id| !reached.includes(id)) {
             self.send_to_child(Request::End(signal));
@@ -368,8 +388,8 @@ impl Job {
         }
     }
 
-    /// After Ctrl-C and the child's exit, waits for the processes in the foreground, which may still be handling it. The processes
-    /// in the background ignore Ctrl-C or never receive it.
+    /// After Ctrl-C and the child's exit, waits for the processes in the foreground, which may
+    /// still be handling it. The processes in the background ignore Ctrl-C or never receive it.
     async fn foreground_ended(&mut self, reached: Reached) {
         let is_foreground =
             |it: &Process| family::is_in_our_group(it.id) && !it.ignores(Signal::Interrupt);
@@ -378,7 +398,8 @@ impl Job {
         self.send_to_running(&steps, Signal::Interrupt, reached);
         let start = Instant::now();
         let mut is_announced = false;
-        // A step may ignore further signals during its clean-up, so a step stays one until it has ended.
+        // A step may ignore further signals during its clean-up, so a step stays one until it has
+        // ended.
         while self
             .family
             .descendants()
@@ -409,7 +430,8 @@ impl Job {
         }
     }
 
-    /// Sends the signal to each step that is still running and has not received it. Skips the steps of a nested etcdtool.
+    /// Sends the signal to each step that is still running and has not received it. Skips the steps
+    /// of a nested etcdtool.
     fn send_to_running(&mut self, steps: &[Process], signal: Signal, reached: Reached) {
         for process in self.family.own_descendants() {
             let is_step = steps.iter().any(|it| it.identity() == process.identity());

@@ -27,7 +27,8 @@ impl JobControl {
     /// Stops the job as Ctrl-Z does, and waits until it runs again.
     pub async fn stop(&mut self) {
         use rustix::process::{Signal, kill_current_process_group};
-        // Wait only briefly, because the system ignores the signal if no shell could resume the job.
+        // Wait only briefly, because the system ignores the signal if no shell could resume the
+        // job.
         let stops_within = std::time::Duration::from_millis(200);
         if kill_current_process_group(Signal::TSTP).is_ok() {
             let _ = tokio::time::timeout(stops_within, self.continued()).await;

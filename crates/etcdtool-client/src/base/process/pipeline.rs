@@ -1,17 +1,19 @@
-//! Detects whether the pipeline that feeds this process was typed at a shell prompt or run by a script.
+//! Detects whether the pipeline that feeds this process was typed at a shell prompt or run by a
+//! script.
 
 /// A pipeline in the foreground of the terminal on stderr.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pipeline {
     /// A shell has read the line from the terminal.
     Typed,
-    /// A person may have typed it, as after `ssh -t` or with `sudo`. An unattended script looks the same.
+    /// A person may have typed it, as after `ssh -t` or with `sudo`. An unattended script looks the
+    /// same.
     Unclear,
 }
 
 impl Pipeline {
-    /// Classifies this process's pipeline. `None` if stdin is not a pipe in the foreground, or a script
-    /// certainly runs the command.
+    /// Classifies this process's pipeline. `None` if stdin is not a pipe in the foreground, or a
+    /// script certainly runs the command.
     #[cfg(unix)]
     pub fn of_process() -> Option<Self> {
         use rustix::fs::{FileType, fstat};
@@ -27,8 +29,8 @@ impl Pipeline {
         if has_own_group && has_prompt != Some(false) && reads_terminal(parent) {
             return Some(Self::Typed);
         }
-        // The parent may be a subshell (a function or parentheses), which keeps its interactive shell's command line. So
-        // `has_prompt` counts here even without a separate process group.
+        // The parent may be a subshell (a function or parentheses), which keeps its interactive
+        // shell's command line. So `has_prompt` counts here even without a separate process group.
         let is_unclear = has_own_group || has_prompt == Some(true) || getsid(None) == Ok(parent);
         is_unclear.then_some(Self::Unclear)
     }
@@ -50,21 +52,23 @@ pub fn is_foreground_job() -> bool {
     true
 }
 
-/// Whether this process is in the terminal's foreground. A background job is stopped when it reads the terminal.
+/// Whether this process is in the terminal's foreground. A background job is stopped when it reads
+/// the terminal.
 #[cfg(unix)]
 fn is_in_foreground() -> bool {
     rustix::termios::tcgetpgrp(rustix::stdio::stderr()) == Ok(rustix::process::getpgrp())
 }
 
-/// Whether the process group differs from the parent's. Interactive shells create a group per command line; scripts do not.
+/// Whether the process group differs from the parent's. Interactive shells create a group per
+/// command line; scripts do not.
 #[cfg(unix)]
 fn has_own_group() -> bool {
     use rustix::process::{getpgid, getpgrp, getppid};
     getppid().is_none_or(|parent| getpgid(Some(parent)) != Ok(getpgrp()))
 }
 
-/// Whether the shell is interactive, which is needed because a script with `set -m` also creates process groups. `None` on
-/// systems without `/proc`, where the process group is the only evidence.
+/// Whether the shell is interactive, which is needed because a script with `set -m` also creates
+/// process groups. `None` on systems without `/proc`, where the process group is the only evidence.
 #[cfg(unix)]
 fn has_prompt(shell: rustix::process::Pid) -> Option<bool> {
     let line = std::fs::read(format!("/proc/{}/cmdline", shell.as_raw_nonzero()));
@@ -80,7 +84,8 @@ fn reads_terminal(shell: rustix::process::Pid) -> bool {
     !cfg!(target_os = "linux") || (input.is_ok() && input == terminal)
 }
 
-/// Whether a shell's command line, whose words end with NUL, has neither a script nor the command of `-c`.
+/// Whether a shell's command line, whose words end with NUL, has neither a script nor the command
+/// of `-c`.
 #[cfg(unix)]
 fn has_only_options(line: &[u8]) -> bool {
     const WITH_VALUE: [&[u8]; 5] = [b"-o", b"-O", b"--rcfile", b"--init-file", b"--init-command"];

@@ -9,11 +9,13 @@ use std::path::{Path, PathBuf};
 
 use crate::base::error::Error;
 
-/// The words of a variable such as `EDITOR`. A line that cannot be split is the name of the program.
+/// The words of a variable such as `EDITOR`. A line that cannot be split is the name of the
+/// program.
 pub fn split_command(line: &OsStr) -> Vec<OsString> {
     let words = line.to_str().and_then(|line| {
         if cfg!(windows) {
-            // Double the backslashes, because on Windows they separate directories and do not escape.
+            // Double the backslashes, because on Windows they separate directories and do not
+            // escape.
             shlex::split(&line.replace('\\', r"\\"))
         } else {
             shlex::split(line)
@@ -39,7 +41,8 @@ pub fn check_command(command: &[OsString]) -> crate::base::error::Result<()> {
     }
 }
 
-/// The program name to pass to the system. On Windows it is resolved here, because the system only tries `.exe`.
+/// The program name to pass to the system. On Windows it is resolved here, because the system only
+/// tries `.exe`.
 pub(super) fn executable(program: &OsStr) -> Cow<'_, OsStr> {
     if cfg!(windows)
         && let Ok(path) = find(Path::new(program))

@@ -1,5 +1,5 @@
-//! Detects whether a signal was sent to our whole process group, as by Ctrl-C, systemd or `timeout`. The job then has it already,
-//! and a second one could abort its clean-up.
+//! Detects whether a signal was sent to our whole process group, as by Ctrl-C, systemd or
+//! `timeout`. The job then has it already, and a second one could abort its clean-up.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -10,7 +10,8 @@ use tokio::time;
 /// The time within which a signal to the process group reaches all its processes.
 pub(super) const GROUP_SIGNAL_DELAY: Duration = Duration::from_millis(100);
 
-/// An idle shell in our process group, which exits on any signal. It also exits with this process, because its input ends.
+/// An idle shell in our process group, which exits on any signal. It also exits with this process,
+/// because its input ends.
 pub(super) struct Sentinel {
     shell: Child,
     _input: Option<ChildStdin>,

@@ -51,8 +51,8 @@ impl From<Signal> for Error {
     }
 }
 
-/// Receives signals. Once a `Signals` exists, signals no longer end the process: create one before starting anything
-/// that needs cleaning up.
+/// Receives signals. Once a `Signals` exists, signals no longer end the process: create one before
+/// starting anything that needs cleaning up.
 #[derive(Debug)]
 #[cfg(unix)]
 pub struct Signals {
@@ -81,7 +81,8 @@ impl Signals {
     }
 }
 
-/// Listens for a signal, unless it is ignored, as SIGHUP is under `nohup`. Without a handler, it stays ignored.
+/// Listens for a signal, unless it is ignored, as SIGHUP is under `nohup`. Without a handler, it
+/// stays ignored.
 #[cfg(unix)]
 fn unless_ignored(kind: SignalKind) -> io::Result<Option<Stream>> {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
@@ -101,7 +102,8 @@ async fn received(stream: &mut Option<Stream>) {
     }
 }
 
-/// Receives the signals that are only passed on to a job. From then on, they no longer end this process.
+/// Receives the signals that are only passed on to a job. From then on, they no longer end this
+/// process.
 #[cfg(unix)]
 pub(super) struct JobSignals {
     quit: Option<Stream>,
@@ -143,8 +145,8 @@ impl JobSignals {
     }
 }
 
-/// Makes a write beyond `ulimit -f` fail like a full disk, instead of killing the process. Uses a handler, because child
-/// processes would inherit `SIG_IGN`.
+/// Makes a write beyond `ulimit -f` fail like a full disk, instead of killing the process. Uses a
+/// handler, because child processes would inherit `SIG_IGN`.
 #[cfg(unix)]
 pub(crate) fn survive_full_files() {
     let _ = signal(SignalKind::from_raw(rustix::process::Signal::XFSZ.as_raw()));
@@ -161,8 +163,9 @@ impl Signals {
         })
     }
 
-    /// Runs `work` until it ends or a signal arrives. A signal drops `work` and becomes an error without a message, which
-    /// ends the command with the signal's exit code. Callers that add hints or retry must skip that error: [`Error::is_signal`].
+    /// Runs `work` until it ends or a signal arrives. A signal drops `work` and becomes an error
+    /// without a message, which ends the command with the signal's exit code. Callers that add
+    /// hints or retry must skip that error: [`Error::is_signal`].
     pub fn until_signal<T, E: From<Error>>(
         &mut self,
         work: impl Future<Output = std::result::Result<T, E>>,

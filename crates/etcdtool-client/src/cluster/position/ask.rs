@@ -1,4 +1,5 @@
-//! Queries a cluster for its [`Position`]: the revision, raft term and raft index that are used to detect a restore.
+//! Queries a cluster for its [`Position`]: the revision, raft term and raft index that are used to
+//! detect a restore.
 
 use etcd_client::proto::PbStatusResponse;
 
@@ -11,7 +12,8 @@ use crate::{Connection, watch};
 const MAX_MEMBERS: usize = 9;
 
 impl Position {
-    /// Reads the cluster's position, which needs a quorum. The result covers all writes that were confirmed before the call.
+    /// Reads the cluster's position, which needs a quorum. The result covers all writes that were
+    /// confirmed before the call.
     pub async fn ask(connection: &Connection) -> Result<Self> {
         Self::ask_for(connection, &KeyRange::single(HEALTH_KEY)).await
     }
@@ -24,8 +26,8 @@ impl Position {
         let Some(before) = before else {
             return Ok(Self::from(&now));
         };
-        // A proxy can route each call to a different member, so try several times to get the status of the member
-        // that served the read.
+        // A proxy can route each call to a different member, so try several times to get the status
+        // of the member that served the read.
         for _ in 0..MAX_MEMBERS {
             let Some(after) = raft_status(&connection).await? else {
                 break;
@@ -38,8 +40,8 @@ impl Position {
     }
 }
 
-/// Reads the member's status. `None` if the server has no raft log (kine), or refuses the request: some
-/// versions allow it only for root.
+/// Reads the member's status. `None` if the server has no raft log (kine), or refuses the request:
+/// some versions allow it only for root.
 async fn raft_status(connection: &Connection) -> Result<Option<PbStatusResponse>> {
     match status(connection).await {
         Err(error) if error.kind() == Kind::Unreachable => Err(error),

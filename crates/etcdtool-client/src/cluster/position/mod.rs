@@ -1,6 +1,7 @@
 //! A cluster's position in its history, for detecting restores.
 //!
-//! A restored cluster can keep its ID, and reuses its revisions. But three numbers never decrease within one history:
+//! A restored cluster can keep its ID, and reuses its revisions. But three numbers never decrease
+//! within one history:
 //!
 //! | number | decreases after |
 //! |---|---|
@@ -8,8 +9,9 @@
 //! | the raft term | any restore, if there was an election before |
 //! | the surplus: raft index minus revision | any restore, which restarts the index at 1. An entry creates at most one revision |
 //!
-//! A member reports the term and the index of its last applied entry. After it has caught up from a raft snapshot, both are stale
-//! until the next write, so a term is used only if the member's status shows that it is current.
+//! A member reports the term and the index of its last applied entry. After it has caught up from a
+//! raft snapshot, both are stale until the next write, so a term is used only if the member's
+//! status shows that it is current.
 
 mod ask;
 mod witness;
@@ -18,14 +20,16 @@ use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
 
 pub use self::witness::Witness;
 
-/// How far a cluster has come in its history. A field is `None` if the server or the file did not provide it.
+/// How far a cluster has come in its history. A field is `None` if the server or the file did not
+/// provide it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Position {
     /// The cluster ID; 0 if unknown.
     pub cluster: u64,
     pub revision: i64,
     pub term: Option<u64>,
-    /// Bounds of the surplus (raft index minus revision). It is not exact, because the two numbers come from different responses.
+    /// Bounds of the surplus (raft index minus revision). It is not exact, because the two numbers
+    /// come from different responses.
     pub min_surplus: Option<i64>,
     pub max_surplus: Option<i64>,
 }
@@ -50,15 +54,16 @@ pub enum Break {
 }
 
 impl Position {
-    /// The position at a linearizable read. `before` is any member's status before the read, and `after` is the status of the
-    /// member that served the read.
+    /// The position at a linearizable read. `before` is any member's status before the read, and
+    /// `after` is the status of the member that served the read.
     pub fn of_read(
         before: &PbStatusResponse,
         read: &PbResponseHeader,
         after: Option<&PbStatusResponse>,
     ) -> Self {
         let surplus = |index: u64| index.cast_signed().saturating_sub(read.revision);
-        // A member under load always has unapplied entries, so also trust its term if it has caught up with `before` meanwhile.
+        // A member under load always has unapplied entries, so also trust its term if it has caught
+        // up with `before` meanwhile.
         let has_current_term = |after: &PbStatusResponse| {
             let applied = after.raft_applied_index;
             applied >= after.raft_index
@@ -73,10 +78,11 @@ impl Position {
         position
     }
 
-    /// Whether this position is in the same history as `earlier`, which must have been read before this one was requested.
+    /// Whether this position is in the same history as `earlier`, which must have been read before
+    /// this one was requested.
     ///
-    /// A user who may not read the status can compare only the revision and the term, and so can get a false alarm from a member
-    /// that has caught up from a raft snapshot.
+    /// A user who may not read the status can compare only the revision and the term, and so can
+    /// get a false alarm from a member that has caught up from a raft snapshot.
     pub fn continues(&self, earlier: &Self) -> Continuity {
         let clusters = [self.cluster, earlier.cluster];
         let reason = if !clusters.contains(&0) && self.cluster != earlier.cluster {
@@ -113,7 +119,8 @@ impl From<&PbResponseHeader> for Position {
         Self {
             cluster: header.cluster_id,
             revision: header.revision,
-            // A member that has applied no entry since it started reports term 0, so treat that as unknown.
+            // A member that has applied no entry since it started reports term 0, so treat that as
+            // unknown.
             term: Some(header.raft_term).filter(|term| *term > 0),
             ..Self::default()
         }

@@ -1,5 +1,6 @@
-//! The newest writes that a watch or a mirror has seen. A cluster that lacks one of them is in a different history, even if its
-//! revision, term and surplus have not decreased, as happens when a restore is undone.
+//! The newest writes that a watch or a mirror has seen. A cluster that lacks one of them is in a
+//! different history, even if its revision, term and surplus have not decreased, as happens when a
+//! restore is undone.
 
 use etcd_client::GetOptions;
 use serde::{Deserialize, Serialize};
@@ -22,8 +23,8 @@ const KEYS: usize = 3;
 pub struct Witness {
     /// One write per key, oldest first.
     writes: Vec<Write>,
-    /// The keys are unchanged up to this revision. The check reads at this revision, because the older revisions of the writes
-    /// are compacted sooner.
+    /// The keys are unchanged up to this revision. The check reads at this revision, because the
+    /// older revisions of the writes are compacted sooner.
     until: i64,
 }
 
@@ -32,12 +33,14 @@ struct Write {
     /// The key as a Go quoted string.
     key: String,
     revision: i64,
-    /// None for a deletion. 16 bits are enough to tell writes apart, and too few to confirm a guess of the value.
+    /// None for a deletion. 16 bits are enough to tell writes apart, and too few to confirm a guess
+    /// of the value.
     short_hash: Option<u16>,
 }
 
 impl Witness {
-    /// Records the newest writes in a watch message. `whole` is the watch's range, or `None` if the watch filters events.
+    /// Records the newest writes in a watch message. `whole` is the watch's range, or `None` if the
+    /// watch filters events.
     pub(crate) fn note_message(
         newest: &mut Option<Self>,
         message: &Message,
@@ -60,7 +63,8 @@ impl Witness {
                 .clone()
                 .rev()
                 .take_while(|(_, other)| other.mod_revision == pair.mod_revision);
-            // Skip a key that was put and deleted in one transaction, because no read can show that it existed.
+            // Skip a key that was put and deleted in one transaction, because no read can show that
+            // it existed.
             if kind != DELETE || !same_revision.any(|(_, other)| other.key == pair.key) {
                 writes.insert(0, Write::of(&pair.into(), kind == DELETE));
             }
@@ -103,7 +107,8 @@ impl Witness {
         Self { until, ..self }
     }
 
-    /// Replaces `newest` with `other` if `other` is valid up to a later revision. Returns whether it was replaced.
+    /// Replaces `newest` with `other` if `other` is valid up to a later revision. Returns whether
+    /// it was replaced.
     pub fn note(newest: &mut Option<Self>, other: Option<&Self>) -> bool {
         let is_newer = |other: &&Self| {
             !other.writes.is_empty()
@@ -118,18 +123,20 @@ impl Witness {
         format!("the cluster has other keys at revision {revision} than before")
     }
 
-    /// Whether the cluster is missing one of the recorded writes. Fails if the cluster does not respond.
+    /// Whether the cluster is missing one of the recorded writes. Fails if the cluster does not
+    /// respond.
     ///
-    /// This can miss a rollback if no write was seen since the restore, if the old data has the same writes or is compacted
-    /// beyond them, or behind the gRPC proxy. With `watch --only`, a transaction that puts and deletes one key can look like a
-    /// restore.
+    /// This can miss a rollback if no write was seen since the restore, if the old data has the
+    /// same writes or is compacted beyond them, or behind the gRPC proxy. With `watch --only`, a
+    /// transaction that puts and deletes one key can look like a restore.
     pub async fn is_missing_in(&self, connection: &Connection) -> Result<bool> {
         for write in &self.writes {
             match write.is_missing_at(self.until, connection).await {
                 Ok(true) => return Ok(true),
                 Err(error) if error.is(ServerError::FutureRevision) => return Ok(true),
                 Err(error) if error.kind() == Kind::Unreachable => return Err(error),
-                // Ignore other errors: a compaction leaves nothing to compare, and the watch itself reports a missing permission.
+                // Ignore other errors: a compaction leaves nothing to compare, and the watch itself
+                // reports a missing permission.
                 Ok(false) | Err(_) => {}
             }
         }
@@ -150,7 +157,8 @@ impl Write {
         let expected = self.short_hash.map(|hash| (self.revision, hash));
         let at = |revision| self.read(GetOptions::new().with_revision(revision), connection);
         match at(until).await {
-            // That revision is compacted, so check the current key. It proves something only if it has not changed since.
+            // That revision is compacted, so check the current key. It proves something only if it
+            // has not changed since.
             Err(error) if error.is(ServerError::Compacted) => {
                 match self.read(GetOptions::new().with_keys_only(), connection).await? {
                     Some((revision, _)) if revision == self.revision => {
@@ -185,7 +193,8 @@ impl Write {
     }
 }
 
-/// A 16-bit FNV-1a hash. It is stored in files, so the standard library's hasher, which may change, cannot be used.
+/// A 16-bit FNV-1a hash. It is stored in files, so the standard library's hasher, which may change,
+/// cannot be used.
 fn short_hash(pair: &Pair<'_>) -> u16 {
     let numbers = [pair.version, pair.lease, pair.value.len() as i64].map(i64::to_be_bytes);
     let value = pair.value.iter().take(COMPARED);

@@ -1,8 +1,9 @@
 //! Decides where and when a request is sent, until the first response.
 //!
-//! A call starts at the first member that connects. After a failure, or an interval without a response, another member is tried
-//! as well. A failed member is retried at most every 25 ms. So the call finishes as soon as any member can answer, and a hanging
-//! member does not block it. A write goes to one member at a time, and is resent only if it was certainly not applied.
+//! A call starts at the first member that connects. After a failure, or an interval without a
+//! response, another member is tried as well. A failed member is retried at most every 25 ms. So
+//! the call finishes as soon as any member can answer, and a hanging member does not block it. A
+//! write goes to one member at a time, and is resent only if it was certainly not applied.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
@@ -21,8 +22,9 @@ use crate::rpc::Rpc;
 /// Minimum time between two attempts at the same member.
 const PAUSE: Duration = Duration::from_millis(25);
 
-/// No attempt starts with less time left than this, or a fifth of a short timeout. An earlier refusal is a better error than a
-/// timeout, because it has a reason and shows that a write was not applied.
+/// No attempt starts with less time left than this, or a fifth of a short timeout. An earlier
+/// refusal is a better error than a timeout, because it has a reason and shows that a write was not
+/// applied.
 const TIME_TO_ANSWER: Duration = Duration::from_millis(250);
 
 pub(crate) type Endpoints = BTreeSet<String>;
@@ -55,7 +57,8 @@ pub(crate) struct Rules {
     pub(crate) interval: Duration,
     /// Maximum number of further attempts.
     pub(crate) retries: Option<u32>,
-    /// No attempt starts after this deadline. A soft deadline is restarted once if the request had to wait for an election.
+    /// No attempt starts after this deadline. A soft deadline is restarted once if the request had
+    /// to wait for an election.
     pub(crate) deadline: Deadline,
     /// Whether several members may have the request at the same time.
     pub(crate) is_parallel: bool,
@@ -136,7 +139,8 @@ impl<'a, M: Members> Attempts<'a, M> {
             }
             let retry = retry::after(self.rules.rpc, &error);
             if retry == Retry::Never {
-                // A failure to connect is not final while the request is in flight at another member, so wait for that result.
+                // A failure to connect is not final while the request is in flight at another
+                // member, so wait for that result.
                 if was_asked || self.asked.is_empty() {
                     return Err(most_helpful(error, earlier));
                 }
@@ -182,7 +186,8 @@ impl<'a, M: Members> Attempts<'a, M> {
         if joins { "trying another endpoint" } else { "trying again" }
     }
 
-    /// Begins another attempt, if there is an endpoint, and if the number of retries and the time allow it.
+    /// Begins another attempt, if there is an endpoint, and if the number of retries and the time
+    /// allow it.
     fn retry(&mut self, endpoints: Endpoints, start: Instant) -> bool {
         let deadline = self.rules.deadline;
         let needed = TIME_TO_ANSWER.min(deadline.allowed() / 5);
@@ -199,7 +204,8 @@ impl<'a, M: Members> Attempts<'a, M> {
     fn connect(&self, endpoints: Endpoints, start: Instant) {
         let members = self.members;
         self.steps.push(Box::pin(async move {
-            // Skip the timer if the time has come, because even an expired timer can wait up to a millisecond.
+            // Skip the timer if the time has come, because even an expired timer can wait up to a
+            // millisecond.
             if start > Instant::now() {
                 sleep_until(start).await;
             }
@@ -225,8 +231,9 @@ fn may_be_applied(error: &CallError) -> bool {
     Error::from(error.clone()).kind() == Kind::OutcomeUnknown
 }
 
-/// Chooses the error to report after several attempts. The earlier error wins if its call may have been applied, or if the last
-/// attempt was not sent or ran out of time, unless it only reports that the member is a learner.
+/// Chooses the error to report after several attempts. The earlier error wins if its call may have
+/// been applied, or if the last attempt was not sent or ran out of time, unless it only reports
+/// that the member is a learner.
 fn most_helpful(error: CallError, earlier: Option<CallError>) -> CallError {
     let is_unsent = match error.failure {
         Failure::Deadline { sent: false, .. } => true,
@@ -330,7 +337,8 @@ mod tests {
         fn silent(&self, _: &str) {}
     }
 
-    /// Calls the members `0`, `1` and `2`. Returns the result, its time, and how many members had the request at once.
+    /// Calls the members `0`, `1` and `2`. Returns the result, its time, and how many members had
+    /// the request at once.
     async fn call(
         members: [Member; 3],
         election: Duration,

@@ -87,8 +87,8 @@ impl CallError {
         matches!(&self.failure, Failure::Unreadable(message) if message.contains(TOO_LARGE))
     }
 
-    /// Whether the server refused the request itself, as every member would. Other refusals are about
-    /// the state of the member.
+    /// Whether the server refused the request itself, as every member would. Other refusals are
+    /// about the state of the member.
     pub(crate) fn refuses_request(&self) -> bool {
         match &self.failure {
             Failure::Status(status) => refuses_request(status.code()),
@@ -188,5 +188,6 @@ impl Failure {
     }
 }
 
-// `source` is not implemented, because tonic would then return a status from the chain instead of this error.
+// `source` is not implemented, because tonic would then return a status from the chain instead of
+// this error.
 impl std::error::Error for CallError {}

@@ -49,7 +49,8 @@ impl From<CallError> for Error {
         let error =
             match failure {
                 Failure::Settings(error) => error,
-                // etcdctl logs in while creating its client, so a failed login gets its exit code for a bad connection.
+                // etcdctl logs in while creating its client, so a failed login gets its exit code
+                // for a bad connection.
                 Failure::LogIn(error) if !matches!(error.failure, Failure::Settings(_)) => {
                     Self::from(*error).etcdctl_code(exit::etcdctl::BAD_CONNECTION)
                 }
@@ -130,7 +131,8 @@ fn unanswered(access: Access, failed: String, hint: impl Into<Message>) -> Error
     }
 }
 
-/// The error for a response that cannot be decoded. The server did respond, so a write was probably applied.
+/// The error for a response that cannot be decoded. The server did respond, so a write was probably
+/// applied.
 fn unreadable(access: Access, failed: String, endpoint: Option<String>, message: &str) -> Error {
     let error = match access {
         Access::Read => Error::failed(failed),
@@ -190,7 +192,8 @@ fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) 
     let known = known(&failed, endpoint.as_deref(), message, rpc.path);
     let error = match (known, status.code()) {
         (Some(error), _) => error,
-        // The server timed out, but the cluster may still commit the request, so treat it as unanswered.
+        // The server timed out, but the cluster may still commit the request, so treat it as
+        // unanswered.
         (None, code) if is_server_timeout(status) || rpc.endless && !refuses_request(code) => {
             unanswered(rpc.access, failed, show_state_hint()).cause(
                 Stage::Quorum,
@@ -207,7 +210,8 @@ fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) 
     error.with_server_error(refusals::identify(message)).etcdctl_message(go_message(rpc, status))
 }
 
-/// etcdctl's message. Errors that are not etcd's own, and all errors of a snapshot, contain gRPC's code.
+/// etcdctl's message. Errors that are not etcd's own, and all errors of a snapshot, contain gRPC's
+/// code.
 fn go_message(rpc: Rpc, status: &Status) -> String {
     let (code, message) = (status.code(), status.message());
     let is_unknown = code == Code::Unknown && !message.starts_with("etcdserver: ");

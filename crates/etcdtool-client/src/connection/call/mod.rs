@@ -39,7 +39,8 @@ pub(crate) type Outcome = Result<Response<Body>, CallError>;
 /// tonic's encoder allocates at least this for each request.
 const ENCODER_BUFFER: usize = 8 * 1024;
 
-/// A small read that is forwarded to the leader is resent after this time without a response, because it may be lost.
+/// A small read that is forwarded to the leader is resent after this time without a response,
+/// because it may be lost.
 const LOST_AFTER: Duration = Duration::from_millis(500);
 
 impl Connection {
@@ -59,8 +60,8 @@ impl Connection {
         Box::pin(confirmed.send_confirmed(request, rpc)).await
     }
 
-    /// Requests the confirmation of a protected context before a write. If the user was prompted, the deadline
-    /// starts again, and a session that was idle meanwhile is replaced.
+    /// Requests the confirmation of a protected context before a write. If the user was prompted,
+    /// the deadline starts again, and a session that was idle meanwhile is replaced.
     async fn confirmed(&self, rpc: Rpc) -> Result<Self, Error> {
         let mut confirmed = self.clone();
         let Some(protected) = &self.shared.settings.protected else {
@@ -89,7 +90,8 @@ impl Connection {
             .map_err(|_| CallError::local(rpc, Failure::Settings(session::too_large(rpc))))?;
         let mut body = body.to_bytes();
         if body.len() < ENCODER_BUFFER / 2 {
-            // Copy a small request, so that the encoder's larger buffer is freed while the call waits.
+            // Copy a small request, so that the encoder's larger buffer is freed while the call
+            // waits.
             body = Bytes::copy_from_slice(&body);
         }
         let mut head = head;
@@ -116,7 +118,8 @@ impl Connection {
             retries: self.retries(),
             deadline: self.deadline.renewed().or(self.command_timeout()),
             is_parallel: !is_stream && (rpc.access == Access::Read || rpc.is_repeatable),
-            // Retry a repeatable write even while all members are down, so that a lock survives a restart of its only member.
+            // Retry a repeatable write even while all members are down, so that a lock survives a
+            // restart of its only member.
             waits_for_members: rpc.is_repeatable && self.shared.cluster.is_known(),
         };
         let call = Call { connection: self, rpc, head, content, since: Instant::now() };
@@ -176,7 +179,8 @@ impl Members for Call<'_> {
     }
 
     fn failed(&self, error: &CallError, next: &str) {
-        // `wait_for_call` reports only calls that hang, so report here when a missing leader causes repeated refusals.
+        // `wait_for_call` reports only calls that hang, so report here when a missing leader causes
+        // repeated refusals.
         let is_slow = self.since.elapsed() > self.connection.dial_timeout() / 2;
         if is_slow && self.connection.is_native() && error.is(ServerError::NoLeader) {
             let reason = MemberState::NoLeader.description();
@@ -244,7 +248,8 @@ impl Call<'_> {
     }
 }
 
-/// Buffers the whole response, so that the call can be retried elsewhere if the response breaks off.
+/// Buffers the whole response, so that the call can be retried elsewhere if the response breaks
+/// off.
 async fn read_whole(answer: Response<Body>) -> Outcome {
     let (head, mut body) = answer.into_parts();
     let mut frames = Vec::new();
@@ -259,7 +264,8 @@ async fn read_whole(answer: Response<Body>) -> Outcome {
     Ok(Response::from_parts(head, body))
 }
 
-/// Waits for the first frame of a response, because over TLS etcd sends a refusal only after the headers.
+/// Waits for the first frame of a response, because over TLS etcd sends a refusal only after the
+/// headers.
 async fn begin(answer: Response<Body>) -> Outcome {
     let (head, mut body) = answer.into_parts();
     let first = body.frame().await.transpose().map_err(inner_error)?;
@@ -271,11 +277,12 @@ fn inner_error(status: Status) -> CallError {
     CallError::from_status(rpc::of_path(""), status)
 }
 
-/// The requests of a stream. The first one is kept, so that it can be sent to another member. Clients send the
-/// second one only after a response.
+/// The requests of a stream. The first one is kept, so that it can be sent to another member.
+/// Clients send the second one only after a response.
 struct StreamRequests {
     first: Option<Bytes>,
-    /// The number of the latest attempt, and the requests after the first. Only the latest attempt may read them.
+    /// The number of the latest attempt, and the requests after the first. Only the latest attempt
+    /// may read them.
     rest: Arc<Mutex<(u32, Body)>>,
 }
 

@@ -15,16 +15,17 @@ use crate::connection::deadline::Deadline;
 use crate::kv::RangeRequest;
 use crate::rpc::{self, Access, Rpc};
 
-/// Retry limit and pause for calls that were refused because users or roles changed; the same as in Go's client. Each change
-/// takes milliseconds, but many can come in a row.
+/// Retry limit and pause for calls that were refused because users or roles changed; the same as in
+/// Go's client. Each change takes milliseconds, but many can come in a row.
 const MAX_FOR_USERS: u32 = 100;
 const PAUSE_FOR_USERS: Duration = Duration::from_millis(25);
 
 const MAX_MISSES: u32 = 64;
 const MAX_PAUSE_FOR_MEMBER_MS: u64 = 8;
 
-/// Errors that guarantee that nothing was applied: the member is starting, is overloaded, or has no leader. `LeaderChanged` is
-/// among them because only reads wait for a leader, so only reads get that error.
+/// Errors that guarantee that nothing was applied: the member is starting, is overloaded, or has no
+/// leader. `LeaderChanged` is among them because only reads wait for a leader, so only reads get
+/// that error.
 const NOT_APPLIED: [ServerError; 5] = [
     ServerError::NotCapable,
     ServerError::NoLeader,
@@ -67,9 +68,10 @@ pub(crate) fn after(rpc: Rpc, error: &CallError) -> Retry {
     }
 }
 
-/// Whether to resend on the same connection a request that reached the wrong member and had no effect. That helps if a load
-/// balancer picks a member per request. Sleeps for a random time first, because otherwise concurrent requests could keep hitting
-/// the same wrong members at a round-robin balancer.
+/// Whether to resend on the same connection a request that reached the wrong member and had no
+/// effect. That helps if a load balancer picks a member per request. Sleeps for a random time
+/// first, because otherwise concurrent requests could keep hitting the same wrong members at a
+/// round-robin balancer.
 pub(crate) async fn pause_for_member(rpc: Rpc, error: &CallError, misses: u32) -> bool {
     let has_missed = match &error.failure {
         Failure::WrongMember(wrong) => rpc.access == Access::Read && wrong.is_of_same_cluster(),
@@ -94,14 +96,15 @@ pub(crate) fn needs_leader(rpc: Rpc, body: &[u8]) -> bool {
     range.is_ok_and(|range| !range.serializable)
 }
 
-/// Waits before retrying a call that was refused because users changed. Returns false if retries or time have run out.
+/// Waits before retrying a call that was refused because users changed. Returns false if retries or
+/// time have run out.
 pub(crate) async fn pause_for_users(retries: u32, deadline: Deadline) -> bool {
     let pause = tokio::time::sleep(PAUSE_FOR_USERS);
     retries < MAX_FOR_USERS && deadline.limit(pause).await.is_some()
 }
 
-/// Resends a small request at this interval until one copy is answered. A request that a member forwards to the
-/// leader is lost if the leader fails.
+/// Resends a small request at this interval until one copy is answered. A request that a member
+/// forwards to the leader is lost if the leader fails.
 pub(crate) async fn repeated<T, F: Future<Output = T>>(
     interval: Duration,
     request: impl Fn() -> F,

@@ -28,7 +28,8 @@ use crate::rpc::{self, Rpc};
 /// Interval between two probes of the member's state during one call.
 const INTERVAL: Duration = Duration::from_secs(1);
 
-/// A call waits at most this many times its soft timeout, because a busy member may be working on other requests.
+/// A call waits at most this many times its soft timeout, because a busy member may be working on
+/// other requests.
 const TIMEOUT_FACTOR: u32 = 10;
 /// Replaces `TIMEOUT_FACTOR` for calls that scan the whole database. This gives an hour by default.
 const LONG_TIMEOUT_FACTOR: u32 = 720;
@@ -66,9 +67,11 @@ pub(crate) async fn ask(
             Failure::Deadline { .. } if members.as_ref().is_err_and(|it| is_late(it)) => {
                 return Some(MemberState::Silent);
             }
-            // Only the status timed out, so the member is alive. Its store may be locked, as during a large deletion.
+            // Only the status timed out, so the member is alive. Its store may be locked, as during
+            // a large deletion.
             Failure::Deadline { .. } => return Some(MemberState::Busy),
-            // The member checks for a leader before it checks the user, so any other refusal means that it has one.
+            // The member checks for a leader before it checks the user, so any other refusal means
+            // that it has one.
             Failure::Status(_) => MemberState::Undecided { behind: 0, applied: 0 },
             _ => return None,
         },
@@ -78,7 +81,8 @@ pub(crate) async fn ask(
     }
     let request = RangeRequest::for_health_key(false);
     let read = session.ask::<_, PbRangeResponse>(rpc::RANGE, request, token, deadline);
-    // A refusal, such as a missing permission, also proves a quorum, because it comes only after the cluster has agreed.
+    // A refusal, such as a missing permission, also proves a quorum, because it comes only after
+    // the cluster has agreed.
     let agrees = match read.await {
         Ok(_) => true,
         Err(error) => {
@@ -93,8 +97,9 @@ pub(crate) async fn ask(
 }
 
 impl Connection {
-    /// Waits for a call, and keeps probing the member's state if the call is slow. While the member makes progress, a soft
-    /// deadline is multiplied by `TIMEOUT_FACTOR`, or by `LONG_TIMEOUT_FACTOR` for a long call. Drop-in mode only waits.
+    /// Waits for a call, and keeps probing the member's state if the call is slow. While the member
+    /// makes progress, a soft deadline is multiplied by `TIMEOUT_FACTOR`, or by
+    /// `LONG_TIMEOUT_FACTOR` for a long call. Drop-in mode only waits.
     pub(crate) async fn wait_for_call<T>(
         &self,
         rpc: Rpc,
@@ -141,13 +146,15 @@ impl Connection {
         }
     }
 
-    /// How long to wait for a response before probing the member. Leaves enough time to notice that the member is silent.
+    /// How long to wait for a response before probing the member. Leaves enough time to notice that
+    /// the member is silent.
     pub(crate) fn slow_call_threshold(&self) -> Duration {
         let third = self.deadline.left().map_or(Duration::MAX, |left| left / 3);
         (self.dial_timeout() / 2).min(third)
     }
 
-    /// Whether the connected member answers a status request within this time; `None` without a connection.
+    /// Whether the connected member answers a status request within this time; `None` without a
+    /// connection.
     pub async fn is_answering(&self, within: Duration) -> Option<bool> {
         let is_late = |error: Box<CallError>| matches!(error.failure, Failure::Deadline { .. });
         Some(!self.ask_status(within).await?.is_err_and(is_late))
@@ -169,7 +176,8 @@ impl Connection {
         self.ask_status(within).await?.ok()
     }
 
-    /// Whether the connected server is certainly a member, and not etcd's gRPC proxy, whose member list has no header.
+    /// Whether the connected server is certainly a member, and not etcd's gRPC proxy, whose member
+    /// list has no header.
     pub async fn is_member(&self, within: Duration) -> bool {
         let list = self.ask_members(within).await;
         list.is_some_and(|list| list.header.is_some())

@@ -1,8 +1,9 @@
 //! Logs in once for all connections of a command, and again when the token has expired.
 //!
-//! Checking a password costs a server as much as hundreds of reads. A token from one member is valid at all
-//! of them, but a member that has not received it yet waits for it, possibly forever if it belongs to
-//! another cluster or is cut off. So a token from another connection is tried with a small read first.
+//! Checking a password costs a server as much as hundreds of reads. A token from one member is
+//! valid at all of them, but a member that has not received it yet waits for it, possibly forever
+//! if it belongs to another cluster or is cut off. So a token from another connection is tried with
+//! a small read first.
 
 pub(crate) mod login_calls;
 pub(crate) mod password_command;
@@ -32,7 +33,8 @@ use crate::{ConnectionSettings, Identity, Secret};
 /// Maximum time to wait for the log-in of another connection, and for a member to accept a token.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
-/// How long to wait before rereading a password file after a refusal, in case the file is still being written.
+/// How long to wait before rereading a password file after a refusal, in case the file is still
+/// being written.
 const TIME_TO_WRITE: Duration = Duration::from_secs(1);
 
 /// The log-in that the connections of a command share.
@@ -77,7 +79,8 @@ impl Login {
         }
     }
 
-    /// Also uses the token of an earlier command, and stores new ones, if the settings have a cache.
+    /// Also uses the token of an earlier command, and stores new ones, if the settings have a
+    /// cache.
     pub(crate) fn with_cache(settings: &ConnectionSettings, reporter: Reporter) -> Self {
         let latest = Latest {
             cache: token_file(settings).map(|file| (file, reporter)),
@@ -86,7 +89,8 @@ impl Login {
         Self { latest: latest.into(), ..Self::new(settings) }
     }
 
-    /// Makes the next connection log in. A member that has received its data as a snapshot does not have earlier tokens.
+    /// Makes the next connection log in. A member that has received its data as a snapshot does not
+    /// have earlier tokens.
     pub fn renew(&self) {
         self.lock().is_outdated = true;
     }
@@ -101,13 +105,15 @@ impl Login {
         matches!(&self.identity, Some(Identity::Token(token)) if token.is_renewed())
     }
 
-    /// Whether to warn that the user is ignored because authentication is off. Returns true only once.
+    /// Whether to warn that the user is ignored because authentication is off. Returns true only
+    /// once.
     pub(crate) fn warns_about(&self, token: &Token) -> bool {
         let is_ignored = self.has_user() && token.value.is_none();
         is_ignored && !self.has_warned.swap(true, Ordering::Relaxed)
     }
 
-    /// Returns a token newer than `old`. Reuses another connection's token if the member accepts it, and otherwise logs in.
+    /// Returns a token newer than `old`. Reuses another connection's token if the member accepts
+    /// it, and otherwise logs in.
     pub(crate) async fn newer_than(
         &self,
         old: &Token,
@@ -129,7 +135,8 @@ impl Login {
             None => deadline.capped(TIMEOUT).limit(self.turn.lock()).await,
         };
         if let Some(token) = self.latest_after(old) {
-            // Release the lock, so that other connections need not wait while this member checks the token.
+            // Release the lock, so that other connections need not wait while this member checks
+            // the token.
             drop(turn);
             let deadline = deadline.capped(TIMEOUT);
             if accepts_token(session, token.value.clone(), deadline).await {
@@ -148,8 +155,9 @@ impl Login {
         self.store(answer)
     }
 
-    /// Logs in with the current password. A password file and the cluster are never updated at the same moment, so after a
-    /// refusal this tries the last accepted password, and then rereads the file.
+    /// Logs in with the current password. A password file and the cluster are never updated at the
+    /// same moment, so after a refusal this tries the last accepted password, and then rereads the
+    /// file.
     async fn log_in(
         &self,
         name: &str,
@@ -185,7 +193,8 @@ impl Login {
         deadline: Deadline,
     ) -> Answer {
         let log_in = || authenticate(session, name, password.expose_secret(), deadline);
-        // Resend only after a quarter of the timeout, because checking a password is slow on a busy member.
+        // Resend only after a quarter of the timeout, because checking a password is slow on a busy
+        // member.
         let token = Box::pin(repeated(deadline.allowed() / 4, log_in)).await?;
         self.lock().accepted = Some(password.clone());
         Ok(token)
@@ -216,7 +225,8 @@ impl Login {
         is_newer.then(|| latest.token.clone())
     }
 
-    /// The login refusal that occurred since `start`, so that connections waiting for that login do not repeat it.
+    /// The login refusal that occurred since `start`, so that connections waiting for that login do
+    /// not repeat it.
     fn refusal_since(&self, start: Instant) -> Option<CallError> {
         let latest = self.lock();
         let (at, refusal) = latest.refusal.as_ref()?;
@@ -264,7 +274,8 @@ fn token_file(settings: &ConnectionSettings) -> Option<TokenFile> {
     let Some(Identity::User { name, password }) = &settings.identity else {
         return None;
     };
-    // Include the tunnel in the cache key, because the same address can be a different cluster behind each tunnel.
+    // Include the tunnel in the cache key, because the same address can be a different cluster
+    // behind each tunnel.
     let via = settings.tunnel.as_ref().map(|tunnel| tunnel.cache_key());
     let endpoints = settings.endpoints.iter().map(Endpoint::as_str);
     let purpose = Purpose {

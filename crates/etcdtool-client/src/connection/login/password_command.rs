@@ -1,4 +1,5 @@
-//! Passwords from a program that the user configured. It runs at most once, and only if a password is needed.
+//! Passwords from a program that the user configured. It runs at most once, and only if a password
+//! is needed.
 
 use std::io::{self, ErrorKind};
 use std::process::{Command, Stdio};
@@ -27,7 +28,8 @@ pub struct PasswordCommand {
 }
 
 impl PasswordCommand {
-    /// Runs the program: the first line of its output is the password. No error contains the output.
+    /// Runs the program: the first line of its output is the password. No error contains the
+    /// output.
     pub fn run(&self) -> Result<SecretString> {
         let (start, allowed) = (Instant::now(), self.allowed.unwrap_or(TIMEOUT));
         let late = || {
@@ -50,7 +52,8 @@ impl PasswordCommand {
         thread::spawn(move || {
             if let Some(mut stdout) = stdout {
                 let _ = sender.send(prompt::first_line(&mut stdout));
-                // Drain the rest of the output, so that the program does not fail with a broken pipe.
+                // Drain the rest of the output, so that the program does not fail with a broken
+                // pipe.
                 let _ = io::copy(&mut stdout, &mut io::sink());
             }
         });

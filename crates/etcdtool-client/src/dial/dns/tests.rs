@@ -23,7 +23,8 @@ fn refusal(query: &[u8], code: RCODE) -> Vec<u8> {
     })
 }
 
-/// Starts a server. `respond` returns the packets for a UDP query and its number. Over TCP, the record has port 6.
+/// Starts a server. `respond` returns the packets for a UDP query and its number. Over TCP, the
+/// record has port 6.
 async fn server(respond: fn(&[u8], usize) -> Vec<Vec<u8>>) -> SocketAddr {
     let (tcp, udp) = loop {
         let tcp = TcpListener::bind("127.0.0.1:0").await.unwrap();

@@ -1,4 +1,5 @@
-//! Files on the SSH host, such as the client key of a control plane node. Their content stays in memory.
+//! Files on the SSH host, such as the client key of a control plane node. Their content stays in
+//! memory.
 
 use memchr::memmem;
 
@@ -28,7 +29,8 @@ impl Tunnel {
         output.map(<[u8]>::to_vec).ok_or_else(|| Error::failed(message()))
     }
 
-    /// Reads a file on the SSH host, with sudo only if the user cannot read it. `all` lists every needed file, for the hint.
+    /// Reads a file on the SSH host, with sudo only if the user cannot read it. `all` lists every
+    /// needed file, for the hint.
     pub async fn read_on_host(&self, path: &str, all: &[&str]) -> Result<Vec<u8>> {
         let word = unix_word(path);
         let line = format!("test -r {word} && exec cat {word}; exec sudo -n cat {word}");

@@ -1,4 +1,5 @@
-//! `--via`: sockets through the user's own `ssh` or `kubectl`. Endpoints keep the members' addresses, so certificates match.
+//! `--via`: sockets through the user's own `ssh` or `kubectl`. Endpoints keep the members'
+//! addresses, so certificates match.
 
 mod host_files;
 mod kube;
@@ -26,8 +27,8 @@ use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
 use crate::tls::Tls;
 
-/// The tunnel that all connections of a command share. Its programs start with [`Tunnel::open`], restart after a failure, and
-/// exit when it is dropped.
+/// The tunnel that all connections of a command share. Its programs start with [`Tunnel::open`],
+/// restart after a failure, and exit when it is dropped.
 ///
 /// If etcdtool is killed on Windows, its kubectl processes keep running.
 pub struct Tunnel {
@@ -72,7 +73,8 @@ impl Tunnel {
         }
     }
 
-    /// A string that identifies where the tunnel leads, including kubectl's context. Part of the token cache's key.
+    /// A string that identifies where the tunnel leads, including kubectl's context. Part of the
+    /// token cache's key.
     pub(crate) fn cache_key(&self) -> String {
         match &self.transport {
             Transport::Kube(kube) => format!("{} {:?}", self.via, kube.identity()),
@@ -84,7 +86,8 @@ impl Tunnel {
         self.waited.get().copied().unwrap_or_default()
     }
 
-    /// Requires confirmation before the first write if kubectl's context may lead to a different cluster than the recorded one.
+    /// Requires confirmation before the first write if kubectl's context may lead to a different
+    /// cluster than the recorded one.
     pub(crate) fn protection(&self) -> Option<Protection> {
         match &self.transport {
             Transport::Kube(kube) => kube.protection(),
@@ -92,7 +95,8 @@ impl Tunnel {
         }
     }
 
-    /// Why the tunnel is down; `None` if it works. Check this before concluding that all members are down.
+    /// Why the tunnel is down; `None` if it works. Check this before concluding that all members
+    /// are down.
     pub async fn problem(&self) -> Option<String> {
         let checked = match &self.transport {
             Transport::Ssh(ssh) => ssh.check().await,
@@ -101,15 +105,16 @@ impl Tunnel {
         Some(format!("the tunnel {} is not open: {}", self.via, checked.err()?.message))
     }
 
-    /// Stops ssh from prompting, because a user's program is about to read the terminal and would receive the answer.
+    /// Stops ssh from prompting, because a user's program is about to read the terminal and would
+    /// receive the answer.
     pub fn end_prompts(&self) {
         if let Transport::Ssh(ssh) = &self.transport {
             ssh.end_prompts();
         }
     }
 
-    /// Logs in, or finds the pods. Waits up to `timeout` for a host or pods that are not up yet. Call it before
-    /// any deadline starts.
+    /// Logs in, or finds the pods. Waits up to `timeout` for a host or pods that are not up yet.
+    /// Call it before any deadline starts.
     pub async fn open(&self, timeout: Duration, reporter: &Reporter) -> Result<()> {
         let start = Instant::now();
         let (opened, waited) = loop {
@@ -127,8 +132,8 @@ impl Tunnel {
                 opened => break (opened, waited.min(timeout)),
             }
         };
-        // Do not count the successful login, which may have prompted. A failure uses up all the time, so that a
-        // refused login is not repeated.
+        // Do not count the successful login, which may have prompted. A failure uses up all the
+        // time, so that a refused login is not repeated.
         self.waited.get_or_init(|| if opened.is_ok() { waited } else { timeout });
         if opened.is_ok() {
             self.opened_in.get_or_init(|| start.elapsed());
@@ -154,7 +159,8 @@ impl Tunnel {
         }
     }
 
-    /// The pod's endpoint with the current certificate name, which changes if another pod has replaced the original one.
+    /// The pod's endpoint with the current certificate name, which changes if another pod has
+    /// replaced the original one.
     pub(super) fn current_endpoint(&self, endpoint: &Endpoint) -> Option<Endpoint> {
         match &self.transport {
             Transport::Kube(kube) if !endpoint.is_advertised() => kube.current_endpoint(endpoint),
@@ -162,7 +168,8 @@ impl Tunnel {
         }
     }
 
-    /// Records the advertised addresses. Returns the endpoints of the pods whose member is needed but unknown.
+    /// Records the advertised addresses. Returns the endpoints of the pods whose member is needed
+    /// but unknown.
     pub(crate) async fn unmatched_pods(&self, list: &PbMemberListResponse) -> Vec<Endpoint> {
         match &self.transport {
             Transport::Ssh(_) => Vec::new(),
@@ -196,7 +203,8 @@ impl Tunnel {
     }
 }
 
-/// Whether both tunnels lead to the same SSH host, perhaps under different aliases. Returns true if in doubt.
+/// Whether both tunnels lead to the same SSH host, perhaps under different aliases. Returns true if
+/// in doubt.
 pub(crate) async fn is_same_host(one: &Via, other: &Via) -> bool {
     let (Target::Ssh(first), Target::Ssh(second)) = (&one.target, &other.target) else {
         return false;
@@ -210,7 +218,8 @@ pub(crate) async fn is_same_host(one: &Via, other: &Via) -> bool {
     }
 }
 
-/// Rewrites endpoints on an SSH host's loopback to use the host's external name. Other endpoints are left out.
+/// Rewrites endpoints on an SSH host's loopback to use the host's external name. Other endpoints
+/// are left out.
 pub(crate) async fn outside_endpoints(via: &Via, endpoints: &[Endpoint]) -> Vec<Endpoint> {
     let mut ports = Vec::new();
     for endpoint in endpoints {
@@ -225,7 +234,8 @@ pub(crate) async fn outside_endpoints(via: &Via, endpoints: &[Endpoint]) -> Vec<
         _ => None,
     };
     let host = match name.as_deref() {
-        // An SSH host on loopback is a forwarded port, as for a virtual machine, so it has no external name.
+        // An SSH host on loopback is a forwarded port, as for a virtual machine, so it has no
+        // external name.
         None | Some("localhost" | "127.0.0.1" | "::1") => return Vec::new(),
         Some(name) if name.contains(':') => format!("[{name}]"),
         Some(name) => name.to_owned(),

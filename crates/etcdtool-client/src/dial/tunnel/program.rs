@@ -13,12 +13,14 @@ use crate::base::{Reporter, no_response_within, printable};
 use crate::connection::deadline::Deadline;
 use crate::dial::error::DialError;
 
-/// Timeout for a program that does not prompt. It may need several log-ins, so the dial timeout is too short.
+/// Timeout for a program that does not prompt. It may need several log-ins, so the dial timeout is
+/// too short.
 pub(super) const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// Minimum time between a failed start and the next one.
 pub(super) const RETRY_DELAY: Duration = Duration::from_secs(1);
 const POLL_INTERVAL: Duration = Duration::from_millis(2);
-/// A starting program's output is shown only after this delay. One that is ready sooner needs nothing from the user.
+/// A starting program's output is shown only after this delay. One that is ready sooner needs
+/// nothing from the user.
 const RELAY_AFTER: Duration = Duration::from_secs(1);
 const SHOWN_LINES: usize = 4;
 
@@ -57,7 +59,8 @@ impl<D: Daemon> Supervisor<D> {
         Self { daemon, state }
     }
 
-    /// Waits until the program is ready. It goes on starting if the future is dropped, so that a later dial can use it.
+    /// Waits until the program is ready. It goes on starting if the future is dropped, so that a
+    /// later dial can use it.
     pub(super) async fn ready(&self) -> Result<(D::Address, Log), DialError> {
         self.ready_with(None).await
     }
@@ -178,7 +181,8 @@ pub(super) async fn output(
     }
 }
 
-/// Whether ssh or kubectl refused the user. Repeating such attempts can get the address banned or the account locked.
+/// Whether ssh or kubectl refused the user. Repeating such attempts can get the address banned or
+/// the account locked.
 pub(super) fn is_refusal(message: &str) -> bool {
     let patterns = [
         "Permission denied",

@@ -1,8 +1,8 @@
 //! Support for kine, which serves part of etcd's API from an SQL database for k3s and k0s.
 //!
-//! kine silently gives wrong answers to some reads and writes. This module emulates them with requests that kine supports, so
-//! commands need no special cases. The check for kine runs only after a response without a cluster ID, or after an unsupported
-//! call, so etcd gets no extra call.
+//! kine silently gives wrong answers to some reads and writes. This module emulates them with
+//! requests that kine supports, so commands need no special cases. The check for kine runs only
+//! after a response without a cluster ID, or after an unsupported call, so etcd gets no extra call.
 
 mod put;
 mod range;
@@ -62,7 +62,8 @@ impl Connection {
         self.shared.is_kine.get() == Some(&true)
     }
 
-    /// Returns the result of `send`, or emulates etcd's result if the server is kine. `body` is the framed request.
+    /// Returns the result of `send`, or emulates etcd's result if the server is kine. `body` is the
+    /// framed request.
     pub(crate) async fn adapt_to_kine(
         &self,
         rpc: Rpc,

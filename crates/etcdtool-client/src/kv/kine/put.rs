@@ -1,5 +1,5 @@
-//! Writes to kine. Some versions refuse a plain write, and others confirm it but keep the old value. The transaction that the API
-//! server uses works on all.
+//! Writes to kine. Some versions refuse a plain write, and others confirm it but keep the old
+//! value. The transaction that the API server uses works on all.
 
 use etcd_client::proto::{PbPutResponse, PbResponseHeader, PbTxnRequest, PbTxnResponse};
 use etcd_client::{Compare, CompareOp, PutOptions, Txn, TxnOp};
@@ -12,7 +12,8 @@ use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::KeyRange;
 use crate::rpc;
 
-/// The put is retried up to this limit, because it fails if another client changes the key meanwhile.
+/// The put is retried up to this limit, because it fails if another client changes the key
+/// meanwhile.
 const MAX_ATTEMPTS: usize = 20;
 
 #[derive(Clone, PartialEq, Message)]
@@ -32,7 +33,8 @@ pub(super) struct PutRequest {
 }
 
 impl Connection {
-    /// Emulates a put with a transaction. `was_confirmed` is true if kine has already confirmed the plain put.
+    /// Emulates a put with a transaction. `was_confirmed` is true if kine has already confirmed the
+    /// plain put.
     pub(super) async fn put_to_kine(
         &self,
         put: PutRequest,

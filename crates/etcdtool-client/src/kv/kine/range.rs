@@ -1,5 +1,5 @@
-//! Reads from kine. It neither sorts nor filters, and before 0.16.3 it lists only the keys of a directory: those with a prefix that
-//! ends with `/`. Any other range is empty.
+//! Reads from kine. It neither sorts nor filters, and before 0.16.3 it lists only the keys of a
+//! directory: those with a prefix that ends with `/`. Any other range is empty.
 
 use std::cmp::Ordering;
 
@@ -67,7 +67,8 @@ impl Connection {
             let keys_only = is_full || !needs_values;
             let size = if keys_only { PAGE_WITHOUT_VALUES } else { PAGE };
             let page = self.page(&listed, &start, revision, size, keys_only).await?;
-            // Before 0.16.3, kine matches a key as a case-insensitive pattern, so retry as a range if other keys came back.
+            // Before 0.16.3, kine matches a key as a case-insensitive pattern, so retry as a range
+            // if other keys came back.
             if range.is_single() && page.kvs.iter().any(|kv| kv.key != range.key()) {
                 let range_end = [range.key(), b"\0"].concat().into();
                 return Box::pin(self.range_of_kine(RangeRequest { range_end, ..request })).await;
@@ -76,7 +77,8 @@ impl Connection {
             revision = if revision > 0 { revision } else { header.revision };
             let mut has_more = false;
             for kv in page.kvs {
-                // Skip keys already seen, because before 0.16.3 kine ignores the null byte at the end of the start key.
+                // Skip keys already seen, because before 0.16.3 kine ignores the null byte at the
+                // end of the start key.
                 if kv.key < start {
                     continue;
                 }

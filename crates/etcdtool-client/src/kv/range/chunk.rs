@@ -53,7 +53,8 @@ impl Chunk {
         Ok(kept)
     }
 
-    /// Builds a chunk from encoded keys that did not come from a response. Stops as soon as it has at least `size` bytes.
+    /// Builds a chunk from encoded keys that did not come from a response. Stops as soon as it has
+    /// at least `size` bytes.
     pub fn join<T: AsRef<[u8]>>(keys: impl IntoIterator<Item = T>, size: usize) -> Self {
         let mut chunk = Self::default();
         let mut fields = Vec::new();

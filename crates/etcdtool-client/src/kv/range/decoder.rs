@@ -11,8 +11,8 @@ use super::pair::{KVS, number};
 use super::{DecodeFailure, Malformed};
 use crate::connection::wire::{FRAME, field};
 
-/// The most bytes to preallocate for an announced length; about the servers' default request limit. Beyond it,
-/// the buffer grows as data arrives.
+/// The most bytes to preallocate for an announced length; about the servers' default request limit.
+/// Beyond it, the buffer grows as data arrives.
 const RESERVED: usize = 2 << 20;
 /// Field numbers of `RangeResponse` and `RangeStreamResponse`.
 const HEADER: u32 = 1;
@@ -54,7 +54,8 @@ pub(super) struct Decoder {
 }
 
 impl Decoder {
-    /// Decodes `RangeStreamResponse` messages if `wrapped`, else `RangeResponse`, of at most `max_bytes` bytes.
+    /// Decodes `RangeStreamResponse` messages if `wrapped`, else `RangeResponse`, of at most
+    /// `max_bytes` bytes.
     pub(super) fn new(wrapped: bool, max_bytes: usize) -> Self {
         Self {
             wrapped,
@@ -83,7 +84,8 @@ impl Decoder {
                 return Ok(());
             }
             let missing = self.missing()?;
-            // Reserve the space up front. Otherwise the buffer would keep doubling, with a copy each time.
+            // Reserve the space up front. Otherwise the buffer would keep doubling, with a copy
+            // each time.
             self.partial.reserve(missing.min(RESERVED));
             let part = data.split_to(missing.min(data.len()));
             self.partial.extend_from_slice(&part);

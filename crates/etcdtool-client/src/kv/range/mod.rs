@@ -74,8 +74,8 @@ pub struct RangeAnswer {
 }
 
 impl Connection {
-    /// Reads a range. The connection's deadline applies to the start of the response. After that, the read fails if no data
-    /// arrives for `timeout`.
+    /// Reads a range. The connection's deadline applies to the start of the response. After that,
+    /// the read fails if no data arrives for `timeout`.
     pub async fn range(
         &self,
         request: &GetRequest,
@@ -98,7 +98,8 @@ impl Connection {
 }
 
 impl RangeAnswer {
-    /// The next keys; `None` after the last ones. After an error, the keys before it are still valid.
+    /// The next keys; `None` after the last ones. After an error, the keys before it are still
+    /// valid.
     pub async fn next(&mut self) -> Result<Option<Chunk>, CallError> {
         loop {
             if let Some(chunk) = self.chunks.pop_front() {

@@ -1,11 +1,14 @@
-//! Detects changes that a watch would miss: deletions at a compacted revision, and restores of the cluster.
+//! Detects changes that a watch would miss: deletions at a compacted revision, and restores of the
+//! cluster.
 //!
-//! Since etcd 3.6, a deletion at exactly the compacted revision is sent. Older members silently drop it. So a
-//! watch that must not miss it starts one revision earlier, at a revision that it has already seen. If the
-//! member refuses because its history begins at the next revision, the watch continues only if the member's
-//! version sends these deletions. Otherwise it ends as after any compaction.
+//! Since etcd 3.6, a deletion at exactly the compacted revision is sent. Older members silently
+//! drop it. So a watch that must not miss it starts one revision earlier, at a revision that it has
+//! already seen. If the member refuses because its history begins at the next revision, the watch
+//! continues only if the member's version sends these deletions. Otherwise it ends as after any
+//! compaction.
 //!
-//! A cluster that was restored from a snapshot reuses revisions that were already seen for different changes.
+//! A cluster that was restored from a snapshot reuses revisions that were already seen for
+//! different changes.
 
 use std::time::Duration;
 
@@ -20,8 +23,9 @@ use crate::kv::KeyRange;
 use crate::maintenance::status;
 use crate::watch::WatchResponse;
 
-/// The first version that sends a deletion at the compacted revision. Some older patch releases do too; treating them as old
-/// costs a comparison of all keys. After an upgrade, a deletion that the older version dropped is still missed.
+/// The first version that sends a deletion at the compacted revision. Some older patch releases do
+/// too; treating them as old costs a comparison of all keys. After an upgrade, a deletion that the
+/// older version dropped is still missed.
 const DELETIONS_SENT_SINCE: [u32; 2] = [3, 6];
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
@@ -34,8 +38,8 @@ pub(super) struct AtCompaction {
 }
 
 impl Watcher {
-    /// Ends watches, as after any compaction, if the member may have dropped a deletion. Watches that resume after a lost
-    /// connection always do this, except in drop-in mode.
+    /// Ends watches, as after any compaction, if the member may have dropped a deletion. Watches
+    /// that resume after a lost connection always do this, except in drop-in mode.
     pub fn require_all_events(&mut self) {
         self.needs_all_events = true;
     }
@@ -60,7 +64,8 @@ impl Watcher {
             return Ok(());
         };
         match self.watch(watch) {
-            // Request the watch again on the same stream, so that it goes to the member whose version was checked.
+            // Request the watch again on the same stream, so that it goes to the member whose
+            // version was checked.
             Some(resumed) if sends_deletions => {
                 (resumed.is_exact, resumed.id) = (true, None);
                 self.confirmed_before = self.confirmed_before.min(watch);
@@ -75,8 +80,9 @@ impl Watcher {
         self.is_rolled_back
     }
 
-    /// Records the header of a watch confirmation, and schedules a rollback check if needed. If the surplus is tracked, each
-    /// reconnect needs one, because a restore that raises the revision shows only in the surplus.
+    /// Records the header of a watch confirmation, and schedules a rollback check if needed. If the
+    /// surplus is tracked, each reconnect needs one, because a restore that raises the revision
+    /// shows only in the surplus.
     pub(super) fn note_state(&mut self, header: &PbResponseHeader) {
         let position = Position::from(header);
         let may_be_raised = self.loss.is_some() && self.furthest.min_surplus.is_some();
@@ -95,11 +101,13 @@ impl Watcher {
         let range = &watch.request.range;
         let mut now = Position::from(&current_state(&self.connection, range).await?);
         let has_surplus = self.furthest.min_surplus.is_some();
-        // Read the full position, because only the member's status has the surplus and shows whether a lower term is current.
+        // Read the full position, because only the member's status has the surplus and shows
+        // whether a lower term is current.
         if has_surplus || now.continues(&self.furthest) == Continuity::No(Break::Term) {
             let exact = Box::pin(Position::ask_for(&self.connection, range)).await;
             now = exact.map_err(|_| reconnect::ended())?;
-            // Drop a surplus that was not tracked before, because it would turn on the periodic checks.
+            // Drop a surplus that was not tracked before, because it would turn on the periodic
+            // checks.
             now.min_surplus = now.min_surplus.filter(|_| has_surplus);
         }
         let missing = Box::pin(self.missing_write()).await;
@@ -129,12 +137,14 @@ impl Watcher {
         self.witness.as_ref()
     }
 
-    /// Records the message's newest writes, but only if the surplus is tracked, which enables the check after a reconnect.
+    /// Records the message's newest writes, but only if the surplus is tracked, which enables the
+    /// check after a reconnect.
     pub(super) fn keep_witness(&mut self, message: &Message) {
         if self.furthest.min_surplus.is_none() || message.response.fragment {
             return;
         }
-        // Keep the old witness until the next check: a proxy reconnects silently, so newer writes may be from another history.
+        // Keep the old witness until the next check: a proxy reconnects silently, so newer writes
+        // may be from another history.
         if self.is_proxy == Some(true) && self.unchecked.is_none() {
             self.unchecked.clone_from(&self.witness);
         }
@@ -144,14 +154,14 @@ impl Watcher {
         Witness::note_message(&mut self.witness, message, whole.map(|request| &request.range));
     }
 
-    /// Fails if the cluster's history differs from the events seen so far. A restore that raises the revision can look like a
-    /// compaction, so call this before continuing after one.
+    /// Fails if the cluster's history differs from the events seen so far. A restore that raises
+    /// the revision can look like a compaction, so call this before continuing after one.
     pub async fn check_history(&mut self, range: &KeyRange) -> Result<()> {
         Ok(self.check_briefly(range).await?)
     }
 
-    /// When the next periodic check is due. Checks keep the surplus up to date, and detect a restore behind a proxy, which
-    /// reconnects silently.
+    /// When the next periodic check is due. Checks keep the surplus up to date, and detect a
+    /// restore behind a proxy, which reconnects silently.
     pub(super) fn next_check(&self) -> Option<Instant> {
         let is_needed = self.furthest.min_surplus.is_some() || self.is_proxy == Some(true);
         is_needed.then(|| self.checked + CHECK_INTERVAL)
@@ -165,12 +175,14 @@ impl Watcher {
         }
     }
 
-    /// Checks the history with a short timeout. Failed calls are ignored, because the stream itself detects a failed member.
+    /// Checks the history with a short timeout. Failed calls are ignored, because the stream itself
+    /// detects a failed member.
     async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
         let ask = Position::ask_for(&self.connection, range);
         let now = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
         let mut missing = None;
-        // Only a proxy needs this. Without one, a restore breaks the connection, and the writes are compared on reconnect.
+        // Only a proxy needs this. Without one, a restore breaks the connection, and the writes are
+        // compared on reconnect.
         if self.is_proxy == Some(true) {
             let found = timeout(CHECK_TIMEOUT, Box::pin(self.missing_write())).await;
             missing = found.ok().and_then(Result::ok).flatten();
@@ -197,7 +209,8 @@ impl Watcher {
         Ok(())
     }
 
-    /// The best known lower bound on the cluster's surplus (raft index minus revision). Callers save it to detect a restore.
+    /// The best known lower bound on the cluster's surplus (raft index minus revision). Callers
+    /// save it to detect a restore.
     pub fn min_surplus(&self) -> Option<i64> {
         self.furthest.min_surplus
     }

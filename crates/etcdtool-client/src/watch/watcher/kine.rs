@@ -1,5 +1,5 @@
-//! Adapts watches to kine, which supports only some ranges. Before 0.16.3 it also sends past events to a watch
-//! without a revision.
+//! Adapts watches to kine, which supports only some ranges. Before 0.16.3 it also sends past events
+//! to a watch without a revision.
 
 use super::{Watch, WatchNumber, Watcher};
 use crate::CallError;

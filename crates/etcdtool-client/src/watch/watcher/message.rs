@@ -13,7 +13,8 @@ pub struct Message {
     pub response: WatchResponse,
     /// The first revision that the watch had not seen before this message.
     pub next_revision: i64,
-    /// The first unseen revision after this message. A revision's events are all in one message, unless revisions are divided.
+    /// The first unseen revision after this message. A revision's events are all in one message,
+    /// unless revisions are divided.
     pub next_after: i64,
     /// The server's reason, if the stream itself has ended.
     pub failure: Option<String>,

@@ -1,4 +1,5 @@
-//! Runs watches on one stream. If the member fails, they resume at another one without losing or repeating events.
+//! Runs watches on one stream. If the member fails, they resume at another one without losing or
+//! repeating events.
 
 mod history;
 mod kine;
@@ -48,7 +49,8 @@ pub struct Watcher {
     cluster: Option<u64>,
     /// The furthest cluster position seen so far.
     furthest: Position,
-    /// Whether the member may be behind `furthest`: it lags, or the cluster was restored from a snapshot.
+    /// Whether the member may be behind `furthest`: it lags, or the cluster was restored from a
+    /// snapshot.
     is_behind: bool,
     is_rolled_back: bool,
     witness: Option<Witness>,
@@ -69,10 +71,11 @@ pub struct Watcher {
     stream: Option<WatchStream>,
     /// `None` for watches that have ended.
     watches: Vec<Option<Watch>>,
-    /// All watches before this one are confirmed or have ended. It saves a search through thousands of watches for
-    /// each message.
+    /// All watches before this one are confirmed or have ended. It saves a search through thousands
+    /// of watches for each message.
     confirmed_before: WatchNumber,
-    /// The watch that awaits confirmation. Only one is requested at a time, because a confirmation does not identify its request.
+    /// The watch that awaits confirmation. Only one is requested at a time, because a confirmation
+    /// does not identify its request.
     requested: Option<WatchNumber>,
     /// Number of progress requests to send.
     progress_requests: usize,
@@ -90,12 +93,14 @@ struct Watch {
     request: WatchRequest,
     /// The server's ID; `None` before the watch is confirmed.
     id: Option<i64>,
-    /// The first revision that has not been seen; 0 for a watch of new events without any event yet.
+    /// The first revision that has not been seen; 0 for a watch of new events without any event
+    /// yet.
     next_revision: i64,
     /// The revision at which a watch of new events began.
     began: i64,
     was_confirmed: bool,
-    /// Ignore progress up to this revision, because it may answer a request sent before this watch existed (`progress.rs`).
+    /// Ignore progress up to this revision, because it may answer a request sent before this watch
+    /// existed (`progress.rs`).
     uncovered_until: i64,
     /// Whether the member sends all events of the next revision (`history.rs`).
     is_exact: bool,
@@ -159,14 +164,15 @@ impl Watcher {
         self.connection.endpoint()
     }
 
-    /// Resumes an earlier watch that saw the cluster at `position`. The first connection is then retried like a reconnect.
+    /// Resumes an earlier watch that saw the cluster at `position`. The first connection is then
+    /// retried like a reconnect.
     pub fn expect_cluster(&mut self, position: &Position) {
         self.was_connected = true;
         self.furthest.advance(position);
     }
 
-    /// Lets a revision span several messages, so that any size needs constant memory. All parts of a server message except the
-    /// last have `fragment` set.
+    /// Lets a revision span several messages, so that any size needs constant memory. All parts of
+    /// a server message except the last have `fragment` set.
     pub fn divide_revisions(&mut self) {
         self.divides_revisions = true;
     }
@@ -228,7 +234,8 @@ impl Watcher {
             }
             request => request,
         };
-        // Request progress only once all watches are confirmed, because an unconfirmed watch would get no notification.
+        // Request progress only once all watches are confirmed, because an unconfirmed watch would
+        // get no notification.
         let may_request_progress = self.requested.is_none() && request.is_none();
         let fragment_bytes = if self.divides_revisions {
             Some(MAX_FRAGMENT)
@@ -284,8 +291,8 @@ impl Watcher {
     fn unconfirmed(&mut self) -> Option<(WatchNumber, WatchRequest)> {
         while let Some(slot) = self.watches.get(self.confirmed_before) {
             if let Some(watch) = slot.as_ref().filter(|watch| watch.id.is_none()) {
-                // A new watch for future events requests revision 0. Given the next revision instead, newer servers would send no
-                // progress until that revision exists.
+                // A new watch for future events requests revision 0. Given the next revision
+                // instead, newer servers would send no progress until that revision exists.
                 let revision =
                     if watch.was_confirmed { watch.resume_revision() } else { watch.next_revision };
                 let starts_earlier =
@@ -304,8 +311,8 @@ impl Watcher {
         None
     }
 
-    /// Reads the current revision for a watch of new events, so that a reconnect does not deliver older events. The revision in
-    /// the server's confirmation is only approximate.
+    /// Reads the current revision for a watch of new events, so that a reconnect does not deliver
+    /// older events. The revision in the server's confirmation is only approximate.
     async fn find_start(&mut self) -> std::result::Result<(), CallError> {
         let unconfirmed = self.unconfirmed();
         let Some((number, request)) = unconfirmed.filter(|(_, it)| it.revision == 0) else {
@@ -333,7 +340,8 @@ async fn current_state(
     let got = kv.get(range.for_reading().key(), Some(options)).await;
     let got = got.map_err(|error| {
         let mut error = CallError::of(rpc::RANGE, error);
-        // Report the whole range as the missing permission, because the watch needs more than this one key.
+        // Report the whole range as the missing permission, because the watch needs more than this
+        // one key.
         if let Failure::Denied(denied) = &mut error.failure {
             denied.needs = permission::to_read(range);
         }

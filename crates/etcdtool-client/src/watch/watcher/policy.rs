@@ -12,8 +12,9 @@ const BRIEFLY: Duration = Duration::from_secs(10);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RetryPolicy {
-    /// Resumes at any member that has a leader, and gives up after `give_up_after` without one. A watch that has never connected
-    /// does not wait for unreachable members, and waits at most 10 seconds for a leader.
+    /// Resumes at any member that has a leader, and gives up after `give_up_after` without one. A
+    /// watch that has never connected does not wait for unreachable members, and waits at most 10
+    /// seconds for a leader.
     Native { give_up_after: Option<Duration> },
     /// Waits forever for a member, but ends the watch if its member has no leader.
     Etcdctl,
@@ -48,7 +49,8 @@ impl RetryPolicy {
             && (!is_transient_to_etcdctl(error) || error.is(ServerError::NoLeader))
     }
 
-    /// Whether to reconnect after `error`. `was_reached` is true if a member has accepted a connection, even if no watch began.
+    /// Whether to reconnect after `error`. `was_reached` is true if a member has accepted a
+    /// connection, even if no watch began.
     pub(super) fn should_retry(
         self,
         error: &CallError,
@@ -89,7 +91,8 @@ fn is_transient(error: &CallError) -> bool {
         Failure::LogIn(error) => {
             is_transient(error) || matches!(error.failure, Failure::Deadline { .. })
         }
-        // Do not retry. In particular, a watch cannot resume in another cluster, whose revisions are unrelated.
+        // Do not retry. In particular, a watch cannot resume in another cluster, whose revisions
+        // are unrelated.
         Failure::WrongCluster(_)
         | Failure::Settings(_)
         | Failure::Deadline { .. }

@@ -1,6 +1,8 @@
-//! Advances the position of idle watches, so that they can resume even if a compaction happened while they were connected.
+//! Advances the position of idle watches, so that they can resume even if a compaction happened
+//! while they were connected.
 //!
-//! etcd's own progress notifications come every 10 minutes, but Kubernetes compacts every 5. So the watcher also requests them.
+//! etcd's own progress notifications come every 10 minutes, but Kubernetes compacts every 5. So the
+//! watcher also requests them.
 
 use std::time::Duration;
 
@@ -10,7 +12,8 @@ use tokio::time::Instant;
 use super::{Watch, WatchNumber, Watcher};
 use crate::cluster::has_fix;
 
-/// The first versions that send progress only after all earlier events. Older members can let it overtake events.
+/// The first versions that send progress only after all earlier events. Older members can let it
+/// overtake events.
 const ORDERED_SINCE: [[u32; 3]; 3] = [[3, 4, 31], [3, 5, 13], [3, 6, 0]];
 const INTERVAL: Duration = Duration::from_secs(5);
 /// The polling interval doubles up to this limit while requests go unanswered or cannot be sent.
@@ -33,8 +36,8 @@ impl Polling {
 }
 
 impl Watcher {
-    /// Polls for progress to keep idle watches up to date, without returning messages for it. Do not combine with
-    /// [`Watcher::request_progress`], because the responses cannot be told apart.
+    /// Polls for progress to keep idle watches up to date, without returning messages for it. Do
+    /// not combine with [`Watcher::request_progress`], because the responses cannot be told apart.
     pub fn follow_progress(&mut self) {
         self.polling = Some(Polling::new());
     }
@@ -46,7 +49,8 @@ impl Watcher {
         }
     }
 
-    /// Whether a watch may still get events up to `revision`; none if the member cannot report its progress reliably.
+    /// Whether a watch may still get events up to `revision`; none if the member cannot report its
+    /// progress reliably.
     pub fn is_behind(&self, revision: i64) -> Option<bool> {
         let mut watches = self.watches.iter().flatten();
         if self.ready.is_empty() && watches.all(|watch| watch.resume_revision() > revision) {
@@ -55,7 +59,8 @@ impl Watcher {
         self.polling.as_ref()?.ordered_member.map(|_| true)
     }
 
-    /// The revision before which [`Watcher::next`] has returned all events of a watch; none while messages are waiting.
+    /// The revision before which [`Watcher::next`] has returned all events of a watch; none while
+    /// messages are waiting.
     pub fn next_revision(&self, number: WatchNumber) -> Option<i64> {
         let watch = self.watches.get(number)?.as_ref()?;
         self.ready.is_empty().then_some(watch.next_revision)
@@ -67,7 +72,8 @@ impl Watcher {
         };
         polling.due = Instant::now() + polling.interval;
         polling.interval = MAX_INTERVAL.min(polling.interval * 2);
-        // Poll only real members, because the gRPC proxy logs each progress request as an error, and old versions crash.
+        // Poll only real members, because the gRPC proxy logs each progress request as an error,
+        // and old versions crash.
         if polling.ordered_member.is_none() && self.connection.is_member(STATUS_TIMEOUT).await {
             let status = self.connection.status_of_member(STATUS_TIMEOUT).await;
             let status = status.filter(|status| has_fix(&status.version, &ORDERED_SINCE));
@@ -93,7 +99,8 @@ impl Watcher {
 
 impl Watch {
     fn advance_to(&mut self, revision: i64) {
-        // Skip a new watch: its confirmation can overtake the response to an earlier progress request, which does not cover it.
+        // Skip a new watch: its confirmation can overtake the response to an earlier progress
+        // request, which does not cover it.
         let is_covered = self.id.is_some() && revision > self.uncovered_until;
         if is_covered && self.returned == 0 && revision >= self.resume_revision() {
             self.next_revision = revision.saturating_add(1);

@@ -1,9 +1,10 @@
 //! Watches behind etcd's gRPC proxy, which can drop events without an error.
 //!
-//! A member sends past events in batches of 1,000 revisions, each with the current revision in its header. The proxy mistakes
-//! that revision for the watch's position, merges the watch with another client's, and drops the remaining batches. So the
-//! watcher restarts the stream after each batch that may not be the last. Two cases cannot be detected: the rare one where the
-//! proxy first merged the watch with a lagging one, and a watch that the proxy fails to resume.
+//! A member sends past events in batches of 1,000 revisions, each with the current revision in its
+//! header. The proxy mistakes that revision for the watch's position, merges the watch with another
+//! client's, and drops the remaining batches. So the watcher restarts the stream after each batch
+//! that may not be the last. Two cases cannot be detected: the rare one where the proxy first
+//! merged the watch with a lagging one, and a watch that the proxy fails to resume.
 
 use std::time::Duration;
 
@@ -17,7 +18,8 @@ const TIMEOUT: Duration = Duration::from_secs(3);
 pub enum ProxyHandling {
     /// Do not check whether the server is the proxy.
     None,
-    /// Restart the stream after each batch that may not be the last. For callers that detect missing events themselves.
+    /// Restart the stream after each batch that may not be the last. For callers that detect
+    /// missing events themselves.
     Resume,
     /// Like `Resume`, but also warn once that events can be dropped unnoticed.
     Warn,
@@ -45,7 +47,8 @@ impl Watcher {
                 "the endpoint is etcd's gRPC proxy, which can drop events without an error: connect to the members",
             );
         }
-        // Restart without the event filter, because it could hide a batch. `deliver` filters instead.
+        // Restart without the event filter, because it could hide a batch. `deliver` filters
+        // instead.
         if is_proxy && self.watches.iter().flatten().any(|it| it.request.only.is_some()) {
             self.leave_stream();
         }

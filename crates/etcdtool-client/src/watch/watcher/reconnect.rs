@@ -16,8 +16,8 @@ use crate::{CallError, Connection, Deadline, Failure, rpc};
 const PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(1);
 
-/// While a watch is quiet, the member's status is probed at intervals. The interval is the retry time limit divided by this
-/// number, clamped to the two bounds below.
+/// While a watch is quiet, the member's status is probed at intervals. The interval is the retry
+/// time limit divided by this number, clamped to the two bounds below.
 const STATUS_REQUESTS: u32 = 4;
 const SHORTEST_INTERVAL: Duration = Duration::from_millis(250);
 const LONGEST_INTERVAL: Duration = Duration::from_secs(5);
@@ -37,8 +37,8 @@ impl Loss {
 }
 
 impl Watcher {
-    /// The next response. With a time limit, the member is asked for its status while the watch is quiet, which
-    /// detects a silent member earlier than the pings of the connection.
+    /// The next response. With a time limit, the member is asked for its status while the watch is
+    /// quiet, which detects a silent member earlier than the pings of the connection.
     pub(super) async fn next_response(
         &mut self,
     ) -> std::result::Result<Option<WatchResponse>, CallError> {
@@ -85,7 +85,8 @@ impl Watcher {
         self.watches.iter().all(is_confirmed)
     }
 
-    /// The cluster's revision, if one member serves all watches and applies that revision before `within` has passed.
+    /// The cluster's revision, if one member serves all watches and applies that revision before
+    /// `within` has passed.
     pub async fn current_revision(&self, within: Duration) -> Option<i64> {
         let watch = self.watches.iter().flatten().next()?;
         let check = async {
@@ -109,7 +110,8 @@ impl Watcher {
         loss.error = error.clone();
         let (failing_for, attempts) = (loss.since.elapsed(), loss.attempts);
         loss.attempts += 1;
-        // A new watch gives up at once if no member is reachable, so a second attempt implies that a member was reached.
+        // A new watch gives up at once if no member is reachable, so a second attempt implies that
+        // a member was reached.
         let was_reached = self.was_connected || attempts > 0;
         if !self.policy.should_retry(&error, failing_for, self.was_connected, was_reached) {
             return Err(self.give_up(error));
@@ -121,7 +123,8 @@ impl Watcher {
         } else {
             self.all.report_wait_to(&self.reporter, &error.clone().into());
         }
-        // Avoid a member that returned an error, because one that is cut off from the others still accepts connections.
+        // Avoid a member that returned an error, because one that is cut off from the others still
+        // accepts connections.
         self.connection = match &error.failure {
             Failure::Status(_) => self.all.elsewhere(endpoint),
             _ => self.all.clone(),
@@ -181,7 +184,8 @@ impl Watcher {
                 "was the cluster restored or recreated? If so, read the keys again: its revisions do not match the ones already seen",
             );
         }
-        // Do not suggest resuming in a restored cluster, because the old revisions mean nothing there.
+        // Do not suggest resuming in a restored cluster, because the old revisions mean nothing
+        // there.
         let is_impossible = matches!(error.failure, Failure::Settings(_));
         let error = Error::from(error);
         let mut next = self.watches.iter().flatten().map(Watch::resume_revision);
@@ -194,7 +198,8 @@ impl Watcher {
     }
 }
 
-/// Waits until the member leaves a status request unanswered. `last` is the time of its last response.
+/// Waits until the member leaves a status request unanswered. `last` is the time of its last
+/// response.
 async fn silence(connection: &Connection, last: &mut Instant, interval: Duration) {
     loop {
         sleep_until(*last + interval).await;

@@ -8,7 +8,8 @@ use crate::watch::{WatchRequest, WatchResponse};
 use crate::{CallError, identify};
 
 impl Watcher {
-    /// Handles a response without a server, as if the first unconfirmed watch had been requested; for the fuzzer.
+    /// Handles a response without a server, as if the first unconfirmed watch had been requested;
+    /// for the fuzzer.
     pub fn feed(&mut self, response: WatchResponse) -> impl Iterator<Item = Message> {
         let unconfirmed = |watch: &Option<Watch>| watch.as_ref().is_some_and(|it| it.id.is_none());
         self.requested = self.watches.iter().position(unconfirmed);
@@ -37,7 +38,8 @@ impl Watcher {
         let Some(number) = self.number_of(response.watch_id) else {
             return Ok(());
         };
-        // Cancel the ended watch explicitly. Otherwise the gRPC proxy keeps it, and attaches the range's next watch to it.
+        // Cancel the ended watch explicitly. Otherwise the gRPC proxy keeps it, and attaches the
+        // range's next watch to it.
         if let Some(stream) = self.stream.as_ref().filter(|_| response.canceled) {
             stream.cancel(response.watch_id);
         }
@@ -73,9 +75,11 @@ impl Watcher {
     /// Handles the response to the request for a watch.
     fn confirm(&mut self, number: WatchNumber, response: WatchResponse) -> Result<(), CallError> {
         let header = response.header.unwrap_or_default();
-        // The gRPC proxy fakes the confirmation of a shared watch, so that header must not be used to check the cluster.
+        // The gRPC proxy fakes the confirmation of a shared watch, so that header must not be used
+        // to check the cluster.
         let is_shared = header.cluster_id == 0;
-        // Fail if the cluster has changed, because its revisions are unrelated to those already seen.
+        // Fail if the cluster has changed, because its revisions are unrelated to those already
+        // seen.
         if !is_shared && self.policy.is_native() {
             let cluster = *self.cluster.get_or_insert(header.cluster_id);
             if cluster != header.cluster_id {
@@ -103,14 +107,16 @@ impl Watcher {
         watch.was_confirmed = true;
         watch.uncovered_until = if has_polled { header.revision } else { 0 };
         if watch.began == 0 {
-            // Include the header's revision: newer servers read it after creating the watch, so its event may still come.
+            // Include the header's revision: newer servers read it after creating the watch, so its
+            // event may still come.
             watch.began = header.revision;
         }
         Ok(())
     }
 
-    /// Whether logging in again may help. Older servers report an expired token as a missing permission, so that error is retried
-    /// once per watch, but only if the token worked for another watch.
+    /// Whether logging in again may help. Older servers report an expired token as a missing
+    /// permission, so that error is retried once per watch, but only if the token worked for
+    /// another watch.
     fn may_log_in_again(&mut self, number: WatchNumber, reason: &str) -> bool {
         if !self.policy.is_native() {
             return false;
@@ -129,7 +135,8 @@ impl Watcher {
         is_new && self.connection.has_user()
     }
 
-    /// Forwards a progress notification to all confirmed watches. It may have overtaken events, so positions are not advanced.
+    /// Forwards a progress notification to all confirmed watches. It may have overtaken events, so
+    /// positions are not advanced.
     fn notify_all(&mut self, response: &WatchResponse) {
         for (number, watch) in self.watches.iter().enumerate() {
             if let Some(watch) = watch.as_ref().filter(|watch| watch.id.is_some()) {
@@ -150,7 +157,8 @@ impl Watcher {
     fn number_of(&self, id: i64) -> Option<WatchNumber> {
         let has_id =
             |watch: &Option<Watch>| watch.as_ref().is_some_and(|watch| watch.id == Some(id));
-        // Try the ID as an index first, because the server numbers watches as we do, unless some have ended.
+        // Try the ID as an index first, because the server numbers watches as we do, unless some
+        // have ended.
         let likely = WatchNumber::try_from(id).ok();
         likely
             .filter(|&number| self.watches.get(number).is_some_and(has_id))
@@ -183,7 +191,8 @@ impl Watch {
         }
     }
 
-    /// Removes events that were seen before: older servers send them if the member lagged when the watch was created.
+    /// Removes events that were seen before: older servers send them if the member lagged when the
+    /// watch was created.
     fn new_events(&mut self, watch: WatchNumber, mut response: WatchResponse) -> Option<Message> {
         let had_events = !response.events.is_empty();
         let seen = self.next_revision;

@@ -6,18 +6,23 @@ use super::subject::{Subject, is_stalled, receives, sends};
 use crate::causes::{Cause, Step, safety};
 use crate::health::{Member, readable};
 
-/// Blame the disk only if syncs take this many times as long as the response delay, because a CPU shortage also slows syncs.
+/// Blame the disk only if syncs take this many times as long as the response delay, because a CPU
+/// shortage also slows syncs.
 const MIN_CPU_RATIO: f64 = 1.5;
-/// Replaces `MIN_CPU_RATIO` for a member that is short of CPU, because throttling can pause it in the middle of a sync.
+/// Replaces `MIN_CPU_RATIO` for a member that is short of CPU, because throttling can pause it in
+/// the middle of a sync.
 const MIN_LIMITED_CPU_RATIO: f64 = 4.0;
-/// Sync times in seconds that load cannot explain: the first if the member is an outlier, the second otherwise.
+/// Sync times in seconds that load cannot explain: the first if the member is an outlier, the
+/// second otherwise.
 const VERY_SLOW: [f64; 2] = [0.05, 0.1];
-/// Stalls count as recent or regular if there is at least one per this many seconds of uptime. The metrics have no timestamps.
+/// Stalls count as recent or regular if there is at least one per this many seconds of uptime. The
+/// metrics have no timestamps.
 const STALL_INTERVAL: f64 = 3600.0;
 
 const FASTER_DISK: &str = "move its data to a faster disk, or other writers away from its disk";
 
-/// Detects a hung disk. The raft loop waits for each sync, so the member commits nothing and sends nothing.
+/// Detects a hung disk. The raft loop waits for each sync, so the member commits nothing and sends
+/// nothing.
 pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
     let work = it.member.work().filter(|_| is_stalled(it.member))?;
     let input = match it.other_leader() {
@@ -39,7 +44,8 @@ pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
     )))
 }
 
-/// Detects a very slow disk. Runs before the load rules, because requests that pile up behind a slow disk look like overload.
+/// Detects a very slow disk. Runs before the load rules, because requests that pile up behind a
+/// slow disk look like overload.
 pub(super) fn very_slow(it: &Subject<'_>) -> Option<Cause> {
     let (sync, stands_out) = slow_syncs(it)?;
     let [alone, all] = VERY_SLOW;
@@ -56,10 +62,12 @@ pub(super) fn slow(it: &Subject<'_>) -> Option<Cause> {
     Some(it.with_bypass(cause).then(Step::advice(FASTER_DISK)))
 }
 
-/// Like `slow_syncs` in `health`, but ignores a high mean that a single sync or a CPU shortage explains.
+/// Like `slow_syncs` in `health`, but ignores a high mean that a single sync or a CPU shortage
+/// explains.
 fn slow_syncs(it: &Subject<'_>) -> Option<(f64, bool)> {
     let work = it.member.work();
-    // Very slow syncs are too few per sample for the usual mean, so fall back to the mean of just a few.
+    // Very slow syncs are too few per sample for the usual mean, so fall back to the mean of just a
+    // few.
     let few = work.filter(|it| it.slow_syncs >= 2.0 && it.sync_seconds >= 0.25);
     let (sync, stands_out) = it.slow_syncs().or(few.map(|it| (it.sync_seconds, false)))?;
     let share = if stands_out { 0.2 } else { 0.5 };

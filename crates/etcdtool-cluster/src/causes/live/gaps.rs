@@ -7,7 +7,8 @@ use super::subject::is_stalled;
 use crate::causes::{Cause, Gap, MEMBER_DOWN, NO_QUORUM};
 use crate::health::{Finding, LOG_IN, Level, Member, Observation, ProblemKind, readable};
 
-/// The `health` checks whose warnings mean that the cluster is slow or broken now. The other checks warn of future problems.
+/// The `health` checks whose warnings mean that the cluster is slow or broken now. The other checks
+/// warn of future problems.
 const SYMPTOMS: [&str; 9] =
     ["members", "leader", "reads", "requests", "raft_lag", "disk", "network", "cpu", "clock"];
 /// The duration in seconds at which etcd logs a request as slow.
@@ -121,7 +122,8 @@ fn slow_requests(member: &Member) -> Option<String> {
     Some(format!("{name} needs {} for a {kind}", readable(time)))
 }
 
-/// Returns a gap if there were too few writes to judge the disks, because the timed writes were rejected or had no time to run.
+/// Returns a gap if there were too few writes to judge the disks, because the timed writes were
+/// rejected or had no time to run.
 fn idle_disks(members: &[Member]) -> Option<Gap> {
     let entries = members.iter().filter_map(Member::work).map(|it| it.committed_entries);
     entries.reduce(f64::max).filter(|it| *it < MIN_ENTRIES)?;

@@ -16,14 +16,16 @@ const EVENTS_PER_PUT: f64 = 100.0;
 const READ_BYTES: f64 = 20e6;
 /// Expired leases per second that count as overload. Each costs a database commit.
 const EXPIRED_LEASES: f64 = 50.0;
-/// Writes per second in the whole cluster that count as overload, if more than `WAITING_WRITES` are also waiting.
+/// Writes per second in the whole cluster that count as overload, if more than `WAITING_WRITES` are
+/// also waiting.
 const WRITES: f64 = 500.0;
 const WAITING_WRITES: f64 = 50.0;
-/// Unsent events at which a watcher counts as slow. A stream buffers 128 responses; a watcher that lags without filling the
-/// buffer is only catching up.
+/// Unsent events at which a watcher counts as slow. A stream buffers 128 responses; a watcher that
+/// lags without filling the buffer is only catching up.
 const UNSENT_EVENTS: f64 = 100.0;
 
-/// Adds the effect on clients and the remedies to an overload cause. `for_good` is the permanent fix.
+/// Adds the effect on clients and the remedies to an overload cause. `for_good` is the permanent
+/// fix.
 fn overload(it: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
     let throttle = Step::advice(THROTTLE);
     it.with_effect(cause).now(throttle).then(Step::advice(for_good))

@@ -1,4 +1,5 @@
-//! The rules for a running cluster. They depend only on the observation, so a saved observation yields the same causes.
+//! The rules for a running cluster. They depend only on the observation, so a saved observation
+//! yields the same causes.
 
 mod disk;
 pub(super) mod gaps;
@@ -25,7 +26,8 @@ enum SymptomOf {
 
 type Rule = (&'static str, fn(&Subject<'_>) -> Option<Cause>, SymptomOf);
 
-/// The order matters: overload also looks like a CPU shortage, which in turn looks like a slow disk and a slow network.
+/// The order matters: overload also looks like a CPU shortage, which in turn looks like a slow disk
+/// and a slow network.
 #[rustfmt::skip]
 const RULES: &[Rule] = &[
     (MEMBER_DOWN,         outages::member_down,     Nothing),
@@ -67,7 +69,8 @@ pub(super) fn diagnose(seen: &Observation) -> Diagnosis {
     if has_rules {
         causes.extend(apply_rules(seen));
     } else {
-        // A member that runs apart can be the reason for a lost quorum, and starting it would not help.
+        // A member that runs apart can be the reason for a lost quorum, and starting it would not
+        // help.
         let members = seen.members.as_deref().unwrap_or_default();
         causes.splice(..0, members.iter().filter_map(separate::of_member));
     }

@@ -6,11 +6,12 @@ use crate::health::{Member, has_backlog, readable};
 
 /// In seconds: etcd's default heartbeat interval.
 const GOOD_ROUND_TRIP: f64 = 0.1;
-/// Blame the network only if a delay is this many times longer than a member's CPU or disk can explain.
+/// Blame the network only if a delay is this many times longer than a member's CPU or disk can
+/// explain.
 const MIN_RATIO: f64 = 2.0;
 const MIN_LATE_READS: usize = 3;
-/// Late reads needed at every follower to blame the leader's link. One is too few, because a single pause of the leader delays a
-/// read at every member.
+/// Late reads needed at every follower to blame the leader's link. One is too few, because a single
+/// pause of the leader delays a read at every member.
 const MIN_LATE_READS_OF_EACH: usize = 2;
 
 const REPAIR: &str = "repair the network between the members";
@@ -23,7 +24,8 @@ pub(super) fn link_cut(it: &Subject<'_>) -> Option<Cause> {
     let cause = it
         .cause("", &format!("is cut off from the leader {}", leader.shown_name()))
         .evidence("it runs, but receives nothing from the leader and serves no reads");
-    // Accept any traffic at all, because a member without a leader sends only occasional vote requests.
+    // Accept any traffic at all, because a member without a leader sends only occasional vote
+    // requests.
     let is_bridge = |other: &&Member| {
         let rate = other.work().and_then(|work| work.received_rates.get(&it.member.id));
         other.id != leader.id && !is_stalled(other) && rate.is_some_and(|rate| *rate > 0.0)
@@ -37,8 +39,8 @@ pub(super) fn link_cut(it: &Subject<'_>) -> Option<Cause> {
     Some(cause.then(Step::advice(REPAIR)))
 }
 
-/// Detects a blocked peer port. A member receives over connections that it opens itself, so the member still gets the leader's
-/// messages, but the leader gets nothing back.
+/// Detects a blocked peer port. A member receives over connections that it opens itself, so the
+/// member still gets the leader's messages, but the leader gets nothing back.
 pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
     let leader = it.other_leader().filter(|_| is_stalled(it.member))?;
     if !receives(it.member, leader)? || !sends(it.member)? || receives(leader, it.member)? {
@@ -62,8 +64,9 @@ fn involved<'a>(it: &'a Subject<'_>) -> impl Iterator<Item = &'a Member> {
     members.filter(move |member| it.leads() || member.id == it.member.id || is_leader(member))
 }
 
-/// How long reads typically wait for the majority: the leader's mean read time minus its fastest read time. 0 for the leader
-/// itself. A follower's reads include this wait, so a slow member in the majority delays them even over a good link.
+/// How long reads typically wait for the majority: the leader's mean read time minus its fastest
+/// read time. 0 for the leader itself. A follower's reads include this wait, so a slow member in
+/// the majority delays them even over a good link.
 fn majority_pause(it: &Subject<'_>) -> f64 {
     let pause = |leader: &Member| Some(leader.latency.read? - leader.latency.fastest_read?);
     it.other_leader().and_then(pause).unwrap_or(0.0)
@@ -86,8 +89,8 @@ pub(super) fn delay(it: &Subject<'_>) -> Option<Cause> {
 pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let late = |member: &Member| member.latency.late_reads;
     let followers = it.others().filter(|it| it.latency.reads > 0);
-    // The leader waits only for the fastest followers, so its packet loss hardly shows in its own reads. Look
-    // for late reads at all followers instead.
+    // The leader waits only for the fastest followers, so its packet loss hardly shows in its own
+    // reads. Look for late reads at all followers instead.
     let is_common = it.leads()
         && followers.clone().count() > 1
         && followers.clone().all(|it| late(it) >= MIN_LATE_READS_OF_EACH);
@@ -95,7 +98,8 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let late_reads: usize = affected.clone().map(late).sum();
     let is_blamed = is_common || !it.leads() && it.leader.is_some_and(|it| late(it) == 0);
     let late_by = affected.clone().filter_map(|it| it.latency.late_by).reduce(f64::min)?;
-    // Count the leader's pause twice, because a late read may have missed one confirmation and waited for the next.
+    // Count the leader's pause twice, because a late read may have missed one confirmation and
+    // waited for the next.
     let mut pauses = involved(it).map(longest_pause).chain([2.0 * majority_pause(it)]);
     let is_explained = pauses.any(|pause| late_by < pause * MIN_RATIO);
     if !is_blamed || late_reads < MIN_LATE_READS || is_explained {
@@ -109,7 +113,8 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     Some(it.with_bypass(it.with_effect(cause)).then(Step::advice(REPAIR)))
 }
 
-/// The typical time that a read waits for the member itself: twice its CPU delay plus its disk delay. Infinite if unknown.
+/// The typical time that a read waits for the member itself: twice its CPU delay plus its disk
+/// delay. Infinite if unknown.
 fn typical_pause(member: &Member) -> f64 {
     let delay = 2.0 * member.delay_seconds.unwrap_or(0.0);
     match &member.metrics {
@@ -125,8 +130,8 @@ fn typical_pause(member: &Member) -> f64 {
     }
 }
 
-/// The longest time that a read waits for the member itself: the maximum of its slowest CPU-only request, its p99 WAL sync time
-/// and `typical_pause`.
+/// The longest time that a read waits for the member itself: the maximum of its slowest CPU-only
+/// request, its p99 WAL sync time and `typical_pause`.
 fn longest_pause(member: &Member) -> f64 {
     let sync = member.metrics.as_ref().ok().and_then(|it| it.activity.wal_fsync_p99);
     let pauses = [member.latency.slowest_check, sync].into_iter().flatten();

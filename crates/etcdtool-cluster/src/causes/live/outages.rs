@@ -13,7 +13,8 @@ fn is_down(member: &Member) -> bool {
 
 pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
     let problem = it.member.status.as_ref().err().filter(|_| is_down(it.member))?;
-    // If the leader still gets its messages, the member is not down: it is too busy to respond, or only clients cannot reach it.
+    // If the leader still gets its messages, the member is not down: it is too busy to respond, or
+    // only clients cannot reach it.
     if it.leader.and_then(|leader| receives(leader, it.member)) == Some(true) {
         return None;
     }
@@ -62,7 +63,8 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     let (running, needed) = (all - down.clone().count(), majority(all));
     let statuses = || members.iter().filter_map(|it| it.status.as_ref().ok());
     let has_no_leader = statuses().next().is_some() && statuses().all(|it| it.leader.is_none());
-    // The other cluster can be the restored one, and a recovery of this cluster would then create a second one that accepts writes.
+    // The other cluster can be the restored one, and a recovery of this cluster would then create a
+    // second one that accepts writes.
     let has_other_cluster = down.clone().any(|it| separate::of_member(it).is_some());
     let (start, last_resort) = if has_other_cluster {
         (
@@ -96,7 +98,8 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     Some(cause.then(last_resort))
 }
 
-/// Turns alarm findings into causes. The findings already name each alarm's type and the command that fixes it.
+/// Turns alarm findings into causes. The findings already name each alarm's type and the command
+/// that fixes it.
 pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
     let raised = findings.iter().filter(|it| it.check == "alarms" && it.level == Level::Critical);
     raised.map(|finding| Cause {

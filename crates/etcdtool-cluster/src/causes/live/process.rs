@@ -5,7 +5,8 @@ use crate::causes::{Cause, Step};
 use crate::health::{MAX_CLOCK_DIFFERENCE, Member, readable};
 use crate::quorum::majority;
 
-/// The fraction of the sample that a compaction must take to be a cause. Routine compactions usually take much less.
+/// The fraction of the sample that a compaction must take to be a cause. Routine compactions
+/// usually take much less.
 const COMPACTION_SHARE: f64 = 0.33;
 
 pub(super) fn defragmentation(it: &Subject<'_>) -> Option<Cause> {
@@ -42,7 +43,8 @@ pub(super) fn cpu(it: &Subject<'_>) -> Option<Cause> {
     Some(it.with_bypass(it.with_effect(cause)).then(for_good))
 }
 
-/// Detects a wrong clock. A member is blamed only if its clock differs from the clocks of a majority.
+/// Detects a wrong clock. A member is blamed only if its clock differs from the clocks of a
+/// majority.
 pub(super) fn clock(it: &Subject<'_>) -> Option<Cause> {
     let clock = |member: &Member| member.metrics.as_ref().ok()?.clock_difference;
     let [low, high] = clock(it.member)?;

@@ -7,7 +7,8 @@ use etcdtool_client::base::Suggestion;
 use crate::causes::{Cause, Step};
 use crate::health::{Compared, Member, ProblemKind, readable};
 
-/// Bytes per second that count as traffic. Heartbeats and the timed reads exceed this; keep-alives alone do not.
+/// Bytes per second that count as traffic. Heartbeats and the timed reads exceed this; keep-alives
+/// alone do not.
 const MIN_TRAFFIC: f64 = 100.0;
 
 pub(super) struct Subject<'a> {
@@ -69,7 +70,8 @@ impl<'a> Subject<'a> {
         cause.evidence(effect)
     }
 
-    /// Adds a step that routes clients or leadership away from this member, if a healthier member exists.
+    /// Adds a step that routes clients or leadership away from this member, if a healthier member
+    /// exists.
     pub(super) fn with_bypass(&self, cause: Cause) -> Cause {
         let fit = self.others().filter(|&member| {
             let other = Compared { member, ..self.compared };
@@ -94,7 +96,8 @@ pub(super) fn move_leader(to: &Member) -> Step {
     Step::Tool(Suggestion::on_cluster("move-leader").arg(to.shown_name()))
 }
 
-/// Whether the member does not respond, has no leader, or does not serve reads. Learners never serve them.
+/// Whether the member does not respond, has no leader, or does not serve reads. Learners never
+/// serve them.
 pub(super) fn is_stalled(member: &Member) -> bool {
     let read = member.read_seconds.as_ref();
     let fails = read.is_err_and(|it| it.kind != ProblemKind::Refused) || member.latency.has_stalled;

@@ -1,6 +1,7 @@
 //! Safety checks for steps that stop, change or remove a member, or move its data.
 //!
-//! `diagnose` runs them before it suggests one of these steps. `member set-aside` runs them again on the member's machine.
+//! `diagnose` runs them before it suggests one of these steps. `member set-aside` runs them again
+//! on the member's machine.
 
 use etcdtool_client::base::{Message, Suggestion, message};
 
@@ -26,15 +27,16 @@ impl Blocker {
     }
 }
 
-/// Whether a majority stays up without member `id`. Does not require working reads, because they can be waiting
-/// for `id` if it is a hung leader.
+/// Whether a majority stays up without member `id`. Does not require working reads, because they
+/// can be waiting for `id` if it is a hung leader.
 pub(super) fn can_stop(members: &[Member], id: &str) -> bool {
     let voters = members.iter().filter(|it| !it.is_learner);
     let others = voters.clone().filter(|it| it.id != id && it.is_up());
     others.count() >= majority(voters.count())
 }
 
-/// The names of the members other than `id`, if they had a quorum shortly before the Unix time `now`.
+/// The names of the members other than `id`, if they had a quorum shortly before the Unix time
+/// `now`.
 pub(super) fn quorum<'a>(seen: &'a Observation, id: &str, now: i64) -> Option<Vec<&'a str>> {
     let members = seen.members.as_deref().ok()?;
     let others = members.iter().filter(|it| it.id != id && it.read_seconds.is_ok());
@@ -42,7 +44,8 @@ pub(super) fn quorum<'a>(seen: &'a Observation, id: &str, now: i64) -> Option<Ve
         .then(|| others.map(Member::shown_name).collect())
 }
 
-/// Checks that the files belong to the stopped member with the hex ID `id`, and that the cluster works without them.
+/// Checks that the files belong to the stopped member with the hex ID `id`, and that the cluster
+/// works without them.
 pub fn check_member(
     files: &MemberFiles,
     id: &str,
@@ -120,7 +123,8 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
     })
 }
 
-/// Returns the comparison's evidence, or a blocker if the other members may lack a write that is in the files.
+/// Returns the comparison's evidence, or a blocker if the other members may lack a write that is in
+/// the files.
 pub fn check_history(files: &MemberFiles) -> Result<&str, Blocker> {
     match &files.history {
         History::Shared(evidence) | History::Incomplete(evidence) => Ok(evidence),

@@ -20,7 +20,8 @@ pub(crate) fn files() -> MemberFiles {
     }
 }
 
-/// The members `1`, `2` and so on. `u` is up, `d` is down, `l` is a learner that is up, and `w` responds but serves no reads.
+/// The members `1`, `2` and so on. `u` is up, `d` is down, `l` is a learner that is up, and `w`
+/// responds but serves no reads.
 fn cluster(states: &str) -> Observation {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/incidents/member-down.json");
     let mut seen = health::load(&path).unwrap();

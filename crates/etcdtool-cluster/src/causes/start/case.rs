@@ -81,7 +81,8 @@ fn is_same_member(log: &LogOutput, other: &LogOutput) -> bool {
     }
 }
 
-/// Whether the files belong to the member that wrote the log. Paths cannot decide this, because all members may use the same one.
+/// Whether the files belong to the member that wrote the log. Paths cannot decide this, because all
+/// members may use the same one.
 fn has_written(log: &LogOutput, files: &MemberFiles) -> bool {
     // A process that has exited holds no files, so files that are in use belong to another one.
     if log.has_failed() && files.state == State::InUse {
@@ -146,7 +147,8 @@ impl<'a> Case<'a> {
             it.peer_urls.iter().any(|url| urls.contains(url) || self.stored_urls().contains(url))
         };
         let named = self.members.iter().filter(|it| Some(&it.name) == self.name.as_ref());
-        // etcd 3.4 does not log the address that it joins with, so fall back to the only member that has not started.
+        // etcd 3.4 does not log the address that it joins with, so fall back to the only member
+        // that has not started.
         let is_joining = |it: &&Member| it.name.is_empty() && self.has(LogEvent::WrongList);
         only(named)
             .or_else(|| only(self.members.iter().filter(is_at)))
@@ -186,7 +188,8 @@ impl<'a> Case<'a> {
         self.files.map(|it| &it.state)
     }
 
-    /// Whether the cluster shows that the member works now, regardless of what an earlier start logged.
+    /// Whether the cluster shows that the member works now, regardless of what an earlier start
+    /// logged.
     pub(super) fn works(&self) -> bool {
         self.listed.is_some_and(works)
     }
@@ -205,15 +208,16 @@ impl<'a> Case<'a> {
             && !self.stops_at_cut_record()
     }
 
-    /// Whether etcd has stopped at a record that reaches beyond the end of its write-ahead log. Only etcd 3.5.5 and 3.5.6 log
-    /// these words. Later versions drop such a record, so the files count as intact.
+    /// Whether etcd has stopped at a record that reaches beyond the end of its write-ahead log.
+    /// Only etcd 3.5.5 and 3.5.6 log these words. Later versions drop such a record, so the files
+    /// count as intact.
     pub(super) fn stops_at_cut_record(&self) -> bool {
         self.event(LogEvent::WalCorrupt)
             .is_some_and(|it| it.text.contains("wal: max entry size limit exceeded, recBytes"))
     }
 
-    /// Returns a reason why the log may not belong to the member that has this name now. Returns `None` if the
-    /// member's files show a fault too.
+    /// Returns a reason why the log may not belong to the member that has this name now. Returns
+    /// `None` if the member's files show a fault too.
     pub(super) fn doubt(&self) -> Option<String> {
         let is_shown = |it: &MemberFiles| it.ids.is_some() && it.state != State::Sound;
         let log = self.log.filter(|_| !self.files.is_some_and(is_shown))?;
@@ -224,8 +228,8 @@ impl<'a> Case<'a> {
             return Some(format!("the times in {} go back", log.source));
         }
         let id = log.id.as_ref().or(log.earlier_id.as_ref())?;
-        // A re-added member has no name until it starts with its own data, so only a named member with another
-        // ID makes the log stale.
+        // A re-added member has no name until it starts with its own data, so only a named member
+        // with another ID makes the log stale.
         let is_stale = self.listed.is_some_and(|it| it.id != *id && !it.name.is_empty());
         is_stale
             .then(|| format!("{} is the log of the member {id}, and it has another ID", log.source))
@@ -234,7 +238,8 @@ impl<'a> Case<'a> {
     /// The names of the other members, if they were seen to have a quorum without this one.
     pub(super) fn quorum(&self) -> Option<Vec<&'a str>> {
         let own = self.listed.map_or("", |it| it.id.as_str());
-        // A member that was not found in the list could be any listed member, unless its cluster ID shows that it was removed.
+        // A member that was not found in the list could be any listed member, unless its cluster ID
+        // shows that it was removed.
         let is_known = self.listed.is_some() || self.cluster_id.is_some();
         safety::quorum(self.sources.seen?, own, self.sources.now)
             .filter(|_| is_known && !self.members.is_empty())
@@ -258,7 +263,8 @@ impl<'a> Case<'a> {
     }
 }
 
-/// Whether the member serves reads. Learners reject reads, so a learner only needs to have a leader.
+/// Whether the member serves reads. Learners reject reads, so a learner only needs to have a
+/// leader.
 pub(super) fn works(member: &Member) -> bool {
     let has_leader = member.status.as_ref().is_ok_and(|it| it.leader.is_some());
     member.read_seconds.is_ok() || (member.is_learner && has_leader)

@@ -141,7 +141,8 @@ pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
     let line = case
         .line(LogEvent::Bootstrapped)
         .or_else(|| empty_log.and(case.line(LogEvent::LogTooShort)));
-    // Require an earlier start, because a member that never started has no data either. The cluster lists it without a name.
+    // Require an earlier start, because a member that never started has no data either. The cluster
+    // lists it without a name.
     let has_started =
         line.is_some() || (case.log.is_none() && case.listed.is_some_and(|it| !it.name.is_empty()));
     let files = case.files.filter(|it| {
@@ -168,7 +169,8 @@ pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-/// Detects intact files with the cluster's IDs but a different history, as when one side was restored.
+/// Detects intact files with the cluster's IDs but a different history, as when one side was
+/// restored.
 pub(super) fn other_history(case: &Case<'_>) -> Option<Cause> {
     let History::Differs(reason) = &case.files?.history else {
         return None;
@@ -182,7 +184,8 @@ pub(super) fn other_history(case: &Case<'_>) -> Option<Cause> {
     Some(case.replace(cause))
 }
 
-/// Detects a member that was started on a copy of another member's directory, and so has that member's ID.
+/// Detects a member that was started on a copy of another member's directory, and so has that
+/// member's ID.
 pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
     let log = case.log.filter(|it| !it.is_mixed)?;
     let owner = case.sources.listed(log.id.as_ref()?)?;
@@ -191,7 +194,8 @@ pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
         let is_at = it.peer_urls.iter().any(|it| log.flags.peer_urls.contains(it));
         is_at && it.read_seconds.is_err()
     })?;
-    // If the owner is down, it may instead have been started with the other member's flags by mistake.
+    // If the owner is down, it may instead have been started with the other member's flags by
+    // mistake.
     if !owner.is_up() {
         return None;
     }

@@ -34,7 +34,8 @@ const CERTIFICATES: [(&str, Deployment); 3] = [
     ("/etc/kubernetes/pki/etcd/", Deployment::Kubeadm),
 ];
 
-/// Returns the real data directory for a logged one. k3s and RKE2 first start etcd on a temporary copy.
+/// Returns the real data directory for a logged one. k3s and RKE2 first start etcd on a temporary
+/// copy.
 pub(super) fn real_data_dir(logged: &str) -> &Path {
     let real = logged.strip_suffix("-tmp");
     Path::new(real.filter(|it| it.ends_with("db/etcd")).unwrap_or(logged))
@@ -53,7 +54,8 @@ impl Deployment {
         let flags = log.map(|it| &it.flags);
         let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
         let has_data_in = |end: &str| logged.iter().chain(&given).any(|it| it.ends_with(end));
-        // Bitnami's image also runs outside Kubernetes, so look for the chart's headless service in the peer URLs.
+        // Bitnami's image also runs outside Kubernetes, so look for the chart's headless service in
+        // the peer URLs.
         let mut urls = flags.iter().flat_map(|it| &it.peer_urls);
         if has_data_in("bitnami/etcd/data") && urls.any(|it| it.contains("-headless.")) {
             return Self::Bitnami;
@@ -65,7 +67,8 @@ impl Deployment {
         found.map_or(Self::Plain, |(_, deployment)| deployment)
     }
 
-    /// Whether the operator sets `--initial-cluster` and adds the member by hand. Other deployments do both automatically.
+    /// Whether the operator sets `--initial-cluster` and adds the member by hand. Other deployments
+    /// do both automatically.
     pub(super) fn has_own_flags(self) -> bool {
         matches!(self, Self::Plain | Self::Kubeadm)
     }
@@ -105,8 +108,8 @@ impl Deployment {
         }
     }
 
-    /// Returns the rejoin steps for a deployment that adds the member itself, or `None` for other deployments. `removed` is the
-    /// ID of the member to remove, if the cluster still lists it.
+    /// Returns the rejoin steps for a deployment that adds the member itself, or `None` for other
+    /// deployments. `removed` is the ID of the member to remove, if the cluster still lists it.
     pub(super) fn rejoin(
         self,
         who: &str,

@@ -43,7 +43,8 @@ fn disk<'a>(case: &Case<'a>) -> Option<&'a Disk> {
 }
 
 pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
-    // An etcd that runs as root can open any file, so a given log must confirm that access was denied.
+    // An etcd that runs as root can open any file, so a given log must confirm that access was
+    // denied.
     let disk = disk(case).filter(|_| case.has(LogEvent::Denied) || case.log.is_none());
     let foreign = disk.and_then(|it| Some((it.owner, it.foreign_file.as_ref()?)));
     let owners = foreign.map(|((user, _), (path, owner))| {
@@ -54,8 +55,8 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
         case.cause("wrong-permissions", summary, [case.line(LogEvent::Denied), owners])?;
     cause.now.push(match foreign.zip(case.files) {
         Some((((user, group), _), files)) => {
-            // Limit chown to `member/` and the log, because the given directories may hold other users' files.
-            // The trailing slash follows a symlink.
+            // Limit chown to `member/` and the log, because the given directories may hold other
+            // users' files. The trailing slash follows a symlink.
             let member = files.data_dir.join("member/");
             let wal = files.wal_dir.iter().filter(|_| files.stray_path.is_none());
             let paths = [&member].into_iter().chain(wal);

@@ -62,7 +62,8 @@ pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
     logs.chain(cluster).collect()
 }
 
-/// Asks for the data directory if files were lost, because etcd logs the same message for several kinds of loss.
+/// Asks for the data directory if files were lost, because etcd logs the same message for several
+/// kinds of loss.
 pub(super) fn of_loss(case: &Case<'_>) -> Option<Gap> {
     let is_open = case.files.is_none()
         && !case.works()

@@ -7,13 +7,14 @@ use super::peers::UNREACHABLE;
 use crate::causes::{Cause, Step};
 use crate::logs::{Fault, LogEvent, Refusal, Side, Tally};
 
-/// The minimum number of rejected handshakes in a working cluster. Fewer are usually a mistake at a terminal.
+/// The minimum number of rejected handshakes in a working cluster. Fewer are usually a mistake at a
+/// terminal.
 const MIN_REFUSALS: u64 = 3;
 /// The longest expected port scan, in seconds. A misconfigured client keeps trying for longer.
 const MAX_SCAN: i64 = 60;
 
-/// Returns the cause ID for a client, the cause ID for a peer, the summary and the remedy. [`cause`] appends the
-/// command that updates a peer URL.
+/// Returns the cause ID for a client, the cause ID for a peer, the summary and the remedy.
+/// [`cause`] appends the command that updates a peer URL.
 #[rustfmt::skip]
 fn texts(fault: Fault) -> [&'static str; 4] {
     match fault {
@@ -87,7 +88,8 @@ pub(super) fn of_start(case: &Case<'_>) -> Option<Cause> {
     if !is_joining && (are_down || !case.has(LogEvent::Waits)) {
         return None;
     }
-    // Skip the failures that the rules in `peers.rs` handle, because those rules can name the member.
+    // Skip the failures that the rules in `peers.rs` handle, because those rules can name the
+    // member.
     let (refusal, tally, host) = log.refusals.iter().find(|(it, ..)| match it.side {
         Side::Client => false,
         Side::Dialed => is_joining || it.fault >= Fault::Plain,
@@ -96,7 +98,8 @@ pub(super) fn of_start(case: &Case<'_>) -> Option<Cause> {
     cause(case, refusal, tally, host)
 }
 
-/// Adds a cause for a running member's most specific handshake failure, unless an existing cause covers it.
+/// Adds a cause for a running member's most specific handshake failure, unless an existing cause
+/// covers it.
 pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
     let log = case.log.filter(|it| !it.has_failed())?;
     let is_of_peers = |it: &Cause| it.id.starts_with("peer-cert-") || it.id == "tls-mismatch";
@@ -112,7 +115,8 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
     let is_noise =
         |it: &Refusal| it.fault >= Fault::Missing && causes.iter().any(|it| it.id != UNREACHABLE);
     let (refusal, tally, host) = log.refusals.iter().find(|(it, tally, _)| {
-        // Leave probe failures to the peer rules, because probes repeat their last error after the peer is back.
+        // Leave probe failures to the peer rules, because probes repeat their last error after the
+        // peer is back.
         let is_probe = it.side == Side::Dialed && log.has(LogEvent::Ready);
         is_enough(it, tally)
             && !is_probe

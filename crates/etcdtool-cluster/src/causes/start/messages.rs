@@ -6,7 +6,8 @@ use super::case::Case;
 use crate::causes::{Cause, Step};
 use crate::logs::LogEvent;
 
-/// The log event, cause ID, summary and remedy. `{}` stands for the member. [`remedy`] appends a command to some remedies.
+/// The log event, cause ID, summary and remedy. `{}` stands for the member. [`remedy`] appends a
+/// command to some remedies.
 pub(super) type Row = (LogEvent, &'static str, &'static str, &'static str);
 
 const UNRESOLVED: Row = (
@@ -135,7 +136,8 @@ pub(super) fn blocker(case: &Case<'_>) -> Option<Cause> {
     BLOCKERS.iter().find_map(|row| cause(case, row))
 }
 
-/// Detects a failed consistency check at startup. etcd exits even if its own data is the correct copy.
+/// Detects a failed consistency check at startup. etcd exits even if its own data is the correct
+/// copy.
 pub(super) fn inconsistent(case: &Case<'_>) -> Option<Cause> {
     cause(case, &INCONSISTENT).map(|cause| {
         cause.then(Step::advice(message!(

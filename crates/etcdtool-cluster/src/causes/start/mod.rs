@@ -25,8 +25,8 @@ use crate::logs::{LogEvent, LogOutput};
 
 type Rule = fn(&Case<'_>) -> Option<Cause>;
 
-/// The first matching rule determines a member's cause. Rules whose remedy keeps the data come first, because a full disk or the
-/// wrong etcd binary can also look like damage.
+/// The first matching rule determines a member's cause. Rules whose remedy keeps the data come
+/// first, because a full disk or the wrong etcd binary can also look like damage.
 const RULES: &[Rule] = &[
     environment::unknown_flag,
     environment::port_in_use,
@@ -78,7 +78,8 @@ impl Diagnosis {
         }
         found.sort_by_key(|(rank, _)| *rank);
         let mut causes = Vec::from_iter(found.into_iter().map(|(_, cause)| cause));
-        // Use only the logs of members without a cause, because a broken member's errors about its peers are symptoms.
+        // Use only the logs of members without a cause, because a broken member's errors about its
+        // peers are symptoms.
         let mut of_others = Vec::from_iter(unexplained.iter().flat_map(|it| peers::of_others(it)));
         of_others.sort_by_key(|it| it.id == peers::UNREACHABLE);
         for cause in of_others {
@@ -91,7 +92,8 @@ impl Diagnosis {
             }
             match self.causes.iter_mut().find(|it| is_about(it)) {
                 Some(live) => live.evidence.extend(cause.evidence),
-                // List an unreachable peer last, because it may be stale or a symptom of a cause in the cluster.
+                // List an unreachable peer last, because it may be stale or a symptom of a cause in
+                // the cluster.
                 None if cause.id == peers::UNREACHABLE => self.causes.push(cause),
                 None => causes.push(cause),
             }
@@ -120,8 +122,8 @@ impl Diagnosis {
         for case in &unexplained {
             self.causes.extend(running::last_resort(case, &self.causes));
         }
-        // List a forced start first, because it explains the removed members. It does not explain a failed
-        // start, so then list it last.
+        // List a forced start first, because it explains the removed members. It does not explain a
+        // failed start, so then list it last.
         for case in &cases {
             let has_failed = case.log.is_some_and(LogOutput::has_failed);
             let position = if has_failed { self.causes.len() } else { 0 };

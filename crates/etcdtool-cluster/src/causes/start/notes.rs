@@ -1,5 +1,5 @@
-//! What a log shows besides the causes: earlier incidents, repeated messages without a rule, and a request that failed during a start.
-//! None of these changes the result.
+//! What a log shows besides the causes: earlier incidents, repeated messages without a rule, and a
+//! request that failed during a start. None of these changes the result.
 
 use std::time::Duration;
 

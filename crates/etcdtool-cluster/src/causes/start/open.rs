@@ -1,4 +1,5 @@
-//! The findings that no rule covers: messages without a rule, the age of a log, and a cluster that was not reached.
+//! The findings that no rule covers: messages without a rule, the age of a log, and a cluster that
+//! was not reached.
 
 use std::cmp::Reverse;
 
@@ -10,9 +11,11 @@ use crate::health::ProblemKind;
 use crate::logs::{LogEvent, LogOutput, Order, Precision, Side};
 
 const MIN_WARNINGS: u64 = 3;
-/// This many refused tokens or slow requests in ten minutes are a symptom. Fewer also occur in a healthy cluster.
+/// This many refused tokens or slow requests in ten minutes are a symptom. Fewer also occur in a
+/// healthy cluster.
 const FLOOD: u64 = 50;
-/// A burst of fewer seconds is no symptom, because all clients have a refused token after a restart.
+/// A burst of fewer seconds is no symptom, because all clients have a refused token after a
+/// restart.
 const MIN_FLOOD_SECONDS: i64 = 30;
 /// This many are enough if they are at least half of the log.
 const SMALL_FLOOD: u64 = 20;
@@ -47,8 +50,8 @@ pub(super) fn order(case: &Case<'_>) -> Option<Gap> {
     })
 }
 
-/// Returns gaps for timeouts, delays, refused tokens and failed handshakes that are too rare for a cause or have no known
-/// reason. Used only if the diagnosis has no cause.
+/// Returns gaps for timeouts, delays, refused tokens and failed handshakes that are too rare for a
+/// cause or have no known reason. Used only if the diagnosis has no cause.
 pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
     let Some(log) = case.log else {
         return Vec::new();

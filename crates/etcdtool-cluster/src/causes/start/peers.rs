@@ -11,11 +11,13 @@ use crate::quorum::majority;
 pub(super) const ALONE: &str = "alone";
 pub(super) const UNREACHABLE: &str = "peer-unreachable";
 const EXPIRED: &str = "peer-cert-expired";
-/// etcd's default peer URL. A member logs it if the flag is omitted, which is fine after the first start.
+/// etcd's default peer URL. A member logs it if the flag is omitted, which is fine after the first
+/// start.
 const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 
-/// Returns the failed probes if there are enough to call the peer unreachable. etcd logs two every 5 seconds. A few are
-/// tolerated, because they are logged once more after the peer is back, and briefly while it is busy.
+/// Returns the failed probes if there are enough to call the peer unreachable. etcd logs two every
+/// 5 seconds. A few are tolerated, because they are logged once more after the peer is back, and
+/// briefly while it is busy.
 fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
     let is_excerpt = case.members.is_empty() && case.log?.is_excerpt();
     let dial = peer.last_dial.as_ref().filter(|_| is_excerpt);
@@ -97,8 +99,8 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
     causes.collect()
 }
 
-/// Detects that peers reject this member's certificate. Its own log shows only the rejection, so the reason
-/// comes from a peer's log.
+/// Detects that peers reject this member's certificate. Its own log shows only the rejection, so
+/// the reason comes from a peer's log.
 pub(super) fn own_certificate(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     if !case.has(LogEvent::Waits) || log.others().any(|(_, it)| it.is_active) {
@@ -154,8 +156,8 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
                     .words("--peer-urls")
                     .arg(&flags),
             ))
-            // On an idle etcd 3.7, the member finishes starting only after a new log entry follows its snapshot.
-            // `alarm list` creates one.
+            // On an idle etcd 3.7, the member finishes starting only after a new log entry follows
+            // its snapshot. `alarm list` creates one.
             .now(Step::Tool(Suggestion::on_cluster("alarm list")))
             .now(Step::advice(format!("repeat the last command until {} responds", case.who()))),
     )
@@ -165,7 +167,8 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     let failed = log.others().filter_map(|(id, peer)| Some((id, failed_probes(case, peer)?)));
     let failed = Vec::from_iter(failed.filter(|(_, it)| certificate_fault(it).is_none()));
-    // A log without its start does not show the member count, and a single peer may be a learner, so require more evidence.
+    // A log without its start does not show the member count, and a single peer may be a learner,
+    // so require more evidence.
     let is_certain = case.has(LogEvent::Waits) || (log.has(LogEvent::Start) && failed.len() > 1);
     let peers = log
         .others()

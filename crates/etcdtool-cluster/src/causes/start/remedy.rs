@@ -1,4 +1,5 @@
-//! Remedies that change a member or discard its data. They are built only here, and only if the checks in `safety` pass.
+//! Remedies that change a member or discard its data. They are built only here, and only if the
+//! checks in `safety` pass.
 
 use std::path::Path;
 
@@ -14,7 +15,8 @@ use crate::member_files::{History, State};
 const AGAIN: &str = "run this command again";
 
 impl Case<'_> {
-    /// Adds the steps that give the member a fresh copy of the data, or explains what must be checked first.
+    /// Adds the steps that give the member a fresh copy of the data, or explains what must be
+    /// checked first.
     pub(super) fn replace(&self, cause: Cause) -> Cause {
         let others = match self.check_change() {
             Ok(others) => others,
@@ -42,7 +44,8 @@ impl Case<'_> {
         cause
     }
 
-    /// Checks that the sources are about this member and that the cluster works without it. Returns the other members' names.
+    /// Checks that the sources are about this member and that the cluster works without it. Returns
+    /// the other members' names.
     pub(super) fn check_change(&self) -> Result<Vec<&str>, Blocker> {
         if let Some(doubt) = self.doubt() {
             let next = format!("{AGAIN} with its current log, or with its --data-dir");
@@ -65,7 +68,8 @@ impl Case<'_> {
         })
     }
 
-    /// How to bring back a cluster's only member. Its own files come before a backup, because a backup lacks the later writes.
+    /// How to bring back a cluster's only member. Its own files come before a backup, because a
+    /// backup lacks the later writes.
     fn restart_alone(&self) -> Message {
         let backup = message!(
             "`{}` restores a backup: see `{}`",
@@ -94,7 +98,8 @@ impl Case<'_> {
         advice
     }
 
-    /// Returns the command that moves the data aside, and the evidence that the other members have that data.
+    /// Returns the command that moves the data aside, and the evidence that the other members have
+    /// that data.
     fn check_data(&self) -> Result<(Step, &str), Blocker> {
         let flags = self.log.map(|it| &it.flags);
         let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
@@ -115,7 +120,8 @@ impl Case<'_> {
             ));
         };
         safety::check_member(files, id, seen, self.sources.now)?;
-        // Compare the paths only if the logged one exists here, because a container's path does not exist on its host.
+        // Compare the paths only if the logged one exists here, because a container's path does not
+        // exist on its host.
         let used = logged.and_then(|it| it.canonicalize().ok());
         if used.is_some_and(|it| it != files.data_dir) {
             let given = files.data_dir.display();
@@ -136,8 +142,8 @@ impl Case<'_> {
         Ok((Step::Tool(command), evidence))
     }
 
-    /// Checks that a restart without data cannot bootstrap a new cluster, because a supervisor may restart etcd
-    /// between any two steps.
+    /// Checks that a restart without data cannot bootstrap a new cluster, because a supervisor may
+    /// restart etcd between any two steps.
     fn check_join(&self) -> Result<(), Blocker> {
         let deployment = self.deployment();
         let joins = self.log.and_then(|it| it.flags.joins());
@@ -158,7 +164,8 @@ impl Case<'_> {
         Err(Blocker::new(reason, next))
     }
 
-    /// Adds the advice to keep the member's files, because they may hold the only copy of the latest writes.
+    /// Adds the advice to keep the member's files, because they may hold the only copy of the
+    /// latest writes.
     pub(super) fn keep(&self, cause: Cause, blocker: Blocker) -> Cause {
         let keep = format!("keep all files of {}: {}", self.who(), blocker.reason);
         let mut cause = cause.now(Step::advice(keep)).now(Step::advice(blocker.next));
@@ -218,7 +225,8 @@ impl Case<'_> {
         let mut steps = vec![deployment.stop(who), Step::advice(self.join_flags()), set_aside];
         match self.listed {
             Some(listed) if listed.name.is_empty() => steps.push(Step::advice(start)),
-            // Use the ID, because the name would select the new member if the command were repeated later.
+            // Use the ID, because the name would select the new member if the command were repeated
+            // later.
             Some(listed) => steps.extend([
                 Step::Tool(
                     Suggestion::on_cluster("member replace")

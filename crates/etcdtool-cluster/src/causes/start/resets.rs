@@ -1,4 +1,5 @@
-//! A member that has started without its data, or with `--force-new-cluster`. It works, so only its log shows the loss.
+//! A member that has started without its data, or with `--force-new-cluster`. It works, so only its
+//! log shows the loss.
 
 use etcdtool_client::base::{Suggestion, message, time};
 
@@ -6,7 +7,8 @@ use super::case::{Case, quote};
 use crate::causes::{Cause, Gap, Step};
 use crate::logs::{LogEvent, Tally};
 
-/// An earlier empty or forced start no longer prevents "nothing found" if the log ends more than this many seconds after it.
+/// An earlier empty or forced start no longer prevents "nothing found" if the log ends more than
+/// this many seconds after it.
 const DAY: i64 = 24 * 3600;
 
 pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
@@ -41,7 +43,8 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-/// Evidence for another cause: the member runs without its data, and the rest of its cluster still connects to it.
+/// Evidence for another cause: the member runs without its data, and the rest of its cluster still
+/// connects to it.
 pub(super) fn loss_beside_peers(case: &Case<'_>) -> Option<String> {
     let log = case.log.filter(|log| log.has(LogEvent::ForeignRequest) && !log.has_failed())?;
     log.empty_start()?;
@@ -75,7 +78,8 @@ pub(super) fn forced_start(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-/// Returns gaps for empty or forced starts before the last start. Each may have been a repair or an unnoticed data loss.
+/// Returns gaps for empty or forced starts before the last start. Each may have been a repair or an
+/// unnoticed data loss.
 pub(super) fn earlier(case: &Case<'_>) -> Vec<Gap> {
     // Earlier starts do not matter if the member has since joined with new data.
     let Some(log) = case.log.filter(|it| !it.has(LogEvent::NoData)) else {

@@ -10,7 +10,8 @@ use super::{handshakes, peers};
 use crate::causes::{Cause, NO_QUORUM, Step};
 use crate::logs::{LogEvent, Tally};
 
-/// The minimum number of restarts for a restart loop. Fewer may be maintenance: replacing a certificate authority takes three.
+/// The minimum number of restarts for a restart loop. Fewer may be maintenance: replacing a
+/// certificate authority takes three.
 const MIN_RESTARTS: u64 = 4;
 /// A signal after more than this number of seconds is an ordinary stop.
 const SHORT_RUN: i64 = 600;
@@ -36,7 +37,8 @@ const WARNINGS: [Row; 2] = [
     NO_DESCRIPTORS,
 ];
 
-/// Events that are usually symptoms, so they count only if nothing else was found. Each comes with its minimum number of lines.
+/// Events that are usually symptoms, so they count only if nothing else was found. Each comes with
+/// its minimum number of lines.
 #[rustfmt::skip]
 const SYMPTOMS: [(Row, u64); 7] = [
     (INCOMPATIBLE, 1),
@@ -67,8 +69,8 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
     causes.sort_by_key(|it| it.id == peers::UNREACHABLE);
 }
 
-/// Returns causes for alarms in the log or the database. Skipped if the cluster responds, because its status has
-/// the current alarms.
+/// Returns causes for alarms in the log or the database. Skipped if the cluster responds, because
+/// its status has the current alarms.
 fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
     let rows = ALARMS.iter().zip(ALARM_TYPES);
     let rows = rows.filter(|_| case.members.is_empty() && !case.has(LogEvent::Inconsistent));
@@ -81,7 +83,8 @@ fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
     })
 }
 
-/// Looks for a cause when no other rule found one for this member. `known` holds the causes found so far for all members.
+/// Looks for a cause when no other rule found one for this member. `known` holds the causes found
+/// so far for all members.
 pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
     let log = case.log?;
     let symptom = || {
@@ -90,8 +93,8 @@ pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
         });
         rows.find_map(|(row, _)| messages::cause(case, row))
     };
-    // Load or an unreachable peer can also explain slow requests. A peer cannot explain late heartbeats, which
-    // do not wait for peers.
+    // Load or an unreachable peer can also explain slow requests. A peer cannot explain late
+    // heartbeats, which do not wait for peers.
     let explains_delays = |it: &Cause| match it.id {
         peers::UNREACHABLE => !log.has(LogEvent::LateHeartbeat),
         "clock-drift" | "disk-slow" | "tls-mismatch" => false,
@@ -173,7 +176,8 @@ fn restart_loop(case: &Case<'_>) -> Option<Cause> {
     Some(cause.now(Step::advice(remedy)))
 }
 
-/// Detects a single run that a signal stopped early. A pod's log covers only one run, so it cannot show a whole restart loop.
+/// Detects a single run that a signal stopped early. A pod's log covers only one run, so it cannot
+/// show a whole restart loop.
 fn stopped(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     let start = case.event(LogEvent::Ready).or(case.event(LogEvent::Start))?.time?;

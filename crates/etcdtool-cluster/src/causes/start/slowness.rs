@@ -13,7 +13,8 @@ use crate::quorum::majority;
 
 /// The minimum number of large reads for a cause. Fewer are usually a backup or a manual listing.
 const MIN_LARGE_READS: u64 = 3;
-/// The largest clock drift, in seconds, that a single delayed probe can fake. etcd logs that probe twice.
+/// The largest clock drift, in seconds, that a single delayed probe can fake. etcd logs that probe
+/// twice.
 const MAX_PROBE_DELAY: f64 = 5.0;
 
 /// The methods of the requests behind each kind of load.
@@ -98,8 +99,9 @@ fn stalled_disk(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-/// Detects clock drift, which the member that is ahead logs. Blames that member if it is ahead of at least two peers and they are
-/// a majority of its peers. Otherwise blames each peer that is behind.
+/// Detects clock drift, which the member that is ahead logs. Blames that member if it is ahead of
+/// at least two peers and they are a majority of its peers. Otherwise blames each peer that is
+/// behind.
 fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let Some(log) = case.log else {
         return Vec::new();

@@ -10,7 +10,8 @@ pub(super) const ID: &str = "snapshot-transfer-fails";
 /// The minimum number of failed transfers for a cause. One or two also fail when a member restarts.
 const MIN_FAILURES: u64 = 3;
 
-/// Adds the causes from the log of a sender or of a receiver, unless another cause explains the receiver's state.
+/// Adds the causes from the log of a sender or of a receiver, unless another cause explains the
+/// receiver's state.
 pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
     let Some(log) = case.log else { return };
     for (name, failed) in unresolved(case).filter(|(_, it)| it.count >= MIN_FAILURES) {
@@ -43,7 +44,8 @@ pub(super) fn put_full_disks_first(causes: &mut [Cause]) {
     }
 }
 
-/// The failed transfers in a log, by the name of the receiver, unless any source shows that the receiver has caught up since.
+/// The failed transfers in a log, by the name of the receiver, unless any source shows that the
+/// receiver has caught up since.
 pub(super) fn unresolved<'a>(
     case: &'a Case<'a>,
 ) -> impl Iterator<Item = (Option<String>, &'a Tally)> {

@@ -1,4 +1,5 @@
-//! The rules on recordings of real incidents, in `tests/incidents/`. The tests in `tests/cli/maintenance/diagnose/` make them.
+//! The rules on recordings of real incidents, in `tests/incidents/`. The tests in
+//! `tests/cli/maintenance/diagnose/` make them.
 
 mod journals;
 mod notes;
@@ -16,7 +17,8 @@ use crate::health::{self, Observation};
 use crate::logs::LogOutput;
 use crate::member_files::{Disk, History, MemberFiles, State};
 
-/// A running cluster: its recording, all its causes as `ID MEMBER`, and the start of the first step of the remedy.
+/// A running cluster: its recording, all its causes as `ID MEMBER`, and the start of the first step
+/// of the remedy.
 #[rustfmt::skip]
 const LIVE: &[(&str, &[&str], &str)] = &[
     ("member-down",               &["member-down m3"],       "start m3"),
@@ -129,7 +131,8 @@ fn incidents_of_a_running_cluster_have_their_causes_and_no_others() {
     }
 }
 
-/// The majority needs m3, which runs for 10 of 200 ms. Whether a read through m4 meets that moment is chance.
+/// The majority needs m3, which runs for 10 of 200 ms. Whether a read through m4 meets that moment
+/// is chance.
 #[test]
 fn good_link_is_not_blamed_for_a_slow_majority() {
     for (confirmation, late_reads) in [(0.111, 0), (0.002, 3)] {
@@ -183,7 +186,8 @@ fn failed_starts_have_their_causes_and_no_others() {
     }
 }
 
-/// bbolt reads the pages in one thread and reports their damage in another. The first one can crash before the report.
+/// bbolt reads the pages in one thread and reports their damage in another. The first one can crash
+/// before the report.
 #[test]
 fn crash_in_a_damaged_database_is_named_without_the_report_of_bbolt() {
     let found = of_start("db-crash", None, None);

@@ -1,4 +1,5 @@
-//! What a log shows besides the last start: earlier incidents, repeated messages, and failed requests to peers.
+//! What a log shows besides the last start: earlier incidents, repeated messages, and failed
+//! requests to peers.
 
 use etcdtool_client::base::time;
 

@@ -160,7 +160,8 @@ fn intact_files_contradict_the_log() {
 #[test]
 fn log_of_another_member_costs_no_data() {
     let own = recorded_log(INCIDENT);
-    // This start of m3 is from another cluster, so it has the name of m3 and another ID. It is dated before.
+    // This start of m3 is from another cluster, so it has the name of m3 and another ID. It is
+    // dated before.
     let earlier = recorded_log("wal-torn").replace("\"ts\":\"2", "\"ts\":\"1");
     for (start, expected) in
         [(own.replace("m3", "m2"), "has lines of several members"), (earlier, "it has another ID")]

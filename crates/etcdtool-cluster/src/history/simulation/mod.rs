@@ -1,6 +1,8 @@
-//! Random histories of a member and its cluster. No write is called present in the cluster unless it is.
+//! Random histories of a member and its cluster. No write is called present in the cluster unless
+//! it is.
 //!
-//! `Store` applies requests as etcd does. `tests/cli/maintenance/diagnose/start/set_aside.rs` has such histories on real servers.
+//! `Store` applies requests as etcd does. `tests/cli/maintenance/diagnose/start/set_aside.rs` has
+//! such histories on real servers.
 
 mod cases;
 mod released;
@@ -213,7 +215,8 @@ impl Files {
     }
 }
 
-/// The last changes of keys that only the member has: the cluster has not had that state since the histories parted.
+/// The last changes of keys that only the member has: the cluster has not had that state since the
+/// histories parted.
 fn lost_changes(
     member: &Store,
     fork: &Store,
@@ -264,7 +267,8 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
                 (name(&history), lost_changes(&member, &fork, files.purged, &cluster));
             let is_compacted = cluster.compacted > 0;
             let is_clean = files.applied == Some(files.entries.len()) && !tail.has_unread_entries;
-            // Without proof in either direction, scripts get the exit code that they have always got.
+            // Without proof in either direction, scripts get the exit code that they have always
+            // got.
             let is_compatible = || (verdict == "unknown") == released::refuses(&files, &cluster);
             let is_right = match verdict {
                 "shared" => lost.is_empty(),

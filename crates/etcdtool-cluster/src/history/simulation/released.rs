@@ -1,4 +1,5 @@
-//! The rule of the first release, on which scripts depend. It compares only puts, and trusts the newest match.
+//! The rule of the first release, on which scripts depend. It compares only puts, and trusts the
+//! newest match.
 
 use std::collections::HashSet;
 

@@ -1,18 +1,21 @@
-//! Settings in YAML or JSON: etcd's config file, manifests, Compose files, and the config files of kubeadm, k3s and others.
+//! Settings in YAML or JSON: etcd's config file, manifests, Compose files, and the config files of
+//! kubeadm, k3s and others.
 
 use etcdtool_client::base::yaml;
 use serde_json::{Map, Value};
 
 use super::{EtcdSettings, Form};
 
-/// The maximum depth of embedded documents, such as a config file in a ConfigMap. Deeper text is read as plain words.
+/// The maximum depth of embedded documents, such as a config file in a ConfigMap. Deeper text is
+/// read as plain words.
 const MAX_DEPTH: usize = 3;
 /// The keys whose names and values become flags: those of kubeadm, Talos and k0s, and that of RKE.
 const EXTRA_FLAGS: [&str; 2] = ["extraArgs", "extra_args"];
 /// The keys with which k3s and RKE2 pass arguments to etcd.
 const PASSED: [&str; 2] = ["etcd-arg", "etcd-arg+"];
 
-/// Whether a text with this first line is YAML or JSON. The keys of all these formats begin in lower case.
+/// Whether a text with this first line is YAML or JSON. The keys of all these formats begin in
+/// lower case.
 pub(super) fn begins_with(line: &str) -> bool {
     let word = line.split_whitespace().next().unwrap_or_default();
     let key = word.strip_suffix(':').map(|it| it.trim_matches(['"', '\'']));
@@ -30,7 +33,8 @@ struct Position {
     depth: usize,
     /// Whether the value is at the top level, where etcd reads its config keys.
     is_top: bool,
-    /// Whether the value is nested under the key `etcd`. This matters because other components also have `extraArgs`.
+    /// Whether the value is nested under the key `etcd`. This matters because other components also
+    /// have `extraArgs`.
     is_of_etcd: bool,
 }
 

@@ -18,7 +18,8 @@ pub(super) enum Form {
     ConfigKey,
     Flag,
     Variable,
-    /// An argument that another program passes on to etcd in its own way, such as an `etcd-arg` of k3s.
+    /// An argument that another program passes on to etcd in its own way, such as an `etcd-arg` of
+    /// k3s.
     Passed,
 }
 
@@ -49,7 +50,8 @@ pub struct EtcdSettings {
 }
 
 impl EtcdSettings {
-    /// Reads a systemd unit, a script, a file of variables, or a manifest or config file in YAML or JSON.
+    /// Reads a systemd unit, a script, a file of variables, or a manifest or config file in YAML or
+    /// JSON.
     pub fn of_file(name: &str, text: &str) -> Self {
         let mut settings = Self::named(name);
         settings.is_template = script::code(text).any(|line| line.contains("{{ "));
@@ -97,7 +99,8 @@ impl EtcdSettings {
         names.any(|name| is_known(name) || name.starts_with("experimental-"))
     }
 
-    /// Reads a text by the rules of its format. `depth` is the number of documents that contain the text.
+    /// Reads a text by the rules of its format. `depth` is the number of documents that contain the
+    /// text.
     fn add_text(&mut self, text: &str, depth: usize) -> Result<(), String> {
         if text.contains('\0') {
             return Err("it is not text".to_owned());
@@ -107,7 +110,8 @@ impl EtcdSettings {
             script::code(text).filter(|it| !it.starts_with("{{") && !it.starts_with("{%"));
         let first = lines.find(|line| !line.is_empty()).unwrap_or_default();
         if document::begins_with(first) && !text.starts_with("#!") {
-            // If parsing fails, as for a template, scan the words instead, which still finds most settings.
+            // If parsing fails, as for a template, scan the words instead, which still finds most
+            // settings.
             let read = self.add_documents(text, depth);
             return read.inspect_err(|_| self.add_script(text));
         }
@@ -157,7 +161,8 @@ impl EtcdSettings {
         }
     }
 
-    /// Adds a name from an unknown context, but only if it can be nothing but an etcd flag, unlike `name` or `proxy`.
+    /// Adds a name from an unknown context, but only if it can be nothing but an etcd flag, unlike
+    /// `name` or `proxy`.
     fn add_if_distinct(&mut self, name: &str, value: &str) {
         if name.contains('-') && is_known(name) {
             self.add(name, name, value, Form::Passed);

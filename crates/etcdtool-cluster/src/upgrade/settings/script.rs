@@ -23,8 +23,8 @@ pub(super) fn is_script(text: &str) -> bool {
     })
 }
 
-/// Returns the lines without comments. A comment starts with `#` outside quotes and words, or with `;` at the start of a line, as
-/// in a systemd unit.
+/// Returns the lines without comments. A comment starts with `#` outside quotes and words, or with
+/// `;` at the start of a line, as in a systemd unit.
 pub(super) fn code(text: &str) -> impl Iterator<Item = &str> {
     let is_comment = |line: &str| line.starts_with(['#', ';']) && !line.starts_with(";;");
     let lines = text.lines().map(str::trim).filter(move |it| !is_comment(it));
@@ -45,7 +45,8 @@ pub(super) fn code(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Splits the text into words, even inside quotes, because a variable such as `DAEMON_ARGS` is split where it is used.
+/// Splits the text into words, even inside quotes, because a variable such as `DAEMON_ARGS` is
+/// split where it is used.
 fn words(text: &str) -> Vec<String> {
     let text = Vec::from_iter(code(text)).join("\n");
     // Normalize JSON keys, and expose the values in `${NAME:-VALUE}` and `${NAME:+VALUE}`.
@@ -60,7 +61,8 @@ fn words(text: &str) -> Vec<String> {
 
 impl EtcdSettings {
     pub(super) fn add_script(&mut self, text: &str) {
-        // A script may write a config file. Treat its keys as etcd's, unless `extraArgs` shows that the file is kubeadm's.
+        // A script may write a config file. Treat its keys as etcd's, unless `extraArgs` shows that
+        // the file is kubeadm's.
         let is_config = !text.contains("extraArgs");
         let words = words(text);
         let next = words.iter().skip(1).map(String::as_str).chain([""]);
@@ -77,7 +79,8 @@ impl EtcdSettings {
         }
     }
 
-    /// Adds a word such as `--name=a`, or `Environment=ETCD_OPTS=--name=a`, in which each value can be a further setting.
+    /// Adds a word such as `--name=a`, or `Environment=ETCD_OPTS=--name=a`, in which each value can
+    /// be a further setting.
     fn add_word(&mut self, word: &str, next: &str) {
         // In `NAME=$OTHER=VALUE`, the value is the default of another variable.
         let parts = Vec::from_iter(word.split('=').filter(|part| !part.starts_with('$')));

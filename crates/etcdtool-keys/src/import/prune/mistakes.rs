@@ -9,7 +9,8 @@ use crate::diff::KeyDifference;
 use crate::import::{CountedKeys, Inspected};
 use crate::records::Range;
 
-/// Returns the most specific description of a likely mistake, if there is one. `prefix` is the prefix being pruned.
+/// Returns the most specific description of a likely mistake, if there is one. `prefix` is the
+/// prefix being pruned.
 pub(super) fn find(
     prefix: &[u8],
     rewrite: &PrefixRewrite,

@@ -20,7 +20,8 @@ use crate::scan::{Scan, ScanOptions};
 pub struct StaleKeys {
     /// The keys to delete. In each difference, `new` is the key's current state.
     keys: Vec<KeyDifference>,
-    /// The number of keys kept because they have a lease, and so belong to a running process such as a lock holder.
+    /// The number of keys kept because they have a lease, and so belong to a running process such
+    /// as a lock holder.
     leased: u64,
     /// The number of existing keys that are also in the files.
     imported: u64,
@@ -43,7 +44,8 @@ impl StaleKeys {
     }
 }
 
-/// Finds the keys to prune. The connection must have no deadline; `timeout` applies to each response.
+/// Finds the keys to prune. The connection must have no deadline; `timeout` applies to each
+/// response.
 pub async fn find_stale(
     connection: Connection,
     timeout: Duration,

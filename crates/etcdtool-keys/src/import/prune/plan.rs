@@ -17,7 +17,8 @@ pub struct PrunePlan {
 
 /// The prefix that the imported keys have in the cluster.
 pub fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> {
-    // If the stripped prefix is longer than `prefix`, the imported keys share only the added prefix.
+    // If the stripped prefix is longer than `prefix`, the imported keys share only the added
+    // prefix.
     let rest = prefix.strip_prefix(rewrite.from()).unwrap_or_default();
     let pruned = [rewrite.to(), rest].concat();
     if pruned.is_empty() {
@@ -40,7 +41,8 @@ pub fn check_has_keys(prefix: &[u8], files: &[Inspected]) -> Result<()> {
     Ok(())
 }
 
-/// Plans the deletions below `prefix`, with warnings. `skips_leased` means that the user expects leased keys to stay.
+/// Plans the deletions below `prefix`, with warnings. `skips_leased` means that the user expects
+/// leased keys to stay.
 pub fn plan(
     prefix: &[u8],
     rewrite: &PrefixRewrite,
@@ -67,7 +69,8 @@ pub fn plan(
     PrunePlan { deletions: stale.keys, notices }
 }
 
-/// Fails if there are more deletions than `--max-deletes` allows. Separate from `plan`, so that `--dry-run` can list them first.
+/// Fails if there are more deletions than `--max-deletes` allows. Separate from `plan`, so that
+/// `--dry-run` can list them first.
 pub fn check_limit(deletions: &[KeyDifference], limit: Option<usize>) -> Result<()> {
     let Some(limit) = limit.filter(|limit| deletions.len() > *limit) else {
         return Ok(());

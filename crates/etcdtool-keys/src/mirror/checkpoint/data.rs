@@ -8,8 +8,8 @@ use crate::PrefixRewrite;
 
 const FORMAT: &str = "etcdtool-mirror";
 const FORMAT_VERSION: u32 = 1;
-/// A `source_term` value that records that the source was restored. Version 1.0.0 does not know this marker, but still detects
-/// the restore, because the real term is always lower.
+/// A `source_term` value that records that the source was restored. Version 1.0.0 does not know
+/// this marker, but still detects the restore, because the real term is always lower.
 const RESTORED: u64 = u64::MAX;
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq, Serialize)]
@@ -26,12 +26,14 @@ pub(in crate::mirror) struct CheckpointData {
     /// The source's raft term, which shows whether the source was restored; 0 if unknown.
     #[serde(default)]
     source_term: u64,
-    /// A lower bound on the source's raft index minus its revision. This detects even a restore that raised the revision.
+    /// A lower bound on the source's raft index minus its revision. This detects even a restore
+    /// that raised the revision.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) source_surplus: Option<i64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(in crate::mirror) last_writes: Option<Witness>,
-    /// A random ID of the process that wrote this checkpoint. Together with `number`, it makes every checkpoint unique.
+    /// A random ID of the process that wrote this checkpoint. Together with `number`, it makes
+    /// every checkpoint unique.
     run: String,
     pub(super) number: u64,
     /// Set if the checkpoint is in a file.
@@ -43,7 +45,8 @@ pub(in crate::mirror) struct CheckpointData {
 pub(super) struct DestinationState {
     pub(super) cluster: String,
     pub(super) revision: i64,
-    /// `term` and `surplus` detect a restore, like `source_term` and `source_surplus` do for the source.
+    /// `term` and `surplus` detect a restore, like `source_term` and `source_surplus` do for the
+    /// source.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     term: Option<u64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -117,7 +120,8 @@ impl CheckpointData {
             && is_within(&self.dest_prefix, &other.dest_prefix)
     }
 
-    /// Whether both mirrors have the same source cluster, and both their source and their destination prefixes overlap.
+    /// Whether both mirrors have the same source cluster, and both their source and their
+    /// destination prefixes overlap.
     pub(super) fn overlaps(&self, other: &Self) -> bool {
         let overlap = |one: &str, other: &str| is_within(one, other) || is_within(other, one);
         self.source_cluster == other.source_cluster

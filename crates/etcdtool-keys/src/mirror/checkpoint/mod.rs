@@ -84,7 +84,8 @@ impl Cluster {
         retry_unreachable(&self.connection, self.retry_policy, ask).await
     }
 
-    /// The saved checkpoint, if a run has completed its first comparison. The checkpoint is not claimed.
+    /// The saved checkpoint, if a run has completed its first comparison. The checkpoint is not
+    /// claimed.
     pub(super) async fn completed_checkpoint(
         &self,
         place: &CheckpointLocation,
@@ -108,7 +109,8 @@ impl Cluster {
         Ok(found.kvs.first().and_then(|kv| CheckpointData::parse(&kv.value).ok()))
     }
 
-    /// Finds a mirror from a different source cluster that writes to the same prefix in this cluster.
+    /// Finds a mirror from a different source cluster that writes to the same prefix in this
+    /// cluster.
     pub(super) async fn other_source(
         &self,
         source_cluster: u64,
@@ -118,7 +120,8 @@ impl Cluster {
         self.find(|data| data.has_other_source(&ours)).await
     }
 
-    /// Finds a mirror in the opposite direction, which copies the keys from `destination_cluster` back to this cluster.
+    /// Finds a mirror in the opposite direction, which copies the keys from `destination_cluster`
+    /// back to this cluster.
     pub(super) async fn reverse_mirror(
         &self,
         destination_cluster: u64,
@@ -130,7 +133,8 @@ impl Cluster {
 
     async fn find(&self, matches: impl Fn(&CheckpointData) -> bool) -> Result<Option<OtherMirror>> {
         let checkpoints = match self.read(KeyRange::prefix(CHECKPOINT_PREFIX)).await {
-            // A user who may not read checkpoints cannot run a mirror that uses them, so skip the check.
+            // A user who may not read checkpoints cannot run a mirror that uses them, so skip the
+            // check.
             Err(error) if error.kind() == Kind::Refused => return Ok(None),
             checkpoints => checkpoints?,
         };
@@ -157,9 +161,10 @@ enum Storage {
         /// The revision of the last checkpoint; 0 if there is none.
         mod_revision: i64,
     },
-    /// A checkpoint file, written after each transaction. No checkpoint key shows whether a transaction was applied, so the
-    /// transaction is retried if its response is lost. Each write requires its key to be unchanged since the last response, so a
-    /// delayed duplicate has no effect.
+    /// A checkpoint file, written after each transaction. No checkpoint key shows whether a
+    /// transaction was applied, so the transaction is retried if its response is lost. Each write
+    /// requires its key to be unchanged since the last response, so a delayed duplicate has no
+    /// effect.
     File {
         file: Arc<CheckpointFile>,
         /// The destination's last known position.
@@ -170,10 +175,12 @@ enum Storage {
     },
 }
 
-/// How often a mirror with a checkpoint file checks for a restored destination. It may write to one for this long.
+/// How often a mirror with a checkpoint file checks for a restored destination. It may write to one
+/// for this long.
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
-/// The maximum number of attempts to take over from a running mirror, which writes its checkpoint all the time.
+/// The maximum number of attempts to take over from a running mirror, which writes its checkpoint
+/// all the time.
 const MAX_CLAIMS: usize = 100;
 
 fn default_key(source_cluster: u64, rewrite: &PrefixRewrite) -> Vec<u8> {
@@ -184,8 +191,8 @@ fn default_key(source_cluster: u64, rewrite: &PrefixRewrite) -> Vec<u8> {
 }
 
 impl Checkpoint {
-    /// Takes over the saved checkpoint and resumes from it. Any other process running this mirror then fails on its next
-    /// transaction.
+    /// Takes over the saved checkpoint and resumes from it. Any other process running this mirror
+    /// then fails on its next transaction.
     pub(super) async fn claim(
         destination: Cluster,
         place: &CheckpointLocation,
@@ -278,7 +285,8 @@ impl Checkpoint {
                     OPERATIONS - 1
                 }
             }
-            // Every change has a condition, and conditions cannot be nested, so the plain operation limit applies.
+            // Every change has a condition, and conditions cannot be nested, so the plain operation
+            // limit applies.
             Storage::File { .. } => OPERATIONS,
         }
     }
@@ -296,7 +304,8 @@ impl Checkpoint {
         self.data.set_source(source);
     }
 
-    /// Raises the lower bound on the source's surplus (raft index minus revision), to be saved with the next checkpoint.
+    /// Raises the lower bound on the source's surplus (raft index minus revision), to be saved with
+    /// the next checkpoint.
     pub(super) fn note_source_surplus(&mut self, surplus: Option<i64>) {
         self.data.source_surplus = self.data.source_surplus.max(surplus);
     }
@@ -310,8 +319,9 @@ impl Checkpoint {
         self.data.last_writes = None;
     }
 
-    /// Records that the source was restored, so that every run with `--prune` fails until a run without it has compared all keys.
-    /// The source's revision alone would soon catch up and hide the restore.
+    /// Records that the source was restored, so that every run with `--prune` fails until a run
+    /// without it has compared all keys. The source's revision alone would soon catch up and hide
+    /// the restore.
     pub(super) async fn save_restored_source(&mut self) -> Result<()> {
         self.data.mark_source_restored();
         self.save(self.data.revision).await
@@ -339,8 +349,9 @@ impl Checkpoint {
         }
     }
 
-    /// Writes the changes and the checkpoint that follows them. With a checkpoint key, both are applied exactly once, even if
-    /// responses are lost. With a file, changes may be applied again after a crash.
+    /// Writes the changes and the checkpoint that follows them. With a checkpoint key, both are
+    /// applied exactly once, even if responses are lost. With a file, changes may be applied again
+    /// after a crash.
     pub(super) async fn advance(
         &mut self,
         mut data: CheckpointData,
@@ -365,7 +376,8 @@ impl Checkpoint {
             match written {
                 Ok(answer) => {
                     let is_applied = match &mut self.storage {
-                        // Record this revision, because later writes require their keys to be unchanged since this response.
+                        // Record this revision, because later writes require their keys to be
+                        // unchanged since this response.
                         Storage::File { .. } => {
                             self.note_destination(Some(answer.revision), has_reconnected).await?;
                             answer.succeeded
@@ -374,7 +386,8 @@ impl Checkpoint {
                             *mod_revision = answer.revision;
                             true
                         }
-                        // The guard failed. Check whether our own earlier attempt was applied and only its response was lost.
+                        // The guard failed. Check whether our own earlier attempt was applied and
+                        // only its response was lost.
                         Storage::Key { key, .. } => {
                             let key = key.clone();
                             match self.read_key(&key).await? {
@@ -391,7 +404,8 @@ impl Checkpoint {
                     }
                 }
                 Err(error) if error.is_request_too_large() => return Ok(Committed::TooLarge),
-                // Retrying is safe, because the conditions ensure that the transaction is applied only once.
+                // Retrying is safe, because the conditions ensure that the transaction is applied
+                // only once.
                 Err(error) => {
                     self.wait_for_retry(error.into(), start).await?;
                     has_reconnected = true;
@@ -414,8 +428,9 @@ impl Checkpoint {
         Ok(Committed::Done)
     }
 
-    /// Records the destination's revision after a write, or asks for it. Fails if the destination was restored. Only a checkpoint
-    /// file needs this check, because a checkpoint key is rolled back together with the data.
+    /// Records the destination's revision after a write, or asks for it. Fails if the destination
+    /// was restored. Only a checkpoint file needs this check, because a checkpoint key is rolled
+    /// back together with the data.
     async fn note_destination(&mut self, written: Option<i64>, must_ask: bool) -> Result<()> {
         let Storage::File { destination, keys, checked, .. } = &mut self.storage else {
             return Ok(());
@@ -455,8 +470,8 @@ impl Checkpoint {
             return Err(write_error(error));
         }
         if !self.destination.retry_policy.allows(start.elapsed()) {
-            // Report an unknown outcome as unreachable, because after a restart the checkpoint shows whether the transaction was
-            // applied.
+            // Report an unknown outcome as unreachable, because after a restart the checkpoint
+            // shows whether the transaction was applied.
             return Err(if error.kind() == Kind::OutcomeUnknown {
                 Error::new(Kind::Unreachable, "writing to the destination failed").because(&error)
             } else {

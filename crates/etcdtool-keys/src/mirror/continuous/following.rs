@@ -34,7 +34,8 @@ pub(super) struct Following<'a> {
     checkpoint: &'a mut Checkpoint,
     watcher: Watcher,
     queue: Queue,
-    /// How many changes of the first revision to skip, because they are already written and the watch sends them again.
+    /// How many changes of the first revision to skip, because they are already written and the
+    /// watch sends them again.
     skipped: usize,
     /// The source's last revision whose changes have arrived.
     last_revision: i64,
@@ -132,7 +133,8 @@ impl<'a> Following<'a> {
         Ok(())
     }
 
-    /// Writes the transaction from the front of the queue, and returns the watch messages that arrived in the meantime.
+    /// Writes the transaction from the front of the queue, and returns the watch messages that
+    /// arrived in the meantime.
     async fn apply(&mut self, transaction: &Transaction) -> Result<Vec<Message>> {
         let (committed, messages) = self.commit(transaction).await?;
         match committed {

@@ -87,7 +87,8 @@ impl ContinuousMirror {
         }
     }
 
-    /// Warns of the keys that stay at the destination after a compaction has hidden changes of the source.
+    /// Warns of the keys that stay at the destination after a compaction has hidden changes of the
+    /// source.
     fn warn_of_missed_deletions(&self, differences: &Differences) {
         if differences.kept() > 0 {
             let keys = counted(differences.kept(), "key exists", "keys exist");
@@ -100,7 +101,8 @@ impl ContinuousMirror {
     /// Mirrors until an error occurs, or until the first comparison is complete.
     pub async fn run(&self) -> Result<Differences> {
         let source_cluster = self.source_cluster().await?;
-        // Track the source's position separately, because the checkpoint has none until a comparison completes.
+        // Track the source's position separately, because the checkpoint has none until a
+        // comparison completes.
         let mut source = Position::default();
         let mut checkpoint = self.resume(source_cluster, &mut source).await?;
         self.warn_of_reverse_mirror().await?;
@@ -112,14 +114,16 @@ impl ContinuousMirror {
                 let differences = loop {
                     match self.write_differences(&mut checkpoint, &source).await? {
                         Some(differences) => break differences,
-                        // Claim a new checkpoint before retrying, so that transactions still in flight have no effect.
+                        // Claim a new checkpoint before retrying, so that transactions still in
+                        // flight have no effect.
                         None => {
                             checkpoint = self.claim(source_cluster).await?;
                             self.check_source(&mut checkpoint, &mut source).await?;
                         }
                     }
                 };
-                // Count deletions from the stats, because `differences` covers only the last attempt.
+                // Count deletions from the stats, because `differences` covers only the last
+                // attempt.
                 let stats = self.stats.get();
                 if stats.deletes > earlier_deletes {
                     let keys = counted(stats.deletes - earlier_deletes, "key", "keys");
@@ -133,7 +137,8 @@ impl ContinuousMirror {
             }
             let following = Following::new(self, &mut checkpoint).await;
             match following.run().await? {
-                // A restore that raises the revision looks like a compaction, so check for a restore first.
+                // A restore that raises the revision looks like a compaction, so check for a
+                // restore first.
                 Gap::Compacted if self.check_source(&mut checkpoint, &mut source).await? => {}
                 Gap::Compacted => {
                     self.stats.update(|stats| stats.has_gap = true);
@@ -170,8 +175,9 @@ impl ContinuousMirror {
         Ok(checkpoint)
     }
 
-    /// Returns whether the source was restored since the checkpoint or the `last` check. After a restore, it fails with
-    /// `--prune`, and otherwise resets the checkpoint so that all keys are compared next.
+    /// Returns whether the source was restored since the checkpoint or the `last` check. After a
+    /// restore, it fails with `--prune`, and otherwise resets the checkpoint so that all keys are
+    /// compared next.
     async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
         let (saved, cluster) = (checkpoint.data(), self.cluster(&self.source));
@@ -229,7 +235,8 @@ impl ContinuousMirror {
         Ok(header.map_or(0, |header| header.cluster_id))
     }
 
-    /// Warns if a mirror in the opposite direction exists, because the two would echo each other's changes forever.
+    /// Warns if a mirror in the opposite direction exists, because the two would echo each other's
+    /// changes forever.
     async fn warn_of_reverse_mirror(&self) -> Result<()> {
         let destination = self.cluster_id(&self.destination).await;
         let destination = destination.map_err(|error| error.about("querying the destination"))?;
@@ -244,8 +251,8 @@ impl ContinuousMirror {
         Ok(())
     }
 
-    /// Prepares to compare all keys after the source was restored from a snapshot. Fails with `--prune`, which would delete the
-    /// keys that the snapshot lacks.
+    /// Prepares to compare all keys after the source was restored from a snapshot. Fails with
+    /// `--prune`, which would delete the keys that the snapshot lacks.
     async fn accept_restored_source(&self, checkpoint: &mut Checkpoint) -> Result<()> {
         let message = "the source lacks changes that were mirrored, probably because it was restored from a snapshot";
         checkpoint.forget_write();
@@ -260,7 +267,8 @@ impl ContinuousMirror {
         Ok(())
     }
 
-    /// Fails if the destination holds keys mirrored from another cluster, which `--prune` would delete.
+    /// Fails if the destination holds keys mirrored from another cluster, which `--prune` would
+    /// delete.
     async fn refuse_other_source(&self, source_cluster: u64) -> Result<()> {
         let destination = self.cluster(&self.destination);
         let other = destination.other_source(source_cluster, &self.options.rewrite);
@@ -276,8 +284,8 @@ impl ContinuousMirror {
         )))
     }
 
-    /// Fails if the source has no keys and `--prune` would empty the destination, because the source is probably the wrong
-    /// cluster.
+    /// Fails if the source has no keys and `--prune` would empty the destination, because the
+    /// source is probably the wrong cluster.
     async fn refuse_empty_source(&self) -> Result<()> {
         let keys = KeyRange::prefix(self.options.rewrite.from());
         if self.count_source(keys).await?.count > 0 {
@@ -296,8 +304,9 @@ impl ContinuousMirror {
         )))
     }
 
-    /// Renders a `del` command with the destination's connection flags; the running command's own flags select the source. Always
-    /// includes `--endpoints`, because a context may have none, and an environment variable would then select the source.
+    /// Renders a `del` command with the destination's connection flags; the running command's own
+    /// flags select the source. Always includes `--endpoints`, because a context may have none, and
+    /// an environment variable would then select the source.
     fn delete_at_destination(&self, key: &[u8], options: &'static str) -> String {
         let command = Suggestion::on_cluster("--endpoints").without_endpoints();
         let command = command.arg(self.destination.endpoint_list());
@@ -335,7 +344,8 @@ impl ContinuousMirror {
         let keys = KeyRange::single(self.options.rewrite.from());
         let position = self.cluster(&self.source).position(&keys).await;
         let position = position.map_err(|error| error.about("querying the source"))?;
-        // Overwrite the revision instead of keeping the maximum, because a restored source has a lower one.
+        // Overwrite the revision instead of keeping the maximum, because a restored source has a
+        // lower one.
         self.stats.update(|stats| stats.source_revision = position.revision);
         Ok(position)
     }
@@ -363,7 +373,8 @@ impl ContinuousMirror {
         }
     }
 
-    /// Compares both clusters and writes the differences. Returns `None` if the comparison must be repeated.
+    /// Compares both clusters and writes the differences. Returns `None` if the comparison must be
+    /// repeated.
     async fn write_differences(
         &self,
         checkpoint: &mut Checkpoint,
@@ -382,7 +393,8 @@ impl ContinuousMirror {
             guard: checkpoint.guard(),
             ..BulkOptions::default()
         };
-        // With a checkpoint file, no guard disables lost transactions, so retry them until they are answered.
+        // With a checkpoint file, no guard disables lost transactions, so retry them until they are
+        // answered.
         if let (true, RetryPolicy::Native { give_up_after }) =
             (checkpoint.is_in_file(), self.options.retry_policy)
         {
@@ -410,7 +422,8 @@ impl ContinuousMirror {
                 return Ok(None);
             }
             Ok(Some(differences)) => differences,
-            // The checkpoint's revision was compacted, so we no longer know which keys this mirror wrote. Start from scratch.
+            // The checkpoint's revision was compacted, so we no longer know which keys this mirror
+            // wrote. Start from scratch.
             Err(error) if error.is(ServerError::Compacted) && revision > 0 => {
                 self.stats.update(|stats| stats.has_gap = true);
                 checkpoint.save(0).await?;

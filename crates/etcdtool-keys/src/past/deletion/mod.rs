@@ -1,9 +1,10 @@
 //! Finds the last deletion in a range, also one that took several transactions.
 //!
-//! etcd does not record which transactions belong to one command, but its history keeps the order of the keys in each
-//! transaction. A range deletion lists its keys in ascending order. `del` with a filter uses a different order as a signature:
-//! descending, with the first two keys swapped. No matter how the keys are split into transactions, the first transaction is
-//! recognizable, and so is every later one with more than one key.
+//! etcd does not record which transactions belong to one command, but its history keeps the order
+//! of the keys in each transaction. A range deletion lists its keys in ascending order. `del` with
+//! a filter uses a different order as a signature: descending, with the first two keys swapped. No
+//! matter how the keys are split into transactions, the first transaction is recognizable, and so
+//! is every later one with more than one key.
 
 mod read;
 
@@ -15,11 +16,12 @@ use etcdtool_client::kv::OPERATIONS;
 
 /// The maximum number of revisions between two transactions of one command.
 const MAX_GAP: i64 = 100;
-/// A transaction with more key bytes than this may have hit the request size limit, since each key also has a condition.
+/// A transaction with more key bytes than this may have hit the request size limit, since each key
+/// also has a condition.
 const MANY_BYTES: usize = 256 << 10;
 
-/// Reorders sorted keys so that [`last_deletion`] recognizes their deletion. The caller must finish the first transaction before
-/// it sends the others.
+/// Reorders sorted keys so that [`last_deletion`] recognizes their deletion. The caller must finish
+/// the first transaction before it sends the others.
 pub fn arrange_for_deletion<T>(keys: &mut [T]) {
     keys.reverse();
     if let [first, second, ..] = keys {
@@ -44,15 +46,15 @@ impl Deleted {
         is_descending(&self.keys)
     }
 
-    /// Whether the transaction may have been cut off by etcd's default limits. Half the operation limit counts too, because
-    /// `rename` needs two operations per key.
+    /// Whether the transaction may have been cut off by etcd's default limits. Half the operation
+    /// limit counts too, because `rename` needs two operations per key.
     fn is_full(&self) -> bool {
         let bytes: usize = self.keys.iter().map(Vec::len).sum();
         [OPERATIONS, OPERATIONS / 2].contains(&self.keys.len()) || bytes > MANY_BYTES
     }
 
-    /// Whether this transaction deletes most of `other`'s keys again, which indicates a separate command. A single command only
-    /// repeats the few keys that a client recreated in the meantime.
+    /// Whether this transaction deletes most of `other`'s keys again, which indicates a separate
+    /// command. A single command only repeats the few keys that a client recreated in the meantime.
     fn repeats(&self, other: &Self) -> bool {
         let repeated = other.keys.iter().filter(|key| self.keys.contains(key));
         repeated.count() * 2 > other.keys.len()
@@ -86,11 +88,13 @@ pub struct Deletion {
     /// The deletion's first and last revision.
     pub revisions: (i64, i64),
     pub keys: HashSet<Vec<u8>>,
-    /// The first and last revision of the previous run of consecutive deletions, if the searched history has one.
+    /// The first and last revision of the previous run of consecutive deletions, if the searched
+    /// history has one.
     pub previous: Option<(i64, i64)>,
 }
 
-/// Finds the last deletion among `deletions` (oldest first). Also returns the earliest revision that could change the result.
+/// Finds the last deletion among `deletions` (oldest first). Also returns the earliest revision
+/// that could change the result.
 pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
     let last_with_lease = deletions.last().map(|it| it.revision);
     while deletions.pop_if(|it| !it.is_deliberate).is_some() {}
@@ -131,7 +135,8 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     (found, depends_on)
 }
 
-/// The transactions that may belong to the same command as the last one, and whether that is certain.
+/// The transactions that may belong to the same command as the last one, and whether that is
+/// certain.
 fn parts_of_last(recent: &[Deleted]) -> (&[Deleted], bool) {
     let [.., previous, last] = recent else {
         return (recent, true);
@@ -151,11 +156,12 @@ fn parts_of_last(recent: &[Deleted]) -> (&[Deleted], bool) {
     (parts, is_marked || parts.len() == 1)
 }
 
-/// Finds the first transaction of a filtered `del`. Returns its index, and whether it and all later transactions have the key
-/// order of a single command.
+/// Finds the first transaction of a filtered `del`. Returns its index, and whether it and all later
+/// transactions have the key order of a single command.
 fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
     let Some(start) = recent.iter().rposition(Deleted::is_beginning) else {
-        // The first transaction is outside the range, or was split after a conflict, so the start is only a guess.
+        // The first transaction is outside the range, or was split after a conflict, so the start
+        // is only a guess.
         let first = recent.iter().position(Deleted::is_continuation);
         let (before, parts) = recent.split_at(first.unwrap_or(0));
         let is_above = |it: &&Deleted| it.keys.len() < 3 && parts.iter().all(|p| p.is_below(it));
@@ -176,7 +182,8 @@ fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
     (recent.iter().position(is_marked).unwrap_or(0), false)
 }
 
-/// Finds the first transaction of a command that has no special key order, by looking for full or equally sized transactions.
+/// Finds the first transaction of a command that has no special key order, by looking for full or
+/// equally sized transactions.
 fn start_of_unmarked(recent: &[Deleted]) -> usize {
     let is_part = |it: &&Deleted| it.keys.len() > 1 && !it.is_beginning() && !it.is_continuation();
     let earlier = Vec::from_iter(recent.iter().rev().skip(1).take_while(is_part));

@@ -9,11 +9,13 @@ use etcdtool_client::watch::{self, DELETE};
 use super::{Deleted, LastDeletion, find};
 use crate::past::history::History;
 
-/// How many recent revisions to search first, and the factor for each wider search. The member has to read every one of them.
+/// How many recent revisions to search first, and the factor for each wider search. The member has
+/// to read every one of them.
 const FIRST_WINDOW: i64 = 900;
 const WINDOW_GROWTH: i64 = 16;
 
-/// Finds the last deletion in the range. Deletions of leased keys are ignored, unless the range is a single key.
+/// Finds the last deletion in the range. Deletions of leased keys are ignored, unless the range is
+/// a single key.
 pub async fn last_deletion(
     cluster: &Connection,
     range: &KeyRange,

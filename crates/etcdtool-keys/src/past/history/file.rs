@@ -11,7 +11,8 @@ use etcdtool_client::watch::{DELETE, Event, PUT};
 
 use crate::KeyFile;
 
-/// Calls `handle` with each change since the last compaction and its previous value, the oldest first.
+/// Calls `handle` with each change since the last compaction and its previous value, the oldest
+/// first.
 pub fn each_change_in(
     file: &KeyFile,
     range: &KeyRange,

@@ -1,12 +1,13 @@
 //! Reads the key changes that the cluster still holds, oldest first.
 //!
-//! If the history was never compacted, a watch from the first revision returns every change. Otherwise the keys as of the
-//! compacted revision come first, because etcd keeps each key's last write. The history ends at the revision that was current
-//! when reading started.
+//! If the history was never compacted, a watch from the first revision returns every change.
+//! Otherwise the keys as of the compacted revision come first, because etcd keeps each key's last
+//! write. The history ends at the revision that was current when reading started.
 //!
-//! A watch never signals that it has caught up, and progress notifications do not help: depending on the server, they overtake
-//! events or never arrive. But a member sends past events in batches of 1,000 revisions, so a smaller batch is the last one. If
-//! no batch arrives, `silence.rs` checks whether one is still to be expected.
+//! A watch never signals that it has caught up, and progress notifications do not help: depending
+//! on the server, they overtake events or never arrive. But a member sends past events in batches
+//! of 1,000 revisions, so a smaller batch is the last one. If no batch arrives, `silence.rs` checks
+//! whether one is still to be expected.
 
 mod chosen;
 mod file;
@@ -35,7 +36,8 @@ use self::silence::Silence;
 use crate::{ReadMode, Scan, ScanOptions};
 
 const FAILED: &str = "reading the history failed";
-/// The number of revisions in a full batch, minus the first one, which the watcher may have dropped.
+/// The number of revisions in a full batch, minus the first one, which the watcher may have
+/// dropped.
 const FULL_BATCH: usize = 999;
 /// The time after which a watch counts as silent. Members look for past events ten times a second.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -92,18 +94,21 @@ impl History {
         Ok(history)
     }
 
-    /// Reads the changes since `first` or since the last compaction, whichever is later, with their previous values.
+    /// Reads the changes since `first` or since the last compaction, whichever is later, with their
+    /// previous values.
     pub async fn uncompacted(connection: Connection, range: KeyRange, first: i64) -> Result<Self> {
         let mut history = Self::start(connection, range, first, true).await?;
         history.has_compacted = false;
         Ok(history)
     }
 
-    /// Starts a new watch at `revision`. Each batch needs its own stream, because after the first batch etcd's gRPC proxy merges
-    /// the watch with another client's watch and drops the remaining batches.
+    /// Starts a new watch at `revision`. Each batch needs its own stream, because after the first
+    /// batch etcd's gRPC proxy merges the watch with another client's watch and drops the remaining
+    /// batches.
     fn watch(&mut self, revision: i64) {
         self.watcher = new_watcher(&self.connection);
-        // Older members leave out a deletion at the compacted revision, so the history begins after it.
+        // Older members leave out a deletion at the compacted revision, so the history begins after
+        // it.
         if self.has_compacted {
             self.watcher.require_all_events();
         }
@@ -128,7 +133,8 @@ impl History {
         self.header
     }
 
-    /// Returns the next events, or `None` after the last one. One revision's events may be split across calls.
+    /// Returns the next events, or `None` after the last one. One revision's events may be split
+    /// across calls.
     pub async fn next(&mut self) -> Result<Option<Vec<Event>>> {
         loop {
             if let Some(scan) = &mut self.compacted {
@@ -200,9 +206,9 @@ impl History {
         }
     }
 
-    /// Waits for a message through a gRPC proxy, and restarts the watch if none arrives. The proxy may have merged the watch with
-    /// another client's watch that a compaction ended. That dead watch lasts while any client is attached, so detach for a random
-    /// time.
+    /// Waits for a message through a gRPC proxy, and restarts the watch if none arrives. The proxy
+    /// may have merged the watch with another client's watch that a compaction ended. That dead
+    /// watch lasts while any client is attached, so detach for a random time.
     async fn message_through_proxy(&mut self) -> Result<Message> {
         let mut wait = PAUSE;
         loop {
@@ -245,7 +251,8 @@ impl History {
         response.events
     }
 
-    /// Returns the compaction revision that cancelled a watch. Fails if the watch was cancelled for another reason.
+    /// Returns the compaction revision that cancelled a watch. Fails if the watch was cancelled for
+    /// another reason.
     fn compaction_of(&self, ended: &Message) -> Result<i64> {
         let response = &ended.response;
         match response.compact_revision {
@@ -285,7 +292,8 @@ impl History {
     }
 }
 
-/// Whether the endpoint is a gRPC proxy or kine. Neither puts a cluster ID in its member list, and neither supports markers.
+/// Whether the endpoint is a gRPC proxy or kine. Neither puts a cluster ID in its member list, and
+/// neither supports markers.
 async fn is_proxy(connection: &Connection) -> Result<bool> {
     let members = list_members(&connection.with_command_timeout(), false).await?;
     Ok(members.header.is_none_or(|header| header.cluster_id == 0))

@@ -1,7 +1,8 @@
 //! Merges the key changes from several snapshots and the cluster.
 //!
-//! Each snapshot holds the changes since its last compaction, so together they reach further back than the cluster. A deletion
-//! that was compacted before the next snapshot is inferred from the missing key, and gets that snapshot's revision.
+//! Each snapshot holds the changes since its last compaction, so together they reach further back
+//! than the cluster. A deletion that was compacted before the next snapshot is inferred from the
+//! missing key, and gets that snapshot's revision.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -68,8 +69,9 @@ impl SavedHistory {
         self.oldest.as_ref().map_or(i64::MAX, |it| it.revision)
     }
 
-    /// Adds a snapshot's changes. Snapshots must be added newest first. Returns false and adds nothing if the newer changes do
-    /// not continue this snapshot, which means that the cluster was restored to an earlier state.
+    /// Adds a snapshot's changes. Snapshots must be added newest first. Returns false and adds
+    /// nothing if the newer changes do not continue this snapshot, which means that the cluster was
+    /// restored to an earlier state.
     pub fn add_snapshot(&mut self, snapshot: &Snapshot) -> Result<bool> {
         let snapshot = Period::read(snapshot, &self.range)?;
         if self.oldest.as_ref().is_some_and(|it| !it.continues(&snapshot)) {
@@ -95,7 +97,8 @@ impl SavedHistory {
         })
     }
 
-    /// Adds events saved by `backup follow`. Returns false and adds nothing if they contradict the known changes.
+    /// Adds events saved by `backup follow`. Returns false and adds nothing if they contradict the
+    /// known changes.
     pub fn add_events(&mut self, events: Vec<Event>) -> bool {
         let is_same_history = self.agrees_with(&events);
         self.changes.extend(by_revision(events.into_iter()).filter(|_| is_same_history));
@@ -112,7 +115,8 @@ impl SavedHistory {
                 deleted.remove(&key);
                 previous.extend(event.kv.clone().map(|kv| (key, kv)));
             } else if !deleted.insert(key) {
-                // Skip the duplicate: this deletion was inferred from a snapshot, and the saved events have the real one.
+                // Skip the duplicate: this deletion was inferred from a snapshot, and the saved
+                // events have the real one.
                 return None;
             }
             (revision >= first).then_some(event)
@@ -165,7 +169,8 @@ impl Period {
         last
     }
 
-    /// The keys at `revision`. If that revision is compacted, only the keys that were unchanged until the compaction are known.
+    /// The keys at `revision`. If that revision is compacted, only the keys that were unchanged
+    /// until the compaction are known.
     fn keys_at(&self, revision: i64) -> BTreeMap<&Bytes, &KeyValue> {
         let last = self.last_changes(revision).into_iter();
         last.filter_map(|(key, kv)| Some((key, kv?))).collect()
@@ -180,8 +185,8 @@ impl Period {
             && (!is_complete || known.len() == all.len())
     }
 
-    /// Infers compacted deletions: one event for each key in `older` of which this source has no record up to
-    /// `deletion_revision`.
+    /// Infers compacted deletions: one event for each key in `older` of which this source has no
+    /// record up to `deletion_revision`.
     fn deletions_since(&self, older: &Self) -> Vec<Event> {
         if self.compact_revision <= older.revision {
             return Vec::new();

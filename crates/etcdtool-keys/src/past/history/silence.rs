@@ -1,12 +1,14 @@
 //! Finds out whether a silent watch is slow, or has no events to send.
 //!
-//! Reads can prove that there are no events: nothing changed in a revision range if no current key was written in it and the key
-//! count is the same at every revision. Comparing only both ends is not enough, since a key may have been created and deleted.
+//! Reads can prove that there are no events: nothing changed in a revision range if no current key
+//! was written in it and the key count is the same at every revision. Comparing only both ends is
+//! not enough, since a key may have been created and deleted.
 //!
-//! If counting takes too long, markers rule out short-lived keys instead. A marker is a watch that is guaranteed a response. A
-//! member serves all watches on past revisions in rounds, and a stream delivers responses in order. So once one marker is
-//! answered and a second one is sent, any events for the original watch arrive before the second response. This does not hold for
-//! etcd's gRPC proxy.
+//! If counting takes too long, markers rule out short-lived keys instead. A marker is a watch that
+//! is guaranteed a response. A member serves all watches on past revisions in rounds, and a stream
+//! delivers responses in order. So once one marker is answered and a second one is sent, any events
+//! for the original watch arrive before the second response. This does not hold for etcd's gRPC
+//! proxy.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -26,11 +28,13 @@ pub(super) enum Silence {
     NoChanges,
     /// The watch will get a response.
     Changes,
-    /// Undecided. Send this marker twice, one after the other: if both are answered before the watch is, there are no changes.
+    /// Undecided. Send this marker twice, one after the other: if both are answered before the
+    /// watch is, there are no changes.
     Unknown(WatchRequest),
 }
 
-/// Checks whether any key in `range` changed in `revisions`, to find out whether a silent watch will still get a response.
+/// Checks whether any key in `range` changed in `revisions`, to find out whether a silent watch
+/// will still get a response.
 pub(super) async fn explain(
     connection: &Connection,
     range: &KeyRange,
@@ -38,7 +42,8 @@ pub(super) async fn explain(
     has_markers: bool,
 ) -> Result<Silence> {
     let first = *revisions.start();
-    // The watch may start at the compacted revision. The revision before it is unreadable then, so retry from `first`.
+    // The watch may start at the compacted revision. The revision before it is unreadable then, so
+    // retry from `first`.
     for counted_from in [first - 1, first] {
         match read(connection, range, &revisions, counted_from, has_markers).await {
             Err(error) if error.is(ServerError::Compacted) => {}
@@ -100,7 +105,8 @@ async fn keys_at(
     Scan::start(connection.clone(), request, options).await
 }
 
-/// Builds a marker: a watch that either receives the last write of a key in `range`, or is cancelled as compacted.
+/// Builds a marker: a watch that either receives the last write of a key in `range`, or is
+/// cancelled as compacted.
 async fn marker_in(
     connection: &Connection,
     range: KeyRange,

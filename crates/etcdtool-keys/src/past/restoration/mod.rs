@@ -33,8 +33,9 @@ pub struct Restoration {
     pub notice: Option<Notice>,
 }
 
-/// Handles keys whose old lease is in `ended`. A key that differs only by that lease is dropped. A key that has a lease now keeps
-/// it. The remaining keys are removed from `differences` and returned, still with their old lease.
+/// Handles keys whose old lease is in `ended`. A key that differs only by that lease is dropped. A
+/// key that has a lease now keeps it. The remaining keys are removed from `differences` and
+/// returned, still with their old lease.
 pub(crate) fn take_unleased(
     differences: &mut Vec<KeyDifference>,
     ended: &HashSet<i64>,
@@ -60,7 +61,8 @@ pub(crate) fn take_unleased(
     unleased
 }
 
-/// Applies `choice` to the result of `take_unleased`. `ttls` has the TTL of each lease in the earlier state, if known.
+/// Applies `choice` to the result of `take_unleased`. `ttls` has the TTL of each lease in the
+/// earlier state, if known.
 pub fn plan(
     mut differences: Vec<KeyDifference>,
     mut unleased: Vec<KeyDifference>,

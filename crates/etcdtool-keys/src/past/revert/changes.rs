@@ -1,4 +1,5 @@
-//! The rule of `revert --changes`: which writes undo some revisions while keeping the changes of all other revisions.
+//! The rule of `revert --changes`: which writes undo some revisions while keeping the changes of
+//! all other revisions.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -12,14 +13,16 @@ use crate::diff::KeyDifference;
 use crate::past::earlier::differs;
 use crate::{Revisions, WriteChecksum};
 
-/// The plan for undoing some revisions. In each difference, `old` is the state before them and `new` is the current state.
+/// The plan for undoing some revisions. In each difference, `old` is the state before them and
+/// `new` is the current state.
 #[derive(Default)]
 pub struct Undo {
     /// The keys that no other revision has written since.
     pub differences: Vec<KeyDifference>,
     /// The keys that were written or deleted since.
     pub conflicts: Vec<KeyDifference>,
-    /// The number of keys whose earlier lease has ended. They would have expired by now, so their old state counts as absent.
+    /// The number of keys whose earlier lease has ended. They would have expired by now, so their
+    /// old state counts as absent.
     pub expired: usize,
     /// Whether the revisions to undo wrote any key in the range.
     pub has_writes: bool,
@@ -29,7 +32,8 @@ pub struct Undo {
 struct Written {
     /// From the state before the revisions to the state after them.
     change: KeyDifference,
-    /// The latest state, if another revision wrote the key afterwards. `Some(None)` if the key was deleted.
+    /// The latest state, if another revision wrote the key afterwards. `Some(None)` if the key was
+    /// deleted.
     later: Option<Option<PbKeyValue>>,
 }
 
@@ -45,8 +49,8 @@ impl<'a> WrittenKeys<'a> {
         Self { revisions, keys: BTreeMap::new(), checksum: WriteChecksum::default() }
     }
 
-    /// Processes the next event. Pass all events from the first revision to undo up to now. Fails if a needed previous value was
-    /// compacted.
+    /// Processes the next event. Pass all events from the first revision to undo up to now. Fails
+    /// if a needed previous value was compacted.
     pub fn add(&mut self, event: &Event) -> Result<()> {
         let Some(kv) = &event.kv else {
             return Ok(());
@@ -65,7 +69,8 @@ impl<'a> WrittenKeys<'a> {
         if let Some(known) = known.filter(|known| known.later.is_none()) {
             known.change.new = new;
         } else if event.prev_kv.is_some() || is_put && kv.create_revision == kv.mod_revision {
-            // If another revision wrote the key in between, start over from that state, so that its write is kept.
+            // If another revision wrote the key in between, start over from that state, so that its
+            // write is kept.
             let old = event.prev_kv.as_ref().map(|kv| Pair::from(kv).into());
             let (change, later) = (KeyDifference { old, new }, None);
             self.keys.insert(kv.key.to_vec(), Written { change, later });
@@ -82,7 +87,8 @@ impl<'a> WrittenKeys<'a> {
         }
     }
 
-    /// Fails if events are missing or the writes do not match the `expected` checksum. Call this after the last event.
+    /// Fails if events are missing or the writes do not match the `expected` checksum. Call this
+    /// after the last event.
     pub fn check(&self, compact_revision: i64, expected: Option<WriteChecksum>) -> Result<()> {
         if compact_revision >= self.revisions.first() {
             return Err(self.compacted());
@@ -109,7 +115,8 @@ impl<'a> WrittenKeys<'a> {
         self.keys.values().map(|key| &key.change)
     }
 
-    /// Builds the undo plan. `ended` holds the old states' leases that have expired or were revoked.
+    /// Builds the undo plan. `ended` holds the old states' leases that have expired or were
+    /// revoked.
     pub fn plan(self, ended: &HashSet<i64>) -> Undo {
         let mut undo = Undo { has_writes: !self.keys.is_empty(), ..Undo::default() };
         for Written { mut change, later } in self.keys.into_values() {

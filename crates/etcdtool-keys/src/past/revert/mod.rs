@@ -1,4 +1,5 @@
-//! The rules of `revert`: how to find a key's last change, and when to refuse to write an earlier state.
+//! The rules of `revert`: how to find a key's last change, and when to refuse to write an earlier
+//! state.
 
 pub mod changes;
 #[cfg(test)]
@@ -53,7 +54,8 @@ impl LastChange {
     }
 }
 
-/// The search for the last change of an existing key. It goes back one write at a time, in constant memory.
+/// The search for the last change of an existing key. It goes back one write at a time, in constant
+/// memory.
 pub struct Search {
     /// The earliest write so far that has the current value and lease.
     earliest: PbKeyValue,
@@ -71,7 +73,8 @@ impl Search {
         self.earliest.mod_revision - 1
     }
 
-    /// Processes the key as read at `next_revision`. Returns `None` if the search needs another read.
+    /// Processes the key as read at `next_revision`. Returns `None` if the search needs another
+    /// read.
     pub fn step(&mut self, read: Result<Option<PbKeyValue>>) -> Result<Option<LastChange>> {
         let verb = match read {
             Ok(Some(earlier)) if is_repetition(&earlier, &self.earliest) => {
@@ -81,8 +84,8 @@ impl Search {
             }
             Ok(Some(_)) => "wrote",
             Ok(None) if self.repetitions == 0 => "created",
-            // Later writes repeated the value, so it is unclear whether the user wants the creation undone. Refuse to delete the
-            // key.
+            // Later writes repeated the value, so it is unclear whether the user wants the creation
+            // undone. Refuse to delete the key.
             Ok(None) => {
                 let error = refusal("the key has had this value since it was created");
                 let del = Suggestion::on_cluster("del");
@@ -113,8 +116,8 @@ fn refusal(reason: &str) -> Error {
     Error::new(Kind::ConditionNotMet, format!("nothing was written: {reason}"))
 }
 
-/// Fails unless the range is a single key. Several keys have no common last change: different clients may have changed them at
-/// different times.
+/// Fails unless the range is a single key. Several keys have no common last change: different
+/// clients may have changed them at different times.
 pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
     if range.is_single() {
         return Ok(());
@@ -123,9 +126,11 @@ pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
     Err(error.hint(history_hint()))
 }
 
-/// Fails if the earlier state must not be written. `last` is the change to undo, or `None` if the user chose a state.
+/// Fails if the earlier state must not be written. `last` is the change to undo, or `None` if the
+/// user chose a state.
 pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChange>) -> Result<()> {
-    // Refuse to delete the whole store, because the earlier state may be empty only due to a wrong revision or prefix.
+    // Refuse to delete the whole store, because the earlier state may be empty only due to a wrong
+    // revision or prefix.
     if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
         let error =
             Error::usage("no keys existed at that point: this would delete every key in the store");
@@ -151,7 +156,8 @@ pub fn has_same_values(differences: &[KeyDifference]) -> bool {
     })
 }
 
-/// Fails if there is nothing to write because the earlier lease has ended. Call this if the last change only replaced the lease.
+/// Fails if there is nothing to write because the earlier lease has ended. Call this if the last
+/// change only replaced the lease.
 pub fn check_restores_lease(restoration: &Restoration) -> Result<()> {
     if restoration.differences.is_empty() {
         let error = refusal("the key has its earlier value, and its earlier lease has ended");

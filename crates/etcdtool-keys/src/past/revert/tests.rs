@@ -1,7 +1,8 @@
 use super::*;
 use crate::past::fixtures::{assert_fails, changes, differences, kv};
 
-/// Searches a key that has each state in turn, from revision 1. Other keys are written in the even revisions.
+/// Searches a key that has each state in turn, from revision 1. Other keys are written in the even
+/// revisions.
 fn search(states: &[&str], compacted: i64) -> Result<LastChange> {
     let read = |revision: i64| {
         if revision < compacted {

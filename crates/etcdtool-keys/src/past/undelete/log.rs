@@ -1,4 +1,5 @@
-//! Additional rules for `undelete --wal`. A log holds requests instead of results, and may end before the last deletion.
+//! Additional rules for `undelete --wal`. A log holds requests instead of results, and may end
+//! before the last deletion.
 
 use std::collections::BTreeSet;
 
@@ -31,8 +32,8 @@ pub fn refusal_warning(deletion: &Deletion, doubtful: &BTreeSet<u64>) -> Option<
     )))
 }
 
-/// Fails if the cluster lacks keys that still exist at the log's last entry `end`, because `deletion` is then not the last one.
-/// `differences` and `doubts` describe the state at `end`.
+/// Fails if the cluster lacks keys that still exist at the log's last entry `end`, because
+/// `deletion` is then not the last one. `differences` and `doubts` describe the state at `end`.
 pub fn check_is_last(
     deletion: &Deletion,
     end: u64,
@@ -70,7 +71,8 @@ pub struct LogState<'a> {
     pub doubts: &'a Doubts,
     /// The deletion that follows the entry. `None` if the user chose the entry.
     pub deletion: Option<&'a Deletion>,
-    /// The index of the last deletion that may have removed keys which never appear in the log; 0 if there is none.
+    /// The index of the last deletion that may have removed keys which never appear in the log; 0
+    /// if there is none.
     pub last_incomplete: u64,
     /// A sentence that states the log's first and last entry, for warnings.
     pub extent: String,
@@ -79,8 +81,8 @@ pub struct LogState<'a> {
 /// A key with its possible states.
 type UndecidedEntry<'a> = (&'a [u8], &'a Undecided);
 
-/// Plans the restore from a log. Also returns the selected keys whose state is uncertain, sorted. With `only_certain`, the plan
-/// leaves those keys out.
+/// Plans the restore from a log. Also returns the selected keys whose state is uncertain, sorted.
+/// With `only_certain`, the plan leaves those keys out.
 pub fn plan<'a>(
     selection: &Selection,
     state: LogState<'a>,
@@ -107,7 +109,8 @@ pub fn plan<'a>(
 
     let undecided = doubts.undecided.iter();
     let undecided = undecided.filter(|(key, undecided)| match undecided.chosen {
-        // These keys are not in the state and therefore not in the plan, so check the selection here.
+        // These keys are not in the state and therefore not in the plan, so check the selection
+        // here.
         Chosen::Lacking | Chosen::Absent => {
             is_part_of(deletion, key)
                 && existing.binary_search(key).is_err()

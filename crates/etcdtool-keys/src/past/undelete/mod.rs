@@ -28,7 +28,8 @@ pub struct Plan {
     pub notices: Vec<Notice>,
 }
 
-/// The terms that messages use for a source of deletions: the cluster's history or a write-ahead log.
+/// The terms that messages use for a source of deletions: the cluster's history or a write-ahead
+/// log.
 pub struct Terms {
     source: &'static str,
     step: &'static str,
@@ -47,7 +48,8 @@ pub const HISTORY: Terms = Terms {
     elsewhere: "after a compaction, --from FILE restores keys from a snapshot, and --from DATA_DIR --wal from a member's write-ahead log",
 };
 
-/// Returns the found deletion and a notice that describes it. Turns every other search result into an error.
+/// Returns the found deletion and a notice that describes it. Turns every other search result into
+/// an error.
 pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(Deletion, Notice)> {
     let Terms { source, step, flag, .. } = terms;
     let (kind, message, hint) = match found {
@@ -111,15 +113,17 @@ pub fn describe_keys(range: &KeyRange) -> String {
     if range.is_single() { format!("'{key}'") } else { format!("keys with the prefix '{key}'") }
 }
 
-/// Whether `undelete` must fail because none of the requested keys existed in the earlier state. A request for a single key that
-/// exists now succeeds anyway, because the command only has to ensure that the key exists.
+/// Whether `undelete` must fail because none of the requested keys existed in the earlier state. A
+/// request for a single key that exists now succeeds anyway, because the command only has to ensure
+/// that the key exists.
 pub fn lacks_keys(range: &KeyRange, changes: &Changes) -> bool {
     let (then, now) = changes.keys;
     then == 0 && (now == 0 || !range.is_single())
 }
 
-/// Plans to restore the selected keys that are missing now; with a `deletion`, only the keys that it deleted. `state_flag` is the
-/// flag and value that would restore the whole earlier state, for a warning.
+/// Plans to restore the selected keys that are missing now; with a `deletion`, only the keys that
+/// it deleted. `state_flag` is the flag and value that would restore the whole earlier state, for a
+/// warning.
 pub fn plan(
     selection: &Selection,
     mut differences: Vec<KeyDifference>,
@@ -152,8 +156,8 @@ pub fn plan(
     Plan { differences, notices }
 }
 
-/// Whether `deletion` deleted the key. Always true for `None`, which means that the user restores the missing keys from an
-/// earlier state instead of undoing one deletion.
+/// Whether `deletion` deleted the key. Always true for `None`, which means that the user restores
+/// the missing keys from an earlier state instead of undoing one deletion.
 fn is_part_of(deletion: Option<&Deletion>, key: &[u8]) -> bool {
     deletion.is_none_or(|deletion| deletion.keys.contains(key))
 }

@@ -64,7 +64,8 @@ struct Evidence {
     has_earlier_write: bool,
     /// An entry up to the backup's index contains the backup's last put.
     has_last_put: bool,
-    /// An upper bound on how many revisions the member's database can be ahead of the backup, judging by the log entries.
+    /// An upper bound on how many revisions the member's database can be ahead of the backup,
+    /// judging by the log entries.
     later_revisions: u64,
 }
 
@@ -115,20 +116,23 @@ impl WriteAheadLog {
         Ok(found)
     }
 
-    /// Returns a reason why the backup and the log belong to different histories, if there is one. The evidence is indirect: a
-    /// backup has no cluster ID, and a restore restarts entries and terms at 1 and can keep the member IDs.
+    /// Returns a reason why the backup and the log belong to different histories, if there is one.
+    /// The evidence is indirect: a backup has no cluster ID, and a restore restarts entries and
+    /// terms at 1 and can keep the member IDs.
     fn contradiction(&self, backup: &Position, found: &Evidence) -> Option<String> {
         let (log, index, revision) = (&self.content, backup.index, backup.revision);
         let is_whole = log.start_index == 0;
-        // A complete log starts by adding the initial members, so it must also share a member with the backup.
+        // A complete log starts by adding the initial members, so it must also share a member with
+        // the backup.
         let is_member = backup.members.contains(&log.member)
             || found.has_joined && (found.has_common_member || !is_whole);
         let terms = log.term_of(index).zip(backup.term);
         let grown = self.member.as_ref().filter(|it| it.index >= index);
         let grown = grown.map_or(0, |it| it.revision.saturating_sub(revision).max(0));
-        // A complete log must contain the backup's last put. But if the log starts with a restore and every write since then
-        // failed, that put is older than the log. So after a restore, require the put only if an entry up to the backup's index
-        // may have written, and there is no member database to check against.
+        // A complete log must contain the backup's last put. But if the log starts with a restore
+        // and every write since then failed, that put is older than the log. So after a restore,
+        // require the put only if an entry up to the backup's index may have written, and there is
+        // no member database to check against.
         let needs_last_put = is_whole
             && backup.last_put.is_some()
             && (log.restore_index().is_none() || found.has_earlier_write && self.member.is_none());
@@ -165,7 +169,8 @@ impl WriteAheadLog {
             .hint("use another snapshot of the same cluster; a restore starts a new cluster, whose write-ahead log only continues snapshots taken after the restore")
     }
 
-    /// The indexes of the committed entries after `index` that can create a revision. Each entry creates at most one.
+    /// The indexes of the committed entries after `index` that can create a revision. Each entry
+    /// creates at most one.
     pub fn writing_entries(&self, index: u64) -> Result<Vec<u64>> {
         let mut indexes = Vec::new();
         self.each_entry(index, self.committed, |entry| {
@@ -175,7 +180,8 @@ impl WriteAheadLog {
         Ok(indexes)
     }
 
-    /// The entry at which a replay comes closest to the member's database. `None` without a database.
+    /// The entry at which a replay comes closest to the member's database. `None` without a
+    /// database.
     pub fn member_index(&self) -> Option<u64> {
         let applied = self.member.as_ref().map_or(u64::MAX, |it| it.index);
         self.database.as_ref().map(|_| applied.min(self.committed))
@@ -190,7 +196,8 @@ impl WriteAheadLog {
         let compared = snapshot.inspect(Verify::PagesRead, |member: &Backend<'_>| {
             let replayed = Backend::parse(replayed)?;
             let (index, revision) = (replayed.applied_index()?, replayed.revision()?);
-            // If one side has more revisions without having applied more entries, the extra revisions count as a difference.
+            // If one side has more revisions without having applied more entries, the extra
+            // revisions count as a difference.
             let uneven = self.member.as_ref().filter(|it| {
                 index >= it.index && revision < it.revision
                     || index <= it.index && revision > it.revision
@@ -223,7 +230,8 @@ impl WriteAheadLog {
         }
     }
 
-    /// The error for [`Comparison::Differs`]. `can_end_before` is true if a replay that stops earlier can still be verified.
+    /// The error for [`Comparison::Differs`]. `can_end_before` is true if a replay that stops
+    /// earlier can still be verified.
     pub fn difference(&self, revision: i64, backup: &Position, can_end_before: bool) -> Error {
         if revision <= backup.revision {
             let reason = format!("revision {revision} has other changes in the snapshot");

@@ -15,8 +15,8 @@ use super::continuation::Position;
 /// How strong the evidence is that a backup and a log share a history, from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fit {
-    /// The entries produce different revisions. This does not prove a mismatch, because `--force-new-cluster` can overwrite an
-    /// applied entry.
+    /// The entries produce different revisions. This does not prove a mismatch, because
+    /// `--force-new-cluster` can overwrite an applied entry.
     OtherRevisions,
     /// Nothing contradicts the backup, but no entry writes one of its values.
     Possible,
@@ -32,7 +32,8 @@ impl WriteAheadLog {
         self.content.start_index == 0 && self.content.restore_index().is_none()
     }
 
-    /// Applies the entries up to the backup's `index` and rates the match. Fails if they produce different keys.
+    /// Applies the entries up to the backup's `index` and rates the match. Fails if they produce
+    /// different keys.
     pub(super) fn fit(&self, base: &Base, index: u64) -> Result<(Fit, Model)> {
         let apply = |mut model: Model, report: &mut Report<'_>| -> Result<Model> {
             self.each_entry(0, index, |entry| {
@@ -50,7 +51,8 @@ impl WriteAheadLog {
         }
         let unknown = Origin::unknown(false);
         let mut model = apply(Model::new(unknown.clone(), None), &mut |_, _| {})?;
-        // Take alarms and authentication from the backup, because they may predate the log and explain refused writes.
+        // Take alarms and authentication from the backup, because they may predate the log and
+        // explain refused writes.
         model.learn_settings(&base.alarms, base.has_auth, false);
         self.apply_later_alarms(&mut model, index)?;
         if *model.origin() != unknown {
@@ -59,7 +61,8 @@ impl WriteAheadLog {
         if model.matches(base) == Truth::No && base.check_complete().is_ok() {
             return Err(self.of_other_keys());
         }
-        // With the backup's revision known, a new pass can work out the revision of each write and of the log's start.
+        // With the backup's revision known, a new pass can work out the revision of each write and
+        // of the log's start.
         model.learn_revision(base.revision);
         let mut puts = BTreeSet::new();
         model = apply(Model::new(model.origin().clone(), None), &mut |write, _| {
@@ -69,8 +72,8 @@ impl WriteAheadLog {
         })?;
         let fit = match model.matches(base) {
             Truth::No => Fit::OtherRevisions,
-            // Check the revision of each put too, because another history may have used it to delete a key that the log never
-            // mentions.
+            // Check the revision of each put too, because another history may have used it to
+            // delete a key that the log never mentions.
             _ if !base.has_changes(puts).unwrap_or(false) => Fit::OtherRevisions,
             Truth::Unlikely => Fit::Possible,
             Truth::Likely | Truth::Yes => Fit::CommonValue,
@@ -78,8 +81,8 @@ impl WriteAheadLog {
         Ok((fit, model))
     }
 
-    /// Applies the alarm entries after `index`. etcd 3.4 records only the index of its last key write, so a backup may already
-    /// reflect a later entry that disarms an alarm.
+    /// Applies the alarm entries after `index`. etcd 3.4 records only the index of its last key
+    /// write, so a backup may already reflect a later entry that disarms an alarm.
     fn apply_later_alarms(&self, model: &mut Model, index: u64) -> Result<()> {
         self.each_entry(index, self.committed, |entry| {
             let request = Request::decode(entry.request).unwrap_or_default();
@@ -94,8 +97,9 @@ impl WriteAheadLog {
         self.of_other_cluster("the entries lead to other keys or revisions".to_owned())
     }
 
-    /// Explains why the keys that a replay's `result` inherits from the backup are unconfirmed. `None` if the log or the member's
-    /// database confirms them all. Fails if the entries up to the backup produce different keys.
+    /// Explains why the keys that a replay's `result` inherits from the backup are unconfirmed.
+    /// `None` if the log or the member's database confirms them all. Fails if the entries up to the
+    /// backup produce different keys.
     pub fn missing_evidence(
         &self,
         (file, backup): (&Arc<MappedFile>, &Position),
@@ -136,10 +140,11 @@ impl WriteAheadLog {
         }))
     }
 
-    /// Removes the keys whose revision is confirmed by a transaction's condition. Kubernetes sends one with every update and
-    /// deletion.
+    /// Removes the keys whose revision is confirmed by a transaction's condition. Kubernetes sends
+    /// one with every update and deletion.
     fn remove_expected(&self, keys: &mut BTreeMap<Vec<u8>, i64>) -> Result<()> {
-        // After a restore, clients still expect revisions from the lost history, so their conditions prove nothing.
+        // After a restore, clients still expect revisions from the lost history, so their
+        // conditions prove nothing.
         if keys.is_empty() || self.content.restore_index().is_some() {
             return Ok(());
         }

@@ -34,7 +34,8 @@ struct Checkpoint {
     revision: i64,
 }
 
-/// The alarms and the authentication state in the member's database, with the index of the nearest log entry.
+/// The alarms and the authentication state in the member's database, with the index of the nearest
+/// log entry.
 struct Settings {
     index: u64,
     alarms: Vec<Alarm>,
@@ -54,7 +55,8 @@ impl LoggedHistory {
     /// Determines the log's starting state. Fails if the backup belongs to a different history.
     pub fn open(log: WriteAheadLog, backup: Option<&Snapshot>) -> Result<Self> {
         let (checkpoint, settings) = log.member_state();
-        // After a restore, clients still expect revisions from the lost history, so their conditions cannot be trusted.
+        // After a restore, clients still expect revisions from the lost history, so their
+        // conditions cannot be trusted.
         let mut trusts_clients = log.content.restore_index().is_none();
         let mut is_new = log.is_of_new_cluster();
         let backup = backup.map(|it| log.open_backup(it, checkpoint.as_ref()));
@@ -144,7 +146,8 @@ impl LoggedHistory {
         backup.map(|it| &*it.base)
     }
 
-    /// Calls `handle` for each write in the range up to index `until`, oldest first. Returns the resulting state.
+    /// Calls `handle` for each write in the range up to index `until`, oldest first. Returns the
+    /// resulting state.
     pub fn each_write(
         &self,
         range: &KeyRange,
@@ -154,8 +157,8 @@ impl LoggedHistory {
         self.each_write_from(range, until, true, &mut handle)
     }
 
-    /// Like `each_write`, but if `restarts` is false, the state is not replaced with the backup when the backup's entry is
-    /// reached.
+    /// Like `each_write`, but if `restarts` is false, the state is not replaced with the backup
+    /// when the backup's entry is reached.
     pub(super) fn each_write_from(
         &self,
         range: &KeyRange,
@@ -190,7 +193,8 @@ impl LoggedHistory {
         })
     }
 
-    /// Applies the entries up to index `until`. `handle` receives each write with its index and its user.
+    /// Applies the entries up to index `until`. `handle` receives each write with its index and its
+    /// user.
     fn run(
         &self,
         until: u64,
@@ -235,13 +239,15 @@ impl LoggedHistory {
 }
 
 impl WriteAheadLog {
-    /// Reads the revision and settings from the member's database. The revision is only usable if the log has that exact entry.
-    /// Settings rarely change, so the nearest entry is good enough for them.
+    /// Reads the revision and settings from the member's database. The revision is only usable if
+    /// the log has that exact entry. Settings rarely change, so the nearest entry is good enough
+    /// for them.
     fn member_state(&self) -> (Option<Checkpoint>, Option<Settings>) {
         let first = self.content.start_index;
         let read = |member: &Backend<'_>| {
             let (index, revision) = (member.applied_index()?, member.revision()?);
-            // etcd 3.4 records only the index of its last key write, so the database may be further ahead than that index.
+            // etcd 3.4 records only the index of its last key write, so the database may be further
+            // ahead than that index.
             let has_last_writes = || self.writing_entries(index).is_ok_and(|it| it.is_empty());
             let is_vague = self.member.as_ref().is_some_and(|it| it.term.is_none());
             let settings = Settings {
@@ -257,7 +263,8 @@ impl WriteAheadLog {
             database.read(Verify::PagesRead, read).ok()
         });
         let (current, settings) = current.unzip();
-        // A running member may have moved past the log since it was read, so fall back to its earlier position.
+        // A running member may have moved past the log since it was read, so fall back to its
+        // earlier position.
         let earlier = self
             .member
             .as_ref()
@@ -295,7 +302,8 @@ impl WriteAheadLog {
         Ok(Backup { base, index })
     }
 
-    /// Whether the log continues the backup. Set `is_checked` if the member's database agrees with the backup.
+    /// Whether the log continues the backup. Set `is_checked` if the member's database agrees with
+    /// the backup.
     fn continues(&self, base: &Base, index: u64, is_checked: bool) -> Result<bool> {
         match self.fit(base, index)?.0 {
             Fit::Whole => Ok(true),
@@ -311,7 +319,8 @@ impl WriteAheadLog {
         }
     }
 
-    /// Fails if the member's database and the backup have different changes. Returns whether the comparison was possible.
+    /// Fails if the member's database and the backup have different changes. Returns whether the
+    /// comparison was possible.
     fn compare_backup(&self, backup: &MappedFile) -> Result<bool> {
         let compare = |member: &Backend<'_>| Backend::parse(backup)?.first_difference(member);
         let compared = self.database.as_ref().and_then(|database| {

@@ -1,4 +1,5 @@
-//! Reads a member's write-ahead log. The log holds requests rather than their results, and is not affected by compaction.
+//! Reads a member's write-ahead log. The log holds requests rather than their results, and is not
+//! affected by compaction.
 
 pub mod continuation;
 mod fit;
@@ -20,13 +21,15 @@ use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
 
-/// How often to try reading the log. A running etcd can append to or remove a file mid-read; real damage shows up every time.
+/// How often to try reading the log. A running etcd can append to or remove a file mid-read; real
+/// damage shows up every time.
 const ATTEMPTS: usize = 3;
 
 /// The paths to a member's files, as the user gave them.
 #[derive(Clone, Copy, Debug)]
 pub struct LogPaths<'a> {
-    /// A data directory, or the directory of a log. With `wal_dir`: a data directory, or a database.
+    /// A data directory, or the directory of a log. With `wal_dir`: a data directory, or a
+    /// database.
     pub path: &'a Path,
     pub wal_dir: Option<&'a Path>,
 }
@@ -65,13 +68,15 @@ pub struct WriteAheadLog {
     member: Option<Position>,
     /// Index of the last entry that is known to be committed.
     committed: u64,
-    /// The damage at which reading the log stopped, if any. In a damaged log, `end` refuses an index after `committed`.
+    /// The damage at which reading the log stopped, if any. In a damaged log, `end` refuses an
+    /// index after `committed`.
     damage: Option<String>,
     reporter: Reporter,
 }
 
 impl WriteAheadLog {
-    /// Opens and verifies the log in a data directory or a separate WAL directory. `needed` is the first index the caller needs.
+    /// Opens and verifies the log in a data directory or a separate WAL directory. `needed` is the
+    /// first index the caller needs.
     pub fn open(paths: LogPaths<'_>, needed: Option<u64>, reporter: &Reporter) -> Result<Self> {
         let read = || Self::read(paths, needed, reporter);
         let mut earlier = (1..ATTEMPTS).filter_map(|_| read().ok());
@@ -96,8 +101,9 @@ impl WriteAheadLog {
         let content = LogContent::read_intact(&directory, needed).map_err(|it| unreadable(&it))?;
         let damage = content.damage.as_ref().or(content.early_end.as_ref());
         let damage = damage.map(ToString::to_string);
-        // etcd records a commit only with the next entry, so the database may be the only proof that an entry was committed. But
-        // the database may also be newer than the log and have different entries at the same indexes, so check that first.
+        // etcd records a commit only with the next entry, so the database may be the only proof
+        // that an entry was committed. But the database may also be newer than the log and have
+        // different entries at the same indexes, so check that first.
         let applied = member.as_ref().and_then(|member| {
             let index = member.index.min(content.last_index);
             let has_same_entries = match member.term {
@@ -179,7 +185,8 @@ impl WriteAheadLog {
         Ok(until.unwrap_or(committed))
     }
 
-    /// The index of the very last entry, committed or not. In an idle cluster, that entry is never recorded as committed.
+    /// The index of the very last entry, committed or not. In an idle cluster, that entry is never
+    /// recorded as committed.
     pub fn end_with_tail(&self) -> Result<u64> {
         self.check_intact()?;
         Ok(self.content.last_index)

@@ -50,17 +50,19 @@ pub enum Chosen {
     Absent,
 }
 
-/// Lets a command control how each key is rebuilt from the write-ahead log: at which entry, and with which value if in doubt.
+/// Lets a command control how each key is rebuilt from the write-ahead log: at which entry, and
+/// with which value if in doubt.
 pub trait KeyRules: Send + Sync {
-    /// The log index at which to read this key; it must not be lower than the index passed to `keys_at`. With `None`, the key
-    /// is read at that index and is never reported as undecided.
+    /// The log index at which to read this key; it must not be lower than the index passed to
+    /// `keys_at`. With `None`, the key is read at that index and is never reported as undecided.
     fn index(&self, key: &[u8]) -> Option<u64>;
 
     /// Revises the choice for an undecided key.
     fn choose(&self, key: &[u8], undecided: &Undecided) -> Chosen;
 }
 
-/// The revision that each entry created, by index, and the indexes of entries that may not have been applied.
+/// The revision that each entry created, by index, and the indexes of entries that may not have
+/// been applied.
 #[derive(Default)]
 pub struct Entries {
     pub revisions: HashMap<u64, i64>,
@@ -89,7 +91,8 @@ impl LoggedHistory {
                 format!("the snapshot is not used: its entry {later} is after entry {index}");
             self.log().reporter.warn_always(&message);
         }
-        // Apply the whole log, because a later write's condition can reveal the earlier state of its key.
+        // Apply the whole log, because a later write's condition can reveal the earlier state of
+        // its key.
         let (mut frozen, mut lacks_keys) = (HashMap::new(), None);
         let end = self.log().content.last_index;
         let model = self.each_write_from(range, end, later_backup.is_none(), &mut |write| {
@@ -133,7 +136,8 @@ impl LoggedHistory {
             };
             let is_decided = matches!(chosen, Chosen::Likely | Chosen::Absent)
                 && candidates.iter().all(|it| it.has_same_content(&likely));
-            // Any key might predate the log. `may_lack` already covers that, so do not report these keys one by one.
+            // Any key might predate the log. `may_lack` already covers that, so do not report these
+            // keys one by one.
             let is_unseen = !likely.exists && candidates.iter().all(|it| it.value.is_none());
             let is_reported = !is_decided && !is_unseen && index_of(key).is_some();
             let mut undecided = Undecided { candidates, later, chosen };
@@ -157,8 +161,8 @@ impl LoggedHistory {
         Ok((self.source(database)?, doubts))
     }
 
-    /// Returns the likely changes in a range up to index `until`, as a source that uses log indexes as revisions. Keys from the
-    /// backup get index 1, which no write uses.
+    /// Returns the likely changes in a range up to index `until`, as a source that uses log indexes
+    /// as revisions. Keys from the backup get index 1, which no write uses.
     pub fn changes(&self, range: &KeyRange, until: u64) -> Result<(KeySource, Entries)> {
         let mut database = TemporaryDatabase::new().map_err(unwritable)?;
         if let Some(backup) = self.backup_keys() {
@@ -196,8 +200,9 @@ impl LoggedHistory {
         Ok((self.source(database)?, entries))
     }
 
-    /// Finds the last deletion in a range up to index `until`, using log indexes as revisions. Also returns the index of the last
-    /// deletion that may have removed keys unknown to the log, and the indexes of deletions that etcd may have refused.
+    /// Finds the last deletion in a range up to index `until`, using log indexes as revisions. Also
+    /// returns the index of the last deletion that may have removed keys unknown to the log, and
+    /// the indexes of deletions that etcd may have refused.
     pub fn last_deletion(
         &self,
         range: &KeyRange,
@@ -212,7 +217,8 @@ impl LoggedHistory {
             } else if !write.deletes_key() {
                 return Ok(());
             }
-            // An idle cluster never records its last entry as committed, so that alone is no reason for doubt.
+            // An idle cluster never records its last entry as committed, so that alone is no reason
+            // for doubt.
             let is_usual = write.doubt() == Some(Doubt::Uncommitted) && write.user.is_empty();
             if write.doubt().is_some() && !is_usual {
                 undecided.insert(write.index);

@@ -46,7 +46,8 @@ impl<R: Read> Json<R> {
 
     fn event(&mut self) -> Result<Option<(Event, u64)>, ReaderError> {
         let next_part = self.open.last().copied();
-        // `has_next` fails before the first value and between a name and its value, so do not call it there.
+        // `has_next` fails before the first value and between a name and its value, so do not call
+        // it there.
         let can_end = self.has_begun && next_part != Some(NextPart::Value);
         if can_end && !self.reader.has_next()? {
             return self.end(next_part);
@@ -168,8 +169,8 @@ fn reason(kind: SyntaxErrorKind) -> &'static str {
     }
 }
 
-/// Whether a document that starts like this is JSON. YAML also uses braces and brackets but rarely double-quotes its names, and
-/// TOML uses brackets for tables.
+/// Whether a document that starts like this is JSON. YAML also uses braces and brackets but rarely
+/// double-quotes its names, and TOML uses brackets for tables.
 pub(in crate::records) fn is_json(start: &[u8]) -> bool {
     // Treat curly quotes as JSON too, so that the JSON reader can report them as a mistake.
     const QUOTES: [&str; 4] = ["\"", "\u{201c}", "\u{201d}", "\u{201e}"];

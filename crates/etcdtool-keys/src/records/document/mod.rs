@@ -45,7 +45,8 @@ impl Scalar {
 }
 
 pub(super) trait Document: Send {
-    /// Returns the next event and its line, or none at the end. It must not be called after an error.
+    /// Returns the next event and its line, or none at the end. It must not be called after an
+    /// error.
     fn next(&mut self) -> Result<Option<(Event, u64)>, RecordError>;
 }
 

@@ -1,4 +1,5 @@
-//! A small JSON or YAML document in memory, with line numbers. It may contain secrets, so the types do not implement `Debug`.
+//! A small JSON or YAML document in memory, with line numbers. It may contain secrets, so the types
+//! do not implement `Debug`.
 
 use std::collections::BTreeMap;
 

@@ -18,7 +18,8 @@ const CURLY: &[char] = &['\u{2018}', '\u{2019}', '\u{201a}', '\u{201c}', '\u{201
 
 pub(super) struct Yaml<R: BufRead> {
     parser: Parser<'static, BufferedInput<Chars<R>>>,
-    /// The I/O error that ended the input. Stored here, because the parser's character iterator cannot return errors.
+    /// The I/O error that ended the input. Stored here, because the parser's character iterator
+    /// cannot return errors.
     failure: Failure,
     /// The last line with a no-break space; 0 if there is none.
     no_break_space: Arc<AtomicU64>,

@@ -1,4 +1,5 @@
-//! `member recover`: rebuilds a cluster that has lost its majority from one stopped, surviving member.
+//! `member recover`: rebuilds a cluster that has lost its majority from one stopped, surviving
+//! member.
 
 pub mod output;
 mod write;
@@ -40,8 +41,9 @@ history; 6 if a file is damaged.";
 
 /// Rebuild a cluster that lost its majority from a surviving member
 ///
-/// It creates a single-voter cluster with every write in the member's database and write-ahead log. The cluster has a new ID, so
-/// that no old member can join, and a raised revision, so that watches fail instead of missing a write.
+/// It creates a single-voter cluster with every write in the member's database and write-ahead log.
+/// The cluster has a new ID, so that no old member can join, and a raised revision, so that watches
+/// fail instead of missing a write.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RecoverArgs {
@@ -56,7 +58,8 @@ pub struct RecoverArgs {
     wal_dir: Option<PathBuf>,
     /// Drop the entries after INDEX [default: keep all]
     ///
-    /// The dry run names the last entry that is known to be committed. A later write may already have been confirmed to a client.
+    /// The dry run names the last entry that is known to be committed. A later write may already
+    /// have been confirmed to a client.
     #[arg(long, value_name = "INDEX")]
     until_index: Option<u64>,
     /// Path of etcd, which applies the write-ahead log [default: the one in PATH]
@@ -78,7 +81,8 @@ pub struct RecoverArgs {
     peer_urls: Option<String>,
     /// Continue even if servers respond at URLS, separated by commas
     ///
-    /// Use it for a server of another cluster, or to make a copy that no client will use. Give each URL as the error shows it.
+    /// Use it for a server of another cluster, or to make a copy that no client will use. Give each
+    /// URL as the error shows it.
     #[arg(long, value_name = "URLS", value_delimiter = ',')]
     ignore_endpoints: Vec<String>,
     /// Replace the data even if this is the cluster's only member
@@ -121,7 +125,8 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     let files = SurvivorFiles::read(data_dir, old.wal_dir, reporter)?;
     let mut output = compare([vec![files.survivor.clone()], others].concat(), reporter)?;
     check_old_cluster(args, &files, cx).await?;
-    // Return before the checks below, so that a dry run also shows a survivor that is damaged or not the best.
+    // Return before the checks below, so that a dry run also shows a survivor that is damaged or
+    // not the best.
     if is_dry_run && args.until_index.is_none() {
         return Ok(output);
     }
@@ -228,8 +233,9 @@ fn check_best(survivors: &[Survivor]) -> Result<()> {
     Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
 }
 
-/// Fails if an endpoint reports a quorum or, except in a dry run, if an old member responds, because a recovery would create a
-/// second cluster. URLs in --ignore-endpoints, and servers whose state is unclear, only cause a warning.
+/// Fails if an endpoint reports a quorum or, except in a dry run, if an old member responds,
+/// because a recovery would create a second cluster. URLs in --ignore-endpoints, and servers whose
+/// state is unclear, only cause a warning.
 async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Result<()> {
     let mut explained = cx.settings().explained.iter();
     let is_given = explained.any(|it| {
@@ -254,7 +260,8 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
             Sighting::Quorum(endpoint) => {
                 cx.reporter().warn_always(&format!("the cluster at {endpoint} has a quorum"));
             }
-            // Refuse a running member too, because without credentials a member that has a quorum looks the same.
+            // Refuse a running member too, because without credentials a member that has a quorum
+            // looks the same.
             Sighting::Member(endpoint, reason) if !args.ignore_endpoints.contains(&endpoint) && !args.guard.dry_run => {
                 let message = format!("the member at {endpoint} is running; nothing was changed");
                 let error = Error::new(Kind::ConditionNotMet, message).local_cause(reason);
@@ -287,7 +294,8 @@ fn new_cluster(args: &RecoverArgs, files: &SurvivorFiles) -> Result<NewCluster> 
             "the member was removed, or had not caught up, so it may be missing many writes; use --name and --peer-urls to recover from it anyway",
         ));
     };
-    // Use a random token, so that two clusters recovered from the same survivor cannot join each other.
+    // Use a random token, so that two clusters recovered from the same survivor cannot join each
+    // other.
     let token = format!("recovered-{:016x}", fastrand::u64(..));
     NewCluster::new([member], &token).ok_or_else(|| Error::usage("a peer URL is listed twice"))
 }

@@ -56,7 +56,8 @@ pub(super) struct Recovered {
     pub notes: Vec<String>,
     /// The commands to run, in their order. They start etcd by hand.
     pub steps: Vec<Step>,
-    /// Like `steps`, but using each member's usual settings and `member replace`. A terminal shows these.
+    /// Like `steps`, but using each member's usual settings and `member replace`. A terminal shows
+    /// these.
     pub service_steps: Vec<Step>,
     /// The notes that only `steps` need.
     #[serde(skip)]

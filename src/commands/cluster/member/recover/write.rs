@@ -34,8 +34,8 @@ pub(super) enum Target {
     New(PathBuf),
 }
 
-/// Returns the etcd binary if the log has writes up to entry `end` that the database lacks. Only etcd can apply them, because it
-/// has to evaluate their conditions and permissions.
+/// Returns the etcd binary if the log has writes up to entry `end` that the database lacks. Only
+/// etcd can apply them, because it has to evaluate their conditions and permissions.
 pub(super) async fn etcd_if_needed<'a>(
     files: &SurvivorFiles,
     end: u64,

@@ -1,7 +1,7 @@
 //! `member replace --data-dir`: the member joins again on its own machine.
 //!
-//! The settings are changed first, so that etcd cannot bootstrap an empty cluster no matter when it starts. An interrupted run is
-//! resumed from the state of the files and the member list.
+//! The settings are changed first, so that etcd cannot bootstrap an empty cluster no matter when it
+//! starts. An interrupted run is resumed from the state of the files and the member list.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -112,7 +112,8 @@ pub(super) async fn run(
             Some(new) => new,
             None => replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx).await?,
         };
-        // List the members again, because another one may have joined meanwhile and etcd requires the exact list.
+        // List the members again, because another one may have joined meanwhile and etcd requires
+        // the exact list.
         let mut others = list_members(&connection.with_command_timeout(), true).await?.members;
         others.retain(|it| it.id != new.id && old.as_ref().is_none_or(|old| old.id != it.id));
         Ok::<_, Error>((new, initial_cluster(&others, name, &urls)))
@@ -134,8 +135,9 @@ pub(super) async fn run(
     }
 }
 
-/// Checks an etcd that already runs on the member's files, as after an earlier run. Succeeds only if the cluster has other
-/// members, and this member is a learner, or a healthy voter without a CORRUPT alarm.
+/// Checks an etcd that already runs on the member's files, as after an earlier run. Succeeds only
+/// if the cluster has other members, and this member is a learner, or a healthy voter without a
+/// CORRUPT alarm.
 fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<()> {
     if survey.members.len() == 1 {
         let message = format!(
@@ -156,7 +158,8 @@ fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<
     Err(running(data_dir))
 }
 
-/// Fails if another member is still a learner, because etcd accepts only one learner at a time by default.
+/// Fails if another member is still a learner, because etcd accepts only one learner at a time by
+/// default.
 fn check_no_learner(others: &[PbMember]) -> Result<()> {
     let Some(learner) = others.iter().find(|it| it.is_learner) else {
         return Ok(());
@@ -172,13 +175,15 @@ fn check_no_learner(others: &[PbMember]) -> Result<()> {
     )))
 }
 
-/// Checks that the given directories match the settings, and returns the WAL directory if it is a separate one.
+/// Checks that the given directories match the settings, and returns the WAL directory if it is a
+/// separate one.
 fn check_directories(
     data_dir: &Path,
     wal_dir: Option<&Path>,
     file: &SettingsFile,
 ) -> Result<Option<PathBuf>> {
-    // A manifest's paths are inside its container, so compare such a path only if it holds data here and `data_dir` does not.
+    // A manifest's paths are inside its container, so compare such a path only if it holds data
+    // here and `data_dir` does not.
     let has_data = |path: &Path| exists(&path.join("member"));
     let is_local = |path: &Path| file.is_editable() || has_data(path) && !has_data(data_dir);
     let configured = |flag| {
@@ -215,7 +220,8 @@ fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFi
     let wal_dir = wal_dir.filter(|it| !is_missing(it));
     let has_log =
         wal_dir.is_some_and(|it| it.read_dir().map_or(true, |mut it| it.next().is_some()));
-    // A missing data directory is fine if its parent exists, because etcd creates the last path component.
+    // A missing data directory is fine if its parent exists, because etcd creates the last path
+    // component.
     let has_parent =
         std::path::absolute(data_dir).is_ok_and(|it| it.parent().is_some_and(Path::is_dir));
     if is_missing(data_dir) && has_parent && !has_log {
@@ -232,7 +238,8 @@ fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFi
     Ok((!is_empty).then_some(files))
 }
 
-/// Returns the given peer URLs, or else the ones that the cluster or the old files list for this name.
+/// Returns the given peer URLs, or else the ones that the cluster or the old files list for this
+/// name.
 fn peer_urls(
     name: &str,
     given: Option<Vec<String>>,
@@ -292,7 +299,8 @@ async fn plan_moves(
     Ok(Some(plan))
 }
 
-/// Shows one prompt for both the local `steps` and the membership change, if that is still pending. Returns false for a dry run.
+/// Shows one prompt for both the local `steps` and the membership change, if that is still pending.
+/// Returns false for a dry run.
 fn confirm(
     args: &ReplaceArgs,
     plan: Option<&Plan>,

@@ -1,8 +1,9 @@
-//! `member replace`: removes a dead member and adds a new one, which gets a vote once it has caught up.
+//! `member replace`: removes a dead member and adds a new one, which gets a vote once it has caught
+//! up.
 //!
-//! Each run resumes from the cluster's state. Between the removal and the addition, the cluster has neither member, so the
-//! environment file is the evidence that an earlier run removed the old one. `local.rs`, which runs on the member's own machine,
-//! needs no environment file.
+//! Each run resumes from the cluster's state. Between the removal and the addition, the cluster has
+//! neither member, so the environment file is the evidence that an earlier run removed the old one.
+//! `local.rs`, which runs on the member's own machine, needs no environment file.
 
 mod local;
 mod settings_file;
@@ -68,7 +69,8 @@ pub struct ReplaceArgs {
     env: Option<PathBuf>,
     /// Wait at most DURATION for the new member [default: no limit]
     ///
-    /// With this flag, the command also waits while etcd accepts no new member because another voter is down.
+    /// With this flag, the command also waits while etcd accepts no new member because another
+    /// voter is down.
     #[arg(long, value_name = "DURATION", num_args = 0..=1, value_parser = not_negative)]
     wait: Option<Option<Duration>>,
     /// Data directory of the member on this machine, which is set aside
@@ -81,7 +83,8 @@ pub struct ReplaceArgs {
 
     /// Its settings file, which is edited for the join
     ///
-    /// A copy of the file is kept. If the file has flags, as a manifest does, the command shows the lines to change first.
+    /// A copy of the file is kept. If the file has flags, as a manifest does, the command shows the
+    /// lines to change first.
     #[arg(long, value_name = "FILE", requires = "data_dir")]
     settings: Option<PathBuf>,
 
@@ -94,7 +97,8 @@ pub struct ReplaceArgs {
 }
 
 impl ReplaceArgs {
-    /// Returns the member and its start command. A single word after `--` can also be a member name that looks like a flag.
+    /// Returns the member and its start command. A single word after `--` can also be a member name
+    /// that looks like a flag.
     fn operands(&self) -> Result<(&str, &[OsString])> {
         let missing = || Error::usage("the member is missing").hint("specify it before --");
         match (&self.member, self.start.as_slice()) {
@@ -114,7 +118,8 @@ impl ReplaceArgs {
         Waiting::new(Some(self.wait.flatten()))
     }
 
-    /// Plans the membership change. `old` is `None` if an earlier run has removed the member, or if the name is new.
+    /// Plans the membership change. `old` is `None` if an earlier run has removed the member, or if
+    /// the name is new.
     fn plan(&self, survey: Survey, old: Option<&PbMember>, name: &str, urls: &[String]) -> Plan {
         match old {
             Some(old) => Plan::replace(survey, old.clone(), urls),
@@ -122,7 +127,8 @@ impl ReplaceArgs {
         }
     }
 
-    /// Waits for the learner, and promotes it. `settings` is set only when the command runs on the learner's own machine.
+    /// Waits for the learner, and promotes it. `settings` is set only when the command runs on the
+    /// learner's own machine.
     async fn promote(
         &self,
         new: &PbMember,
@@ -166,7 +172,8 @@ pub(super) async fn run(
     args.change.check_format::<MemberChangeOutput>(printer)?;
     let (member, start) = args.operands()?;
     if member.contains("://") {
-        // A URL cannot be used, because the argument also names the new member and its environment file.
+        // A URL cannot be used, because the argument also names the new member and its environment
+        // file.
         let error = Error::usage("the member to replace cannot be given by its peer URL");
         return Err(error.hint(message!(
             "use its name or ID, which `{}` shows",
@@ -261,7 +268,8 @@ pub(super) async fn run(
     args.promote(&new, None, cx, printer).await
 }
 
-/// Returns the member from an earlier run's environment file. Warns and returns `None` if that run was in another cluster.
+/// Returns the member from an earlier run's environment file. Warns and returns `None` if that run
+/// was in another cluster.
 fn member_in(
     file: EnvironmentFile,
     path: &Path,
@@ -279,7 +287,8 @@ fn member_in(
     None
 }
 
-/// Describes the new member. If it keeps the old member's peer URLs, it also inherits the client URLs.
+/// Describes the new member. If it keeps the old member's peer URLs, it also inherits the client
+/// URLs.
 fn successor(
     old: Option<&PbMember>,
     others: &[PbMember],
@@ -297,7 +306,8 @@ fn successor(
     new
 }
 
-/// The old member's peer URLs or, if an earlier run has removed the member, the URLs which that run used.
+/// The old member's peer URLs or, if an earlier run has removed the member, the URLs which that run
+/// used.
 fn default_urls(
     survey: &Survey,
     member: &str,
@@ -379,8 +389,9 @@ async fn replace(
         let remove = async |connection: &Connection| remove(old.id, connection, cx).await;
         waiting.repeat(connection, cx, is_unsettled, remove).await?;
         cx.reporter().status(&format!("removed member {}", naming::name(old)));
-        // A follower can respond before the leader has finished the removal. Until then, the leader drops further changes of
-        // members without an error, and confirms no read. If the read fails, the addition can still succeed.
+        // A follower can respond before the leader has finished the removal. Until then, the leader
+        // drops further changes of members without an error, and confirms no read. If the read
+        // fails, the addition can still succeed.
         let _ = read_from_majority(&connection.with_command_timeout()).await;
     }
     let before: Vec<_> = others.iter().map(|it| it.id).collect();
@@ -392,7 +403,8 @@ async fn replace(
     Ok(new)
 }
 
-/// Whether adding the member is worth retrying. Right after a removal, etcd 3.7 can answer that the member was not found.
+/// Whether adding the member is worth retrying. Right after a removal, etcd 3.7 can answer that the
+/// member was not found.
 fn is_refused_for_now(error: &Error) -> bool {
     error.kind() == Kind::NotFound || is_unsettled(error)
 }

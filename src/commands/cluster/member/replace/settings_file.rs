@@ -49,8 +49,8 @@ impl SettingsFile {
         Some(format!("change {} in {}", names.join(", "), shown(path)))
     }
 
-    /// Writes the changes, or returns them if the user has to make them by hand. The first write saves a copy of the file and
-    /// prints the command that restores it.
+    /// Writes the changes, or returns them if the user has to make them by hand. The first write
+    /// saves a copy of the file and prints the command that restores it.
     pub(super) fn apply(&mut self, changes: Vec<Change>, cx: &Context) -> Result<Vec<Change>> {
         let (Some(path), Some(old), false) = (&self.path, &self.editable, changes.is_empty())
         else {
@@ -85,8 +85,8 @@ impl SettingsFile {
         Ok(Vec::new())
     }
 
-    /// Fails if the user has to edit the file first. Otherwise etcd could start without its old data and bootstrap an empty
-    /// cluster.
+    /// Fails if the user has to edit the file first. Otherwise etcd could start without its old
+    /// data and bootstrap an empty cluster.
     pub(super) fn check_changed(&self, changes: &[Change], cx: &Context) -> Result<()> {
         let Some(path) = self.path.as_ref().filter(|_| !self.is_editable() && !changes.is_empty())
         else {
@@ -103,13 +103,14 @@ impl SettingsFile {
         )))
     }
 
-    /// The instruction to reload systemd after an edit, or an empty string if the file is not a unit. Without a reload, systemd
-    /// would start etcd with the old settings.
+    /// The instruction to reload systemd after an edit, or an empty string if the file is not a
+    /// unit. Without a reload, systemd would start etcd with the old settings.
     pub(super) fn reload_step(&self) -> &'static str {
         if self.settings.is_unit() { "run `systemctl daemon-reload`, and " } else { "" }
     }
 
-    /// Prints the changes that the user has to make, even with --quiet, because the replacement cannot continue without them.
+    /// Prints the changes that the user has to make, even with --quiet, because the replacement
+    /// cannot continue without them.
     pub(super) fn instruct(&self, changes: &[Change], then: &str, cx: &Context) {
         let location = self.path.as_deref().map_or("its settings".to_owned(), shown);
         cx.reporter().line(&format!("make these changes in {location}{then}:"));

@@ -21,16 +21,19 @@ use super::super::set_aside::shown;
 use super::CONTINUE;
 use crate::settings::context::Context;
 
-/// The polling interval of `other_member`. etcd creates its WAL before it serves peers, so retries only allow for a slow file
-/// system.
+/// The polling interval of `other_member`. etcd creates its WAL before it serves peers, so retries
+/// only allow for a slow file system.
 const PAUSE: Duration = Duration::from_secs(1);
 const MAX_FAILED_CHECKS: usize = 3;
-/// How long etcd usually needs to start. It can take longer, as when an image is downloaded, so exceeding this is only a warning.
+/// How long etcd usually needs to start. It can take longer, as when an image is downloaded, so
+/// exceeding this is only a warning.
 const USUAL_START: Duration = Duration::from_secs(10);
-/// Advice after a failed start, if the command has not been given a separate directory for the write-ahead log.
+/// Advice after a failed start, if the command has not been given a separate directory for the
+/// write-ahead log.
 const OLD_LOG: &str = "if etcd runs with --wal-dir, it may still find the old member's write-ahead log there: stop etcd, and repeat this command with the same --wal-dir";
 
-/// Runs the start command, if any, and returns only if it fails. The command can be etcd itself, so it is never killed.
+/// Runs the start command, if any, and returns only if it fails. The command can be etcd itself, so
+/// it is never killed.
 pub(super) async fn failure_of(
     start: &[OsString],
     new: &PbMember,
@@ -67,8 +70,8 @@ pub(super) async fn failure_of(
     error.add_hint(OLD_LOG)
 }
 
-/// Detects an etcd that responds at the new member's peer URL but does not write that member's log in `wal`. Otherwise never
-/// returns.
+/// Detects an etcd that responds at the new member's peer URL but does not write that member's log
+/// in `wal`. Otherwise never returns.
 pub(super) async fn other_member(new: &PbMember, wal: &Path, cx: &Context) -> Error {
     let mut failed_checks = 0;
     while failed_checks < MAX_FAILED_CHECKS {
@@ -86,7 +89,8 @@ pub(super) async fn other_member(new: &PbMember, wal: &Path, cx: &Context) -> Er
     )
 }
 
-/// Tries the peer URLs of a learner that runs. Fails if the other members certainly cannot connect, and warns if that is unclear.
+/// Tries the peer URLs of a learner that runs. Fails if the other members certainly cannot connect,
+/// and warns if that is unclear.
 pub(super) async fn check_peer_urls(
     learner: &PbMember,
     settings: &Settings,
@@ -124,8 +128,8 @@ pub(super) async fn check_peer_urls(
     )))
 }
 
-/// Whether a program of this machine listens at etcd's default peer URL. The check connects to nothing, since that program need not
-/// be the member.
+/// Whether a program of this machine listens at etcd's default peer URL. The check connects to
+/// nothing, since that program need not be the member.
 fn is_default_port_taken() -> bool {
     let bound = TcpListener::bind((Ipv4Addr::LOCALHOST, 2380));
     bound.is_err_and(|error| error.kind() == ErrorKind::AddrInUse)

@@ -9,7 +9,8 @@ use crate::commands::kv::browse::filter::Filter;
 use crate::commands::kv::browse::prompt::Purpose;
 use crate::commands::kv::browse::tree::Kind;
 
-/// How long typing must pause before the draft filter applies, so that not every letter starts a search.
+/// How long typing must pause before the draft filter applies, so that not every letter starts a
+/// search.
 const TYPING_PAUSE: Duration = Duration::from_millis(200);
 
 /// The view from before the draft filter, which is restored if the draft is discarded.
@@ -29,7 +30,8 @@ impl Browser<'_> {
         self.draft_due = Some(Instant::now() + pause);
     }
 
-    /// Filters the first keys by the text in the prompt, and cancels the search for the previous text.
+    /// Filters the first keys by the text in the prompt, and cancels the search for the previous
+    /// text.
     pub(super) fn apply_draft(&mut self) {
         self.draft_due = None;
         let Some(prompt) = &self.state.prompt else {

@@ -55,7 +55,8 @@ pub(super) struct Browser<'c> {
     opened: Option<Box<Edit>>,
     /// The last filter, whose matches `n` and `N` find.
     search: Option<Filter>,
-    /// The directory from the PREFIX argument, to open when the first page arrives; `None` after that.
+    /// The directory from the PREFIX argument, to open when the first page arrives; `None` after
+    /// that.
     first_directory: Option<Vec<u8>>,
     /// The state of the watch; `None` until it has started.
     watch: Option<Status>,
@@ -94,7 +95,8 @@ impl<'c> Browser<'c> {
     }
 
     pub(super) async fn run(&mut self) -> Result<Outcome> {
-        // Look up the context's protection now, because the view shows its own prompt for the context name before a write.
+        // Look up the context's protection now, because the view shows its own prompt for the
+        // context name before a write.
         self.cx.endless_connection().protection().await;
         let mut screen = Screen::open()?;
         loop {
@@ -194,7 +196,8 @@ impl<'c> Browser<'c> {
         self.loads.search(filter.clone(), row.name.clone(), is_backward);
     }
 
-    /// Handles a failure of the first request. If permission was denied, falls back to the keys that the user may read.
+    /// Handles a failure of the first request. If permission was denied, falls back to the keys
+    /// that the user may read.
     fn explain(&mut self, error: Error) -> Result<()> {
         let settings = &self.cx.settings().connection;
         match auth::user_name(settings) {
@@ -240,7 +243,8 @@ impl<'c> Browser<'c> {
                 if self.watch.is_none() {
                     self.loads.watch(page.revision);
                 }
-                // Keep the problem on screen if the watch has ended, because a successful read does not restart it.
+                // Keep the problem on screen if the watch has ended, because a successful read does
+                // not restart it.
                 if *self.watch.get_or_insert(Status::Live) == Status::Live {
                     self.state.problem = None;
                     self.state.end_outage();

@@ -152,7 +152,8 @@ impl Browser<'_> {
         };
     }
 
-    /// Reports that a request for `action` has failed. `lasting_hint` is advice that still holds after an outage.
+    /// Reports that a request for `action` has failed. `lasting_hint` is advice that still holds
+    /// after an outage.
     pub(super) fn report_failure(
         &mut self,
         action: &str,
@@ -195,7 +196,8 @@ impl Browser<'_> {
     pub(super) fn finish(&mut self, step: Step) -> Result<()> {
         self.state.is_outdated = true;
         match step {
-            // Drop this change, because another prompt is open by now and its answer must not confirm the change.
+            // Drop this change, because another prompt is open by now and its answer must not
+            // confirm the change.
             Step::Opened(Ok(_)) | Step::Planned(Ok(_)) if self.state.prompt.is_some() => {}
             // After a conflict, reopen the editor, which then shows both versions.
             Step::Opened(Ok(edit)) | Step::Edited(edit, Ok(None)) => self.opened = Some(edit),
@@ -212,7 +214,8 @@ impl Browser<'_> {
                     description: Description::new("edited", "edit", &quoted(edit.key())),
                 });
             }
-            // Record no undo: without a deletion, the revision belongs to another client's write, which `u` must not undo.
+            // Record no undo: without a deletion, the revision belongs to another client's write,
+            // which `u` must not undo.
             Step::Deleted(_, Ok(deleted)) if deleted.deleted == 0 => {
                 self.state.notice = "deleted 0 keys".into();
                 self.state.go_to_tree();
@@ -244,7 +247,8 @@ impl Browser<'_> {
                 }
                 self.state.go_to_tree();
                 let ranges = &self.loads.reader.ranges;
-                // Reveal the key only if it passes the filter, because its row would otherwise count as a match.
+                // Reveal the key only if it passes the filter, because its row would otherwise
+                // count as a match.
                 let filter = self.state.filter.as_ref();
                 if let Some(kv) = plan
                     .first_written()

@@ -1,10 +1,12 @@
-//! Chains: a directory that holds nothing but another directory shares a row with it, as in `a/b/c/`.
+//! Chains: a directory that holds nothing but another directory shares a row with it, as in
+//! `a/b/c/`.
 
 use etcdtool_keys::keyspace::Levels;
 
 use super::{Kind, Row, Tree};
 
-/// The length of the longest directory that contains both names. Their first `known` bytes are a directory that they share.
+/// The length of the longest directory that contains both names. Their first `known` bytes are a
+/// directory that they share.
 pub(in crate::commands::kv::browse) fn common_directory(
     levels: &Levels,
     one: &[u8],
@@ -18,7 +20,8 @@ pub(in crate::commands::kv::browse) fn common_directory(
 }
 
 impl Tree {
-    /// If the open directory at `index` contains only another directory, merges both into one open chain.
+    /// If the open directory at `index` contains only another directory, merges both into one open
+    /// chain.
     pub(super) fn join(&mut self, index: usize) {
         let content = self.content(index);
         let is_single = !content.is_empty() && self.content(content.start).end == content.end;

@@ -31,7 +31,8 @@ impl Tree {
                 }
                 None => {}
             },
-            // Nothing to do: a key in a gap comes with a later page, and the other cases change no row.
+            // Nothing to do: a key in a gap comes with a later page, and the other cases change no
+            // row.
             (KeyPosition::Gap(_), _)
             | (KeyPosition::Missing(..) | KeyPosition::Beside(_), true)
             | (KeyPosition::Row(_), false) => {}

@@ -34,7 +34,8 @@ pub(in crate::commands::kv::browse) struct Page {
 }
 
 impl Page {
-    /// Builds the page for the first or the last keys of a gap. `has_more` is whether more keys follow them in the gap.
+    /// Builds the page for the first or the last keys of a gap. `has_more` is whether more keys
+    /// follow them in the gap.
     pub(in crate::commands::kv::browse) fn new<'k>(
         wanted: Wanted,
         levels: &Levels,
@@ -72,7 +73,8 @@ impl Page {
         let Gap { range, page } = &wanted.gap;
         let first = found.first().filter(|_| wanted.from_end);
         let last = found.last().filter(|_| has_more);
-        // Grow the page if it held several rows. If one large directory filled it, a larger page would not help.
+        // Grow the page if it held several rows. If one large directory filled it, a larger page
+        // would not help.
         let next = if found.len() > 1 { page * 4 } else { *page };
         Self {
             before: first.and_then(|first| range_before(range, &first.name)),
@@ -96,7 +98,8 @@ struct Found {
 }
 
 impl Tree {
-    /// Starts recording changes, which [`Tree::fill`] replays because the page may be older than they are.
+    /// Starts recording changes, which [`Tree::fill`] replays because the page may be older than
+    /// they are.
     pub(in crate::commands::kv::browse) fn expect_page(&mut self) {
         self.recent = Some(Vec::new());
     }
@@ -128,7 +131,8 @@ impl Tree {
         if rows.is_empty() {
             self.remove(index);
         } else {
-            // Keep the selection on its row. If the gap itself was selected while moving up, select its last row.
+            // Keep the selection on its row. If the gap itself was selected while moving up, select
+            // its last row.
             if self.selected > index || self.selected == index && self.is_upward {
                 self.selected += rows.len() - 1;
             }
@@ -168,8 +172,8 @@ impl Tree {
             let (Some(first), Some(last)) = (rows.first(), rows.last()) else {
                 return;
             };
-            // A row can merge nested directories, as in `a/b/c/`. Use only the outermost one (`a/`), because a gap must cover
-            // whole directories.
+            // A row can merge nested directories, as in `a/b/c/`. Use only the outermost one
+            // (`a/`), because a gap must cover whole directories.
             let [first, last] = [first, last].map(|it| self.row_of(&it.name, it.known, it.depth));
             let range = KeyRange::between(&*first.name, last.end());
             let mut removed = gap(range, first.known, first.depth);
@@ -183,7 +187,8 @@ impl Tree {
         }
     }
 
-    /// The rows to replace by a gap: the start of the longest run of sibling keys and closed directories far from the selection.
+    /// The rows to replace by a gap: the start of the longest run of sibling keys and closed
+    /// directories far from the selection.
     fn distant_run(&self) -> Option<Range<usize>> {
         let near = self.selected.saturating_sub(KEPT)..=self.selected.saturating_add(KEPT);
         let can_go = |index: &usize, row: &Row| {

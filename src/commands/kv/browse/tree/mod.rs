@@ -1,7 +1,9 @@
-//! The tree that the user sees: the rows of open directories in one sorted list, and the selected one.
+//! The tree that the user sees: the rows of open directories in one sorted list, and the selected
+//! one.
 //!
-//! A gap is a row for keys that are not loaded. Loading replaces it by rows and smaller gaps. If there are too many rows, distant
-//! ones become gaps again, so that the memory is bounded for any number of keys.
+//! A gap is a row for keys that are not loaded. Loading replaces it by rows and smaller gaps. If
+//! there are too many rows, distant ones become gaps again, so that the memory is bounded for any
+//! number of keys.
 
 mod chain;
 mod changes;
@@ -90,7 +92,8 @@ impl Tree {
         self.selected = row;
     }
 
-    /// Moves the selection by this number of rows, but stops at a gap. Returns the number of steps not taken.
+    /// Moves the selection by this number of rows, but stops at a gap. Returns the number of steps
+    /// not taken.
     pub(super) fn step(&mut self, mut rows: isize) -> isize {
         let is_upward = rows < 0;
         let waits = self.selected_row().is_some_and(Row::is_gap) && self.is_upward == is_upward;
@@ -142,7 +145,8 @@ impl Tree {
         if let Kind::Directory { is_open } = &mut row.kind
             && std::mem::take(is_open)
         {
-            // The directory may be empty without the tree having noticed, so have its keys counted again.
+            // The directory may be empty without the tree having noticed, so have its keys counted
+            // again.
             self.doubtful.insert(row.name.clone());
             let content = self.content(self.selected);
             self.rows.drain(content);
@@ -231,7 +235,8 @@ impl Tree {
         self.rows.splice(index..=index, rows);
     }
 
-    /// The row that represents `key` inside the directory whose name is the key's first `known` bytes.
+    /// The row that represents `key` inside the directory whose name is the key's first `known`
+    /// bytes.
     fn row_of(&self, key: &[u8], known: usize, depth: usize) -> Row {
         let directory = self.levels.below(key, known);
         Row {
@@ -289,7 +294,8 @@ impl Tree {
         }
     }
 
-    /// Removes a row and any parent directories that become empty. If the row was selected, selects the next one.
+    /// Removes a row and any parent directories that become empty. If the row was selected, selects
+    /// the next one.
     fn remove(&mut self, mut index: usize) {
         loop {
             let parent = self.parent(index);

@@ -4,7 +4,8 @@ use etcdtool_client::kv::KeyRange;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::commands::kv::browse) struct Row {
-    /// The key, or the last directory of a chain including the separator; for a gap, the first possible key.
+    /// The key, or the last directory of a chain including the separator; for a gap, the first
+    /// possible key.
     pub name: Vec<u8>,
     /// The length of the parent directory's name.
     pub known: usize,
@@ -28,7 +29,8 @@ pub(in crate::commands::kv::browse) struct Gap {
 }
 
 impl Row {
-    /// The sort key: the name, then a rank that puts a directory before its content, which can start with a key of the same name.
+    /// The sort key: the name, then a rank that puts a directory before its content, which can
+    /// start with a key of the same name.
     pub(super) fn order(&self) -> (&[u8], u8) {
         let rank = match self.kind {
             Kind::Directory { .. } => DIRECTORY,

@@ -13,7 +13,8 @@ use super::{Failures, Follower};
 use crate::commands::maintenance::backup::create::{self, CreateArgs};
 use crate::commands::maintenance::backup::in_thread;
 
-/// The longest backoff after a failed snapshot. It is long because each attempt puts load on a member.
+/// The longest backoff after a failed snapshot. It is long because each attempt puts load on a
+/// member.
 const SNAPSHOT_PAUSE: Duration = Duration::from_secs(300);
 
 /// A background job. Each `u64` is the recorder's period in which the job was requested.

@@ -40,7 +40,8 @@ pub(super) struct Progress {
     pub(super) snapshots: u64,
     failures: [u64; WORK_LABELS.len()],
     gaps: u64,
-    /// The last stored change file that can be restored from a snapshot and an unbroken chain of files.
+    /// The last stored change file that can be restored from a snapshot and an unbroken chain of
+    /// files.
     restorable: Option<ChangeFile>,
     /// Whether the files after `restorable` cannot be restored.
     is_in_gap: bool,

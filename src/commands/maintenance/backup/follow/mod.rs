@@ -1,8 +1,8 @@
 //! `backup follow`: saves snapshots and all changes between them.
 //!
-//! Three loops run side by side, so that neither a snapshot nor a slow store delays the watch: `recorder.rs` passes the events to
-//! the rules of `etcdtool_backups::changes::follow`, `outbox.rs` stores the files, and `jobs.rs` saves snapshots and applies
-//! the retention.
+//! Three loops run side by side, so that neither a snapshot nor a slow store delays the watch:
+//! `recorder.rs` passes the events to the rules of `etcdtool_backups::changes::follow`, `outbox.rs`
+//! stores the files, and `jobs.rs` saves snapshots and applies the retention.
 
 mod jobs;
 mod metrics;
@@ -128,7 +128,8 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
         error = &mut storing => return Err(error),
         signal = signals.next() => signal,
     };
-    // Let the recorder confirm a final position, because otherwise the last interval would count as a gap.
+    // Let the recorder confirm a final position, because otherwise the last interval would count as
+    // a gap.
     follower.stop.notify_one();
     if let Ok(Err(error)) = timeout(LAST_POSITION, recording).await {
         cx.reporter().warn_always(&error.to_string());
@@ -190,8 +191,8 @@ impl<'a> Failures<'a> {
         Self { work, pause: FIRST_PAUSE, longest_pause, last_reason: None, follower }
     }
 
-    /// Logs a failure and backs off. Usage errors and refusals are fatal until the first backup is stored; after that they are
-    /// retried, because the credentials may be about to be renewed.
+    /// Logs a failure and backs off. Usage errors and refusals are fatal until the first backup is
+    /// stored; after that they are retried, because the credentials may be about to be renewed.
     async fn pause_after(&mut self, error: Error) -> Result<()> {
         let is_lasting =
             matches!(error.kind(), Kind::Usage | Kind::Refused) || error.is(ServerError::Kine);

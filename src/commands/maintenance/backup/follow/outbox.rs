@@ -1,5 +1,5 @@
-//! The queue of change files that are waiting to be stored. Any encryption is already done, so they can spill to a temporary
-//! file.
+//! The queue of change files that are waiting to be stored. Any encryption is already done, so they
+//! can spill to a temporary file.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -20,7 +20,8 @@ use super::{Failures, Follower, PAUSE};
 
 const IN_MEMORY: usize = 8 << 20;
 const IN_FILE: u64 = 1 << 30;
-/// The maximum queue length, which bounds the memory for file names. At the default interval, it lasts more than two days.
+/// The maximum queue length, which bounds the memory for file names. At the default interval, it
+/// lasts more than two days.
 const MAX_FILES: usize = 20_000;
 const POLL: Duration = Duration::from_millis(20);
 
@@ -36,7 +37,8 @@ struct Queue {
     in_memory: usize,
     /// An anonymous temporary file for spilled entries. It is dropped when the queue becomes empty.
     overflow: Option<File>,
-    /// Whether the queue has reached `MAX_FILES`, or a file could not be spilled and exceeds the memory limit.
+    /// Whether the queue has reached `MAX_FILES`, or a file could not be spilled and exceeds the
+    /// memory limit.
     is_full: bool,
 }
 
@@ -84,7 +86,8 @@ impl Outbox {
         }
     }
 
-    /// Stores the files in order, so that each file's parent is stored first. Returns only on an error that retrying cannot fix.
+    /// Stores the files in order, so that each file's parent is stored first. Returns only on an
+    /// error that retrying cannot fix.
     pub(super) async fn store_all(&self, follower: &Follower<'_>, mut location: Location) -> Error {
         let mut failures = Failures::new(Work::Changes, PAUSE, follower);
         let mut is_prepared = false;

@@ -25,11 +25,12 @@ use super::outbox::Outbox;
 use super::session::{Received, Session, may_lack_deletions};
 use super::{FIRST_PAUSE, Failures, Follower, PAUSE};
 
-/// How often to look up the TTLs of new leases. The interval is short, because a lease may soon be revoked.
+/// How often to look up the TTLs of new leases. The interval is short, because a lease may soon be
+/// revoked.
 const LEASE_LOOKUPS: Duration = Duration::from_millis(100);
 const CONCURRENT_LOOKUPS: usize = 64;
-/// Above this many leases, listing them in every interval puts too much load on a member. Until the next snapshot, only leases
-/// that are attached to keys are then saved.
+/// Above this many leases, listing them in every interval puts too much load on a member. Until the
+/// next snapshot, only leases that are attached to keys are then saved.
 const MAX_LISTED_LEASES: usize = 10_000;
 /// The store is checked after this number of intervals.
 const CHECK_INTERVALS: u32 = 30;
@@ -69,8 +70,8 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    /// Follows the cluster, reconnecting as needed. Returns on an error that retrying cannot fix, or after a signal, once all
-    /// earlier changes are confirmed.
+    /// Follows the cluster, reconnecting as needed. Returns on an error that retrying cannot fix,
+    /// or after a signal, once all earlier changes are confirmed.
     pub(super) async fn run(&mut self) -> Result<()> {
         let mut failures = Failures::new(Work::Watch, PAUSE, self.follower);
         loop {
@@ -81,7 +82,8 @@ impl<'a> Recorder<'a> {
                 Ok(()) => sleep(FIRST_PAUSE).await,
                 Err(error) => failures.pause_after(error).await?,
             }
-            // Wait for room before starting the next watch, because an unread watch puts load on its member.
+            // Wait for room before starting the next watch, because an unread watch puts load on
+            // its member.
             if self.outbox.is_full() {
                 self.follower.cx.reporter().warn_always(
                     "there is no room for more changes: the watch is paused until the queued ones are stored",
@@ -91,8 +93,8 @@ impl<'a> Recorder<'a> {
         }
     }
 
-    /// Passes an event to the state machine and performs the resulting actions. Returns whether a file is waiting for lease
-    /// lookups.
+    /// Passes an event to the state machine and performs the resulting actions. Returns whether a
+    /// file is waiting for lease lookups.
     pub(super) fn handle(&mut self, event: Event) -> Result<bool> {
         let now = Now { time: Timestamp::now().as_millisecond(), uptime: self.started.elapsed() };
         let (mut needs_leases, is_broken) = (false, matches!(event, Event::Broken { .. }));
@@ -133,8 +135,8 @@ impl<'a> Recorder<'a> {
         self.handle(Event::LookedUp(ttls)).map(drop)
     }
 
-    /// Passes the current lease list to the state machine, unless there are too many leases. A failed listing is ignored, because
-    /// the next list shows the same changes.
+    /// Passes the current lease list to the state machine, unless there are too many leases. A
+    /// failed listing is ignored, because the next list shows the same changes.
     async fn list_leases(&mut self, cluster: &Connection) -> Result<()> {
         if !self.has_many_leases
             && let Ok(list) = list_leases(&cluster.with_command_timeout()).await
@@ -158,10 +160,12 @@ impl<'a> Recorder<'a> {
             return Ok(());
         };
         failures.end();
-        // Probe only if the interval is long, because short intervals already confirm the time often enough.
+        // Probe only if the interval is long, because short intervals already confirm the time
+        // often enough.
         let (started, needs_probes) = (self.started, self.follower.args.interval > PROBE_INTERVAL);
         let (sender, probes) = channel(1);
-        // Poll the probe concurrently: while it is connecting, all other requests wait for it, so it must keep running.
+        // Poll the probe concurrently: while it is connecting, all other requests wait for it, so
+        // it must keep running.
         tokio::select! {
             never = Box::pin(probe(&cluster, started, sender)), if needs_probes => match never {},
             ended = Box::pin(self.record(session, &cluster, probes)) => ended,
@@ -202,7 +206,8 @@ impl<'a> Recorder<'a> {
                     is_stopping = true;
                     ticks.reset_immediately();
                 }
-                // Handle a buffered first message before any tick, because the first file needs its fingerprint.
+                // Handle a buffered first message before any tick, because the first file needs its
+                // fingerprint.
                 _ = ticks.tick(), if !session.has_message() => if self.state.is_waiting() {
                     self.handle(Event::Stalled)?;
                 } else {
@@ -220,7 +225,8 @@ impl<'a> Recorder<'a> {
         Ok(())
     }
 
-    /// Starts a session and the next file. Returns `None` if the connection was lost in the meantime.
+    /// Starts a session and the next file. Returns `None` if the connection was lost in the
+    /// meantime.
     async fn begin(&mut self, cluster: &Connection) -> Result<Option<Session>> {
         let reporter = self.follower.cx.reporter();
         let mut asked = ask(cluster).await?;
@@ -248,7 +254,8 @@ impl<'a> Recorder<'a> {
         Ok(Some(session))
     }
 
-    /// Passes watched revisions to the state machine. Returns false if a compaction has overtaken the watch.
+    /// Passes watched revisions to the state machine. Returns false if a compaction has overtaken
+    /// the watch.
     async fn receive(
         &mut self,
         revisions: Vec<WatchedRevision>,
@@ -271,7 +278,8 @@ async fn ask(cluster: &Connection) -> Result<TimedPosition> {
     Ok(TimedPosition { time, position })
 }
 
-/// Sends an [`Event::Probed`] every `PROBE_INTERVAL`. Errors are ignored, because they only make the recorded times less exact.
+/// Sends an [`Event::Probed`] every `PROBE_INTERVAL`. Errors are ignored, because they only make
+/// the recorded times less exact.
 async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) -> Infallible {
     loop {
         sleep(PROBE_INTERVAL).await;
@@ -283,7 +291,8 @@ async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) ->
     }
 }
 
-/// Refuses a gRPC proxy with `--namespace`, because it strips the namespace from the keys in events but not in snapshots.
+/// Refuses a gRPC proxy with `--namespace`, because it strips the namespace from the keys in events
+/// but not in snapshots.
 async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()> {
     let cluster = cluster.with_command_timeout();
     if !cluster.is_proxy(timeout).await || !cluster.has_namespace().await? {
@@ -293,8 +302,8 @@ async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()>
     Err(Error::usage(message).hint("connect to the members"))
 }
 
-/// The auth marker for `ChangeFile::users`: a number that changes with the users and roles. `None` if the call fails, as on etcd
-/// 3.4.
+/// The auth marker for `ChangeFile::users`: a number that changes with the users and roles. `None`
+/// if the call fails, as on etcd 3.4.
 async fn auth_marker(cluster: &Connection) -> Option<u64> {
     let status = auth_status(&cluster.with_command_timeout()).await.ok()?;
     // Include the enabled flag, because enabling authentication does not raise the auth revision.

@@ -1,4 +1,5 @@
-//! One watch of all keys. It starts by checking that it continues the saved history, and ends when its connection is lost.
+//! One watch of all keys. It starts by checking that it continues the saved history, and ends when
+//! its connection is lost.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -14,9 +15,11 @@ use etcdtool_client::{Connection, refusal};
 use etcdtool_keys::{ScanOptions, count_keys};
 use tokio::time::timeout;
 
-/// How long to wait for the events of the last saved revision. None arrive if that revision had only deletions and was compacted.
+/// How long to wait for the events of the last saved revision. None arrive if that revision had
+/// only deletions and was compacted.
 const VERIFICATION: Duration = Duration::from_secs(15);
-/// How long to wait for a new watch's first events. If none arrive, the first file merely lacks a fingerprint.
+/// How long to wait for a new watch's first events. If none arrive, the first file merely lacks a
+/// fingerprint.
 const FIRST_EVENTS: Duration = Duration::from_secs(1);
 
 pub(super) struct Session {
@@ -39,8 +42,8 @@ pub(super) enum Received {
 }
 
 impl Session {
-    /// Resumes from the last saved revision if the cluster has the same events there, and otherwise watches from `position`.
-    /// Returns `None` if the connection was lost in the meantime.
+    /// Resumes from the last saved revision if the cluster has the same events there, and otherwise
+    /// watches from `position`. Returns `None` if the connection was lost in the meantime.
     pub(super) async fn start(
         cluster: &Connection,
         state: &FollowState,
@@ -62,7 +65,8 @@ impl Session {
                     Some(first) if state.is_continued_by(first) => {
                         return Ok(Some((session, Start::Continued)));
                     }
-                    // Every revision has events, so a skipped revision means that a compaction has removed its deletions.
+                    // Every revision has events, so a skipped revision means that a compaction has
+                    // removed its deletions.
                     Some(first) if first.number > revision => start = Start::Compacted,
                     Some(_) if is_compacted(revision - 1, cluster).await? => {
                         start = Start::Compacted
@@ -74,7 +78,8 @@ impl Session {
             }
         }
         let wait = (!is_empty).then_some(FIRST_EVENTS);
-        // Skip a partly compacted revision, because its remaining events would give it a different fingerprint.
+        // Skip a partly compacted revision, because its remaining events would give it a different
+        // fingerprint.
         let is_partial = start == Start::Compacted && resumed == Ok(position.revision);
         let first = position.revision + i64::from(is_partial);
         let session = Self::watch(cluster, first, wait, reporter).await?;
@@ -163,8 +168,9 @@ impl Session {
     }
 }
 
-/// Whether a compaction may have removed deletions from this revision. Before 3.6, etcd resumes a watch at the compacted revision
-/// itself, and silently omits its deletions. That can't have happened if the previous revision is still readable.
+/// Whether a compaction may have removed deletions from this revision. Before 3.6, etcd resumes a
+/// watch at the compacted revision itself, and silently omits its deletions. That can't have
+/// happened if the previous revision is still readable.
 pub(super) async fn may_lack_deletions(
     revision: &WatchedRevision,
     cluster: &Connection,

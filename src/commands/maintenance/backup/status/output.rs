@@ -34,8 +34,8 @@ const GAUGES: [Gauge; 12] = [
 /// The output of `backup status`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct BackupStatusOutput {
-    /// Whether there is at least one cluster, and each has a recent good backup and, if a follower is expected, changes that are
-    /// `ok`.
+    /// Whether there is at least one cluster, and each has a recent good backup and, if a follower
+    /// is expected, changes that are `ok`.
     pub ok: bool,
     /// Maximum age in seconds.
     max_age_seconds: u64,

@@ -127,10 +127,12 @@ async fn compare(
     }
 }
 
-/// Returns the members at --endpoints, or all members if the endpoints lead to only one, so that a member is never compared only
-/// with itself. Two endpoints with the same IDs are both kept, because a copy of a cluster has the same IDs.
+/// Returns the members at --endpoints, or all members if the endpoints lead to only one, so that a
+/// member is never compared only with itself. Two endpoints with the same IDs are both kept,
+/// because a copy of a cluster has the same IDs.
 ///
-/// Also returns the index of each member that is not down but is unreachable from here, with an error that has the remedy.
+/// Also returns the index of each member that is not down but is unreachable from here, with an
+/// error that has the remedy.
 async fn members_to_compare(
     all: bool,
     cx: &Context,

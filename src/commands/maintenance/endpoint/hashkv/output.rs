@@ -85,7 +85,8 @@ pub struct HashkvCompareDocument<'a> {
     verdict: Verdict,
     /// The result as a sentence with the members and their hashes.
     reason: String,
-    /// The first keys that differ between two members; null if no hashes differ, or if the keys cannot be read.
+    /// The first keys that differ between two members; null if no hashes differ, or if the keys
+    /// cannot be read.
     different_keys: Option<Vec<Key<'a>>>,
     /// The endpoints, in the order of the command line.
     endpoints: Vec<HashView<'a>>,
@@ -119,8 +120,8 @@ struct MemberHash {
     hash: u32,
     /// Revision of the hash: later changes are not part of it.
     hash_revision: i64,
-    /// Revision of the last compaction, which the hash depends on; null without a compaction, and for a hash of the
-    /// backend.
+    /// Revision of the last compaction, which the hash depends on; null without a compaction, and
+    /// for a hash of the backend.
     compact_revision: Option<i64>,
 }
 
@@ -146,7 +147,8 @@ fn views(hashes: &Hashes) -> Vec<HashView<'_>> {
     endpoints.collect()
 }
 
-/// Builds the table. Its last column, titled `last`, shows the error if a hash is missing, and `verdict` otherwise.
+/// Builds the table. Its last column, titled `last`, shows the error if a hash is missing, and
+/// `verdict` otherwise.
 fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
     let views = views(hashes);
     let names = views.iter().map(|view| view.name);

@@ -81,7 +81,8 @@ pub(crate) async fn check(connection: Connection) -> EndpointHealth {
             _ => Ok(()),
         }
     };
-    // List the alarms concurrently with the read, because each takes a round trip between the members.
+    // List the alarms concurrently with the read, because each takes a round trip between the
+    // members.
     let alarms = async { Ok(maintenance::list_alarms(&connection).await) };
     let problem = match try_join(read, alarms).await {
         Ok(((), alarms)) => problem_with(alarms),

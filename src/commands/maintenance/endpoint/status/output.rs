@@ -30,7 +30,8 @@ impl EndpointStatusOutput {
         endpoints.filter_map(|(endpoint, status)| Some((endpoint.as_str(), status.as_ref().ok()?)))
     }
 
-    /// The status of the cluster's leader. If two members claim to lead, the one with the later term wins.
+    /// The status of the cluster's leader. If two members claim to lead, the one with the later
+    /// term wins.
     fn leader_of(&self, cluster: u64) -> Option<&PbStatusResponse> {
         let statuses = self.answered().map(|(_, status)| status);
         let leaders = statuses.filter(|status| {
@@ -98,7 +99,8 @@ struct MemberStatus<'a> {
     raft_index: u64,
     /// Index of the last applied raft log entry.
     raft_applied_index: u64,
-    /// Number of entries in the leader's log that the member has not applied; null if the leader did not respond.
+    /// Number of entries in the leader's log that the member has not applied; null if the leader
+    /// did not respond.
     raft_lag: Option<u64>,
     /// Alarms of this member: `NOSPACE`, `CORRUPT`.
     alarms: Vec<String>,
@@ -339,8 +341,8 @@ fn text<'v, T: ToString>(
 }
 
 impl StatusView<'_> {
-    /// The status request's error, or the errors that the member reports. Alarms of `members` are omitted, because their own rows
-    /// show them.
+    /// The status request's error, or the errors that the member reports. Alarms of `members` are
+    /// omitted, because their own rows show them.
     fn errors(&self, members: &[u64]) -> String {
         let Some(status) = &self.status else {
             return self.error.clone().unwrap_or_default();

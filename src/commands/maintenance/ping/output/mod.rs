@@ -102,7 +102,8 @@ pub struct PingDocument<'a> {
     ok: bool,
     /// Whether all endpoints responded and belong to one cluster.
     well: bool,
-    /// Findings about several endpoints: they belong to different clusters, or have the same member ID.
+    /// Findings about several endpoints: they belong to different clusters, or have the same member
+    /// ID.
     remarks: Vec<String>,
     /// The endpoints, in the order of the command line.
     endpoints: Vec<EndpointPing<'a>>,
@@ -228,8 +229,8 @@ impl<'a> EndpointPing<'a> {
         Some(&member.name)
     }
 
-    /// Adds this endpoint's rows. `members` is set only on a terminal; in a pipe, a healthy endpoint is shown as `well`, like the
-    /// JSON field.
+    /// Adds this endpoint's rows. `members` is set only on a terminal; in a pipe, a healthy
+    /// endpoint is shown as `well`, like the JSON field.
     fn rows(&self, table: &mut Table, members: Option<&[PbMember]>, is_brief: bool) {
         let result = match (self.well, members) {
             (true, Some(_)) => "ok",
@@ -296,7 +297,8 @@ impl View for PingOutput {
 impl Output for PingOutput {
     const AUTO: Auto = Auto::Table;
 
-    /// Writes a line for each step: endpoint, step, result, duration and details, separated by spaces.
+    /// Writes a line for each step: endpoint, step, result, duration and details, separated by
+    /// spaces.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let view = self.view();
         let mut endpoints = view.endpoints.iter();

@@ -60,8 +60,8 @@ pub(crate) async fn boot(
     }
 }
 
-/// Returns the etcd program's version. Fails if the program is not etcd, or is too old for the backup, which would then look
-/// damaged.
+/// Returns the etcd program's version. Fails if the program is not etcd, or is too old for the
+/// backup, which would then look damaged.
 pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<Minor> {
     let name = etcd.display();
     let output = process::command(etcd.as_os_str(), &["--version".into()]).output();
@@ -79,7 +79,8 @@ pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<
     }
 }
 
-/// Restores a single-member cluster with authentication off. The original cluster's members do not know this member.
+/// Restores a single-member cluster with authentication off. The original cluster's members do not
+/// know this member.
 fn restore(file: &MappedFile, data_dir: &Path, is_cancelled: &AtomicBool) -> Result<()> {
     let member = ("m1".to_owned(), vec!["http://localhost:2380".to_owned()]);
     let cluster = NewCluster::new([member], "snapshot-check");
@@ -105,7 +106,8 @@ async fn start_and_read(spec: &Spec, copy: &Path, revision: i64, cx: &Context) -
     let connection =
         playground::connection_without_user(&cluster, Deadline::never(), cx.reporter())?;
     let version = maintenance::status(&connection).await?.version;
-    // Read at the backup's revision, so that keys whose lease expires in the meantime are still counted.
+    // Read at the backup's revision, so that keys whose lease expires in the meantime are still
+    // counted.
     let request = GetRequest { revision, ..GetRequest::of(KeyRange::prefix("")) };
     let options = ScanOptions::relaxed(&connection);
     let mut scan = Scan::start(connection, request, options).await?;

@@ -22,11 +22,13 @@ use crate::settings::context::Context;
 
 /// Check a snapshot for damage, without a server
 ///
-/// Verifies the checksum, every page, the order of the keys, and that every entry can be decoded. FILE is a snapshot,
-/// the `db` file of a member, or a member's data directory. These have no checksum: damage inside of values is then not
-/// detected. FILE can be compressed by gzip, zstd, xz or zip; - is standard input.
+/// Verifies the checksum, every page, the order of the keys, and that every entry can be decoded.
+/// FILE is a snapshot, the `db` file of a member, or a member's data directory. These have no
+/// checksum: damage inside of values is then not detected. FILE can be compressed by gzip, zstd, xz
+/// or zip; - is standard input.
 ///
-/// In a data directory, it also verifies the write-ahead log, and compares it with the `.snap` files and the database.
+/// In a data directory, it also verifies the write-ahead log, and compares it with the `.snap`
+/// files and the database.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:

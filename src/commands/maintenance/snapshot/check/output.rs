@@ -41,7 +41,8 @@ pub struct SnapshotCheckDocument<'a> {
     ok: bool,
     /// Whether everything was checked, and no damage was found.
     sound: bool,
-    /// Whether the checksum at the end of the file is correct. Without one, damage inside of values is not detected.
+    /// Whether the checksum at the end of the file is correct. Without one, damage inside of values
+    /// is not detected.
     checksum: ChecksumView,
     /// Whether a running etcd has locked the file.
     in_use: bool,

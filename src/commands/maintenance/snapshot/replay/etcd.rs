@@ -55,7 +55,8 @@ impl Etcd<'_> {
         let data_dir = folder.path().join("data");
         let replay = Replay::prepare(database, log, until, &data_dir).map_err(failed)?;
         let mut spec = self.spec.clone();
-        // Turn the quota off, so that the alarms in the log decide which writes are refused, not the size of the copy.
+        // Turn the quota off, so that the alarms in the log decide which writes are refused, not
+        // the size of the copy.
         spec.etcd_arg =
             vec!["--quota-backend-bytes=-1".into(), "--data-dir".into(), data_dir.into()];
         let started = Cluster::start_first(&spec, |_| Ok(())).await;

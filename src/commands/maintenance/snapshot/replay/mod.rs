@@ -46,8 +46,8 @@ replay differs. For kubeadm and k3s, which have no etcd in PATH, see `etcdtool h
 
 /// Roll a snapshot forward with a member's write-ahead log
 ///
-/// NEW is an ordinary snapshot, with the original revisions, users and leases. The member may be running; its files are
-/// only read.
+/// NEW is an ordinary snapshot, with the original revisions, users and leases. The member may be
+/// running; its files are only read.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ReplayArgs {

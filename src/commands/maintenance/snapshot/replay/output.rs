@@ -23,7 +23,8 @@ pub struct SnapshotReplayOutput {
     pub(super) backup_revision: i64,
     /// Index of the last entry that the backup has.
     pub(super) backup_index: u64,
-    /// Whether the replayed keys match the member's database, either at this revision or at the member's latest one.
+    /// Whether the replayed keys match the member's database, either at this revision or at the
+    /// member's latest one.
     pub(super) verified: bool,
     #[serde(skip)]
     pub(super) is_proven_later: bool,

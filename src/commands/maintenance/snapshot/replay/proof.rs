@@ -21,9 +21,10 @@ pub(super) enum Proof {
 
 /// Fails if the replay differs from the member, or if the backup has another history than the log.
 ///
-/// A compaction may have removed the result's revision from the member. So a scratch copy of the result is replayed up to the
-/// member's last entry, and must match the member's revision and keys. That misses keys that were overwritten in between, so the
-/// log must confirm any of those that came from the backup.
+/// A compaction may have removed the result's revision from the member. So a scratch copy of the
+/// result is replayed up to the member's last entry, and must match the member's revision and keys.
+/// That misses keys that were overwritten in between, so the log must confirm any of those that
+/// came from the backup.
 pub(super) async fn verify(
     replayer: &Replayer<'_>,
     result: &Replayed,

@@ -1,4 +1,5 @@
-//! Finds the log entry that created a revision. The log contains no revisions, so this takes trial replays.
+//! Finds the log entry that created a revision. The log contains no revisions, so this takes trial
+//! replays.
 
 use etcd_files::MappedFile;
 use etcdtool_client::base::error::{Error, Kind, Result};
@@ -8,8 +9,9 @@ use super::etcd::{Replayed, Replayer};
 
 /// Replays up to the entry that created revision `wanted`, which must be later than the backup.
 ///
-/// Each entry creates at most one revision, so advancing by the number of missing revisions never overshoots. One replay is
-/// enough unless some requests failed. In that case the steps grow, to get past long runs of failed requests.
+/// Each entry creates at most one revision, so advancing by the number of missing revisions never
+/// overshoots. One replay is enough unless some requests failed. In that case the steps grow, to
+/// get past long runs of failed requests.
 pub(super) async fn until_revision(
     replayer: &Replayer<'_>,
     backup: &MappedFile,

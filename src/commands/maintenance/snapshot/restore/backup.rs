@@ -22,7 +22,8 @@ const KUBERNETES: &[u8; 10] = b"/registry/";
 
 pub(super) struct Backup {
     pub(super) summary: Summary,
-    /// How many of the last revisions have no record, because old etcd versions compact away a deletion at the latest revision.
+    /// How many of the last revisions have no record, because old etcd versions compact away a
+    /// deletion at the latest revision.
     pub(super) compacted_revisions: u64,
     /// Whether the backup contains Kubernetes data. If so, the revision is raised by default.
     pub(super) is_kubernetes: bool,
@@ -34,8 +35,8 @@ pub(super) struct Backup {
 }
 
 impl Backup {
-    /// Checks a backup, and refuses one that would lead to a cluster with damaged data. Meanwhile, copies it to the file system
-    /// of `directory`, if there is one.
+    /// Checks a backup, and refuses one that would lead to a cluster with damaged data. Meanwhile,
+    /// copies it to the file system of `directory`, if there is one.
     pub(super) fn read(
         snapshot: &Snapshot,
         directory: Option<&Path>,
@@ -68,8 +69,8 @@ impl Backup {
         }
     }
 
-    /// Checks the pages and the checksum while copying. The copy runs until both are done, because with large values the checksum
-    /// takes much longer.
+    /// Checks the pages and the checksum while copying. The copy runs until both are done, because
+    /// with large values the checksum takes much longer.
     fn check(
         file: &MappedFile,
         backend: &Backend<'_>,

@@ -18,7 +18,8 @@ pub(super) enum BumpKind {
     Rising,
 }
 
-/// The bump that etcd's documentation recommends for Kubernetes: more revisions than any cluster creates between backups.
+/// The bump that etcd's documentation recommends for Kubernetes: more revisions than any cluster
+/// creates between backups.
 const MINIMUM: u64 = 1_000_000_000;
 /// How fast the target revision grows. No cluster sustains a higher write rate.
 const PER_MILLISECOND: u64 = 10;
@@ -32,8 +33,9 @@ impl Bump {
         Self { revisions, kind: BumpKind::Given }
     }
 
-    /// Raises `revision` to a time-based target that grows faster than any cluster's revision. So each restore ends up above
-    /// every revision that clients saw after earlier restores, whichever backups those used.
+    /// Raises `revision` to a time-based target that grows faster than any cluster's revision. So
+    /// each restore ends up above every revision that clients saw after earlier restores, whichever
+    /// backups those used.
     pub fn rising(revision: i64) -> Self {
         let now = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH);
         Self {
@@ -42,7 +44,8 @@ impl Bump {
         }
     }
 
-    /// A bump that is the same on every machine, because members with different revisions would hold different data.
+    /// A bump that is the same on every machine, because members with different revisions would
+    /// hold different data.
     pub(super) const fn fixed() -> Self {
         Self { revisions: MINIMUM, kind: BumpKind::Fixed }
     }
@@ -51,7 +54,8 @@ impl Bump {
 fn raise_at(now: Duration, revision: u64) -> u64 {
     let time = u64::try_from(now.saturating_sub(YEAR_2020).as_millis()).unwrap_or(u64::MAX);
     match time.saturating_mul(PER_MILLISECOND).saturating_sub(revision) {
-        // The revision is already beyond the target, because the clock is wrong or an earlier bump was larger.
+        // The revision is already beyond the target, because the clock is wrong or an earlier bump
+        // was larger.
         0 => MINIMUM,
         raise => raise,
     }

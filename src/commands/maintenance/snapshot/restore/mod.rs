@@ -48,11 +48,12 @@ but use `etcdtool member replace`.";
 
 /// Create a new cluster's data directories from a snapshot
 ///
-/// FILE is a snapshot, also compressed by gzip, zstd, xz or zip; - is standard input. With --skip-hash-check it can also be
-/// the `db` file or the data directory of a stopped member.
+/// FILE is a snapshot, also compressed by gzip, zstd, xz or zip; - is standard input. With
+/// --skip-hash-check it can also be the `db` file or the data directory of a stopped member.
 ///
-/// If the snapshot contains Kubernetes objects, its revision is raised and marked as compacted; otherwise controllers would keep
-/// using data from after the snapshot. Each later restore gets a higher revision. --bump-revision 0 turns this off.
+/// If the snapshot contains Kubernetes objects, its revision is raised and marked as compacted;
+/// otherwise controllers would keep using data from after the snapshot. Each later restore gets a
+/// higher revision. --bump-revision 0 turns this off.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RestoreArgs {
@@ -85,8 +86,8 @@ pub(super) async fn run(
     })
 }
 
-/// Restores `source`. If a command has built `source` from checked files, `built_by` holds that command's arguments, so that
-/// other machines can rebuild it.
+/// Restores `source`. If a command has built `source` from checked files, `built_by` holds that
+/// command's arguments, so that other machines can rebuild it.
 pub(in crate::commands) async fn restore(
     source: &Snapshot,
     built_by: Option<&[String]>,
@@ -113,7 +114,8 @@ pub(in crate::commands) async fn restore(
     let storage = cx.storage();
     let source_arguments = (built_by.unwrap_or(&own), storage.identity_files());
     let members = target.members(args, &backup.members, source_arguments)?;
-    // Report that nothing is restored yet, because only the plain output on a terminal includes that.
+    // Report that nothing is restored yet, because only the plain output on a terminal includes
+    // that.
     if args.is_plan() && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
     } else if args.is_plan() && !printer.is_human_readable() {
@@ -153,7 +155,8 @@ pub(in crate::commands) async fn restore(
             into: args.into.clone(),
             in_place,
             cluster: target.cluster,
-            // `etcd_files` adds the bump to the last record's revision, so include the later revisions that have no record.
+            // `etcd_files` adds the bump to the last record's revision, so include the later
+            // revisions that have no record.
             bump: match target.bump.revisions {
                 0 => 0,
                 revisions => revisions.saturating_add(backup.compacted_revisions),
@@ -165,7 +168,8 @@ pub(in crate::commands) async fn restore(
     Ok(Outcome::DONE)
 }
 
-/// Runs the job, and adds to the output where the old data is, and what to check before starting etcd.
+/// Runs the job, and adds to the output where the old data is, and what to check before starting
+/// etcd.
 async fn write_directories(
     job: Job,
     args: &RestoreOptions,

@@ -28,8 +28,9 @@ pub struct RestoreOptions {
     pub(super) wal_dir: Option<PathBuf>,
     /// Replace the data in --data-dir, and keep the old data in member.old
     ///
-    /// etcd must be stopped. The new files get the old files' owner. A single member keeps its name and peer URLs, unless flags
-    /// override them. After an interruption, etcd either has its old data or refuses to start; run the command again.
+    /// etcd must be stopped. The new files get the old files' owner. A single member keeps its name
+    /// and peer URLs, unless flags override them. After an interruption, etcd either has its old
+    /// data or refuses to start; run the command again.
     #[arg(long, requires = "data_dir", conflicts_with = "into")]
     pub(super) in_place: bool,
     /// Name of the member
@@ -55,8 +56,9 @@ pub struct RestoreOptions {
     pub(super) skip_hash_check: bool,
     /// Raise the revision by N and mark it as compacted
     ///
-    /// By default, only a snapshot with Kubernetes objects is raised, to 10,000 times the seconds since 2020. If its revision is
-    /// already higher, or --initial-cluster has several members, it is raised by 1,000,000,000 instead.
+    /// By default, only a snapshot with Kubernetes objects is raised, to 10,000 times the seconds
+    /// since 2020. If its revision is already higher, or --initial-cluster has several members, it
+    /// is raised by 1,000,000,000 instead.
     #[arg(long, value_name = "N")]
     pub(super) bump_revision: Option<u64>,
     /// Accepted as in etcdutl: a raised revision is always marked
@@ -68,8 +70,9 @@ pub(super) const DEFAULT_NAME: &str = "default";
 const DEFAULT_URL: &str = "http://localhost:2380";
 const TOKEN_START: &str = "restored-";
 
-/// The error for --in-place without --initial-cluster if the old cluster has several members. Running that command on every
-/// machine would create separate clusters, and running it on one would create a second cluster next to the old one.
+/// The error for --in-place without --initial-cluster if the old cluster has several members.
+/// Running that command on every machine would create separate clusters, and running it on one
+/// would create a second cluster next to the old one.
 fn one_of_several(members: &[Member]) -> Error {
     let urls = members.iter().filter(|it| !it.name.is_empty());
     let urls = urls.flat_map(|it| it.peer_urls.iter().map(|url| format!("{}={url}", it.name)));
@@ -103,8 +106,8 @@ impl RestoreOptions {
         Ok(())
     }
 
-    /// Returns the options with the replaced member's name and peer URLs as defaults, unless the flags describe a different
-    /// member.
+    /// Returns the options with the replaced member's name and peer URLs as defaults, unless the
+    /// flags describe a different member.
     pub(super) fn with_defaults_of(&self, old: Option<&Member>) -> Self {
         let mut options = self.clone();
         if let Some(old) = old
@@ -122,18 +125,20 @@ impl RestoreOptions {
 
     /// The cluster token, which determines the new cluster's ID. `hash` is the backup's hash.
     pub(super) fn token(&self, hash: u32, bump: Bump, reporter: &Reporter) -> String {
-        // Derive the token from the backup, so that it is the same on every machine but differs from the old cluster's.
+        // Derive the token from the backup, so that it is the same on every machine but differs
+        // from the old cluster's.
         let own = format!("{TOKEN_START}{hash:08x}");
         let Some(token) = &self.initial_cluster_token else {
-            // Include a time-based bump in the token, so that members with different revisions can't form one cluster.
+            // Include a time-based bump in the token, so that members with different revisions
+            // can't form one cluster.
             return match (&self.members, bump.kind) {
                 (Some(_), BumpKind::Rising) => format!("{own}-{:08x}", bump.revisions),
                 _ => own,
             };
         };
         match suffix_of_plan(token) {
-            // The token was generated for another backup, so replace it; otherwise members with different data would form one
-            // cluster.
+            // The token was generated for another backup, so replace it; otherwise members with
+            // different data would form one cluster.
             Some(suffix) if !token.starts_with(&own) => {
                 reporter.warn_always("this command was written for another backup: the member can only join members restored from the backup used here");
                 format!("{own}{suffix}")
@@ -179,7 +184,8 @@ impl RestoreOptions {
         }
     }
 
-    /// Refuses existing data before the backup is read, which can take a while. Returns the directory for the new data.
+    /// Refuses existing data before the backup is read, which can take a while. Returns the
+    /// directory for the new data.
     pub(super) fn check_directories(
         &self,
         reporter: &Reporter,
@@ -254,7 +260,8 @@ impl RestoreOptions {
     }
 }
 
-/// The name of a file for a printed command, or `placeholder` if the name is valid only in this process.
+/// The name of a file for a printed command, or `placeholder` if the name is valid only in this
+/// process.
 pub(super) fn reusable_name(file: &Path, placeholder: &str) -> String {
     if is_shell_pipe(file.as_os_str().as_encoded_bytes()) {
         return placeholder.to_owned();
@@ -262,7 +269,8 @@ pub(super) fn reusable_name(file: &Path, placeholder: &str) -> String {
     shown_name(file).into_owned()
 }
 
-/// The part of the token after the backup's hash; `None` unless the token looks generated by `--members`.
+/// The part of the token after the backup's hash; `None` unless the token looks generated by
+/// `--members`.
 fn suffix_of_plan(token: &str) -> Option<&str> {
     let (hash, suffix) = token.strip_prefix(TOKEN_START)?.split_at_checked(8)?;
     let is_hex = |text: &str| text.len() >= 8 && text.bytes().all(|it| it.is_ascii_hexdigit());

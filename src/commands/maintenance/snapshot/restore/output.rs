@@ -53,7 +53,8 @@ impl OldDataView {
         }
     }
 
-    /// Writes the undo instructions as shell comments, so that running the output as a script does not undo the restore.
+    /// Writes the undo instructions as shell comments, so that running the output as a script does
+    /// not undo the restore.
     pub fn write(&self, out: &mut Text<'_>) -> io::Result<()> {
         let directories = self.directories.join(" and ");
         writeln!(out, "# The old data is in {}.", printable(directories.as_bytes()))?;

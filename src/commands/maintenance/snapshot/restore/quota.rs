@@ -10,7 +10,8 @@ const NEAR_DEFAULT: u64 = 3 << 29;
 /// Databases up to this size never get the note, because a quota below twice this size is unlikely.
 const SMALL: u64 = 8 << 20;
 
-/// A note about the quota, if the restored database may exceed it. `has_changes` is true if changes were appended to a snapshot.
+/// A note about the quota, if the restored database may exceed it. `has_changes` is true if changes
+/// were appended to a snapshot.
 pub fn note(summary: &Summary, database: &[u8], has_changes: bool) -> Option<Message> {
     let size = database.len() as u64;
     let history = summary.records.saturating_sub(summary.latest.len());
@@ -23,7 +24,8 @@ pub fn note(summary: &Summary, database: &[u8], has_changes: bool) -> Option<Mes
     })
 }
 
-/// An appended history lowers the threshold, because the old cluster may have compacted that history and never been this large.
+/// An appended history lowers the threshold, because the old cluster may have compacted that
+/// history and never been this large.
 fn can_exceed_quota(size: u64, has_added_history: bool) -> bool {
     size > NEAR_DEFAULT || has_added_history && size > SMALL
 }

@@ -1,4 +1,5 @@
-//! The cluster that a restore creates: its identity, its first revision, and the directories of its members.
+//! The cluster that a restore creates: its identity, its first revision, and the directories of its
+//! members.
 
 use std::path::{Path, PathBuf, absolute};
 
@@ -36,7 +37,8 @@ impl Target {
         let bump = match args.bump_revision {
             Some(revisions) => Bump::of(revisions),
             None if !backup.is_kubernetes => Bump::NONE,
-            // The other members are restored at another time, so the bump must not depend on the clock.
+            // The other members are restored at another time, so the bump must not depend on the
+            // clock.
             None if args.members.is_none() && members.len() > 1 => Bump::fixed(),
             None => Bump::rising(backup.summary.revision),
         };
@@ -54,8 +56,9 @@ impl Target {
         Ok(Self { cluster, token, bump, revision })
     }
 
-    /// The members that this run restores or plans, sorted by name. `old` are the members in the backup. `source` has the
-    /// arguments and the identity files with which another machine reads the backup.
+    /// The members that this run restores or plans, sorted by name. `old` are the members in the
+    /// backup. `source` has the arguments and the identity files with which another machine reads
+    /// the backup.
     pub(super) fn members(
         &self,
         args: &RestoreOptions,
@@ -69,7 +72,8 @@ impl Target {
             }
             let (mut data_dir, mut wal_dir) =
                 (args.data_dir_of(&member.name)?, args.wal_dir.clone());
-            // A plan's paths are for other machines, so make paths absolute only for a local restore.
+            // A plan's paths are for other machines, so make paths absolute only for a local
+            // restore.
             if !args.is_plan() {
                 for directory in [&mut data_dir].into_iter().chain(&mut wal_dir) {
                     *directory =
@@ -91,7 +95,8 @@ impl Target {
         Ok(restored)
     }
 
-    /// Checks the member `name` of this cluster against the data that it replaces, and returns notes for the user.
+    /// Checks the member `name` of this cluster against the data that it replaces, and returns
+    /// notes for the user.
     pub(super) fn check_old_data(&self, in_place: &InPlace, name: &str) -> Result<Vec<String>> {
         let note = in_place.check_new(&self.cluster, name)?;
         let mut notes = Vec::from_iter(note.map(str::to_owned));

@@ -62,7 +62,8 @@ impl Job {
         };
         let fail = |error| unwritten(into, &error);
         let into = &absolute(into).map_err(fail)?;
-        // An existing directory may be a mount point, which can't be replaced, so stage the files inside it.
+        // An existing directory may be a mount point, which can't be replaced, so stage the files
+        // inside it.
         let exists = into.is_dir();
         let folder = into.parent().filter(|_| !exists).unwrap_or(into);
         let draft = tempfile::Builder::new()
@@ -143,8 +144,8 @@ pub fn check_empty(directory: &Path) -> Result<()> {
     }
 }
 
-/// Runs blocking work in another thread. A signal sets the work's flag, and the work must then stop soon. If it then fails, the
-/// signal's error is returned instead.
+/// Runs blocking work in another thread. A signal sets the work's flag, and the work must then stop
+/// soon. If it then fails, the signal's error is returned instead.
 pub async fn cancellable<T: Send + 'static>(
     work: impl FnOnce(&AtomicBool) -> Result<T> + Send + 'static,
 ) -> Result<T> {

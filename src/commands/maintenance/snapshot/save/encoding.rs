@@ -22,8 +22,8 @@ pub struct EncodingOptions {
 }
 
 impl EncodingOptions {
-    /// Returns the requested encoding. Encryption has no environment variable, because a misspelt name would silently turn it
-    /// off. A variable that looks like one is therefore an error.
+    /// Returns the requested encoding. Encryption has no environment variable, because a misspelt
+    /// name would silently turn it off. A variable that looks like one is therefore an error.
     pub fn encoding(&self, environment: &Environment) -> Result<Encoding> {
         let is_similar = |name: &&str| {
             let bare = name.split_once('_').map_or(*name, |(_, bare)| bare);

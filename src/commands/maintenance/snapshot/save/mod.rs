@@ -172,8 +172,9 @@ async fn copy(
     within_timeout(endpoint, cx, copy).await
 }
 
-/// Passes a snapshot to `write` in large chunks, compressed and encrypted as requested. A slow `write` does not hold up the
-/// member, as long as the snapshot can be buffered in a temporary file.
+/// Passes a snapshot to `write` in large chunks, compressed and encrypted as requested. A slow
+/// `write` does not hold up the member, as long as the snapshot can be buffered in a temporary
+/// file.
 pub(in crate::commands) async fn encode(
     endpoint: &Endpoint,
     how: (&Encoding, Check<'_>),

@@ -27,7 +27,8 @@ pub struct SnapshotSaveOutput {
     member_id: Option<Id>,
     /// Revision of the source just before the snapshot. The snapshot has at least this revision.
     revision: Option<i64>,
-    /// Size of the snapshot in bytes, before compression and encryption: the backend and its checksum of 32 bytes.
+    /// Size of the snapshot in bytes, before compression and encryption: the backend and its
+    /// checksum of 32 bytes.
     size: u64,
     /// SHA-256 of the backend in hex, as at the end of the file.
     sha256: String,
@@ -42,7 +43,8 @@ pub struct SnapshotSaveOutput {
 }
 
 impl SnapshotSaveOutput {
-    /// Builds the output. `source` is the member and its status before the snapshot, if the status was requested.
+    /// Builds the output. `source` is the member and its status before the snapshot, if the status
+    /// was requested.
     pub fn new(
         file: &Path,
         source: Option<(Endpoint, PbStatusResponse)>,
@@ -78,7 +80,8 @@ impl Output for SnapshotSaveOutput {
         }
     }
 
-    /// Names the real version of the server. etcdctl's line has the storage version, such as 3.6.0 for etcd 3.6.16.
+    /// Names the real version of the server. etcdctl's line has the storage version, such as 3.6.0
+    /// for etcd 3.6.16.
     fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
         writeln!(out, "Snapshot saved at {}", self.file)?;
         match &self.version {

@@ -1,4 +1,5 @@
-//! The member that sends a snapshot. A member sends what it has applied, which can be seconds behind the cluster.
+//! The member that sends a snapshot. A member sends what it has applied, which can be seconds
+//! behind the cluster.
 
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::save;
@@ -18,8 +19,8 @@ pub(in crate::commands) struct Source {
 }
 
 impl Source {
-    /// Chooses the member to take the snapshot from. Fails if no endpoint responds, or if the endpoints belong to different
-    /// clusters.
+    /// Chooses the member to take the snapshot from. Fails if no endpoint responds, or if the
+    /// endpoints belong to different clusters.
     pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
         let (connector, endpoints) = (cx.connector(), &cx.settings().connection.endpoints);
         let ask = async |connection: Connection| maintenance::status(&connection).await;
@@ -59,7 +60,8 @@ impl Source {
         Ok(source)
     }
 
-    /// Waits until the member has applied all confirmed writes. If that fails, tries the leader if it is among the endpoints.
+    /// Waits until the member has applied all confirmed writes. If that fails, tries the leader if
+    /// it is among the endpoints.
     pub(in crate::commands) async fn catch_up(&mut self, cx: &Context) -> Result<Position> {
         let ask = async |endpoint: &Endpoint| {
             Position::ask(&cx.connector().endless_connection_to(endpoint.clone())).await
@@ -73,7 +75,8 @@ impl Source {
         position.inspect_err(|error| self.doubt = Some(error.reason()))
     }
 
-    /// Warns if the member may be behind. Call it after the snapshot, because a snapshot failure is the more useful message.
+    /// Warns if the member may be behind. Call it after the snapshot, because a snapshot failure is
+    /// the more useful message.
     pub(in crate::commands) fn warn_if_old(&self, cx: &Context) {
         if let Some(reason) = &self.doubt {
             cx.reporter().warn_always(&format!(

@@ -42,7 +42,8 @@ pub struct SnapshotStatusDocument<'a> {
     compact_revision: Option<i64>,
     /// Number of keys.
     keys: u64,
-    /// Number of changes that are stored, including old values and deletions since the last compaction.
+    /// Number of changes that are stored, including old values and deletions since the last
+    /// compaction.
     changes: u64,
     /// Size of the database in bytes, without the checksum.
     size: u64,
@@ -106,7 +107,8 @@ struct AlarmView<'a> {
     alarm: String,
 }
 
-/// The keys with a common prefix, which is text in `key` if it is UTF-8, else base64 in `key_base64`.
+/// The keys with a common prefix, which is text in `key` if it is UTF-8, else base64 in
+/// `key_base64`.
 #[derive(Serialize, JsonSchema)]
 struct PrefixView<'a> {
     #[serde(flatten)]

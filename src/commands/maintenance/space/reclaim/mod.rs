@@ -102,7 +102,8 @@ pub(super) async fn run(
     if full.is_empty() { Ok(Outcome::DONE) } else { Err(still_full(&full, has_full_voter)) }
 }
 
-/// Compacts, then defragments the members one at a time. A signal ends the command, but not a running defragmentation.
+/// Compacts, then defragments the members one at a time. A signal ends the command, but not a
+/// running defragmentation.
 async fn free_space(reclaim: &mut SpaceReclaimOutput, cx: &Context) -> Result<()> {
     if let Some(revision) = reclaim.revision {
         let physical = true;
@@ -165,8 +166,8 @@ async fn plan(
     })
 }
 
-/// Returns the members, the leader last. Fails if one doesn't respond: while another one defragments, the cluster could
-/// lose its quorum.
+/// Returns the members, the leader last. Fails if one doesn't respond: while another one
+/// defragments, the cluster could lose its quorum.
 async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
     let targets = Targets::of_cluster(cx.connector()).await?;
     match no_answer(&targets, message) {
@@ -177,8 +178,8 @@ async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
     }
 }
 
-/// Waits until the member's background compaction stops freeing pages, because pages freed after a defragmentation stay in the
-/// file.
+/// Waits until the member's background compaction stops freeing pages, because pages freed after a
+/// defragmentation stay in the file.
 async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
     let (mut in_use, mut quiet) = (i64::MAX, 0);
     while quiet < QUIET_PAUSES {
@@ -208,7 +209,8 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
     let quotas = Quotas::read(survey.answers(), metrics, cx.connector()).await;
     let mut databases = Databases::default();
     for it in survey.members {
-        // Skip a learner that does not respond, because it gets its data from the others when it starts.
+        // Skip a learner that does not respond, because it gets its data from the others when it
+        // starts.
         if it.member.is_learner && it.answer.is_err() {
             continue;
         }

@@ -62,7 +62,8 @@ struct ReclaimedMemberView<'a> {
     db_size_before: i64,
     /// Size of the database after, in bytes; null if the member was not defragmented.
     db_size_after: Option<i64>,
-    /// Size in percent of the quota, after the defragmentation if there was one; null without a quota.
+    /// Size in percent of the quota, after the defragmentation if there was one; null without a
+    /// quota.
     quota_used_percent: Option<f64>,
 }
 
@@ -107,7 +108,8 @@ impl SpaceReclaimOutput {
     }
 }
 
-/// The prefix with the most written bytes, or the longest prefix below it that has more than half of those bytes.
+/// The prefix with the most written bytes, or the longest prefix below it that has more than half
+/// of those bytes.
 fn written_most(keys: &KeySpace) -> Option<&Prefix> {
     let written = |prefix: &&Prefix| prefix.sizes.written;
     let most = keys.prefixes.iter().max_by_key(written)?;

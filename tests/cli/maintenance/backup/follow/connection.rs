@@ -22,7 +22,8 @@ fn follower_continues_after_a_new_connection_that_takes_longer_than_its_interval
             return Action::Disconnect;
         }
         if before == 0 && must_wait.load(SeqCst) {
-            // This time is the subject of the test: a probe and the end of an interval fall into it.
+            // This time is the subject of the test: a probe and the end of an interval fall into
+            // it.
             std::thread::sleep(Duration::from_millis(1200));
         }
         Action::Forward

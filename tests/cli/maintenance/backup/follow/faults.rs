@@ -61,7 +61,8 @@ fn changes_of_a_replaced_cluster_do_not_continue_the_old_ones() {
     follower.signal(Signal::KILL);
     let old = it.files().last().unwrap().id;
     it.member.restart_empty();
-    // Only the events differ: the ID is the same, and both the revision and the raft index are further.
+    // Only the events differ: the ID is the same, and both the revision and the raft index are
+    // further.
     it.write("put k new");
     it.write("put other new");
     it.write("put third new");
@@ -230,7 +231,8 @@ fn archived_json_file_does_not_hide_that_the_cluster_has_started_empty() {
     }
 }
 
-/// A stopped follower has saved a write after its only snapshot. Returns the revision, and the path of the snapshot.
+/// A stopped follower has saved a write after its only snapshot. Returns the revision, and the path
+/// of the snapshot.
 fn with_saved_write() -> (Followed, i64, std::path::PathBuf) {
     let it = Followed::start();
     it.write("put k saved");

@@ -11,7 +11,8 @@ use super::Followed;
 use crate::support::Running;
 
 impl Followed {
-    /// Prunes while a command waits for the content of a file. Returns the exit code, stdout and stderr.
+    /// Prunes while a command waits for the content of a file. Returns the exit code, stdout and
+    /// stderr.
     fn prune_while_reading(&self, file: &Path, line: &str) -> (i32, String, String) {
         let saved = self.folder.path("saved");
         fs::rename(file, &saved).unwrap();

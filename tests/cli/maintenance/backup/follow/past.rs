@@ -1,4 +1,5 @@
-//! Earlier states and changes from the backups: without a cluster, across a restore, and in another time zone.
+//! Earlier states and changes from the backups: without a cluster, across a restore, and in another
+//! time zone.
 
 use std::fs;
 

@@ -1,4 +1,5 @@
-//! After random writes and faults, a real etcd on a restore has the original's hash. `FOLLOW_SEED` selects other ones.
+//! After random writes and faults, a real etcd on a restore has the original's hash. `FOLLOW_SEED`
+//! selects other ones.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -107,7 +108,8 @@ impl Workload {
 
     async fn compact(&mut self) {
         let revision = self.write().await;
-        // A snapshot of a known revision must not have this compaction, which would change its hash.
+        // A snapshot of a known revision must not have this compaction, which would change its
+        // hash.
         retried(async || self.client.put("last", "", None).await).await;
         compact(&mut self.client, revision).await;
         self.compacted = revision;

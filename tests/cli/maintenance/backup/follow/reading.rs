@@ -14,7 +14,8 @@ use crate::support::{Finished, offline_line, wait_for};
 
 const SNAPSHOT: &str = "etcd-20261226T202843Z-cdf818194e3a8c32";
 
-/// A copy of the files of the first format in `b`: a snapshot of revision 2, and changes up to revision 6.
+/// A copy of the files of the first format in `b`: a snapshot of revision 2, and changes up to
+/// revision 6.
 pub(super) struct Copied(pub(super) Folder);
 
 impl Copied {

@@ -1,4 +1,5 @@
-//! A time of a backup or a state has the writes that were confirmed before it, or a warning says that it may not.
+//! A time of a backup or a state has the writes that were confirmed before it, or a warning says
+//! that it may not.
 
 use std::time::Duration;
 

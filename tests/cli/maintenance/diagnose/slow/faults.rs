@@ -10,7 +10,8 @@ use crate::support::{
 
 const DELAY: Link = Link::Delayed(Duration::from_millis(200));
 
-/// As if TCP had to send a packet again, and more than once: for half a second of each 1.2 s, nothing arrives.
+/// As if TCP had to send a packet again, and more than once: for half a second of each 1.2 s,
+/// nothing arrives.
 fn lossy() -> Link {
     let millis = UNIX_EPOCH.elapsed().unwrap().as_millis() % 1200;
     Link::Delayed(Duration::from_millis(500_u64.saturating_sub(millis as u64)))
@@ -98,7 +99,8 @@ fn cut_link_is_bypassed_by_the_member_that_reaches_both() {
     let lab = Lab::start(&newest(), 3, &[]);
     lab.set_network(|from, to| if from != 1 && to != 1 { Link::Cut } else { Link::Good });
     lab.wait_for_metric(2, "etcd_server_has_leader", |it| it == 0.0);
-    // m2 shows that it reaches m3 by a request for votes, which comes after 5 s at the latest in this cluster.
+    // m2 shows that it reaches m3 by a request for votes, which comes after 5 s at the latest in
+    // this cluster.
     let found = lab.diagnose_with("link-cut", "--sample 6s");
     expect_first(&found, "link-cut m3", "move-leader m2");
     lab.remedy(&found, ());

@@ -55,7 +55,8 @@ pub(crate) enum Link {
     Delayed(Duration),
 }
 
-/// The state of the connections that the member at the first place has opened to that at the second one.
+/// The state of the connections that the member at the first place has opened to that at the second
+/// one.
 type Network = fn(usize, usize) -> Link;
 
 /// Members that reach each other through proxies. m1 leads, and the key `k` has the value `v`.
@@ -146,7 +147,8 @@ impl Lab {
         wait_for("a failed read", || read().code != 0);
     }
 
-    /// Runs the command of the first cause, and ends the fault. Then all members must work and have the same data.
+    /// Runs the command of the first cause, and ends the fault. Then all members must work and have
+    /// the same data.
     pub(crate) fn remedy<T>(&self, diagnosed: &Finished, fault: T) {
         let step = &diagnosed.json()["causes"][0]["remedy"]["now"][0];
         assert_eq!(step["is_command"], true, "{diagnosed}");

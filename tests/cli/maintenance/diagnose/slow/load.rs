@@ -139,7 +139,8 @@ fn long_compaction_is_named() {
         "bench txn --txn-ops 100 --total 300 --keys 100 --value-size 1 --yes --command-timeout 1m";
     lab.succeed(load);
     let revision = lab.tool("put k v -o json").run().json()["header"]["revision"].to_string();
-    // etcd counts whole milliseconds, so that the batches of a fast disk count as nothing. A disk with these syncs is still good.
+    // etcd counts whole milliseconds, so that the batches of a fast disk count as nothing. A disk
+    // with these syncs is still good.
     let _slow = lab.slow_disk(0, "4ms");
     lab.tool(&format!("compaction {revision}")).run().expect(0);
     let pauses = "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds_sum";

@@ -1,4 +1,5 @@
-//! The forms in which people have logs. The lines are those of real members, in `fuzz/corpus/diagnosed_log`.
+//! The forms in which people have logs. The lines are those of real members, in
+//! `fuzz/corpus/diagnosed_log`.
 
 use std::fs;
 use std::io::Write;

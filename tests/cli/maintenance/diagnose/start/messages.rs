@@ -1,4 +1,5 @@
-//! Wrong settings, refused connections, restarts, quotas and slow disks, each in the log of a single member.
+//! Wrong settings, refused connections, restarts, quotas and slow disks, each in the log of a
+//! single member.
 
 use std::fs;
 use std::io::Write;
@@ -45,7 +46,8 @@ fn wrong_settings_are_named() {
             cases.push(("wrong-flags", flags.to_owned()));
         }
         for (cause, flags) in cases {
-            // A start that fails late leaves data, with which etcd ignores the flags of a first start.
+            // A start that fails late leaves data, with which etcd ignores the flags of a first
+            // start.
             let _ = fs::remove_dir_all(members.folder().join("m1"));
             fs::write(members.log(0), "").unwrap();
             members.start_one(0, &version, &Vec::from_iter(flags.split(' ')));

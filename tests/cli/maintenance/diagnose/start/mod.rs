@@ -1,4 +1,5 @@
-//! Members that do not start or join. Each test makes an incident on m3, and carries out the printed remedy.
+//! Members that do not start or join. Each test makes an incident on m3, and carries out the
+//! printed remedy.
 
 mod data;
 mod environment;
@@ -30,7 +31,8 @@ const M3: usize = 2;
 const KEYS: usize = 30;
 const FLAGS: [&str; 2] = ["--snapshot-count=20", "--strict-reconfig-check=false"];
 const EXISTING: &str = "--initial-cluster-state=existing";
-/// Makes etcd 3.4 log like later versions: as JSON, and with their messages. Later versions accept it, too.
+/// Makes etcd 3.4 log like later versions: as JSON, and with their messages. Later versions accept
+/// it, too.
 const JSON_LOG: &str = "--logger=zap";
 
 /// Three members with some keys.
@@ -184,7 +186,8 @@ impl Incident {
         assert_eq!(Vec::from_iter(voters), [true; 3]);
     }
 
-    /// Saves the state of the cluster and the log of the last start of m3, if incidents are recorded.
+    /// Saves the state of the cluster and the log of the last start of m3, if incidents are
+    /// recorded.
     fn record(&self, incident: &str) {
         let [Some(report), Some(log)] =
             ["json", "log"].map(|it| recording(&format!("{incident}.{it}")))
@@ -200,7 +203,8 @@ impl Incident {
         let last = all[self.earlier_log as usize..]
             .replace(&text(self.members.folder()), "/var/lib/etcd")
             .replace(&text(&self.version.program("")), "/usr/bin/");
-        // A member that waits repeats its warnings, with other times and ports. The last five of each suffice.
+        // A member that waits repeats its warnings, with other times and ports. The last five of
+        // each suffice.
         let mut counts = HashMap::new();
         let lines = last.split_inclusive('\n').rev().filter(|line| {
             let kind = line.replace(|it: char| it.is_ascii_digit(), "");
@@ -224,7 +228,8 @@ impl Incident {
         assert_keeps_data(&found);
     }
 
-    /// The cluster and these sources of m3 must show this cause first. A busy machine can add slow ones.
+    /// The cluster and these sources of m3 must show this cause first. A busy machine can add slow
+    /// ones.
     fn cluster_shows(&self, sources: &str, cause: &str) -> Value {
         let command =
             format!("etcdtool diagnose --sample 0s --command-timeout 10s -o json {sources}");
@@ -243,7 +248,8 @@ impl Incident {
         self.cluster_shows("--log m3.log --data-dir m3", cause)
     }
 
-    /// Runs the commands of the remedy, and starts m3 where it says so. Then the failed start is no longer a cause.
+    /// Runs the commands of the remedy, and starts m3 where it says so. Then the failed start is no
+    /// longer a cause.
     fn carry_out(&mut self, cause: &Value) {
         let mut last_command = "";
         // etcd 3.4 does not log whether it would join, so that the steps come later, and in words.

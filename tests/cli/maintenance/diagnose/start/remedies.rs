@@ -39,7 +39,8 @@ impl Incident {
         assert!(refused.stderr_text().contains(reason), "{refused}");
     }
 
-    /// Restores m1 and m2 from `backup.db` with their first token, and so with their IDs. m3 keeps its own data.
+    /// Restores m1 and m2 from `backup.db` with their first token, and so with their IDs. m3 keeps
+    /// its own data.
     fn restore_others(&mut self) {
         let urls = self.members.peer_urls.clone();
         let list = format!("m1={},m2={},m3={}", urls[0], urls[1], urls[2]);

@@ -122,7 +122,8 @@ fn each_write_of_the_files_is_compared_with_the_cluster() {
         it.members.client_urls[1] = it.members.client_urls[0].clone();
         copy(it, "deletion");
         verdict(it, "put", 5, "lacks its last write of the key order");
-        // The log does not show whether a deletion has made a revision, so the revision of the put is not exact.
+        // The log does not show whether a deletion has made a revision, so the revision of the put
+        // is not exact.
         verdict(it, "put-log", 0, "seems to lack its last write of the key order");
         for directory in ["deletion", "deletion-log"] {
             verdict(it, directory, 5, "lacks its deletion of the key /app/5");

@@ -13,7 +13,8 @@ pub(super) fn make(folder: &Path) -> Result<(), Unusable> {
     #[cfg(unix)]
     std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     let made = builder.create(folder);
-    // Check the folder before reporting a failure to create it, because the check has better messages.
+    // Check the folder before reporting a failure to create it, because the check has better
+    // messages.
     if is_there(folder)? {
         return Ok(());
     }
@@ -31,7 +32,8 @@ pub(super) fn is_there(folder: &Path) -> Result<bool, Unusable> {
     Ok(true)
 }
 
-/// Whether the file exists; fails unless it is private. Other users cannot swap it later, because the folder is private too.
+/// Whether the file exists; fails unless it is private. Other users cannot swap it later, because
+/// the folder is private too.
 pub(super) fn is_own_file(path: &Path) -> Result<bool, Unusable> {
     let Some(found) = metadata_of(path)? else {
         return Ok(false);

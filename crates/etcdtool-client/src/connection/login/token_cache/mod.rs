@@ -1,4 +1,5 @@
-//! Tokens that later commands reuse: one file per user and cluster, encrypted with a key from the user's password.
+//! Tokens that later commands reuse: one file per user and cluster, encrypted with a key from the
+//! user's password.
 
 mod folder;
 mod seal;
@@ -64,7 +65,8 @@ impl TokenCache {
         Self { folder }
     }
 
-    /// The cache file for `purpose`. Its token can only be decrypted with the password that it was written with.
+    /// The cache file for `purpose`. Its token can only be decrypted with the password that it was
+    /// written with.
     pub fn file(&self, purpose: &Purpose<'_>, password: SecretString) -> TokenFile {
         let path = self.folder.join(purpose.name()).with_extension(EXTENSION);
         TokenFile { cache: self.clone(), path, password }
@@ -108,8 +110,8 @@ fn forget(path: &Path, age: Duration) -> io::Result<bool> {
 }
 
 impl TokenFile {
-    /// Reads the token. `None` if it is missing, too old, or was written with a different password. Fails if other users can
-    /// access the folder or the file.
+    /// Reads the token. `None` if it is missing, too old, or was written with a different password.
+    /// Fails if other users can access the folder or the file.
     pub fn read(&self) -> Result<Option<SecretString>, Unusable> {
         if !folder::is_there(&self.cache.folder)? || !folder::is_own_file(&self.path)? {
             return Ok(None);
@@ -145,7 +147,8 @@ impl TokenFile {
         Ok(())
     }
 
-    /// The file name, which is authenticated with the token so that a renamed file cannot be decrypted.
+    /// The file name, which is authenticated with the token so that a renamed file cannot be
+    /// decrypted.
     fn context(&self) -> Vec<u8> {
         let name = self.path.file_name().unwrap_or_default();
         name.as_encoded_bytes().to_vec()
@@ -154,10 +157,11 @@ impl TokenFile {
 
 pub struct Purpose<'a> {
     pub user: &'a str,
-    /// The endpoints, in any order. They stand for the cluster, whose ID is unknown until it responds.
+    /// The endpoints, in any order. They stand for the cluster, whose ID is unknown until it
+    /// responds.
     pub endpoints: Vec<&'a str>,
-    /// The TLS settings: a token from a server whose certificate was checked must not be sent to one whose certificate is
-    /// not.
+    /// The TLS settings: a token from a server whose certificate was checked must not be sent to
+    /// one whose certificate is not.
     pub tls: Vec<String>,
 }
 

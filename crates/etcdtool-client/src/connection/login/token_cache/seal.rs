@@ -1,7 +1,7 @@
 //! Encrypts tokens with a key from the user's password.
 //!
-//! With a wrong password there is no token, so the command logs in and the server refuses it. An attacker with the file
-//! can try passwords, but each attempt takes the iterations below.
+//! With a wrong password there is no token, so the command logs in and the server refuses it. An
+//! attacker with the file can try passwords, but each attempt takes the iterations below.
 
 use std::io;
 use std::num::NonZeroU32;
@@ -13,7 +13,8 @@ use secrecy::{ExposeSecret, SecretString};
 
 /// The first bytes of a file, with the version of the format.
 const MAGIC: &[u8; 16] = b"etcdtool token 1";
-/// PBKDF2 iterations, which take about 10 ms. A server's own password check takes several times as long.
+/// PBKDF2 iterations, which take about 10 ms. A server's own password check takes several times as
+/// long.
 const ROUNDS: NonZeroU32 = NonZeroU32::new(50_000).unwrap();
 
 type Salt = [u8; 16];
@@ -23,7 +24,8 @@ pub(super) struct Opened {
     pub(super) written: SystemTime,
 }
 
-/// The contents of a file: magic, salt, seconds since 1970, and the encrypted token. `context` is authenticated too.
+/// The contents of a file: magic, salt, seconds since 1970, and the encrypted token. `context` is
+/// authenticated too.
 pub(super) fn seal(
     token: &SecretString,
     now: SystemTime,

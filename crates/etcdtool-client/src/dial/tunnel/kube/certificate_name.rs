@@ -25,8 +25,8 @@ impl Kube {
         }
     }
 
-    /// Chooses among the names that Kubernetes gives to a pod. This sends nothing but the start of a handshake, and each
-    /// connection then verifies the certificate for the chosen name.
+    /// Chooses among the names that Kubernetes gives to a pod. This sends nothing but the start of
+    /// a handshake, and each connection then verifies the certificate for the chosen name.
     async fn find_certificate_name(&self, tls: &Tls) -> Option<usize> {
         let probes = self.pods().into_iter().map(async |pod| {
             let (port, _) = self.forward(&pod.name, pod.port).ready().await.ok()?;
@@ -37,7 +37,8 @@ impl Kube {
             Some(pod.name_among(names))
         });
         let mut probes = FuturesUnordered::from_iter(probes);
-        // If a certificate has none of the names, fall back to the first name, so that the search is not repeated.
+        // If a certificate has none of the names, fall back to the first name, so that the search
+        // is not repeated.
         let mut fallback = None;
         while let Some(shown) = probes.next().await {
             match shown {

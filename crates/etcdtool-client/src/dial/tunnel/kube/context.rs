@@ -13,12 +13,14 @@ pub(super) const KUBECTL: &str = "kubectl";
 /// The kubectl context and API server recorded in the settings.
 #[derive(Clone, Debug, Default)]
 pub struct KubeRecord {
-    /// The name of the config file's context that defines the tunnel; `None` if that context follows kubectl's current one.
+    /// The name of the config file's context that defines the tunnel; `None` if that context
+    /// follows kubectl's current one.
     pub owner: Option<String>,
     pub context: Option<String>,
     /// The recorded API server of kubectl's context, as in [`ApiServer::Known`].
     pub server: Option<String>,
-    /// Whether the user has named the tunnel and not the context, and so may expect kubectl's current context.
+    /// Whether the user has named the tunnel and not the context, and so may expect kubectl's
+    /// current context.
     pub is_implied: bool,
     /// The value of `--confirm-context`.
     pub confirmed: Option<String>,
@@ -27,8 +29,9 @@ pub struct KubeRecord {
 /// The API server of a context of kubectl.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ApiServer {
-    /// A hash of the server's CA, and its address. A loopback address is left out if there is a CA: every k3s has the same one,
-    /// and kind gets a new one at each start. The CA alone is not enough, because all clusters behind a proxy share it.
+    /// A hash of the server's CA, and its address. A loopback address is left out if there is a CA:
+    /// every k3s has the same one, and kind gets a new one at each start. The CA alone is not
+    /// enough, because all clusters behind a proxy share it.
     Known(String),
     NoContext,
     Unknown,

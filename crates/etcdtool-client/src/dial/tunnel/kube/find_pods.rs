@@ -12,7 +12,8 @@ use crate::dial::error::DialError;
 use crate::dial::tunnel::program;
 use crate::dial::via::KubeObject;
 
-/// Maximum number of pods, because each needs its own process. A service with more pods is not etcd's.
+/// Maximum number of pods, because each needs its own process. A service with more pods is not
+/// etcd's.
 const MAX_PODS: usize = 32;
 
 impl Kube {
@@ -37,7 +38,8 @@ impl Kube {
         })
     }
 
-    /// Lists the pods. Includes those that are not ready, because no pod is ready in a cluster without a quorum.
+    /// Lists the pods. Includes those that are not ready, because no pod is ready in a cluster
+    /// without a quorum.
     pub(super) async fn find_pods(
         &self,
         reporter: Option<&Reporter>,

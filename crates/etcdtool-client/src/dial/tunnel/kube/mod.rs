@@ -39,11 +39,12 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(3);
 pub(super) struct Kube {
     object: KubeObject,
     dial_timeout: Duration,
-    /// The context chosen at the start, so that a running command does not follow `kubectl config use-context`
-    /// to another cluster.
+    /// The context chosen at the start, so that a running command does not follow
+    /// `kubectl config use-context` to another cluster.
     choice: OnceLock<Choice>,
     record: KubeRecord,
-    /// The TLS settings for probing. Set only until a pod's certificate has shown which name to expect.
+    /// The TLS settings for probing. Set only until a pod's certificate has shown which name to
+    /// expect.
     unnamed: Mutex<Option<Tls>>,
     state: Mutex<State>,
     /// Held while [`Kube::refresh`] lists the pods.
@@ -80,8 +81,8 @@ impl Kube {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Lists the pods and forwards a port to each. A failed forward is reported later, when its pod is dialled. With `needs_one`,
-    /// this fails if no forward works.
+    /// Lists the pods and forwards a port to each. A failed forward is reported later, when its pod
+    /// is dialled. With `needs_one`, this fails if no forward works.
     pub(super) async fn open(&self, needs_one: bool, reporter: &Reporter) -> Result<(), DialError> {
         if self.choice.get().is_none() {
             let choice = self.record.choose().await;
@@ -96,7 +97,8 @@ impl Kube {
         let (mut starting, mut limit) = (FuturesUnordered::from_iter(forwards), Deadline::never());
         let (mut has_one, mut failure) = (false, None);
         while let Some(Some(ready)) = limit.limit(starting.next()).await {
-            // Once one pod is ready, wait only briefly for the rest, so that a pod on a dead node does not delay the command.
+            // Once one pod is ready, wait only briefly for the rest, so that a pod on a dead node
+            // does not delay the command.
             if ready.is_ok() {
                 limit = limit.or(self.dial_timeout.min(START_TIMEOUT) / 2);
                 has_one = true;
@@ -106,7 +108,8 @@ impl Kube {
         failure.filter(|_| needs_one && !has_one).map_or(Ok(()), Err)
     }
 
-    /// kubectl's context, and the recorded API server. The server is `None` if the context may lead elsewhere.
+    /// kubectl's context, and the recorded API server. The server is `None` if the context may lead
+    /// elsewhere.
     pub(super) fn identity(&self) -> (Option<&str>, Option<&str>) {
         let choice = self.choice.get();
         let server =
@@ -158,8 +161,8 @@ impl Kube {
         self.state().failure.clone().map_or(Ok(()), Err)
     }
 
-    /// Lists the pods again, and returns whether that succeeded. Keeps running if the future is dropped, because with a
-    /// credential plugin kubectl can take longer than any dial.
+    /// Lists the pods again, and returns whether that succeeded. Keeps running if the future is
+    /// dropped, because with a credential plugin kubectl can take longer than any dial.
     async fn refresh(self: &Arc<Self>) -> bool {
         let kube = Arc::clone(self);
         let task = tokio::spawn(async move {
@@ -257,7 +260,8 @@ impl Kube {
         trace.begin(Step::Connect);
         trace.forwarder = Some((log, Instant::now()));
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await;
-        // A failure means that kubectl has just exited. Report it as closed, so that a redial restarts kubectl.
+        // A failure means that kubectl has just exited. Report it as closed, so that a redial
+        // restarts kubectl.
         let stream = stream
             .map_err(|error| DialError::closed(Stage::Connect, format!("{KUBECTL}: {error}")))?;
         let _ = stream.set_nodelay(true);

@@ -20,7 +20,8 @@ pub(super) struct Pod {
     pub(super) certificate_names: Vec<String>,
 }
 
-/// A stable endpoint name and its current pod. The name stays when a differently named pod replaces the old one.
+/// A stable endpoint name and its current pod. The name stays when a differently named pod replaces
+/// the old one.
 #[derive(Debug)]
 pub(super) struct Slot {
     pub(super) name: String,
@@ -55,7 +56,8 @@ pub(super) fn selector(service: &Value) -> Option<String> {
     Some(labels.collect::<Option<Vec<_>>>()?.join(",")).filter(|all| !all.is_empty())
 }
 
-/// Picks the client port from a service's or a pod's ports. `key` is the JSON field with the port number.
+/// Picks the client port from a service's or a pod's ports. `key` is the JSON field with the port
+/// number.
 fn client_port<'a>(ports: &[&'a Value], key: &str) -> Option<&'a Value> {
     let is_usual = |port: &&&Value| port.get(key).and_then(number) == Some(CLIENT_PORT);
     let is_named = |port: &&&Value| text(port, "/name").is_some_and(|name| name.contains("client"));
@@ -80,7 +82,8 @@ pub(super) fn target_port(service: &Value, wanted: Option<u16>) -> Option<Value>
 }
 
 impl Pod {
-    /// Parses a pod; `None` if it has finished or lacks the named port. Without `target`, the port is picked from the pod's own.
+    /// Parses a pod; `None` if it has finished or lacks the named port. Without `target`, the port
+    /// is picked from the pod's own.
     pub(super) fn parse(pod: &Value, target: Option<&Value>, object: &KubeObject) -> Option<Self> {
         if matches!(text(pod, "/status/phase"), Some("Succeeded" | "Failed")) {
             return None;
@@ -123,7 +126,8 @@ impl Pod {
         })
     }
 
-    /// Whether the host name begins with the pod's name, and is not that of a pod in another namespace.
+    /// Whether the host name begins with the pod's name, and is not that of a pod in another
+    /// namespace.
     fn is_named_by(&self, host: &str) -> bool {
         match Vec::from_iter(host.split('.'))[..] {
             [name, ..] if name != self.name => false,
@@ -133,7 +137,8 @@ impl Pod {
         }
     }
 
-    /// The position of the first of [`Pod::certificate_names`] that a certificate with these names covers.
+    /// The position of the first of [`Pod::certificate_names`] that a certificate with these names
+    /// covers.
     pub(super) fn name_among(&self, presented: &[String]) -> Option<usize> {
         self.certificate_names.iter().position(|name| {
             let wildcard = name.split_once('.').map(|(_, domain)| format!("*.{domain}"));
@@ -142,8 +147,8 @@ impl Pod {
     }
 }
 
-/// Updates the slots with a new list of pods. A new pod takes the slot of one that is gone or terminating: a Deployment
-/// starts the new pod while the old one is still listed.
+/// Updates the slots with a new list of pods. A new pod takes the slot of one that is gone or
+/// terminating: a Deployment starts the new pod while the old one is still listed.
 pub(super) fn update(slots: &mut Vec<Slot>, pods: &[Pod]) {
     let is_first_list = slots.is_empty();
     for pod in pods {
@@ -162,8 +167,8 @@ pub(super) fn update(slots: &mut Vec<Slot>, pods: &[Pod]) {
     }
 }
 
-/// The pod and the port of an endpoint. An advertised address leads to the pod that has responded with the member's ID.
-/// Without one, the pod's name or IP address decides.
+/// The pod and the port of an endpoint. An advertised address leads to the pod that has responded
+/// with the member's ID. Without one, the pod's name or IP address decides.
 pub(super) fn route<'a>(
     endpoint: &Endpoint,
     slots: &'a [Slot],

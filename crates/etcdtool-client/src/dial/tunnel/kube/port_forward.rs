@@ -35,7 +35,8 @@ impl Daemon for PortForward {
         })
     }
 
-    /// Checks the log, because kubectl keeps running after losing the API server, and before 1.23 also after losing the pod.
+    /// Checks the log, because kubectl keeps running after losing the API server, and before 1.23
+    /// also after losing the pod.
     fn is_broken(child: &BoundChild) -> bool {
         child.log().lines().iter().any(|line| is_loss(line))
     }
@@ -46,7 +47,8 @@ impl Daemon for PortForward {
     }
 }
 
-/// Whether the line reports a lost API server or pod. Only known messages count, because credential plugins share the stderr.
+/// Whether the line reports a lost API server or pod. Only known messages count, because credential
+/// plugins share the stderr.
 fn is_loss(line: &str) -> bool {
     // Ignore case, because newer versions capitalize these messages.
     let line = line.to_ascii_lowercase();

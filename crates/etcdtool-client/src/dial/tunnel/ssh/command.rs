@@ -12,7 +12,8 @@ pub(super) const SSH: &str = "ssh";
 pub(super) fn through(socket: Option<&Path>) -> Command {
     let mut command = without_prompts();
     match socket {
-        // Disable direct connections, so that this process does not log in by itself if the master has just exited.
+        // Disable direct connections, so that this process does not log in by itself if the master
+        // has just exited.
         Some(socket) => command.args(["-F/dev/null", "-oProxyCommand=false", "-S"]).arg(socket),
         None => command.arg("-oControlMaster=no"),
     };
@@ -31,7 +32,8 @@ pub(super) fn destination(SshHost { user, host, port }: &SshHost) -> Vec<String>
     user.chain(port).chain(["--".to_owned(), host.clone()]).collect()
 }
 
-/// An ssh that can prompt on the terminal. It ignores Ctrl-C, because a command may still need it to release a lock.
+/// An ssh that can prompt on the terminal. It ignores Ctrl-C, because a command may still need it
+/// to release a lock.
 pub(super) fn with_prompts() -> Command {
     let mut command = Command::new("sh");
     command.args(["-c", r#"trap '' INT; exec "$0" "$@""#, SSH]);
@@ -41,7 +43,8 @@ pub(super) fn with_prompts() -> Command {
 pub(super) fn without_prompts() -> Command {
     let mut command = Command::new(SSH);
     command.arg("-oBatchMode=yes");
-    // Also block prompts through the environment, because a jump host's ssh inherits variables but not `BatchMode`.
+    // Also block prompts through the environment, because a jump host's ssh inherits variables but
+    // not `BatchMode`.
     command.env("SSH_ASKPASS", "false").env("SSH_ASKPASS_REQUIRE", "force");
     detach(&mut command);
     command

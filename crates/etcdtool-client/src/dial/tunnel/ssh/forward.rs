@@ -16,7 +16,8 @@ use crate::dial::read_ahead::ReadAhead;
 use crate::dial::stream::Stream;
 use crate::dial::tunnel::program;
 
-/// ssh's debug messages for an opened socket, with and without a master. ssh has no other way to report success.
+/// ssh's debug messages for an opened socket, with and without a master. ssh has no other way to
+/// report success.
 const OPENED: [&str; 2] = ["master session id", "open confirm"];
 
 /// Starts an `ssh -W`, and waits until the host has connected.
@@ -55,7 +56,8 @@ type Stdout = tokio::net::UnixStream;
 #[cfg(not(unix))]
 type Stdout = tokio::process::ChildStdout;
 
-/// Uses a socket with a large buffer. With the 64 KiB of a pipe, ssh and this program would wait for each other.
+/// Uses a socket with a large buffer. With the 64 KiB of a pipe, ssh and this program would wait
+/// for each other.
 #[cfg(unix)]
 fn spawn_with_output(mut command: tokio::process::Command) -> io::Result<(Child, Stdout)> {
     use std::os::fd::OwnedFd;
@@ -75,7 +77,8 @@ fn spawn_with_output(mut command: tokio::process::Command) -> io::Result<(Child,
     Ok((child, stdout))
 }
 
-/// A process's stdout, which kills the process when dropped. Closing the pipes would not end it if the member is frozen.
+/// A process's stdout, which kills the process when dropped. Closing the pipes would not end it if
+/// the member is frozen.
 struct Output {
     stdout: Stdout,
     _guard: Option<Guard>,

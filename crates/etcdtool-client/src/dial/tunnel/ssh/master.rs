@@ -15,7 +15,8 @@ const SOCKET: &str = "socket";
 const PROMPT_TIMEOUT: Duration = Duration::from_secs(600);
 /// A long delay after a refused login, because servers ban addresses with many failed logins.
 const DELAY_AFTER_REFUSAL: Duration = Duration::from_secs(60);
-/// An askpass script that kills a jump host's ssh at its first password prompt. Otherwise ssh would send three empty passwords.
+/// An askpass script that kills a jump host's ssh at its first password prompt. Otherwise ssh would
+/// send three empty passwords.
 const NO_PASSWORD: &str = r#"#!/bin/sh
 case $SSH_ASKPASS_PROMPT:$1 in
     [!:]* | *assphrase* | *PIN* | *yes/no*) ;;
@@ -52,7 +53,8 @@ impl Daemon for Master {
             command.env("SSH_ASKPASS", script);
             (command, START_TIMEOUT)
         };
-        // These options do not reach a jump host: its master keeps running if the user's config sets `ControlPersist`.
+        // These options do not reach a jump host: its master keeps running if the user's config
+        // sets `ControlPersist`.
         command.args(["-N", "-oControlMaster=yes", "-oControlPersist=no"]);
         command.args(["-oClearAllForwardings=yes", "-oLogLevel=INFO"]);
         command.args(&self.options).arg("-S").arg(folder.path().join(SOCKET));
@@ -65,7 +67,8 @@ impl Daemon for Master {
         Some(child.folder()?.path().join(SOCKET)).filter(|socket| socket.exists())
     }
 
-    /// Whether the control socket is gone, for example because a cleaner of temporary files removed it.
+    /// Whether the control socket is gone, for example because a cleaner of temporary files removed
+    /// it.
     fn is_broken(child: &BoundChild) -> bool {
         Self::address(child).is_none()
     }
@@ -92,8 +95,9 @@ fn write_script(path: &Path, text: &str) -> io::Result<()> {
     io::Write::write_all(&mut options.write(true).create_new(true).open(path)?, text.as_bytes())
 }
 
-/// Creates a private folder for the control socket. Uses /tmp if the temporary folder's path is long or contains `%`, `$` or
-/// `~`, because a socket path is limited to 104 bytes and ssh expands those characters.
+/// Creates a private folder for the control socket. Uses /tmp if the temporary folder's path is
+/// long or contains `%`, `$` or `~`, because a socket path is limited to 104 bytes and ssh expands
+/// those characters.
 fn socket_folder() -> io::Result<tempfile::TempDir> {
     let is_plain = |path: &str| path.len() < 56 && !path.contains(['%', '$', '~']);
     let parent = Some(std::env::temp_dir()).filter(|path| path.to_str().is_some_and(is_plain));

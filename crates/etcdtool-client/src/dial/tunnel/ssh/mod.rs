@@ -1,4 +1,5 @@
-//! Sockets through OpenSSH. One master process logs in, and each socket is an `ssh -W` that shares its connection.
+//! Sockets through OpenSSH. One master process logs in, and each socket is an `ssh -W` that shares
+//! its connection.
 
 mod command;
 mod forward;
@@ -26,12 +27,15 @@ use crate::dial::via::SshHost;
 /// Prints ssh's configuration. Without `-N`, this fails if `ForkAfterAuthentication` is set.
 const PRINT_CONFIG: [&str; 2] = ["-G", "-N"];
 const CHECK: [&str; 2] = ["-O", "check"];
-/// The default dial timeout is for a member nearby. An SSH host can be distant, and starts a process before it responds.
+/// The default dial timeout is for a member nearby. An SSH host can be distant, and starts a
+/// process before it responds.
 const MIN_CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
-/// ssh's keepalive interval. Three unanswered probes close the connection, so a dead one is noticed after about 8 seconds.
+/// ssh's keepalive interval. Three unanswered probes close the connection, so a dead one is noticed
+/// after about 8 seconds.
 const ALIVE_INTERVAL: Duration = Duration::from_secs(2);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
-/// The address for probing the SSH connection. Nothing listens there, so the host refuses it at once.
+/// The address for probing the SSH connection. Nothing listens there, so the host refuses it at
+/// once.
 const PROBE_ADDRESS: &str = "127.0.0.1:1";
 const UNREACHED: &str = "the SSH host cannot connect to this address: check the address, that etcd runs there, and AllowTcpForwarding of sshd";
 
@@ -40,7 +44,8 @@ pub(super) struct Ssh {
     host: SshHost,
     dial_timeout: Duration,
     keepalive_time: Option<Duration>,
-    /// The master process, set up from the user's configuration. `None` if the system cannot share connections.
+    /// The master process, set up from the user's configuration. `None` if the system cannot share
+    /// connections.
     master: OnceLock<Result<Option<Supervisor<Master>>, DialError>>,
     /// Whether the user's own master runs, and is used instead.
     is_shared: Arc<AtomicBool>,
@@ -87,7 +92,8 @@ impl Ssh {
         Ok(master.filter(|_| !self.is_shared.load(Ordering::Relaxed)))
     }
 
-    /// Stops using the user's master if it has ended. Otherwise each socket would log in, without a delay after a refusal.
+    /// Stops using the user's master if it has ended. Otherwise each socket would log in, without a
+    /// delay after a refusal.
     async fn check_shared(&self) {
         if self.is_shared.load(Ordering::Relaxed) {
             let checked = Deadline::after(RETRY_DELAY).limit(ask(&self.host, &CHECK)).await;
@@ -97,7 +103,8 @@ impl Ssh {
         }
     }
 
-    /// Reads the user's ssh configuration, and prepares the master. A connect timeout is added only if none is configured.
+    /// Reads the user's ssh configuration, and prepares the master. A connect timeout is added only
+    /// if none is configured.
     async fn configure(&self, can_prompt: bool) -> Result<Option<Supervisor<Master>>, DialError> {
         let config = ask(&self.host, &PRINT_CONFIG).await?;
         let config: HashMap<_, _> =
@@ -108,13 +115,15 @@ impl Ssh {
         if cfg!(windows) {
             return Ok(None);
         }
-        // Do not use the user's master with `StdinNull`, because a socket through it could not send anything.
+        // Do not use the user's master with `StdinNull`, because a socket through it could not send
+        // anything.
         let is_shared =
             is_set("controlpath") && !is_set("stdinnull") && ask(&self.host, &CHECK).await.is_ok();
         self.is_shared.store(is_shared, Ordering::Relaxed);
         let seconds = |time: Duration| time.as_millis().div_ceil(1000).min(3600);
         let mut options = Vec::new();
-        // Keep the user's own timeout. Add none for a jump host or proxy command, because their prompts would count against it.
+        // Keep the user's own timeout. Add none for a jump host or proxy command, because their
+        // prompts would count against it.
         if !["connecttimeout", "proxyjump", "proxycommand"].into_iter().any(is_set) {
             let timeout = self.dial_timeout.max(MIN_CONNECT_TIMEOUT);
             options.push(format!("-oConnectTimeout={}", seconds(timeout)));
@@ -184,14 +193,16 @@ impl Ssh {
             self.is_shared.store(false, Ordering::Relaxed);
             return Err(program::failure(SSH, [no_response_within(PROBE_TIMEOUT)]));
         }
-        // Check that the master is still the same, because the probe also returns when the master exits.
+        // Check that the master is still the same, because the probe also returns when the master
+        // exits.
         let now = limit.limit(self.ready()).await.ok_or_else(late)??;
         let is_same = now.map(|(socket, _)| socket) == master.map(|(socket, _)| socket);
         is_same.then_some(()).ok_or_else(|| program::failure(SSH, ["it has lost its connection"]))
     }
 
-    /// Probes the user's master in the background, and stops using it if it is silent, as after a network change. Only a slow
-    /// dial starts the probe, so a silent master is noticed only after a request or a keepalive ping has timed out.
+    /// Probes the user's master in the background, and stops using it if it is silent, as after a
+    /// network change. Only a slow dial starts the probe, so a silent master is noticed only after
+    /// a request or a keepalive ping has timed out.
     fn test_shared(&self) {
         if self.is_shared.load(Ordering::Relaxed) {
             let (probe, is_shared) =

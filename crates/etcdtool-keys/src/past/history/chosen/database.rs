@@ -9,7 +9,8 @@ use etcdtool_client::base::error::{Error, Kind, Result};
 use super::ChosenHistory;
 
 impl ChosenHistory {
-    /// Returns a database with the revisions `first` to `last` and the state just before them. It may also have later revisions.
+    /// Returns a database with the revisions `first` to `last` and the state just before them. It
+    /// may also have later revisions.
     pub(crate) fn database(&self, first: i64, last: i64, storage: &Storage) -> Result<Snapshot> {
         let target = Target { revision: Some(last), since: Some(first - 1), ..Target::default() };
         let ends =
@@ -17,7 +18,8 @@ impl ChosenHistory {
         if let Some(Ok(Some(route))) = ends.map(|target| self.backups.changes.route(target)) {
             return route.open(u64::MAX, Damage::Report, storage);
         }
-        // Try only the first snapshot that reaches `last`, because later ones are compacted at least as far.
+        // Try only the first snapshot that reaches `last`, because later ones are compacted at
+        // least as far.
         let mut later = self.own_times().filter(|it| it.revision >= last);
         if let Some(address) = later.find_map(|it| it.snapshot.as_ref()) {
             let snapshot = Snapshot::new(address, storage);

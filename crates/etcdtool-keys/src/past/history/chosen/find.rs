@@ -36,7 +36,8 @@ impl ChosenHistory {
     }
 }
 
-/// Asks the live cluster for its ID and position. A cluster without a majority counts as unreachable.
+/// Asks the live cluster for its ID and position. A cluster without a majority counts as
+/// unreachable.
 async fn ask(access: &Access<'_>) -> Result<Connected> {
     let current = Some(access.current_cluster().await?);
     match Position::ask(&access.connector.endless_connection()).await {

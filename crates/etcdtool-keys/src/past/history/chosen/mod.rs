@@ -1,5 +1,6 @@
-//! Chooses which history in a backup location `history` and `kube log` show. A restored cluster reuses revision numbers, so these
-//! commands show one history at a time and print the flags that select the others.
+//! Chooses which history in a backup location `history` and `kube log` show. A restored cluster
+//! reuses revision numbers, so these commands show one history at a time and print the flags that
+//! select the others.
 
 mod database;
 mod find;
@@ -36,11 +37,13 @@ pub struct ChosenHistory {
     /// The last revision before the start.
     pub after: i64,
     at: Option<i64>,
-    /// Why the live cluster's changes are left out. `None` if they are included, or if `--last-file` excluded them.
+    /// Why the live cluster's changes are left out. `None` if they are included, or if
+    /// `--last-file` excluded them.
     why_alone: Option<String>,
 }
 
-/// What the live cluster reported. Empty with `--last-file`, because the cluster is not contacted then.
+/// What the live cluster reported. Empty with `--last-file`, because the cluster is not contacted
+/// then.
 #[derive(Default)]
 struct Connected {
     current: Option<CurrentCluster>,
@@ -63,7 +66,8 @@ struct End {
     last_file: Option<ChangeFile>,
 }
 
-/// Chooses the cluster whose backups are shown. Also returns whether to warn about other clusters' backups.
+/// Chooses the cluster whose backups are shown. Also returns whether to warn about other clusters'
+/// backups.
 fn choose_cluster(
     all: &AllBackups,
     start: Start,
@@ -82,7 +86,8 @@ fn choose_cluster(
     Ok((own, !is_obvious))
 }
 
-/// Finds the end of the history that contains the Unix time `at`; `route` leads to that time. `None` for the current history.
+/// Finds the end of the history that contains the Unix time `at`; `route` leads to that time.
+/// `None` for the current history.
 fn end_after(
     at: i64,
     own: &OwnBackups,
@@ -104,7 +109,8 @@ fn end_after(
 }
 
 impl ChosenHistory {
-    /// Chooses among one cluster's histories. `file` is the change file ID from `--last-file`, if given.
+    /// Chooses among one cluster's histories. `file` is the change file ID from `--last-file`, if
+    /// given.
     fn choose(
         mut own: OwnBackups,
         file: Option<u64>,
@@ -186,14 +192,15 @@ impl ChosenHistory {
         })
     }
 
-    /// The last snapshot before the start. It supplies the previous values, so earlier backups need not be read.
+    /// The last snapshot before the start. It supplies the previous values, so earlier backups need
+    /// not be read.
     pub fn base(&self) -> Option<&KnownTime> {
         let mut snapshots = self.own_times().filter(|it| it.snapshot.is_some());
         snapshots.rfind(|it| it.revision <= self.after && it.name.is_until(self.at))
     }
 
-    /// Whether the change files cover everything from the start up to both the newest snapshot and `revision`. If so, snapshots
-    /// add no further changes.
+    /// Whether the change files cover everything from the start up to both the newest snapshot and
+    /// `revision`. If so, snapshots add no further changes.
     pub fn is_complete(&self, revision: i64) -> bool {
         let newest = self.own_times().next_back().map_or(0, |it| it.revision);
         (self.at.is_none() || self.route.is_some())

@@ -1,4 +1,5 @@
-//! The choice among snapshots. `tests/cli/maintenance/backup/follow/` has the cases with files of changes.
+//! The choice among snapshots. `tests/cli/maintenance/backup/follow/` has the cases with files of
+//! changes.
 
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{Backup, Catalog, Files, Location};

@@ -60,6 +60,7 @@ test-windows: tools ## Run the program for Windows with Wine on a cluster
 
 lint: build-tools ## Check format, lints, documentation and dependencies
 	cargo fmt --check
+	scripts/check-comments
 	cargo clippy --quiet --all-targets -- -D warnings
 	RUSTDOCFLAGS="-D warnings" cargo doc --quiet --workspace --no-deps
 	scripts/deny

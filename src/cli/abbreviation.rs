@@ -35,7 +35,9 @@ impl Abbreviation {
     /// Detects an abbreviated modifying command. Returns `None` with `--yes` or `--dry-run`, which
     /// show that a change is intended.
     pub(super) fn find(root: &Grammar, line: &ArgMatches, words: &[OsString]) -> Option<Self> {
-        let (mut command, mut matches, mut path) = (root, line, Vec::new());
+        let mut command = root;
+        let mut matches = line;
+        let mut path = Vec::new();
         while let Some((name, below)) = matches.subcommand() {
             (command, matches) = (command.find_subcommand(name)?, below);
             path.push(command);

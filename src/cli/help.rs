@@ -174,7 +174,8 @@ fn short_help(command: &Command, path: &str, lists: &str) -> StyledStr {
     let all = examples(command);
     let lines = all.lines().skip(1);
     let lines = lines.take_while(|line| line.is_empty() || line.starts_with("  "));
-    let (mut chosen, mut example) = (String::new(), String::new());
+    let mut chosen = String::new();
+    let mut example = String::new();
     for line in lines {
         example += &format!("{line}\n");
         let is_in_document = example.contains("<<'END'") && line != "  END";
@@ -223,7 +224,8 @@ fn overview(mode: Mode, is_long: bool) -> StyledStr {
     // Add a dummy subcommand, because clap otherwise omits `<COMMAND>` from the usage line.
     let mut root = root(mode).subcommand(Command::new("command"));
     root.build();
-    let (program, styles) = (mode.program(), root.get_styles());
+    let program = mode.program();
+    let styles = root.get_styles();
     let mut text = groups(mode, styles);
     if mode.is_native() {
         let heading = styles.get_header();
@@ -292,7 +294,8 @@ fn help_flag() -> Arg {
 /// Lists arguments and options under their headings. Unlike in clap's layout, most take only one
 /// line.
 fn arguments(listed: impl IntoIterator<Item = Arg>, styles: &Styles) -> String {
-    let (heading, literal) = (styles.get_header(), styles.get_literal());
+    let heading = styles.get_header();
+    let literal = styles.get_literal();
     let mut sections: Vec<(String, String)> = Vec::new();
     for argument in listed.into_iter().filter(|it| !it.is_hide_set()) {
         let short = argument.get_short().map(|short| format!("-{short},"));

@@ -14,7 +14,8 @@ pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Ve
     let Some((program, rest)) = line.split_first() else {
         return Vec::new();
     };
-    let (mut sorted, mut rest) = (vec![program.clone()], rest.to_vec());
+    let mut sorted = vec![program.clone()];
+    let mut rest = rest.to_vec();
     let mut path = vec![root];
     while let Some(parent) = path.last().filter(|command| command.has_subcommands())
         && let Some(index) = if mode.is_drop_in() {

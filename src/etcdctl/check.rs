@@ -17,7 +17,8 @@ use crate::settings::context::Context;
 
 pub async fn perf(args: &PerfArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<CheckPerfOutput>()?;
-    let (plan, keys) = (args.plan(), args.keys());
+    let plan = args.plan();
+    let keys = args.keys();
     check_unused(&keys, &args.prefix, cx).await?;
     let mut load = Load::connect(cx.connector(), plan.clients).await?.without_limit();
     let ended = args.load.run(&mut load, plan, &keys, async {}, cx).await?;
@@ -33,7 +34,8 @@ pub async fn perf(args: &PerfArgs, cx: &Context, printer: &mut Printer) -> Resul
 
 pub async fn datascale(args: &DatascaleArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<CheckDatascaleOutput<'_>>()?;
-    let (plan, keys) = (args.plan(), args.keys());
+    let plan = args.plan();
+    let keys = args.keys();
     check_unused(&keys, &args.prefix, cx).await?;
     let endpoint = cx.settings().connection.endpoints.first();
     let endpoint = endpoint.ok_or_else(|| Failure::usage("there is no endpoint"))?;
@@ -41,7 +43,9 @@ pub async fn datascale(args: &DatascaleArgs, cx: &Context, printer: &mut Printer
     let member = cx.connector().endless_connection_to(endpoint.clone());
     let before = memory(&member).await;
     let before = before.map_err(|error| unread(error, "before", printer))?;
-    let (count, bytes, clients) = (args.keys_written(), KEY_SIZE + VALUE_SIZE, plan.clients);
+    let count = args.keys_written();
+    let bytes = KEY_SIZE + VALUE_SIZE;
+    let clients = plan.clients;
     printer.raw(format!("Start data scale check for work load [{count} key-value pairs, {bytes} bytes per key-value, {clients} concurrent clients].\n").as_bytes())?;
     let after = Box::pin(memory(&member));
     let ended = Box::pin(args.load.run(&mut load, plan, &keys, after, cx));

@@ -39,7 +39,8 @@ pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) ->
     if printer.format() == Format::Etcdctl(WriteOut::Simple) {
         for endpoint in &health.endpoints {
             if let Some(problem) = &endpoint.problem {
-                let (name, reason) = (&endpoint.endpoint, problem.etcdctl_text());
+                let name = &endpoint.endpoint;
+                let reason = problem.etcdctl_text();
                 cx.reporter()
                     .line(&format!("{name} is unhealthy: failed to commit proposal: {reason}"));
             }
@@ -97,7 +98,8 @@ pub async fn defrag(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> R
             outcome = Err(failure);
             break;
         }
-        let (took, reason) = (go_duration(took), failure.message());
+        let took = go_duration(took);
+        let reason = failure.message();
         cx.reporter().line(&format!(
             "Failed to defragment etcd member[{endpoint}]. took {took}. ({reason})"
         ));

@@ -37,7 +37,8 @@ pub(super) fn check_bounds(args: &GetArgs) -> Result<()> {
         ("getMinModRev", args.min_mod_rev, "getMaxModRev", args.max_mod_rev),
     ];
     for (lower, min, upper, max) in bounds {
-        let (min, max) = (min.unwrap_or(0), max.unwrap_or(0));
+        let min = min.unwrap_or(0);
+        let max = max.unwrap_or(0);
         if max > 0 && min > max {
             let message = format!("{lower}(={min}) > {upper}(={max})");
             return Err(Failure::new(message).with_code(exit::etcdctl::BAD_FEATURE));
@@ -78,7 +79,8 @@ pub(super) async fn wait_before_range(args: &DelArgs, cx: &Context) {
     let Some(end) = args.keys.range_end.as_ref().filter(|_| !args.range) else {
         return;
     };
-    let (key, end) = (quote(&bytes_of(&args.keys.key)), quote(&bytes_of(end)));
+    let key = quote(&bytes_of(&args.keys.key));
+    let end = quote(&bytes_of(end));
     cx.reporter().line(&format!(
         "Warning: Keys between {key} and {end} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide `--range` flag to avoid the delay."
     ));

@@ -20,13 +20,15 @@ const PERIOD: Duration = Duration::from_secs(30);
 
 pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> Result {
     let mut show = printer.stream::<MirrorOutput>()?;
-    let (flags, environment) = (&args.destination_options, cx.environment());
+    let flags = &args.destination_options;
+    let environment = cx.environment();
     let settings = cx.settings().destination(&args.destination, flags, environment)?;
     let destination = connect(settings, cx).await?;
     let ignores_prefix = args.rev > 1;
     let options = args.options(ignores_prefix, RetryPolicy::Etcdctl)?;
     destination.confirm("mirroring").await?;
-    let (source, stats) = (cx.endless_connection(), SharedStats::default());
+    let source = cx.endless_connection();
+    let stats = SharedStats::default();
     let mirror = MakeMirror {
         source: &source,
         destination: &destination,

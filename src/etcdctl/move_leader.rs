@@ -27,7 +27,8 @@ async fn move_to(target: u64, cx: &Context) -> Result<MoveLeaderOutput> {
         let member = status.header.map_or(0, |header| header.member_id);
         if member == status.leader {
             let response = move_leader(&connection, target).await?;
-            let (from, to) = (unnamed(member), unnamed(target));
+            let from = unnamed(member);
+            let to = unnamed(target);
             return Ok(MoveLeaderOutput::new(from, to, Some(response)));
         }
     }

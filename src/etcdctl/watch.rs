@@ -59,7 +59,8 @@ fn report(end: &End, watches: &mut Watches<'_>, cx: &Context) -> Result<()> {
         }
         End::Command(FailedCommand { command, status }) => {
             let words = command.iter().map(|word| quote(&bytes_of(word)));
-            let (command, status) = (Vec::from_iter(words).join(" "), ended::status(*status));
+            let command = Vec::from_iter(words).join(" ");
+            let status = ended::status(*status);
             cx.reporter().line(&format!("command [{command}] error ({status})"));
         }
     }
@@ -183,7 +184,8 @@ fn parse(mut words: Vec<OsString>) -> Result<OneWatchArgs> {
 /// So if that word occurs again in the command, the words before it also count as range arguments.
 /// With more than two, the first one is the key.
 fn range(args: &OneWatchArgs, is_line: bool, cx: &Context) -> Result<KeyRange> {
-    let (variables, command) = (range::variables(cx), &args.command);
+    let variables = range::variables(cx);
+    let command = &args.command;
     let may_be_both = is_line && !command.is_empty();
     if args.key.is_some() && !variables.is_empty() && !may_be_both {
         let message = "bad number of arguments (found conflicting environment key)";

@@ -16,7 +16,8 @@ use crate::output::Printer;
 
 pub(super) fn run(data_dir: &Path, printer: &mut Printer, log: &Log<'_>) -> Result<Outcome> {
     let failed = |error: Error| {
-        let (directory, reason) = (data_dir.display(), error.etcdctl_text());
+        let directory = data_dir.display();
+        let reason = error.etcdctl_text();
         let message = format!("Failed to defragment etcd data[{directory}] ({reason})");
         error.etcdctl_message(message)
     };
@@ -24,7 +25,8 @@ pub(super) fn run(data_dir: &Path, printer: &mut Printer, log: &Log<'_>) -> Resu
     check_exists(&file).map_err(failed)?;
     let size = || file.metadata().map_or(0, |file| file.len().cast_signed());
     let path = ("path", json!(file));
-    let (start, before) = (Instant::now(), size());
+    let start = Instant::now();
+    let before = size();
     let [bytes, readable] = size_fields(before);
     log.info("defragmenting", &[path.clone(), bytes, readable]);
     let outcome = block_on(data_dir::run(data_dir, printer)).map_err(failed)?;

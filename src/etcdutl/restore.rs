@@ -95,7 +95,9 @@ impl RestoreArgs {
             ("snap-dir", json!(member_dir.join("snap"))),
         ];
         log.info("restoring snapshot", &directories);
-        let (args, members, source) = (self.clone(), cluster.clone(), file.clone());
+        let args = self.clone();
+        let members = cluster.clone();
+        let source = file.clone();
         block_on(cancellable(move |is_cancelled| {
             File::open(&source).map_err(|error| unreadable(&source, &error))?;
             let opened = open::open(
@@ -218,7 +220,8 @@ fn refusal(error: RestoreError, data_dir: &Path, snapshot: &[u8]) -> Error {
                 let numbers = checksum.iter().map(u8::to_string);
                 numbers.collect::<Vec<_>>().join(" ")
             };
-            let (expected, found) = (numbers(expected), numbers(digest(&SHA256, content).as_ref()));
+            let expected = numbers(expected);
+            let found = numbers(digest(&SHA256, content).as_ref());
             format!("expected sha256 [{expected}], got [{found}]")
         }
         _ => return explain(error, data_dir),

@@ -74,9 +74,11 @@ fn document(text: &str) -> Option<impl Iterator<Item = &str>> {
 /// for JSON that is nested too deeply.
 pub fn indented(text: &str) -> Option<String> {
     let mut out = String::new();
-    let (mut depth, mut previous) = (0_usize, "");
+    let mut depth = 0_usize;
+    let mut previous = "";
     for token in document(text)? {
-        let (has_opened, closes) = (matches!(previous, "{" | "["), matches!(token, "}" | "]"));
+        let has_opened = matches!(previous, "{" | "[");
+        let closes = matches!(token, "}" | "]");
         depth = (depth + usize::from(has_opened)).checked_sub(usize::from(closes))?;
         if depth > MAX_DEPTH {
             return None;

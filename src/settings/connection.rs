@@ -127,7 +127,8 @@ fn token_cache(values: &Values, environment: &Environment) -> Result<Option<Toke
 fn tls(values: &Values) -> Result<TlsSettings> {
     let [cert, key] = ["cert", "key"].map(|name| values.text(name));
     if cert.is_some() != key.is_some() {
-        let (key, cert) = (key.unwrap_or_default(), cert.unwrap_or_default());
+        let key = key.unwrap_or_default();
+        let cert = cert.unwrap_or_default();
         return Err(Error::usage("--cert and --key must be used together: one of them is missing")
             .etcdctl_message(format!(
                 "KeyFile and CertFile must both be present[key: {key}, cert: {cert}]"

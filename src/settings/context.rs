@@ -291,7 +291,8 @@ impl Context {
     /// A connection that does not log in, because logging in needs a leader and a password.
     fn anonymous_connection(&self, deadline: Deadline) -> Connection {
         let settings = ConnectionSettings { identity: None, ..self.settings.connection.clone() };
-        let (endpoints, reporter) = (settings.endpoints.clone(), self.reporter.clone());
+        let endpoints = settings.endpoints.clone();
+        let reporter = self.reporter.clone();
         Connection::new(endpoints, Arc::new(settings), deadline, reporter)
     }
 
@@ -408,7 +409,8 @@ impl Context {
             self.reporter.warn(&format!("accepted by --yes: {question}"));
             return true;
         }
-        let (reporter, prompt) = (self.reporter.clone(), format!("{question} [y/N] "));
+        let reporter = self.reporter.clone();
+        let prompt = format!("{question} [y/N] ");
         let (sender, answer) = std::sync::mpsc::channel();
         // Reading cannot be cancelled: the thread ends with the process.
         let ask = move || prompt::line_from_terminal(|| reporter.prompt(&prompt));

@@ -141,7 +141,8 @@ impl Contexts {
         confirmed: Option<&String>,
         via: Option<&Via>,
     ) -> Option<Arc<ProtectedContexts>> {
-        let (mut all, mut on_hosts) = (Vec::new(), Vec::new());
+        let mut all = Vec::new();
+        let mut on_hosts = Vec::new();
         for (name, endpoints, own) in &self.protected {
             let mut endpoints = endpoints.clone();
             match (own, via) {

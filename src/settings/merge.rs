@@ -205,7 +205,8 @@ fn invalid(
     wrong: WrongValue,
     mode: Mode,
 ) -> Error {
-    let (name, value) = (setting.name, setting.redacted(value));
+    let name = setting.name;
+    let value = setting.redacted(value);
     let WrongValue { reason, etcdctl } = wrong;
     if mode.is_drop_in() && name == "write-out" {
         return Error::usage("unsupported output format").etcdctl_code(exit::etcdctl::BAD_FEATURE);

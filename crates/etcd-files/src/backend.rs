@@ -284,7 +284,8 @@ impl Alarm {
 
 impl User {
     fn decode(_: &[u8], value: &[u8]) -> Option<Self> {
-        let (mut user, mut options) = (Self::default(), &[][..]);
+        let mut user = Self::default();
+        let mut options = &[][..];
         protobuf::fields(value, |number, value| match (number, value) {
             (1, Value::Bytes(name)) => user.name = text(name),
             (2, Value::Bytes(hash)) if !hash.is_empty() => {
@@ -307,7 +308,8 @@ impl User {
 
 impl Role {
     fn decode(_: &[u8], value: &[u8]) -> Option<Self> {
-        let (mut name, mut permissions) = (String::new(), Vec::new());
+        let mut name = String::new();
+        let mut permissions = Vec::new();
         protobuf::fields(value, |number, value| match (number, value) {
             (1, Value::Bytes(bytes)) => name = text(bytes),
             (2, Value::Bytes(bytes)) => permissions.push(Permission::decode(bytes)),

@@ -26,7 +26,8 @@ impl NewCluster {
         members: impl IntoIterator<Item = (String, Vec<String>)>,
         token: &str,
     ) -> Option<Self> {
-        let (mut names, mut known_urls) = (BTreeSet::new(), BTreeSet::new());
+        let mut names = BTreeSet::new();
+        let mut known_urls = BTreeSet::new();
         let mut new = Vec::new();
         for (name, mut peer_urls) in members {
             peer_urls.sort();
@@ -133,7 +134,8 @@ pub(crate) fn hex_id(member: &Member) -> String {
 
 /// The member as etcd writes it, with the fields in the same order.
 pub(crate) fn member_json(member: &Member) -> String {
-    let (id, urls) = (member.id, json!(member.peer_urls));
+    let id = member.id;
+    let urls = json!(member.peer_urls);
     format!(r#"{{"id":{id},"peerURLs":{urls},"name":{}}}"#, json!(member.name))
 }
 

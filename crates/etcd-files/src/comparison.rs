@@ -86,7 +86,8 @@ fn first_difference<'a>(
     [mut ours, mut theirs]: [impl Iterator<Item = Result<Record<'a>, Damage>>; 2],
     [our_compaction, their_compaction]: [i64; 2],
 ) -> Result<Option<i64>, Damage> {
-    let (mut our, mut their) = (ours.next().transpose()?, theirs.next().transpose()?);
+    let mut our = ours.next().transpose()?;
+    let mut their = theirs.next().transpose()?;
     loop {
         let (order, revision) = match (our, their) {
             (None, None) => return Ok(None),

@@ -85,7 +85,8 @@ impl Seek for Cancellable<'_> {
 #[cfg(unix)]
 fn copy_owner(from: &File, to: &File) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt, fchown};
-    let (from, created) = (from.metadata()?, to.metadata()?);
+    let from = from.metadata()?;
+    let created = to.metadata()?;
     if (from.uid(), from.gid()) != (created.uid(), created.gid()) {
         fchown(to, Some(from.uid()), Some(from.gid()))?;
     }

@@ -112,7 +112,8 @@ impl Extension {
         let entries = MappedFile::of_temporary(entries)?;
         let mut leases = base.entries_of("lease")?;
         for id in self.leases.into_values().chain(self.kept_leases) {
-            let (key, ttl) = (id.to_be_bytes().to_vec(), ttls.get(&id).copied());
+            let key = id.to_be_bytes().to_vec();
+            let ttl = ttls.get(&id).copied();
             if ttl.is_some() || !leases.contains_key(&key) {
                 let lease = Message::default().number(1, id.cast_unsigned());
                 leases.insert(key, lease.number(2, ttl.unwrap_or(default_ttl).cast_unsigned()).0);
@@ -128,7 +129,8 @@ impl Backend<'_> {
     /// Writes a copy to a temporary file, compacted at the last revision and defragmented.
     pub fn compacted(&self) -> Result<MappedFile, Error> {
         let main = self.revision()?;
-        let (latest, mut meta) = (self.latest_at(main)?, self.entries_of("meta")?);
+        let latest = self.latest_at(main)?;
+        let mut meta = self.entries_of("meta")?;
         for key in COMPACTION_KEYS {
             meta.insert(key.into(), Revision { main, sub: 0 }.encode());
         }

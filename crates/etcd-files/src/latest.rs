@@ -123,7 +123,8 @@ impl Finder {
             // Iterate in reverse, so that the first record seen for a key is its latest.
             for entry in lists.rev().flat_map(|list| list.iter().rev()) {
                 let record = u128::from_ne_bytes(*entry) as u64;
-                let (index, is_deleted) = (record >> 1, record & 1 == 1);
+                let index = record >> 1;
+                let is_deleted = record & 1 == 1;
                 if seen.insert(hash(entry))
                     && !is_deleted
                     && let Some(word) = bits.get_mut((index / 64) as usize)

@@ -31,7 +31,8 @@ impl<'a> Leaf<'a> {
         let damage = |problem| Damage::of_page(page, problem);
         let elements = elements(bytes, count).ok_or_else(|| damage("the page is cut off"))?;
         let mut is_contiguous = true;
-        let (mut start, mut end) = (0, 0);
+        let mut start = 0;
+        let mut end = 0;
         for (index, element) in elements.iter().enumerate() {
             let (flags, [key, value, next]) = positions(index, element);
             if flags != kind as usize {

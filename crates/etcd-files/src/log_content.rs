@@ -263,7 +263,8 @@ fn read_records(
     access: Access,
     mut visit: impl FnMut(LogRecord<'_>) -> Result<(), Damage>,
 ) -> Result<Option<FileError>, FileError> {
-    let (mut checksum, mut early_end) = (0, None);
+    let mut checksum = 0;
+    let mut early_end = None;
     for (file_number, path) in (1..).zip(files) {
         let mut read = || -> Result<u32, Error> {
             let mut copy = Vec::new();
@@ -316,12 +317,16 @@ fn index_in_name(path: &Path) -> Option<u64> {
 }
 
 fn snapshot(message: &[u8]) -> Option<RaftSnapshot> {
-    let (index, term) = (number(message, 1), number(message, 2));
+    let index = number(message, 1);
+    let term = number(message, 2);
     (index > 0).then_some(RaftSnapshot { index, term })
 }
 
 fn entry(message: &[u8]) -> LogEntry<'_> {
-    let (mut is_request, mut term, mut index, mut data) = (true, 0, 0, &[][..]);
+    let mut is_request = true;
+    let mut term = 0;
+    let mut index = 0;
+    let mut data = &[][..];
     protobuf::fields(message, |field, value| match (field, value) {
         (1, Value::Number(kind)) => is_request = kind == 0,
         (2, Value::Number(number)) => term = number,

@@ -30,7 +30,8 @@ impl Member {
     /// if the files lack some changes.
     pub fn list_in_log(data_dir: &Path, wal_dir: &Path, end: u64) -> Option<Vec<Self>> {
         let log = LogContent::read_intact(wal_dir, None).ok()?;
-        let (mut members, mut start) = (Members::default(), 0);
+        let mut members = Members::default();
+        let mut start = 0;
         if let Some((snapshot, store)) = newest_store(&data_dir.join("member/snap"), &log) {
             members.load(&serde_json::from_slice(&store).ok()?)?;
             start = snapshot.index;
@@ -121,7 +122,8 @@ impl Members {
         }
         let request = bytes(request, SET_ATTRIBUTES);
         let member = self.started(number(request, 1))?;
-        let (attributes, mut urls) = (bytes(request, 2), Vec::new());
+        let attributes = bytes(request, 2);
+        let mut urls = Vec::new();
         protobuf::fields(attributes, |field, value| {
             if let (2, Value::Bytes(url)) = (field, value) {
                 urls.push(String::from_utf8_lossy(url));

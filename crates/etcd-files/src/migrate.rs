@@ -25,7 +25,8 @@ impl StorageVersion {
     /// Reads for example `3.6` or `3.6.0`.
     pub fn parse(text: &str) -> Option<Self> {
         let mut numbers = text.split('.').map(|number| number.parse().ok());
-        let (major, minor) = (numbers.next()??, numbers.next()??);
+        let major = numbers.next()??;
+        let minor = numbers.next()??;
         let is_valid = numbers.all(|number| number.is_some());
         is_valid.then_some(Self { major, minor })
     }
@@ -124,7 +125,8 @@ const VERSION_TEST: u64 = 9900;
 
 /// The version that a request needs.
 fn version_of_request(request: &[u8]) -> Option<StorageVersion> {
-    let (mut test, mut version) = (None, None);
+    let mut test = None;
+    let mut version = None;
     protobuf::fields(request, |field, value| {
         if let (VERSION_TEST, Value::Bytes(bytes)) = (field, value) {
             test = Some(bytes);

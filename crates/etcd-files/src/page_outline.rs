@@ -127,10 +127,12 @@ impl Outline {
     /// loop, so no element is read twice.
     fn of_branch(page: &Page<'_>, budget: &mut Budget) -> Result<Self, Damage> {
         page.last_child()?;
-        let (mut children, mut keys) = (Vec::new(), Vec::<Prefix>::new());
+        let mut children = Vec::new();
+        let mut keys = Vec::<Prefix>::new();
         for child in (0..).map_while(|index| page.child(index)) {
             let (key, child) = child?;
-            let (key, mut order) = (Prefix::of(key), Order::default());
+            let key = Prefix::of(key);
+            let mut order = Order::default();
             if !keys.last().into_iter().chain([&key]).all(|key| key.follows(&mut order)) {
                 return Err(Damage::of_page(page.id, OUT_OF_ORDER));
             }
@@ -158,7 +160,8 @@ fn spend_on(leaf: &Leaf<'_>, budget: &mut Budget) -> bool {
 
 /// Checks the order of the keys, and returns the first and the last one.
 fn key_range(leaf: &Leaf<'_>) -> Result<Option<[Prefix; 2]>, Damage> {
-    let (mut order, mut range) = (Order::default(), None);
+    let mut order = Order::default();
+    let mut range = None;
     for (key, _) in leaf.entries() {
         if !order.accepts(key) {
             return Err(Damage::of_page(leaf.page(), OUT_OF_ORDER));

@@ -70,12 +70,15 @@ impl Replay {
         };
         restore.run(snapshot, &AtomicBool::new(false))?;
         let mut new_log = NewLog::create(&cluster, &data_dir.join("member/wal").join(LOG_NAME))?;
-        let (start_index, mut end, mut written) = (new_log.last.index, None, Ok(()));
+        let start_index = new_log.last.index;
+        let mut end = None;
+        let mut written = Ok(());
         let read = log.entries_after(Backend::parse(snapshot)?.applied_index()?, |entry| {
             if entry.index > until || written.is_err() {
                 return;
             }
-            let (index, term) = (entry.index, entry.term);
+            let index = entry.index;
+            let term = entry.term;
             end = Some(RaftSnapshot { index, term });
             if Request::decode(entry.request).is_none_or(|it| it.action != Action::None) {
                 written = new_log.add_entry(entry.request);
@@ -112,7 +115,8 @@ impl Replay {
     /// the result.
     pub fn finish(self, snapshot: &MappedFile) -> Result<MappedFile, Error> {
         let file = MappedFile::open_exclusively(&self.database)?;
-        let (old, new) = (Backend::parse(snapshot)?, Backend::parse(&file)?);
+        let old = Backend::parse(snapshot)?;
+        let new = Backend::parse(&file)?;
         if !is_done(&new)? {
             return Err(io::Error::other("etcd has not applied all entries").into());
         }
@@ -125,7 +129,8 @@ impl Replay {
         let marker = Message::default().number(1, END_MARKER).0;
         edit.update("alarm", |all| all.retain(|it, _| !it.starts_with(&marker)))?;
         let old_value = |key| Ok::<_, Damage>(old.value("meta", key)?.map(<[u8]>::to_vec));
-        let (mut index, mut term) = (old_value("consistent_index")?, old_value("term")?);
+        let mut index = old_value("consistent_index")?;
+        let mut term = old_value("term")?;
         if let Some(end) = self.end {
             index = Some(end.index.to_be_bytes().into());
             term = term.and(Some(end.term.to_be_bytes().into()));

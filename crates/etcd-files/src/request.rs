@@ -151,7 +151,8 @@ impl<'a> Action<'a> {
             },
             9 => Self::RevokeLease(fields.number(1).cast_signed()),
             10 => {
-                let (member, kind) = (fields.number(2), fields.number(3) as i32);
+                let member = fields.number(2);
+                let kind = fields.number(3) as i32;
                 match fields.number(1) {
                     1 => Self::RaiseAlarm(Alarm { member, kind }),
                     2 => Self::DisarmAlarm(Alarm { member, kind }),

@@ -271,7 +271,8 @@ fn copy_chunks(
     let mut file = snapshot.file();
     file.seek(SeekFrom::Start(start))?;
     copy.seek(SeekFrom::Start(start))?;
-    let (mut end, mut copied) = (start, start);
+    let mut end = start;
+    let mut copied = start;
     while proceed(copied) && end < size {
         // On Linux, `io::copy` between files needs no user-space buffer.
         copied = io::copy(&mut file.take((size - end).min(CHUNK)), &mut copy)?;

@@ -27,7 +27,8 @@ impl Scratch {
             None => self.file.insert(tempfile::tempfile()?),
         };
         file.seek(SeekFrom::Start((self.len * size_of::<Entry>()) as u64))?;
-        let (mut ranges, mut end) = (Vec::new(), self.len);
+        let mut ranges = Vec::new();
+        let mut end = self.len;
         for list in lists {
             file.write_all(list.as_flattened())?;
             ranges.push(end..end + list.len());

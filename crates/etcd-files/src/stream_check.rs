@@ -133,7 +133,8 @@ impl Pages {
 
     /// Reads the next page. Returns none, and changes nothing, if more bytes are needed.
     fn read_page(&mut self, bytes: &[u8], see: Observer<'_>) -> Option<()> {
-        let (id, page_size) = (self.next, self.meta.page_size as u64);
+        let id = self.next;
+        let page_size = self.meta.page_size as u64;
         let pages_left = self.meta.page_count - id;
         // Wait for a few extra bytes, because an awaited key may continue on the next page.
         let start =

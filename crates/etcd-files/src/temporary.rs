@@ -48,7 +48,8 @@ impl TemporaryDatabase {
         let entries = MappedFile::of_temporary(entries)?;
         let mut file = tempfile::tempfile()?;
         write_database(&mut file, PAGE_SIZE, |pages| {
-            let (mut tree, mut rest) = (TreeWriter::new(EntryKind::Value), &*entries);
+            let mut tree = TreeWriter::new(EntryKind::Value);
+            let mut rest = &*entries;
             for &(revision, record) in &self.sizes {
                 let mut take = |size| rest.split_off(..size).unwrap_or_default();
                 tree.add(take(revision), take(record), pages)?;

@@ -28,7 +28,8 @@ impl V2Data {
         let newest = newest_store(&directory, &log).map(|(at, store)| (at, has_v2_keys(&store)));
         let (snapshot, in_snapshot) = newest.unwrap_or((RaftSnapshot::default(), Ok(false)));
         let path = directory.join(snapshot.file_name());
-        let (mut in_log, mut has_requests) = (false, false);
+        let mut in_log = false;
+        let mut has_requests = false;
         log.entries_after(snapshot.index, |entry| {
             let sender = Sender::of_v2_request(entry.request);
             in_log |= sender == Some(Sender::User);
@@ -100,7 +101,8 @@ impl Sender {
     /// Classifies a v2 request. Returns `None` for any other request.
     fn of_v2_request(message: &[u8]) -> Option<Self> {
         let request = v2_request(message)?;
-        let (method, path) = (bytes(request, 2), String::from_utf8_lossy(bytes(request, 3)));
+        let method = bytes(request, 2);
+        let path = String::from_utf8_lossy(bytes(request, 3));
         let is_etcds = method == b"PUT" && (path == "/0/version" || is_member_path(&path));
         Some(if is_etcds { Self::Etcd } else { Self::User })
     }

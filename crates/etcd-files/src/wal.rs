@@ -129,7 +129,9 @@ impl<'a> Log<'a> {
     fn decode(&mut self, frame: &Frame<'a>) -> Result<Option<LogRecord<'a>>, Damage> {
         let damage = |problem| Damage::of_file(problem);
         let record = frame.bytes.get(..frame.size).unwrap_or_default();
-        let (mut kind, mut checksum, mut data) = (0, 0, &[][..]);
+        let mut kind = 0;
+        let mut checksum = 0;
+        let mut data = &[][..];
         protobuf::fields(record, |number, value| match (number, value) {
             (1, Value::Number(number)) => kind = number,
             (2, Value::Number(number)) => checksum = number,

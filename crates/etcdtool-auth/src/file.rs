@@ -47,7 +47,8 @@ impl AuthFile {
             let found = sections.iter().find(|(field, _)| *field == name);
             found.map(|(_, node)| *node).filter(|node| !node.is_null())
         };
-        let (roles, users) = (section("roles"), section("users"));
+        let roles = section("roles");
+        let users = section("users");
         let missing_section = match (roles, users) {
             (None, None) => return Err(at(&root, "the file has neither roles nor users")),
             (None, _) => Some("roles"),
@@ -204,7 +205,8 @@ fn fields<'a>(
             // value, which may be a password.
             let name = String::from_utf8_lossy(name);
             let name = name.split([':', '=', ' ', '$']).next().unwrap_or_default();
-            let (name, known) = (printable(name.as_bytes()), known.join(", "));
+            let name = printable(name.as_bytes());
+            let known = known.join(", ");
             let reason = format!("unknown field '{name}': {what} has the fields {known}");
             return Err(at(value, &reason));
         };

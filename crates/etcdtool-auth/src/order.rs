@@ -17,8 +17,10 @@ impl Order<'_> {
     /// Sorts the changes so that each follows the ones it waits for. A cycle is broken at a grant,
     /// because a grant removes no access. Also returns whether there was a cycle.
     pub(super) fn sort(&self, changes: Vec<Change>) -> (Vec<Change>, bool) {
-        let (mut rest, mut sorted) = (VecDeque::from(changes), Vec::new());
-        let (mut delayed, mut has_cycle) = (0, false);
+        let mut rest = VecDeque::from(changes);
+        let mut sorted = Vec::new();
+        let mut delayed = 0;
+        let mut has_cycle = false;
         while let Some(change) = rest.pop_front() {
             if rest.iter().any(|other| self.waits_for(&change, other)) {
                 let is_grant = matches!(change, Change::Grant { .. } | Change::GrantRole { .. });

@@ -83,7 +83,8 @@ struct Planner<'a> {
 
 impl Planner<'_> {
     fn plan(&self, mut passwords: BTreeMap<String, Password>) -> Plan {
-        let (mut changes, mut warnings) = (Vec::new(), Vec::new());
+        let mut changes = Vec::new();
+        let mut warnings = Vec::new();
         self.grant_permissions(&mut changes, &mut warnings);
         let mut needed = self.add_users(&mut passwords, &mut changes);
         self.grant_roles(&mut changes);
@@ -193,7 +194,8 @@ impl Planner<'_> {
                 if role == ROOT && std::mem::take(&mut lacks_root) {
                     changes.push(Change::AddRole(role.clone()));
                 }
-                let (user, role) = (user.clone(), role.clone());
+                let user = user.clone();
+                let role = role.clone();
                 changes.push(Change::GrantRole { user, role });
             }
         }
@@ -206,7 +208,8 @@ impl Planner<'_> {
                 if user == ROOT && role == ROOT {
                     warnings.push(Warning::RootKeepsRole);
                 } else {
-                    let (user, role) = (user.clone(), role.clone());
+                    let user = user.clone();
+                    let role = role.clone();
                     changes.push(Change::RevokeRole { user, role });
                 }
             }

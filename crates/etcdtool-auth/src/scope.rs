@@ -43,7 +43,8 @@ impl Scope {
     }
 
     pub fn describe(self, key: &[u8], end: &[u8]) -> String {
-        let (key, end) = (printable(key), printable(end));
+        let key = printable(key);
+        let end = printable(end);
         match self {
             Self::Key => key.into_owned(),
             Self::Prefix => format!("{key}* (prefix)"),
@@ -71,7 +72,8 @@ pub(super) fn likely_mistake(Keys { key, end }: &Keys) -> Option<String> {
 pub fn wide_prefix_warning(prefix: &[u8]) -> Option<String> {
     let is_inside_name = String::from_utf8_lossy(prefix).ends_with(char::is_alphanumeric);
     is_inside_name.then(|| {
-        let (shown, below) = (printable(prefix), [prefix, b"/"].concat());
+        let shown = printable(prefix);
+let below = [prefix, b"/"].concat();
         format!(
             "the prefix '{shown}' also includes keys such as '{shown}2/a': for only the keys below it, use {}",
             shell_bytes(&below)

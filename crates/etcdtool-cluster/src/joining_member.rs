@@ -140,7 +140,8 @@ impl JoiningMember {
     /// The variables as lines for a shell, and for `EnvironmentFile=` of systemd. `others` are the
     /// other members.
     pub fn environment(&self, cluster_id: u64, others: &[PbMember]) -> String {
-        let (peer, client) = (self.listen_peer_urls.clone(), self.listen_client_urls.clone());
+        let peer = self.listen_peer_urls.clone();
+        let client = self.listen_client_urls.clone();
         let peer = peer.unwrap_or_else(|| listen_urls(&self.peer_urls));
         let client = client.unwrap_or_else(|| listen_urls(&self.own_client_urls(others)));
         let variables = [

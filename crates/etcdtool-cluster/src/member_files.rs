@@ -253,7 +253,8 @@ pub(super) fn read_members(
     } else {
         in_log().filter(|it| !it.is_empty()).or_else(in_database)
     };
-    let (mut members, stored) = (members.unwrap_or_default(), in_database().unwrap_or_default());
+    let mut members = members.unwrap_or_default();
+    let stored = in_database().unwrap_or_default();
     // Until the first start after a restore, only the database has the names.
     for member in members.iter_mut().filter(|it| it.name.is_empty()) {
         if let Some(stored) = stored.iter().find(|it| it.id == member.id) {
@@ -284,7 +285,8 @@ impl Disk {
         use std::os::unix::fs::MetadataExt;
 
         let member = fs::metadata(data_dir.join("member")).ok()?;
-        let (user, group) = (member.uid(), member.gid());
+        let user = member.uid();
+        let group = member.gid();
         let free = [data_dir, wal].into_iter().filter_map(|path| {
             let it = rustix::fs::statvfs(path).ok()?;
             let blocks = if user == 0 { it.f_bfree } else { it.f_bavail };

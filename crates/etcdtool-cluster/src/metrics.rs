@@ -116,7 +116,8 @@ impl Sample {
             return None;
         }
         let rank = quantile * total;
-        let (mut from, mut counted) = (0.0, 0.0);
+        let mut from = 0.0;
+        let mut counted = 0.0;
         for (to, count) in buckets {
             if count >= rank {
                 // The last bucket has no upper limit, so return its lower limit instead of

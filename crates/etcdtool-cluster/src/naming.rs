@@ -65,7 +65,8 @@ pub fn name(member: &PbMember) -> String {
 fn list<'a>(members: impl IntoIterator<Item = &'a PbMember>) -> String {
     let names = members.into_iter().map(|member| match &*member.name {
         "" => {
-            let (id, urls) = (name(member), member.peer_ur_ls.join(","));
+            let id = name(member);
+            let urls = member.peer_ur_ls.join(",");
             let urls = printable(urls.as_bytes());
             format!("{id} (not started, so without a name: use this ID or its peer URL {urls})")
         }

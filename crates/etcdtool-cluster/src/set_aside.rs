@@ -64,8 +64,8 @@ impl Plan {
     /// is safe to repeat.
     pub fn undo(&self, database: &Path) -> String {
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
-        let (aside, database) =
-            (Vec::from_iter(self.moves.iter().map(|it| word(&it.to))), word(database));
+        let aside = Vec::from_iter(self.moves.iter().map(|it| word(&it.to)));
+        let database = word(database);
         let mut commands = vec![
             format!("ls -d {} >/dev/null", aside.join(" ")),
             format!(
@@ -73,7 +73,8 @@ impl Plan {
             ),
         ];
         for Move { from, to } in &self.moves {
-            let (from, to) = (word(from), word(to));
+            let from = word(from);
+            let to = word(to);
             commands
                 .push(format!("{{ [ ! -e {from} ] || mv {from} {to}.undone; }} && mv {to} {from}"));
         }

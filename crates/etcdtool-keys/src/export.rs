@@ -85,7 +85,8 @@ pub async fn export_tree(
     reporter: &Reporter,
     mut write: impl FnMut(&[u8]) -> Result<()>,
 ) -> Result<Exported> {
-    let (mut tree, mut leased) = (TreeWriter::new(syntax), 0_u64);
+    let mut tree = TreeWriter::new(syntax);
+    let mut leased = 0_u64;
     while let Some(held) = scan.next_held().await? {
         for pair in held.chunk.pairs() {
             let pair = pair?;

@@ -42,7 +42,8 @@ impl SortedKeys {
         timeout: Duration,
         convert: Convert,
     ) -> Result<Self> {
-        let (revision, options) = (request.revision, ScanOptions::new(timeout));
+        let revision = request.revision;
+        let options = ScanOptions::new(timeout);
         let scan = Scan::start(source, request, options).await?;
         Ok(Self {
             revision: match revision {

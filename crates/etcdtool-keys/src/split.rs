@@ -54,7 +54,8 @@ async fn part_starts(
     let tolerance = keys / parts / TOLERANCE;
     // Known keys, and the number of keys before each.
     let mut positions = BTreeMap::from([(first, 0)]);
-    let (mut starts, mut last) = (Vec::new(), 0);
+    let mut starts = Vec::new();
+    let mut last = 0;
     for number in 1..parts {
         let target = u128::from(keys) * u128::from(number) / u128::from(parts);
         let target = u64::try_from(target).unwrap_or(u64::MAX);
@@ -66,7 +67,8 @@ async fn part_starts(
             let (mut high, mut up_to) =
                 next.map_or((end.to_vec(), keys), |(key, before)| (key.clone(), *before));
             let separators = separators(&low, &high);
-            let (mut from, mut to) = (0, separators.len());
+            let mut from = 0;
+            let mut to = separators.len();
             let mut reached = before;
             while !is_close(reached) && from < to && counts < MAX_COUNTS {
                 let middle = from.midpoint(to);

@@ -25,7 +25,8 @@ pub async fn find_undo(
     // revision. That compaction removes the values which the first revision replaced.
     let start = revisions.first() - 1;
     let mut history = History::uncompacted(cluster.clone(), range.clone(), start).await?;
-    let (last, current) = (revisions.last(), history.header().revision);
+    let last = revisions.last();
+    let current = history.header().revision;
     if last > current {
         let message = format!("revision {last} does not exist: the current one is {current}");
         let kind = expected.map_or(Kind::NotFound, |_| Kind::ConditionNotMet);
@@ -51,7 +52,8 @@ pub async fn find_saved_undo(
     expected: Option<WriteChecksum>,
     access: &Access<'_>,
 ) -> Result<Undo> {
-    let (first, cluster) = (revisions.first(), access.connector.endless_connection());
+    let first = revisions.first();
+    let cluster = access.connector.endless_connection();
     let timeout = access.connector.settings().command_timeout;
     let start = Start { at: None, revision: first, selects: true };
     let chosen = Box::pin(ChosenHistory::find(backups, start, access)).await?;

@@ -75,7 +75,8 @@ impl Planned {
     /// The key of the definition of a custom resource.
     pub(super) fn definition(&self) -> Option<String> {
         let mut parts = self.key.split('/').skip(1);
-        let (group, plural) = (parts.next()?, parts.next()?);
+        let group = parts.next()?;
+        let plural = parts.next()?;
         let is_custom = group.contains('.') && !kube_objects::Resource::has_group(group);
         is_custom
             .then(|| format!("/apiextensions.k8s.io/customresourcedefinitions/{plural}.{group}"))
@@ -271,7 +272,8 @@ impl Conflicts {
             return Ok(());
         }
         for ending in ending_volumes(cluster, &keys, &doomed).await? {
-            let (volume, name) = (&ending.volume, &ending.volume.name.name);
+            let volume = &ending.volume;
+            let name = &ending.volume.name.name;
             if let Some(object) = &ending.terminating {
                 self.add_cancellable(object);
             }
@@ -331,7 +333,8 @@ impl Conflicts {
         }
         let taken = taken_addresses(cluster).await?;
         for Planned { manifest, .. } in objects {
-            let (name, asked) = (manifest.name(), manifest.addresses());
+            let name = manifest.name();
+            let asked = manifest.addresses();
             let owner = |address| taken.get(address).filter(|owner| **owner != name);
             for address in asked.iter().filter(|it| owner(*it).is_some()) {
                 manifest.release_address(address);

@@ -24,7 +24,8 @@ impl KeyResource {
         let built_in = STARTS.iter().find(|(start, _)| key.starts_with(start));
         let built_in = built_in.map(|(_, resource)| *resource);
         let mut parts = key.trim_start_matches('/').split('/');
-        let (first, second) = (parts.next().unwrap_or_default(), parts.next());
+        let first = parts.next().unwrap_or_default();
+        let second = parts.next();
         let is_group = first.contains('.') && !Resource::has_group(first);
         let custom = second.filter(|_| is_group);
         let name = match (built_in, custom) {

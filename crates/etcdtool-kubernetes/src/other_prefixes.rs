@@ -8,7 +8,8 @@ use crate::ObjectReader;
 
 /// The keys of the objects of these namespaces that are below other prefixes.
 pub(crate) async fn keys(reader: &ObjectReader, namespaces: &[String]) -> Result<Vec<String>> {
-    let (mut keys, mut clusters) = (Vec::new(), Vec::new());
+    let mut keys = Vec::new();
+    let mut clusters = Vec::new();
     let is_selected = |name: &str| namespaces.iter().any(|it| it == name);
     // Scan the keys before and after the API server's prefix. `0` is the character after `/`.
     let before = KeyRange::between("/", reader.full_key("/"));

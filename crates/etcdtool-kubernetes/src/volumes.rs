@@ -73,7 +73,8 @@ pub(super) struct UsedClaims {
 
 impl UsedClaims {
     pub(super) fn add(&mut self, manifest: &Manifest) {
-        let (name, json) = (manifest.name(), manifest.json());
+        let name = manifest.name();
+        let json = manifest.json();
         let pods = ["/spec", "/spec/template/spec", "/spec/jobTemplate/spec/template/spec"];
         let volumes = pods.iter().flat_map(|pod| list(json, &format!("{pod}/volumes")));
         let claims = volumes.map(|volume| text(volume, "/persistentVolumeClaim/claimName"));
@@ -143,8 +144,8 @@ pub(super) async fn ending_volumes(
     let range = ObjectRange::of_kind("persistentvolumes");
     let read = cluster.each(&range, |volume| {
         let json = volume.content.as_ref().unwrap_or(&Value::Null);
-        let (namespace, name) =
-            (text(json, "/spec/claimRef/namespace"), text(json, "/spec/claimRef/name"));
+        let namespace = text(json, "/spec/claimRef/namespace");
+        let name = text(json, "/spec/claimRef/name");
         let related = [
             format!("/namespaces/{namespace}"),
             format!("/persistentvolumeclaims/{namespace}/{name}"),
@@ -157,7 +158,8 @@ pub(super) async fn ending_volumes(
     });
     read.await?;
     let related = BTreeSet::from_iter(volumes.iter().flat_map(|it| it.1.clone()));
-    let (related, mut found) = (Vec::from_iter(related), BTreeMap::new());
+    let related = Vec::from_iter(related);
+    let mut found = BTreeMap::new();
     let read =
         cluster.each_of(&related, |_, object| drop(found.insert(object.key.clone(), object)));
     read.await?;

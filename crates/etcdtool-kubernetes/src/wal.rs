@@ -102,7 +102,8 @@ pub fn before_deletion(
         let message = "without the name of an object, --wal needs --until-index or --at";
         return Err(Error::usage(message).hint(find_entry_hint()));
     };
-    let (mut start, mut is_ending) = (None, false);
+    let mut start = None;
+    let mut is_ending = false;
     log.each_write(&reader.key_range(&part.range), end, |write| {
         let ends = match write.value() {
             Some(value) if write.is_likely() => is_terminating(&decode(reader, write.key, value)),

@@ -51,7 +51,8 @@ pub(crate) fn after_retain<'a>(
 pub(crate) fn free_command(volume: &str, claim_uid: &str) -> String {
     let path = "/spec/claimRef/uid";
     let patch = serde_json::json!([{"op": "test", "path": path, "value": claim_uid}, {"op": "remove", "path": path}]);
-    let (volume, patch) = (word(volume), word(&patch.to_string()));
+    let volume = word(volume);
+    let patch = word(&patch.to_string());
     format!("kubectl patch pv {volume} --type json -p {patch}")
 }
 
@@ -62,7 +63,8 @@ pub fn policy_command_if_bound(volume: &str, policy: &str) -> String {
         {"op": "test", "path": "/status/phase", "value": "Bound"},
         {"op": "replace", "path": "/spec/persistentVolumeReclaimPolicy", "value": policy},
     ]);
-    let (volume, patch) = (word(volume), word(&patch.to_string()));
+    let volume = word(volume);
+    let patch = word(&patch.to_string());
     format!("kubectl patch pv {volume} --type json -p {patch}")
 }
 

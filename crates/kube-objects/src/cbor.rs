@@ -74,7 +74,8 @@ fn half(input: &mut Decoder<'_>) -> Result<f64, minicbor::decode::Error> {
     input.skip()?;
     let bits = input.input().get(start..).and_then(|rest| rest.first_chunk());
     let bits = bits.map_or(0, |bytes| u16::from_be_bytes(*bytes));
-    let (exponent, fraction) = (i32::from(bits >> 10 & 31), f64::from(bits & 1023));
+    let exponent = i32::from(bits >> 10 & 31);
+    let fraction = f64::from(bits & 1023);
     let number = match exponent {
         0 => fraction * 2_f64.powi(-24),
         _ => (1024.0 + fraction) * 2_f64.powi(exponent - 25),

@@ -12,7 +12,8 @@ pub(crate) fn format(nanos: i64) -> String {
         return format!("{sign}{}{name}", decimal(nanos, *unit));
     }
     let seconds = nanos / 1_000_000_000;
-    let (hours, minutes) = (seconds / 3600, seconds / 60 % 60);
+    let hours = seconds / 3600;
+    let minutes = seconds / 60 % 60;
     let rest = decimal(nanos % 60_000_000_000, 1_000_000_000);
     match (hours, minutes) {
         (0, 0) => format!("{sign}{rest}s"),
@@ -23,7 +24,8 @@ pub(crate) fn format(nanos: i64) -> String {
 
 /// The number in this unit, without trailing zeros.
 fn decimal(nanos: u64, unit: u64) -> String {
-    let (whole, fraction) = (nanos / unit, nanos % unit);
+    let whole = nanos / unit;
+    let fraction = nanos % unit;
     if fraction == 0 {
         return whole.to_string();
     }

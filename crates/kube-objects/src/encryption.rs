@@ -41,7 +41,8 @@ impl<'a> Envelope<'a> {
     pub fn of(value: &'a [u8]) -> Option<Self> {
         let mut parts = value.strip_prefix(b"k8s:enc:")?.splitn(3, |byte| *byte == b':');
         let mut text = || str::from_utf8(parts.next()?).ok();
-        let (provider, version) = (text()?, text()?);
+        let provider = text()?;
+        let version = text()?;
         let rest = parts.next()?;
         let colon = rest.iter().position(|byte| *byte == b':')?;
         let has_form = |start: usize, form: &[u8]| {

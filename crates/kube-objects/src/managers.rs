@@ -43,12 +43,14 @@ pub fn managers(object: &Value) -> Vec<Manager> {
 /// differences.
 #[must_use]
 pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manager> {
-    let (known, mut managers) = (managers(old), managers(new));
+    let known = managers(old);
+    let mut managers = managers(new);
     // Count only a new time or new fields as a write, because an entry also changes when it loses a
     // field to another program.
     let has_written = |manager: &Manager| {
         !known.iter().any(|before| {
-            let (fields, known) = (&manager.fields, &before.fields);
+            let fields = &manager.fields;
+            let known = &before.fields;
             (&before.name, &before.time) == (&manager.name, &manager.time)
                 && fields.iter().all(|field| known.contains(field))
         })
@@ -72,7 +74,8 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
 /// Whether the write cancels a deletion or sets the policy Retain. Direct edits in etcd do that
 /// without updating any manager's entry.
 fn is_rescue(old: &Value, new: &Value) -> bool {
-    let (mark, policy) = ("/metadata/deletionTimestamp", "/spec/persistentVolumeReclaimPolicy");
+    let mark = "/metadata/deletionTimestamp";
+    let policy = "/spec/persistentVolumeReclaimPolicy";
     let is_retained = |object: &Value| object.pointer(policy).is_some_and(|it| it == "Retain");
     old.pointer(mark).is_some() && new.pointer(mark).is_none()
         || is_retained(new) && !is_retained(old)

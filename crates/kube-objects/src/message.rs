@@ -91,7 +91,8 @@ impl Decoder {
     }
 
     fn entry(&mut self, item: &ValueType, bytes: &[u8]) -> Result<(String, Value), Error> {
-        let (mut name, mut value) = (String::new(), None);
+        let mut name = String::new();
+        let mut value = None;
         for field in Fields::of(bytes) {
             match field? {
                 (1, wire) => name = wire.text()?,
@@ -198,7 +199,8 @@ fn quantity(bytes: &[u8]) -> Result<Value, Error> {
 }
 
 fn int_or_string(bytes: &[u8]) -> Result<Value, Error> {
-    let (number, text) = (integer_field(bytes, 2)?, bytes_field(bytes, 3)?);
+    let number = integer_field(bytes, 2)?;
+    let text = bytes_field(bytes, 3)?;
     match integer_field(bytes, 1)? {
         0 => Ok(number.into()),
         1 => Ok(String::from_utf8_lossy(text).into()),
@@ -210,10 +212,13 @@ fn time(bytes: &[u8], with_micros: bool) -> Result<Value, Error> {
     if bytes.is_empty() {
         return Ok(Value::Null);
     }
-    let (seconds, nanos) = (integer_field(bytes, 1)?, integer_field(bytes, 2)?);
+    let seconds = integer_field(bytes, 1)?;
+    let nanos = integer_field(bytes, 2)?;
     let at = OffsetDateTime::from_unix_timestamp(seconds)
         .map_err(|_| Error::Damaged("a time is out of range"))?;
-    let (year, month, day) = (at.year(), u8::from(at.month()), at.day());
+    let year = at.year();
+    let month = u8::from(at.month());
+    let day = at.day();
     let (hour, minute, second) = at.to_hms();
     let fraction = if with_micros { format!(".{:06}", nanos / 1000) } else { String::new() };
     let text =

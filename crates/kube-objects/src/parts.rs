@@ -18,8 +18,10 @@ pub(crate) fn message(
     pointers: &[&str],
 ) -> Option<Map<String, Value>> {
     let known = TYPES.fields(name);
-    let (mut wanted, mut inner_objects) = (Vec::new(), Vec::new());
-    let (mut fields, mut rest) = (Fields::of(bytes), bytes);
+    let mut wanted = Vec::new();
+    let mut inner_objects = Vec::new();
+    let mut fields = Fields::of(bytes);
+    let mut rest = bytes;
     while let Some(found) = fields.next() {
         let (number, wire) = found.ok()?;
         let encoded;

@@ -63,7 +63,10 @@ impl Resource {
         table.lines().filter_map(|line| {
             let mut words = line.split(' ');
             let mut word = || words.next();
-            let (plural, singular, group, scope) = (word()?, word()?, word()?, word()?);
+            let plural = word()?;
+            let singular = word()?;
+            let group = word()?;
+            let scope = word()?;
             let short_names = SHORT_NAMES.split(' ').filter_map(|it| it.split_once('='));
             let short_names = short_names.filter(|(_, of)| *of == plural);
             let group = if group == "-" { "" } else { group };
@@ -96,7 +99,8 @@ impl Resource {
     pub fn of_definition(definition: &Value) -> Option<Self> {
         let spec = definition.get("spec")?;
         let text = |value: &Value| value.as_str().map(str::to_owned);
-        let (group, names) = (text(spec.get("group")?)?, spec.get("names")?);
+        let group = text(spec.get("group")?)?;
+        let names = spec.get("names")?;
         let plural = text(names.get("plural")?)?;
         let short_names = names.get("shortNames").and_then(Value::as_array);
         let other_names = short_names.into_iter().flatten().chain(names.get("singular"));
@@ -214,8 +218,9 @@ pub fn metadata_time(object: &Value, field: &str) -> Option<i64> {
     let text = object.get("metadata")?.get(field)?.as_str()?;
     let mut numbers = text.split(['-', 'T', ':', 'Z']).map(str::parse::<u16>);
     let mut number = || numbers.next()?.ok();
-    let (year, month, day) =
-        (number()?, u8::try_from(number()?).ok()?, u8::try_from(number()?).ok()?);
+    let year = number()?;
+    let month = u8::try_from(number()?).ok()?;
+    let day = u8::try_from(number()?).ok()?;
     let date = time::Date::from_calendar_date(year.into(), month.try_into().ok()?, day).ok()?;
     let time = [number()?, number()?, number()?].map(i64::from);
     let [hours, minutes, seconds] = time;

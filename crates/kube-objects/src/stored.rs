@@ -66,7 +66,8 @@ pub(crate) fn type_of(message: &[u8]) -> Result<(String, String, &'static str), 
         let bytes = bytes_field(type_meta, number);
         bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned())
     };
-    let (api_version, kind) = (text(1)?, text(2)?);
+    let api_version = text(1)?;
+    let kind = text(2)?;
     let name = format!("{api_version}/{kind}");
     let type_name = TYPES.message_of(&name).ok_or(Error::UnknownKind(name))?;
     Ok((api_version, kind, type_name))

@@ -46,7 +46,8 @@ pub(crate) fn decimals_of_time(text: &str) -> Option<usize> {
 /// Parses `N` numbers separated by `separator`. Each must have exactly the digit count given in
 /// `widths`.
 fn numbers<const N: usize>(text: &str, separator: char, widths: [usize; N]) -> Option<[u16; N]> {
-    let (mut parts, mut numbers) = (text.split(separator), [0; N]);
+    let mut parts = text.split(separator);
+    let mut numbers = [0; N];
     for (number, width) in numbers.iter_mut().zip(widths) {
         let is_number = |part: &&str| part.len() == width && split_digits(part).1.is_empty();
         *number = parts.next().filter(is_number)?.parse().ok()?;

@@ -51,7 +51,8 @@ pub fn is_built_in_kind(name: &str) -> bool {
     /// Splits `[GROUP/]VERSION/KIND` into `((group, kind), version)`.
     fn split(name: &str) -> ((Option<&str>, Option<&str>), &str) {
         let mut parts = name.rsplitn(3, '/');
-        let (kind, version) = (parts.next(), parts.next().unwrap_or_default());
+        let kind = parts.next();
+        let version = parts.next().unwrap_or_default();
         ((parts.next(), kind), version)
     }
     let (kind, version) = split(name);

@@ -130,7 +130,8 @@ async fn keys(connection: &Connection, range: &KeyRange, limit: i64) -> Result<G
 /// client has.
 fn lock(key: &[u8]) -> Option<&[u8]> {
     let slash = key.iter().rposition(|byte| *byte == b'/')?;
-    let (name, lease) = (key.get(..slash)?, key.get(slash + 1..)?);
+    let name = key.get(..slash)?;
+    let lease = key.get(slash + 1..)?;
     let is_lease = lease.len() >= MIN_LEASE_DIGITS && lease.iter().all(u8::is_ascii_hexdigit);
     is_lease.then_some(name)
 }

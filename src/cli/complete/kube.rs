@@ -29,7 +29,8 @@ impl ObjectLine {
             return Self::default();
         };
         let mut text = |name| matches.try_remove_one::<String>(name).ok().flatten();
-        let (namespace, prefix) = (text("namespace"), text("etcd_prefix"));
+        let namespace = text("namespace");
+        let prefix = text("etcd_prefix");
         let words = ["objects", "object"].into_iter().find_map(|name| {
             let words = matches.try_remove_many::<String>(name).ok()?;
             Some(words?.collect())
@@ -90,7 +91,8 @@ impl ObjectLine {
 
     async fn open(&self, cx: &Context) -> Result<ObjectReader> {
         let source = cx.access().file_or_cluster(self.file.as_ref());
-        let (prefix, timeout) = (self.prefix.as_deref(), cx.command_timeout());
+        let prefix = self.prefix.as_deref();
+        let timeout = cx.command_timeout();
         let prefix = prefix.or(cx.settings().etcd_prefix.as_deref());
         ObjectReader::open(source, true, timeout, prefix, None, KeyRing::empty()).await
     }

@@ -67,7 +67,9 @@ fn is_one_line(value: &OsStr) -> bool {
 fn command_in(words: &[OsString], mode: Mode) -> (Grammar, Vec<OsString>) {
     let root = grammar_for(words, mode);
     let words = command_first(&root, words, mode);
-    let (mut command, mut inherited, mut path) = (&root, Vec::new(), Vec::new());
+    let mut command = &root;
+    let mut inherited = Vec::new();
+    let mut path = Vec::new();
     let mut rest = words.get(1..).unwrap_or_default();
     while let Some((name, others)) = rest.split_first()
         && let Some(found) = subcommand(command, name)
@@ -77,7 +79,8 @@ fn command_in(words: &[OsString], mode: Mode) -> (Grammar, Vec<OsString>) {
         path.push(command.get_name());
     }
     let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());
-    let (arguments, path) = (command.get_arguments().chain(inherited), path.join(" "));
+    let arguments = command.get_arguments().chain(inherited);
+    let path = path.join(" ");
     let grammar = Grammar::new(mode.program())
         .args(arguments.map(|it| with_formats(it.clone(), &path)))
         .groups(command.get_groups().cloned())
@@ -107,7 +110,8 @@ fn with_candidates(argument: Arg, source: &Arc<UnfinishedLine>) -> Arg {
     let Some(&candidates) = argument.get::<Candidates>() else {
         return argument;
     };
-    let (source, is_positional) = (Arc::clone(source), argument.is_positional());
+    let source = Arc::clone(source);
+    let is_positional = argument.is_positional();
     argument.add(ArgValueCompleter::new(move |typed: &OsStr| {
         let typed = typed.to_str().unwrap_or_default();
         // clap's engine also calls a positional argument's completer for a flag, so ignore words

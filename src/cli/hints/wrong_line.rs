@@ -89,7 +89,8 @@ fn for_switch(switch: &str, value: &str) -> String {
 
 impl<'a> Typed<'a> {
     fn new(program: &'a Grammar, words: &[OsString]) -> Self {
-        let (mut command, mut names) = (program, Vec::new());
+        let mut command = program;
+        let mut names = Vec::new();
         let mut flags = Vec::from_iter(program.get_arguments());
         let mut words = words.iter().skip(1);
         while let Some(below) = words.next().and_then(|word| subcommand(command, word)) {

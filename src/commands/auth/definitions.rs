@@ -14,7 +14,8 @@ pub(super) async fn read_definitions(auth: &mut AuthClient) -> Result<Definition
         let unknown = User::default();
         (name, User { roles, ..unknown })
     });
-    let (names, auth) = (auth.role_list().await?.0.roles, &*auth);
+    let names = auth.role_list().await?.0.roles;
+    let auth = &*auth;
     let requests = names.iter().map(async |name| {
         let permissions = read_permissions(name, &mut auth.clone()).await?;
         Ok::<_, Error>(permissions.map(|permissions| (name.clone(), permissions)))

@@ -191,7 +191,8 @@ impl Output for MoveLeaderOutput {
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
         match format {
             WriteOut::Simple => {
-                let (from, to) = (self.from.id, self.to.id);
+                let from = self.from.id;
+                let to = self.to.id;
                 writeln!(out, "Leadership transferred from {from} to {to}")
             }
             _ => etcdctl::response(format, out, &self.response),

@@ -231,7 +231,9 @@ impl UpgradeCheckOutput {
         let Some(upgrade) = self.upgrade else {
             return "the versions of the members are unknown: do not upgrade".to_owned();
         };
-        let (from, to, target) = (upgrade.from, upgrade.to, upgrade.target());
+        let from = upgrade.from;
+        let to = upgrade.to;
+        let target = upgrade.target();
         match (from == to && upgrade.is_complete, self.allowed) {
             (true, true) => format!("all members have etcd {to}"),
             (true, false) => format!("all members that respond have etcd {to}"),

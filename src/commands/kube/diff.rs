@@ -72,7 +72,8 @@ impl KubeDiffArgs {
             let own = of_context(name, cx)?;
             let keys = connect(own.connection.clone(), cx).await?;
             let reader = self.reader.open_context(keys.clone(), &own, cx).await?;
-            let (prefix, revision) = (Vec::new(), 0);
+            let prefix = Vec::new();
+            let revision = 0;
             (DiffSource { keys, prefix, revision }, reader)
         } else {
             let keys = source.open(Vec::new(), cx).await?;
@@ -151,7 +152,8 @@ pub(super) async fn run(
     let ranges = [&old, &new].map(|source| (&source.keys, source.request(false)));
     let progress = reading::progress("comparing", ranges, cx).await?;
     let mut diff = KeyDiff::start(&old, &new, &options).await?.with_progress(progress);
-    let (mut differ, mut undecoded) = (0_u64, 0_u64);
+    let mut differ = 0_u64;
+    let mut undecoded = 0_u64;
     while let Some(difference) = diff.next().await? {
         if range.as_ref().is_some_and(|range| !range.may_contain(difference.key())) {
             continue;

@@ -118,7 +118,8 @@ pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeE
     let mut groups: BTreeMap<GroupName, Group> = BTreeMap::new();
     let mut shown = BTreeSet::from(["secret".to_owned()]);
     let count = |key: &str, pair: &Pair<'_>| {
-        let (object, resource) = (ObjectName::of_key(key), KeyResource::of(key));
+        let object = ObjectName::of_key(key);
+        let resource = KeyResource::of(key);
         let envelope = current.envelope(pair.value);
         if envelope.is_some() || resource.is_known() && current.encrypts(&resource.name) {
             shown.insert(object.kind.clone());

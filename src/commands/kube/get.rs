@@ -59,7 +59,8 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     let selection = args.filter.selection(&args.objects)?;
     let wanted = selection.single_key();
-    let (when, all) = (args.source.when.get(), KeyRange::prefix(""));
+    let when = args.source.when.get();
+    let all = KeyRange::prefix("");
     let state = when.open(&all, Purpose::Show, &cx.access()).await?;
     let serializable = args.source.is_serializable();
     let reader = args.reader.open_for(wanted.as_deref(), state.keys, serializable, cx);
@@ -74,7 +75,8 @@ pub(super) async fn run(
     let needs_content = show.has_content() || args.filter.has_labels();
     // Without the content, decode only the creation time, which the AGE column needs.
     let fields = if show.has_content() { [""] } else { ["/metadata/creationTimestamp"] };
-    let (mut found, mut missing) = (0, Vec::new());
+    let mut found = 0;
+    let mut missing = Vec::new();
     for part in &selected {
         let objects = reader.each_in_parts(&part.range, &fields, |mut object| {
             if needs_content {

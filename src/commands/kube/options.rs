@@ -121,7 +121,8 @@ impl ReaderOptions {
     ) -> Result<ObjectReader> {
         let settings = cx.settings();
         let prefix = self.prefix.etcd_prefix.as_deref().or(settings.etcd_prefix.as_deref());
-        let (key_ring, timeout) = (self.key_ring(settings, cx)?, cx.command_timeout());
+        let key_ring = self.key_ring(settings, cx)?;
+        let timeout = cx.command_timeout();
         let reader = ObjectReader::open(source, serializable, timeout, prefix, wanted, key_ring);
         Ok(reader.await?.with_progress(cx.reporter()))
     }

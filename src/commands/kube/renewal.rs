@@ -191,7 +191,8 @@ impl Waiting<'_> {
     }
 
     fn timed_out(&self, limit: &Deadline) -> Error {
-        let (after, holders) = (go_duration(limit.allowed()), self.listed());
+        let after = go_duration(limit.allowed());
+        let holders = self.listed();
         let message = format!("timed out after {after}: no lease renewal from {holders}");
         let hint = "check that they are running and can reach the API server; `kubectl delete node` removes a node that is gone";
         Error::new(Kind::ConditionNotMet, message).hint(hint)

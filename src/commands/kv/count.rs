@@ -71,7 +71,8 @@ impl CountArgs {
 
 pub async fn run(args: &CountArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CountOutput>()?;
-    let (when, range) = (args.source.when.get(), args.range());
+    let when = args.source.when.get();
+    let range = args.range();
     let state = when.open(&range, Purpose::Show, &cx.access()).await?;
     let request = GetRequest {
         revision: state.revision,

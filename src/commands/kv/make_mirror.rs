@@ -90,7 +90,8 @@ impl MakeMirrorArgs {
 
 pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let show = printer.stream::<MirrorOutput>()?;
-    let (flags, environment) = (&args.destination_options, cx.environment());
+    let flags = &args.destination_options;
+    let environment = cx.environment();
     flags.warn_of_visible_password(cx.reporter());
     let settings = cx.settings().destination(&args.destination, flags, environment)?;
     let destination = connect(settings, cx).await?;

@@ -217,7 +217,8 @@ async fn in_one_transaction(
     if copies.is_empty() {
         return Ok(());
     }
-    let (connection, if_absent) = (request.destination.with_command_timeout(), !args.overwrite);
+    let connection = request.destination.with_command_timeout();
+    let if_absent = !args.overwrite;
     let renamed = if args.guard.dry_run {
         let checked = check_rename(&connection, &copies, if_absent).await;
         checked.map(|()| true)

@@ -52,7 +52,8 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     }
     let is_wanted = |lease: &Lease| !args.empty || lease.keys == Some(0);
     if only_ids && args.empty {
-        let (all, connection) = (std::mem::take(&mut response.leases), &connection);
+        let all = std::mem::take(&mut response.leases);
+        let connection = &connection;
         let requests = all.into_iter().map(async |it| (get(connection, it.id).await, it));
         let mut answers = pin!(stream::iter(requests).buffered(CONCURRENT));
         while let Some((answer, listed)) = answers.next().await {

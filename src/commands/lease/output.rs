@@ -189,7 +189,8 @@ impl Output for LeaseTimetoliveOutput {
     }
 
     fn table(&self) -> Table {
-        let (ttl, granted_ttl) = (Cell::seconds(self.ttl), Cell::seconds(self.granted_ttl));
+        let ttl = Cell::seconds(self.ttl);
+        let granted_ttl = Cell::seconds(self.granted_ttl);
         let Some(keys) = &self.keys else {
             return table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl);
         };

@@ -84,7 +84,8 @@ async fn ask(id: i64, connection: &Connection, cx: &Context) -> Result<bool> {
     }
     let all = keys.iter().map(Vec::as_slice);
     cx.reporter().some_keys(all, keys.len());
-    let (lease, keys) = (hex_id(id), counted(keys.len(), "key", "keys"));
+    let lease = hex_id(id);
+    let keys = counted(keys.len(), "key", "keys");
     cx.agree(&format!("Revoke the lease {lease} and delete {keys}?"))?;
     Ok(true)
 }

@@ -61,7 +61,8 @@ pub(super) async fn run(
     let pending = stream::iter(ids.iter().copied()).take_while(|_| ready(!has_failed.get()));
     let results: Vec<_> = pending.map(revoke).buffered(CONCURRENT).collect().await;
     drop(progress);
-    let (mut leases, mut failure) = (Vec::new(), None::<Error>);
+    let mut leases = Vec::new();
+    let mut failure = None::<Error>;
     for (id, result) in results {
         let (result, keys) = result.unwrap_or_else(|error| {
             let is_unknown = error.kind() == Kind::OutcomeUnknown;

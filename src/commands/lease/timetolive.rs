@@ -43,7 +43,8 @@ impl TimetoliveArgs {
 }
 
 pub async fn run(args: &TimetoliveArgs, cx: &Context) -> Result<LeaseTimetoliveOutput> {
-    let (key, connection) = (bytes_of(&args.lease_or_key), cx.connection());
+    let key = bytes_of(&args.lease_or_key);
+    let connection = cx.connection();
     let id = match args.lease_id() {
         Some(id) => id,
         None => lease_of(&key, &connection).await?,

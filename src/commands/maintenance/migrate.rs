@@ -133,7 +133,8 @@ impl Output for MigrateOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let (before, after) = (&self.version_before, &self.version_after);
+        let before = &self.version_before;
+        let after = &self.version_after;
         writeln!(out, "{}, {before} -> {after}", self.data_dir)
     }
 

@@ -14,7 +14,8 @@ pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {
 /// caller adds.
 pub(crate) fn wrap_hanging(line: &Line<'_>, width: usize, indent: usize) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
-    let (mut spans, mut used) = (Vec::new(), 0);
+    let mut spans = Vec::new();
+    let mut used = 0;
     for span in &line.spans {
         let mut text = String::new();
         // Measure whole graphemes, because an emoji's width is not the sum of its characters'

@@ -38,7 +38,8 @@ async fn run_lines(
         cx.reporter().line(PROMPT);
     }
     let mut lines = cx.lines();
-    let (mut is_open, mut last_error) = (true, None);
+    let mut is_open = true;
+    let mut last_error = None;
     let mut signals = None;
     let mut _watchdog = None;
     while is_open || !watches.is_idle() {

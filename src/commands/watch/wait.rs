@@ -106,7 +106,8 @@ impl WaitArgs {
     }
 
     fn timed_out(&self, limit: &Deadline, found: &WaitOutput) -> Error {
-        let (key, after) = (bytes_of(&self.key), go_duration(limit.allowed()));
+        let key = bytes_of(&self.key);
+        let after = go_duration(limit.allowed());
         let keys = format!("has {}", counted(found.count, "key", "keys"));
         let state = match &found.kv {
             _ if self.prefix => keys.as_str(),
@@ -149,7 +150,8 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     let mut found = read(args, options, cx).await?;
     // With --absent, a forgotten --prefix ends the wait at once, so a script gets the note, too.
     if found.count == 0 && (args.absent || cx.reporter().is_human_readable()) {
-        let (source, request) = (cx.endless_connection().into(), GetRequest::of(args.range()));
+        let source = cx.endless_connection().into();
+        let request = GetRequest::of(args.range());
         limit.limit(Box::pin(mention_prefix(source, &request, cx))).await;
     }
     while !args.is_met(&found) {

@@ -30,7 +30,8 @@ pub(super) fn list<'a>(
                 0 => String::new(),
                 pages => pages.to_string(),
             };
-            let (kind, entries) = (name(page.kind()), page.entry_count().to_string());
+            let kind = name(page.kind());
+            let entries = page.entry_count().to_string();
             row(id, &kind, &entries, &overflow)
         }))
     }))

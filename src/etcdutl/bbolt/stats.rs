@@ -58,7 +58,8 @@ impl Stats {
     fn text(&self, page_size: u64) -> String {
         let Self { buckets, branches, leaves, inline, keys, depth } = self;
         let allocated = |pages: &Pages| (pages.number + pages.overflow) * page_size;
-        let (of_branches, of_leaves) = (allocated(branches), allocated(leaves));
+        let of_branches = allocated(branches);
+        let of_leaves = allocated(leaves);
         format!(
             "\
 Aggregate statistics for {buckets} buckets

@@ -129,7 +129,8 @@ fn indented(old: &str, new: &str) -> Option<(String, String)> {
         let has_fields = matches!(json, Json::Object(_) | Json::Array(_));
         has_fields.then(|| serde_json::to_string_pretty(&json).ok())?
     };
-    let (old, new) = (indent(old)?, indent(new)?);
+    let old = indent(old)?;
+    let new = indent(new)?;
     (old != new).then_some((old, new))
 }
 
@@ -147,7 +148,8 @@ impl<'a> Json<'a> {
     /// Parses raw JSON. Returns `None` if it is nested too deeply.
     fn parse(raw: &'a RawValue, depth: usize) -> Option<Self> {
         const MAX_DEPTH: usize = 128;
-        let (text, nested) = (raw.get(), |raw| Self::parse(raw, depth + 1));
+        let text = raw.get();
+        let nested = |raw| Self::parse(raw, depth + 1);
         Some(match text.as_bytes().first()? {
             _ if depth > MAX_DEPTH => return None,
             b'{' => {

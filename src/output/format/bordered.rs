@@ -122,7 +122,8 @@ impl Bordered {
     /// whole.
     fn flow(&self, row: &[Cell]) -> String {
         let terminal = self.terminal.unwrap_or(usize::MAX);
-        let (mut shown, mut taken) = (String::new(), 0);
+        let mut shown = String::new();
+        let mut taken = 0;
         for (heading, cell) in self.header.iter().zip(row) {
             let Some(heading) = heading else {
                 continue;

@@ -30,7 +30,8 @@ pub(super) struct Column {
 impl Column {
     /// A column of minimum width. Words are never broken, since they may be URLs or IDs.
     pub(super) fn new<'a>(index: usize, cells: impl Iterator<Item = &'a str>) -> Self {
-        let (mut width, mut needed) = (0, 0);
+        let mut width = 0;
+        let mut needed = 0;
         for line in cells.flat_map(str::lines) {
             let whole = line.width();
             let longest_word = unbreakable(line).iter().map(|it| it.trim_end().width()).max();

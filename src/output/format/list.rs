@@ -133,8 +133,10 @@ impl<L: List> ShowList<'_, L> {
         if let Some(table) = &mut self.table {
             return table.add(list.table([item]), &mut self.output.out).map_err(as_cut_off);
         }
-        let (hex, is_terminal) = (self.output.hex, self.output.is_terminal);
-        let (decodes, color) = (self.output.decodes(), self.output.color && is_terminal);
+        let hex = self.output.hex;
+        let is_terminal = self.output.is_terminal;
+        let decodes = self.output.decodes();
+        let color = self.output.color && is_terminal;
         let out = &mut self.output.out;
         let written = match self.format {
             Format::Etcdctl(format) => {

@@ -46,7 +46,8 @@ impl ConfigFile {
             return Ok(found);
         }
         let names: Vec<_> = contexts.iter().map(|it| it.name.as_str()).collect();
-        let (file, all) = (self.path.display(), names.join(", "));
+        let file = self.path.display();
+        let all = names.join(", ");
         let error =
             Error::usage(format!("there is no context '{}' in {file}", name.escape_debug()));
         Err(match nearest(name, names.iter().copied()) {

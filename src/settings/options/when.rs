@@ -166,7 +166,8 @@ impl LogOptions {
         let Some(data_dir) = from.filter(|_| self.wal) else {
             return Ok(None);
         };
-        let (path, wal_dir) = (data_dir.as_written(), self.wal_dir.as_deref());
+        let path = data_dir.as_written();
+        let wal_dir = self.wal_dir.as_deref();
         let log = WriteAheadLog::open(LogPaths { path, wal_dir }, None, storage.reporter())?;
         let base = self.base.as_ref().map(|base| Snapshot::new(base, storage).without_log());
         LoggedHistory::open(log, base.as_ref()).map(Some)

@@ -338,7 +338,8 @@ impl Model {
     /// Whether the request passes etcd's permission check. Roles are not modelled, so only `root`
     /// is certain to pass.
     fn is_permitted(&mut self, request: &Request<'_>) -> Truth {
-        let (auth, revision) = (&mut self.auth, request.auth_revision);
+        let auth = &mut self.auth;
+        let revision = request.auth_revision;
         if revision > 1 && !auth.was_set && !self.keys.is_complete {
             (auth.may_be_enabled, self.origin.has_auth) = (true, true);
         }

@@ -161,7 +161,9 @@ struct Job {
 impl Job {
     fn random(rng: &mut Rng, cluster: &Cluster) -> Self {
         let store = &cluster.store;
-        let (file, prunes, updates) = (random_file(rng, store), rng.bool(), rng.u8(..4) == 0);
+        let file = random_file(rng, store);
+        let prunes = rng.bool();
+        let updates = rng.u8(..4) == 0;
         let allowed = USERS.into_iter().filter(|user| store.authorize(user).is_ok());
         let user = rng.choice(Vec::from_iter(allowed)).unwrap();
         let caller = match rng.u8(..4) {
@@ -293,7 +295,9 @@ impl Job {
 
     fn check_access(&self, cluster: &Cluster, request: &Request) {
         for (place, now) in cluster.access().into_iter().enumerate() {
-            let (user, before, after) = (USERS[place], self.before[place], self.after[place]);
+            let user = USERS[place];
+            let before = self.before[place];
+            let after = self.after[place];
             assert_eq!(before & after & !now, 0, "{user} loses access by {request:?}");
             assert!(
                 self.has_warned || now & !(before | after) == 0,
@@ -303,7 +307,8 @@ impl Job {
     }
 
     fn check_result(&self, cluster: &Cluster) {
-        let (store, described) = (&cluster.store, &self.described);
+        let store = &cluster.store;
+        let described = &self.described;
         assert_eq!(cluster.access(), self.after, "the access differs from the file");
         assert!(store.users.keys().eq(described.users.keys()), "the users differ");
         for (name, user) in &store.users {

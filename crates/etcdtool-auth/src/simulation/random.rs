@@ -34,7 +34,8 @@ pub(super) fn permission(keys: &Keys, access: Access) -> Permission {
 
 fn random_grant(rng: &mut Rng) -> (Keys, Access) {
     let (key, end) = rng.choice(RANGES).unwrap();
-    let (key, end) = (key.to_vec(), end.to_vec());
+    let key = key.to_vec();
+    let end = end.to_vec();
     let access = rng.choice([Access::Read, Access::Write, Access::Readwrite, Access::Readwrite]);
     (Keys { key, end }, access.unwrap())
 }
@@ -93,7 +94,8 @@ pub(super) fn random_file(rng: &mut Rng, store: &Store) -> Definitions {
         }
         let permissions = file.roles.entry(role.to_owned()).or_default();
         for old in store.roles.get(role).into_iter().flatten() {
-            let (key, end) = (old.key.clone(), old.end.clone());
+            let key = old.key.clone();
+            let end = old.end.clone();
             if rng.u8(..4) > 0 {
                 permissions.insert(Keys { key, end }, random_grant(rng).1);
             }
@@ -140,7 +142,8 @@ pub(super) fn described_state(before: &Store, file: &Definitions, prunes: bool) 
     for (name, user) in &file.users {
         let stays_root = name == ROOT && before.is_admin(ROOT);
         let roles = user.roles.iter().cloned().chain(stays_root.then(|| ROOT.to_owned()));
-        let (roles, password) = (roles.collect(), None);
+        let roles = roles.collect();
+        let password = None;
         after.users.insert(name.clone(), store::User { roles, password });
     }
     for user in after.users.values_mut() {

@@ -20,7 +20,8 @@ impl Catalog {
     pub(crate) fn archived_cluster(&self, chosen: u64) -> Option<String> {
         let others = self.archived().filter(|it| it.name.cluster != chosen);
         let last = others.last()?;
-        let (name, problem) = (last.name, last.problem.as_ref()?);
+        let name = last.name;
+        let problem = last.problem.as_ref()?;
         Some(format!("ignoring {name} of an earlier cluster: {problem}"))
     }
 
@@ -71,7 +72,8 @@ impl Catalog {
         }
         let error = Error::usage(format!("there are backups of {} clusters", newest.len()));
         let error = newest.values().fold(error, |error, name| {
-            let (cluster, time) = (name.cluster, name.timestamp());
+            let cluster = name.cluster;
+            let time = name.timestamp();
             let last = format!("the newest backup of {cluster:x} is from {time}");
             error.cause(Stage::Settings, None, last)
         });

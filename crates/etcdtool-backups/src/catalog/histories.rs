@@ -56,7 +56,8 @@ pub(crate) fn number_histories_with(
 }
 
 fn begins_history(backup: &Backup, last: &Backup) -> bool {
-    let (now, before) = (backup.position(), last.position());
+    let now = backup.position();
+    let before = last.position();
     let distance = backup.name.time.as_second() - last.name.time.as_second();
     // Concurrent jobs can be named in the wrong order. They share a history if the earlier name's
     // position continues the later one's.
@@ -73,7 +74,8 @@ fn begins_history(backup: &Backup, last: &Backup) -> bool {
 /// Once the restored cluster has overtaken the last backup of the old one, only a difference in the
 /// last writes reveals a rollback.
 fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
-    let (now, before) = (backup.position(), last.position());
+    let now = backup.position();
+    let before = last.position();
     // After a rollback, the cluster would still have the last writes of the old history, so
     // different writes rule one out.
     let has_other_writes = |end: &Backup| {

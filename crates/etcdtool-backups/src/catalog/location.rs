@@ -162,7 +162,8 @@ impl Location {
             (Self::Directory(directory), _) => {
                 let file = File::open(directory.join(file));
                 Ok(of_file(file.and_then(|mut file| {
-                    let (size, mut end) = (file.metadata()?.len(), Vec::new());
+                    let size = file.metadata()?.len();
+                    let mut end = Vec::new();
                     file.seek(SeekFrom::Start(start(size)))?;
                     file.take(Stored::END as u64).read_to_end(&mut end)?;
                     Ok(Stored { size, end, ..Stored::default() })
@@ -222,7 +223,8 @@ impl Location {
                 Destination::Local(Target::File(Draft::beside(&directory.join(file))?))
             }
             Self::Bucket(bucket) => {
-                let (object, label) = (bucket.join(file), format!("{LABEL}{history}-{revision}"));
+                let object = bucket.join(file);
+                let label = format!("{LABEL}{history}-{revision}");
                 let upload = Upload::start_with_label(&object, false, &label).await?;
                 Destination::Object(Box::new(upload))
             }
@@ -268,7 +270,8 @@ fn has_backup(files: &Files) -> bool {
 }
 
 fn sha256(mut input: impl Read) -> io::Result<String> {
-    let (mut hash, mut buffer) = (digest::Context::new(&SHA256), vec![0; 1 << 20]);
+    let mut hash = digest::Context::new(&SHA256);
+    let mut buffer = vec![0; 1 << 20];
     loop {
         match input.read(&mut buffer)? {
             0 => return Ok(to_hex(hash.finish().as_ref())),

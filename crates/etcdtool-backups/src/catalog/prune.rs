@@ -108,7 +108,8 @@ impl RetentionPolicy {
 fn confirm_new_neighbours(backups: &mut [Kept]) {
     let kept = backups.iter_mut().filter(|it| !it.reasons.is_empty());
     let kept = Vec::from_iter(kept.map(|it| &mut it.backup));
-    let (mut last, mut predecessors) = (HashMap::new(), BTreeMap::new());
+    let mut last = HashMap::new();
+    let mut predecessors = BTreeMap::new();
     for backup in kept.iter().filter(|it| it.shows_history()) {
         let previous = last.insert((backup.name.cluster, backup.history), backup.name);
         predecessors.extend(previous.map(|previous| (backup.name, previous)));

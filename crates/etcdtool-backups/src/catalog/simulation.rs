@@ -165,7 +165,8 @@ impl World<'_> {
     /// `backup prune`, which reads the backups that it relies on.
     fn prune(&mut self) {
         let catalog = self.catalog();
-        let (mut backups, mut verified) = (catalog.backups().to_vec(), BTreeSet::new());
+        let mut backups = catalog.backups().to_vec();
+        let mut verified = BTreeSet::new();
         let plan = loop {
             let name = match self.policy.prune(&backups, &verified, &Self::listing(&catalog)) {
                 PruneStep::Verify(name) => name,

@@ -101,7 +101,8 @@ impl Route {
         if Some(extension.revision()) != self.base.revision {
             return Err(damaged(snapshot.path(), "its revision differs from its JSON file"));
         }
-        let (mut ttls, mut next) = (HashMap::new(), None);
+        let mut ttls = HashMap::new();
+        let mut next = None;
         let read = self.folder.read_each(&self.files, storage, |content| {
             let listed = content.listed.iter().map(|(lease, ttl)| (*lease, *ttl));
             let (new, ended): (Vec<_>, Vec<_>) = listed.partition(|(_, ttl)| *ttl > 0);

@@ -131,7 +131,8 @@ impl EncodedEvents {
     /// Computes the [`ChangeFile::fingerprint`]. `hides_values` is for encrypted files: their names
     /// are readable, so the hash must not confirm a guessed value.
     pub fn fingerprint(&self, hides_values: bool) -> u32 {
-        let (mut rest, mut hash) = (self.0.as_slice(), digest::Context::new(&SHA256));
+        let mut rest = self.0.as_slice();
+        let mut hash = digest::Context::new(&SHA256);
         while rest.split_off_first().is_some()
             && let Ok(mut event) = Event::decode_length_delimited(&mut rest)
         {

@@ -15,7 +15,8 @@ pub(super) fn record_of(file: &ChangeFile) -> String {
 
 /// Parses the names in the changes folder, and flags each file that has a damage record.
 pub(super) fn files_with_damage(names: impl Iterator<Item = String>) -> Vec<ChangeFile> {
-    let (mut files, mut damaged) = (Vec::new(), HashSet::new());
+    let mut files = Vec::new();
+    let mut damaged = HashSet::new();
     for name in names {
         match name.strip_suffix(SUFFIX) {
             Some(name) => damaged.extend(ChangeFile::parse(name).map(|file| file.id)),

@@ -78,7 +78,8 @@ impl Changes {
     /// Whether the only sign of a restore between two files is that the cluster has overtaken an
     /// abandoned history.
     fn is_rollback_assumed(&self, last: &Node, first: &Node) -> bool {
-        let (before, after) = (last.file.position(), first.file.start());
+        let before = last.file.position();
+        let after = first.file.start();
         let mut ends = self.abandoned_positions().into_iter();
         !after.has_left(&before) && ends.any(|end| before.has_left(&end) && !after.has_left(&end))
     }
@@ -152,14 +153,16 @@ impl Changes {
             return None;
         }
         let start = self.index_of(route.end.id)?;
-        let (mut ids, mut last) = (HashSet::from([route.end.id]), start);
+        let mut ids = HashSet::from([route.end.id]);
+        let mut last = start;
         for (index, node) in self.nodes.iter().enumerate().skip(start + 1) {
             if self.before(node).is_some_and(|it| ids.contains(&it.file.id)) {
                 ids.insert(node.file.id);
                 last = index;
             }
         }
-        let (node, next) = (self.node(last)?, self.node(last + 1));
+        let node = self.node(last)?;
+        let next = self.node(last + 1);
         let is_restored = self.is_restored_after(node, position)
             || next.is_some_and(|next| self.is_restored_between(node, next));
         is_restored.then_some(node.file)

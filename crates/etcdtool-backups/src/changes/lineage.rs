@@ -168,7 +168,8 @@ impl Lineage {
     ) -> Result<bool> {
         let files = self.files.iter().filter(|it| it.last > it.after.max(self.skipped));
         let files = Vec::from_iter(files.copied());
-        let (mut done, mut has_damage) = (0, false);
+        let mut done = 0;
+        let mut has_damage = false;
         loop {
             let rest = files.get(done..).unwrap_or_default();
             let read = self.folder.read_each(rest, storage, |content| {

@@ -122,7 +122,8 @@ impl Changes {
         let ids = HashSet::<u64>::from_iter(files.iter().map(|file| file.id));
         // After the clock was set back, a file can sort before its parent, so hold it back until
         // the parent is linked.
-        let (mut indexes, mut waiting) = (HashMap::new(), HashMap::<u64, Vec<_>>::new());
+        let mut indexes = HashMap::new();
+        let mut waiting = HashMap::<u64, Vec<_>>::new();
         for file in files {
             if ids.contains(&file.parent) && !indexes.contains_key(&file.parent) {
                 waiting.entry(file.parent).or_default().push(file);

@@ -112,7 +112,8 @@ impl fmt::Display for ChangeFile {
         let until = Timestamp::from_millisecond(self.until).unwrap_or_default();
         let until = format!("{until:.3}").replace(['-', ':'], "");
         let snapshot = self.snapshot.map(|it| it.timestamp().replace(['-', ':'], ""));
-        let (snapshot, suffix) = (snapshot.as_deref().unwrap_or(NO_SNAPSHOT), self.form.suffix());
+        let snapshot = snapshot.as_deref().unwrap_or(NO_SNAPSHOT);
+        let suffix = self.form.suffix();
         write!(
             f,
             "{until}_{cluster:x}_{after}_{last}_{parent:016x}_{id:016x}_{fingerprint:08x}_{surplus}_{snapshot}_{auth_marker}{EXTENSION}{suffix}"

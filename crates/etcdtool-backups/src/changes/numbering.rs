@@ -45,11 +45,13 @@ impl Catalog {
         writes: Option<&LastWrites>,
     ) -> NextHistory {
         let last = self.last_known();
-        let (number, revision) = (last.map_or(0, |it| it.history), now.revision);
+        let number = last.map_or(0, |it| it.history);
+        let revision = now.revision;
         let known = self.backups().iter().rev();
         let mut known = known.filter(|it| is_known(it) && it.history == number);
         let by_backups = known.find_map(|backup| {
-            let (name, continuity) = (backup.name, now.continues(&backup.position()));
+            let name = backup.name;
+            let continuity = now.continues(&backup.position());
             let evidence = match continuity {
                 Continuity::No(Break::Revision) => {
                     format!("the revision is {revision}, lower than in {name}")

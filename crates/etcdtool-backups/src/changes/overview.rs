@@ -49,7 +49,8 @@ impl Catalog {
         if others.is_empty() {
             return Vec::new();
         }
-        let (location, count) = (self.location(), spans.len());
+        let location = self.location();
+        let count = spans.len();
         let first = match spans.iter().zip(1..).find(|(span, _)| is_read(span)) {
             Some(((first, _), number)) => format!(
                 "reading history {number} of {count} in {location}, which begins with {}",

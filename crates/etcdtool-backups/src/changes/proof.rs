@@ -164,7 +164,8 @@ impl Changes {
         let snapshot = next.snapshot(self.folder.backups(), storage);
         let difference =
             snapshot.read(Verify::PagesRead, |it: &Backend<'_>| it.first_difference(&built))?;
-        let (base, next) = (route.base.name, next.name);
+        let base = route.base.name;
+        let next = next.name;
         if let Some(revision) = difference {
             let files = route.files.iter();
             let wrong = files.filter(|file| file.after < revision && revision <= file.last);

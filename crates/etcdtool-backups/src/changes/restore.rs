@@ -44,7 +44,8 @@ impl<'a> ChosenBackup<'a> {
     /// Plans the restore of `target`. `changes` must belong to the backup's cluster. Fails if the
     /// target is in a gap.
     pub fn plan(&self, changes: &Changes, target: Target) -> Result<RestorePlan> {
-        let (name, revision) = (self.backup.name, self.backup.revision.unwrap_or_default());
+        let name = self.backup.name;
+        let revision = self.backup.revision.unwrap_or_default();
         let route = changes.route(target)?;
         let is_by_time = target.revision.is_none() && target.file.is_none();
         let is_latest = is_by_time && target.at.is_none();

@@ -74,7 +74,8 @@ impl Changes {
             let is_needed = limit.is_some() && before_recent.contains(&index);
             is_unclear || is_needed || Some(node.time + grace) >= limit.or(start)
         };
-        let (mut kept, mut restorable) = (HashSet::new(), HashSet::new());
+        let mut kept = HashSet::new();
+        let mut restorable = HashSet::new();
         // The reasons to keep snapshots, keyed by the index of the file that names the snapshot.
         let mut needed = HashMap::new();
         for (index, node) in

@@ -53,13 +53,15 @@ impl Changes {
             return None;
         }
         let is_required = max_lag.is_some() || !self.is_abandoned();
-        let (periods, max_lag) = (self.periods(), max_lag.unwrap_or(DEFAULT_LAG));
+        let periods = self.periods();
+        let max_lag = max_lag.unwrap_or(DEFAULT_LAG);
         let end = periods.last().map(|period| period.seconds().1);
         let lag = end.map(|end| u64::try_from(now - end).unwrap_or(0));
         let ahead = end.and_then(|end| u64::try_from(end - now).ok());
         let is_far_ahead = ahead > Some(max_lag.as_secs() + 1);
         let ahead = ahead.filter(|ahead| is_far_ahead || *ahead > CLOCK_TOLERANCE);
-        let (ahead, problem) = (ahead.map(Duration::from_secs), self.problem());
+        let ahead = ahead.map(Duration::from_secs);
+        let problem = self.problem();
         let unknown_age = ahead.map(go_duration).map(|ahead| {
             format!("the time of the newest changes is {ahead} in the future, so their age is unknown: check the clocks")
         });
@@ -88,7 +90,8 @@ impl Changes {
         let mut in_outage = Vec::with_capacity(self.nodes.len());
         for node in &self.nodes {
             let parent = node.parent.and_then(|parent| self.node(parent));
-            let (from, to) = (parent.map_or(0, |parent| parent.file.until), node.file.until);
+            let from = parent.map_or(0, |parent| parent.file.until);
+            let to = node.file.until;
             let is_late = to - from == RECEIVED_LATE
                 || node.parent.and_then(|parent| in_outage.get(parent)) == Some(&true);
             in_outage.push(is_late && matches!(to - from, UNCONFIRMED | RECEIVED_LATE));

@@ -161,7 +161,8 @@ pub fn damaged_database(member: &Endpoint, damage: &Damage) -> Error {
 
 /// Collects the next batch of chunks; empty at the end of the stream.
 async fn next_batch(stream: &mut Stream) -> Result<Vec<Bytes>> {
-    let (mut batch, mut size) = (Vec::new(), 0);
+    let mut batch = Vec::new();
+    let mut size = 0;
     while size < BATCH
         && let Some((chunk, _)) = stream.next().await?
     {

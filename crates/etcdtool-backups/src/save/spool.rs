@@ -122,7 +122,8 @@ impl SpoolFile {
     fn append(&self, bytes: &[u8]) -> io::Result<(u64, usize)> {
         let mut file = self.file.lock().unwrap_or_else(PoisonError::into_inner);
         check_room(&file)?;
-        let (position, mut sealed) = (file.seek(SeekFrom::End(0))?, bytes.to_vec());
+        let position = file.seek(SeekFrom::End(0))?;
+        let mut sealed = bytes.to_vec();
         let result = self.key.seal_in_place_append_tag(nonce(position), Aad::empty(), &mut sealed);
         result.map_err(|_| changed())?;
         file.write_all(&sealed)?;

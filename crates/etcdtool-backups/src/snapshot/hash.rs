@@ -20,7 +20,8 @@ impl FileHash {
         backend: &Backend<'_>,
         revision: i64,
     ) -> std::result::Result<Self, etcd_files::Error> {
-        let (latest, compacted) = (backend.revision()?, backend.compact_revision()?);
+        let latest = backend.revision()?;
+        let compacted = backend.compact_revision()?;
         let at = if revision == 0 { latest } else { revision };
         let hash =
             if (compacted..=latest).contains(&at) { Some(backend.hash_kv(at)?) } else { None };
@@ -28,7 +29,9 @@ impl FileHash {
     }
 
     pub fn hash(&self) -> Result<u32> {
-        let (at, latest, compacted) = (self.at, self.revision, self.compact_revision);
+        let at = self.at;
+        let latest = self.revision;
+        let compacted = self.compact_revision;
         self.hash.ok_or_else(|| {
             if at < compacted {
                 Error::usage(format!("revision {at} has been compacted"))

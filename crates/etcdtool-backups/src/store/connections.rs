@@ -112,7 +112,8 @@ impl Connections {
     }
 
     fn not_connected(&self, origin: &str, error: SocketError) -> Failure {
-        let (address, prefix) = (self.dialect.address_hint, self.dialect.prefix);
+        let address = self.dialect.address_hint;
+        let prefix = self.dialect.prefix;
         let trust =
             format!("{address}; set {prefix}CA_BUNDLE to a file with the CA certificates to trust");
         match error {

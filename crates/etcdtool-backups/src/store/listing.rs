@@ -24,7 +24,9 @@ pub(super) async fn list(
 ) -> object_store::Result<Vec<(String, u64)>> {
     let separator = if key.as_ref().is_empty() { "" } else { "/" };
     let prefix = Some(format!("{key}{separator}{start}")).filter(|it| !it.is_empty());
-    let (mut objects, mut tokens, mut page_token) = (BTreeMap::new(), HashSet::new(), None);
+    let mut objects = BTreeMap::new();
+    let mut tokens = HashSet::new();
+    let mut page_token = None;
     for _ in 0..MAX_PAGES {
         let options = PaginatedListOptions {
             delimiter: Some("/".into()),

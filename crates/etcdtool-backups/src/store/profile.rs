@@ -204,7 +204,8 @@ fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
             sections.entry(section.clone()).or_default();
             parent = None;
         } else if let Some((key, value)) = setting.split_once(['=', ':']) {
-            let (mut key, value) = (key.trim().to_lowercase(), value.trim());
+            let mut key = key.trim().to_lowercase();
+            let value = value.trim();
             match &parent {
                 Some((parent, outer)) if indentation > *outer => key = format!("{parent}.{key}"),
                 _ => parent = value.is_empty().then(|| (key.clone(), indentation)),

@@ -61,7 +61,9 @@ impl Upload {
         let mut random = [0; 16];
         getrandom::fill(&mut random).map_err(anyhow::Error::from)?;
         let mark = format!("{label}{LABEL_END}{}", to_hex(&random));
-        let (client, key, sent) = (Arc::clone(&bucket.client), bucket.key.clone(), mark.clone());
+        let client = Arc::clone(&bucket.client);
+        let key = bucket.key.clone();
+        let sent = mark.clone();
         let request = spawn(async move { client.start_upload(&key, &sent).await })?;
         Ok(Self {
             id: response(bucket, request).await?,

@@ -50,7 +50,9 @@ pub(super) fn text<'a>(xml: &'a str, name: &str) -> Option<&'a str> {
 /// The document without the elements of this name that `is_dropped` selects. An element without its
 /// end is kept.
 pub(super) fn without(xml: &str, name: &str, is_dropped: impl Fn(&str) -> bool) -> String {
-    let (mut kept, mut copied, mut start) = (String::new(), 0, None);
+    let mut kept = String::new();
+    let mut copied = 0;
+    let mut start = None;
     for tag in tags(xml).filter(|tag| tag.name == name) {
         if !tag.text.starts_with('/') {
             start = Some(tag.range.start);

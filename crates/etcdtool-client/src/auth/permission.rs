@@ -48,7 +48,8 @@ impl Connection {
         let mut user = DeniedUser::of(&self.shared.settings)?;
         if let Some(live) = self.current() {
             let deadline = Deadline::after(self.slow_call_threshold());
-            let (name, token) = (user.name.clone(), live.token.value);
+            let name = user.name.clone();
+            let token = live.token.value;
             let account = live.session.ask(rpc::USER_GET, name, token, deadline);
             user.account = match Box::pin(account).await {
                 Ok(PbAuthUserGetResponse { roles, .. }) => Account::Roles(roles),
@@ -147,7 +148,8 @@ pub(crate) fn to_read(range: &KeyRange) -> String {
 
 fn keys(key: &[u8], end: &[u8]) -> String {
     let range = KeyRange::between(key, end);
-    let (from, to) = (printable(key), printable(end));
+    let from = printable(key);
+    let to = printable(end);
     if range.is_single() {
         format!("'{from}'")
     } else if range.is_whole_keyspace() {

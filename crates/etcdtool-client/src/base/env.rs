@@ -182,7 +182,8 @@ impl Environment {
         let mut prefixes = prefixes.into_iter().filter(|(_, is_read)| *is_read);
         prefixes.find_map(|(prefix, _)| {
             let (name, value) = find(&self.settings, |name| variable.is_named(name, prefix))?;
-            let (name, value) = (name.clone(), value.clone());
+            let name = name.clone();
+            let value = value.clone();
             (!value.is_empty()).then_some(Found { name, value })
         })
     }

@@ -47,7 +47,8 @@ impl Message {
     }
 
     pub fn push(&mut self, part: impl Into<Self>) {
-        let (part, offset) = (part.into(), self.text.len());
+        let part = part.into();
+        let offset = self.text.len();
         self.text += &part.text;
         let shifted = |(range, command): (Range<usize>, _)| {
             (range.start + offset..range.end + offset, command)

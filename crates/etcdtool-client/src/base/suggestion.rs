@@ -95,7 +95,8 @@ impl Suggestion {
     }
 
     fn new(words: &'static str, roles: &[FlagRole]) -> Self {
-        let (arguments, roles) = (Vec::new(), roles.to_vec());
+        let arguments = Vec::new();
+        let roles = roles.to_vec();
         Self { arguments, roles }.words(words)
     }
 
@@ -162,7 +163,8 @@ impl Suggestion {
     pub fn quoted_arguments(&self) -> String {
         let mut operands = self.arguments.iter().filter(|it| it.is_operand);
         let needs_separator = operands.any(|operand| operand.value.starts_with(b"-"));
-        let (mut words, mut last) = (Vec::new(), Vec::new());
+        let mut words = Vec::new();
+        let mut last = Vec::new();
         for Argument { value, is_operand } in &self.arguments {
             if needs_separator && *is_operand {
                 last.push(reusable_word(value));

@@ -31,11 +31,9 @@ pub fn date_and_time(seconds: i64) -> String {
     if Timestamp::from_second(seconds).is_err() {
         return format!("@{seconds}");
     }
-    let (hour, minute, second) = (
-        seconds.div_euclid(3600).rem_euclid(24),
-        seconds.div_euclid(60).rem_euclid(60),
-        seconds.rem_euclid(60),
-    );
+    let hour = seconds.div_euclid(3600).rem_euclid(24);
+    let minute = seconds.div_euclid(60).rem_euclid(60);
+    let second = seconds.rem_euclid(60);
     format!("{}T{hour:02}:{minute:02}:{second:02}Z", date(seconds))
 }
 

@@ -63,7 +63,8 @@ impl TypedTime {
     /// Adds the warning for a time in the future, such as milliseconds or a wrong year.
     fn checked(mut self, text: &str) -> Self {
         if self.is_in_future() {
-            let (text, now) = (text.trim(), date_and_time(time::now()));
+            let text = text.trim();
+            let now = date_and_time(time::now());
             let mut warning = format!("'{text}' is in the future: it is {now} now");
             if text.starts_with('@') && self.seconds / 100 > time::now() {
                 warning += ", and @ takes seconds, not milliseconds";
@@ -86,7 +87,8 @@ impl TypedTime {
                 );
             };
             let (seconds, _) = in_zone(text, now, zone)?;
-            let (warning, name) = (None, None);
+            let warning = None;
+            let name = None;
             return Ok(Self { seconds, warning, name });
         }
         let seconds = time::parse_at(text, now)?;
@@ -159,8 +161,10 @@ fn with_offset((seconds, offset): Reading) -> String {
     if offset % 60 != 0 {
         return date_and_time(seconds);
     }
-    let (wall, minutes) = (date_and_time(seconds + offset), offset.abs() / 60);
-    let (wall, sign) = (wall.trim_end_matches('Z'), if offset < 0 { '-' } else { '+' });
+    let wall = date_and_time(seconds + offset);
+    let minutes = offset.abs() / 60;
+    let wall = wall.trim_end_matches('Z');
+    let sign = if offset < 0 { '-' } else { '+' };
     format!("{wall}{sign}{:02}:{:02}", minutes / 60, minutes % 60)
 }
 

@@ -42,7 +42,9 @@ fn hanging_indent(line: &str) -> usize {
 /// Splits a line into unbreakable parts, each with its trailing space.
 pub fn words(line: &str) -> Vec<&str> {
     let last_quotes = QUOTES.map(|quote| (quote, line.rfind(quote)));
-    let (mut open, mut previous, mut start) = (None, ' ', 0);
+    let mut open = None;
+    let mut previous = ' ';
+    let mut start = 0;
     let mut words = Vec::new();
     let mut characters = line.char_indices().peekable();
     while let Some((index, c)) = characters.next() {
@@ -73,7 +75,9 @@ pub fn fill<'a>(
     width: usize,
     indent: usize,
 ) -> Vec<String> {
-    let (mut lines, mut line, mut used) = (Vec::new(), String::new(), 0);
+    let mut lines = Vec::new();
+    let mut line = String::new();
+    let mut used = 0;
     for word in words {
         let needed = word.trim_end().width();
         if needed > 0 && used + needed > width && !line.trim_start().is_empty() {

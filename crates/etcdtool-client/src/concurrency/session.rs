@@ -89,7 +89,8 @@ impl Session {
         let is_granted = matches!(self.state, State::Open(_));
         // Dropping the keeper stops the renewals.
         drop(self.state);
-        let (connection, id) = (self.connection.with_command_timeout(), self.id);
+        let connection = self.connection.with_command_timeout();
+        let id = self.id;
         if !is_granted {
             // Wait first, because the last grant may still be in flight and would create the lease
             // again.

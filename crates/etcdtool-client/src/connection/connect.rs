@@ -76,7 +76,8 @@ impl Connection {
         let mut opening: FuturesUnordered<_> = opening
             .map(async |(index, endpoint)| (index, self.open(rpc, &dialer, endpoint).await))
             .collect();
-        let (mut unreachable, mut failed) = (BTreeMap::new(), None);
+        let mut unreachable = BTreeMap::new();
+        let mut failed = None;
         while let Some((index, opened)) = opening.next().await {
             match opened {
                 Ok(live) => return Ok(live),
@@ -139,7 +140,8 @@ impl Connection {
         let waits = self.shared.settings.redials && !self.shared.cluster.is_known();
         let mut trace = Trace::default();
         let dial = async {
-            let (mut closed, mut renewed) = (0, None);
+            let mut closed = 0;
+            let mut renewed = None;
             loop {
                 trace = Trace::default();
                 let dialer = renewed.as_ref().unwrap_or(dialer);
@@ -213,7 +215,8 @@ impl Connection {
         // Reuse the current session. A new one would first log in as the command's user, and that
         // refusal would look the same.
         let live = self.current().ok_or_else(|| Error::failed("there is no connection"))?;
-        let (password, deadline) = (password.expose_secret(), self.deadline_of_step());
+        let password = password.expose_secret();
+        let deadline = self.deadline_of_step();
         let token = authenticate(&live.session, name, password, deadline).await?;
         Ok(token.is_some())
     }
@@ -292,7 +295,8 @@ impl Connection {
         live: &OpenSession,
     ) -> std::result::Result<(), CallError> {
         let session = &live.session;
-        let (token, deadline) = (live.token.value.clone(), self.deadline_of_step());
+        let token = live.token.value.clone();
+        let deadline = self.deadline_of_step();
         let status = session.ask::<_, PbStatusResponse>(rpc::STATUS, (), token, deadline);
         match Box::pin(status).await {
             Err(error) if !matches!(error.failure, Failure::Status(_)) => Err(*error),
@@ -323,7 +327,8 @@ impl Connection {
     }
 
     pub(crate) fn dialer(&self) -> Result<Dialer> {
-        let (shared, tls) = (&self.shared, &self.shared.settings.tls);
+        let shared = &self.shared;
+        let tls = &self.shared.settings.tls;
         // Load TLS files even if no endpoint needs them, so that an unusable file is always an
         // error.
         let is_needed =

@@ -95,7 +95,8 @@ impl Connector {
         let settings = Arc::clone(&self.settings);
         let log_in =
             self.log_in.get_or_init(|| Login::with_cache(&settings, self.reporter.clone()).into());
-        let (log_in, reporter) = (Arc::clone(log_in), self.reporter.clone());
+        let log_in = Arc::clone(log_in);
+        let reporter = self.reporter.clone();
         let home = match endpoints.len() {
             // A single endpoint was chosen on purpose, so do not require it to be in the command's
             // cluster.

@@ -67,7 +67,8 @@ impl Connection {
     /// Prefers the member list, which needs neither the store nor the disk. Falls back to the
     /// status, because learners refuse the list and the gRPC proxy's list has no header.
     async fn identify(&self, live: &OpenSession) -> std::result::Result<(), CallError> {
-        let (session, token) = (&live.session, live.token.value.clone());
+        let session = &live.session;
+        let token = live.token.value.clone();
         let request = MemberListRequest::default();
         let listed = session.ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
         match listed.await {

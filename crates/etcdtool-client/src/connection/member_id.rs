@@ -98,8 +98,10 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
     attempt: impl Fn() -> F,
     other: impl Fn(&E) -> Option<u64>,
 ) -> Result<T, E> {
-    let (mut running, mut others) = (FuturesUnordered::new(), BTreeSet::new());
-    let (mut groups, mut failure) = (GROUPS.into_iter().enumerate(), None);
+    let mut running = FuturesUnordered::new();
+    let mut others = BTreeSet::new();
+    let mut groups = GROUPS.into_iter().enumerate();
+    let mut failure = None;
     loop {
         let is_useful = |(round, _): &(usize, usize)| {
             let silent = usize::from(!running.is_empty());

@@ -51,7 +51,8 @@ impl Connection {
         }
         // Use at most half of the command timeout. If no endpoint responds, the command's own call
         // reports the reason.
-        let (start, mut limit) = (Instant::now(), Deadline::after(self.interval() * 2));
+        let start = Instant::now();
+        let mut limit = Deadline::after(self.interval() * 2);
         let mut ids = Vec::new();
         while let Some(Some(answer)) = limit.limit(answers.next()).await {
             if ids.is_empty() && answer.is_some() {

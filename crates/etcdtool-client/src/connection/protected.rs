@@ -87,7 +87,8 @@ impl ProtectedContexts {
         endpoints: &[Endpoint],
         via: Option<&Via>,
     ) -> Option<Protection> {
-        let (via, mut similar) = (via?, None);
+        let via = via?;
+        let mut similar = None;
         for (name, own, own_via) in &self.tunneled {
             let is_own = |given: &Endpoint| own.iter().any(|own| own.address() == given.address());
             let may_be_own = |given: &Endpoint| {
@@ -118,7 +119,8 @@ impl ProtectedContexts {
         endpoints: &[Endpoint],
         via: Option<&Via>,
     ) -> Option<Protection> {
-        let (mut given, mut contexts) = (endpoints.to_vec(), self.contexts.clone());
+        let mut given = endpoints.to_vec();
+        let mut contexts = self.contexts.clone();
         if let Some(via) = via {
             given.extend(outside_endpoints(via, endpoints).await);
         }

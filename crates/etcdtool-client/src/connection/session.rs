@@ -289,7 +289,8 @@ impl Body for Answer {
             Poll::Ready(None) => return Poll::Ready(None),
             Poll::Ready(Some(Ok(frame))) => this.check(frame),
             Poll::Ready(Some(Err(error))) => {
-                let (sent, message) = (true, root_cause(&error));
+                let sent = true;
+                let message = root_cause(&error);
                 Err(this.session.error(this.rpc, Failure::Lost { sent, message }))
             }
             Poll::Pending => {

@@ -75,7 +75,8 @@ impl Dialer {
         if error.stage == Stage::Tls
             && let Some(problem) = self.settings.tls.renewal_problem()
         {
-            let (object, reason) = (problem.message(), problem.reason());
+            let object = problem.message();
+            let reason = problem.reason();
             error.message = format!(
                 "{}; the earlier files are still in use: {object}: {reason}",
                 error.message

@@ -33,7 +33,8 @@ impl Discovery {
         let resolver = self.dns_server.map_or_else(Resolver::of_system, Resolver::of_server);
         let names = SERVICES.map(|(service, _)| self.name(service));
         let [with_tls, without] = &names;
-        let (with_tls, without) = (self.query_name(with_tls)?, self.query_name(without)?);
+        let with_tls = self.query_name(with_tls)?;
+        let without = self.query_name(without)?;
         let answers = tokio::time::timeout(allowed, async {
             tokio::join!(resolver.srv_records(&with_tls), resolver.srv_records(&without))
         });

@@ -38,7 +38,8 @@ pub async fn open_http_socket(
     let port = url.port_u16().unwrap_or(if is_tls { 443 } else { 80 });
     let address = format!("{}:{port}", url.host().unwrap_or_default());
     let endpoint = Endpoint::parse(&address, is_tls).map_err(SocketError::Address)?;
-    let (limit, mut trace) = (Deadline::after(timeout), Trace::default());
+    let limit = Deadline::after(timeout);
+    let mut trace = Trace::default();
     let socket = socket::connect(&endpoint, proxy.filter(|_| is_tls), limit, &mut trace).await;
     let socket = socket.map_err(|error| SocketError::Unreachable(error.stage, error.message))?;
     let socket = Box::new(SilenceLimit::new(socket, timeout));

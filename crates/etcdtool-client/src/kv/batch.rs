@@ -182,7 +182,8 @@ impl Batch {
 
     pub fn split_off_half(&mut self) -> Self {
         let entries = self.entries.split_off(self.len() / 2);
-        let (mut conditions, mut writes) = (self.guard, 0);
+        let mut conditions = self.guard;
+        let mut writes = 0;
         for (its_conditions, its_writes) in &self.entries {
             conditions += its_conditions;
             writes += its_writes;

@@ -213,7 +213,8 @@ impl TxnRequest {
 
 impl From<&Compare> for client::Compare {
     fn from(compare: &Compare) -> Self {
-        let (key, operator) = (compare.key.as_slice(), compare.operator);
+        let key = compare.key.as_slice();
+        let operator = compare.operator;
         match &compare.target {
             CompareTarget::Version(version) => Self::version(key, operator, *version),
             CompareTarget::CreateRevision(rev) => Self::create_revision(key, operator, *rev),

@@ -29,7 +29,8 @@ pub async fn grant_lease(
     ttl: i64,
     id: i64,
 ) -> Result<PbLeaseGrantResponse> {
-    let (mut client, options) = (connection.lease().await?, LeaseGrantOptions::new().with_id(id));
+    let mut client = connection.lease().await?;
+    let options = LeaseGrantOptions::new().with_id(id);
     Ok(Box::pin(client.grant(ttl, Some(options))).await?.0)
 }
 

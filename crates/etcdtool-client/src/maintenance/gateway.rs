@@ -62,7 +62,8 @@ impl Connection {
     }
 
     async fn post(&self, path: &str, body: &Value, token: Option<&SecretString>) -> Result<Value> {
-        let (endpoint, mut dialer) = (self.first_endpoint()?, self.dialer()?);
+        let endpoint = self.first_endpoint()?;
+        let mut dialer = self.dialer()?;
         if let Some(tls) = dialer.tls.as_mut() {
             Arc::make_mut(tls).alpn_protocols = vec![b"http/1.1".to_vec()];
         }

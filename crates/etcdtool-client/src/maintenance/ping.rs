@@ -340,7 +340,8 @@ impl Ping<'_> {
         let settings = Arc::clone(&self.connection.shared.settings);
         let has_tunnel = settings.tunnel.is_some();
         let settings = settings.tls.settings();
-        let (is_tls, is_socket) = (self.endpoint.is_tls(), self.is_socket());
+        let is_tls = self.endpoint.is_tls();
+        let is_socket = self.is_socket();
         let steps = Step::ALL.into_iter().filter(|step| match step {
             Step::Tunnel => has_tunnel,
             Step::Gateway => with_gateway,

@@ -8,7 +8,8 @@ use super::certificate::Certificate;
 /// The chain of issuers above the first certificate in `chain`, up to one of `roots`.
 pub(super) fn path(chain: &[CertificateDer<'_>], roots: &[CertificateDer<'_>]) -> Vec<Certificate> {
     let read = |all: &[CertificateDer<'_>]| all.iter().map(Certificate::from).collect::<Vec<_>>();
-    let (chain, roots) = (read(chain), read(roots));
+    let chain = read(chain);
+    let roots = read(roots);
     let Some((mut last, intermediates)) = chain.split_first() else {
         return Vec::new();
     };

@@ -158,7 +158,8 @@ fn verify_chain(
         None => Ok(()),
     };
     let is_valid = EndEntityCert::try_from(&server.der).is_ok_and(|server| {
-        let (anchors, usage) = (&roots.store.roots, KeyUsage::server_auth());
+        let anchors = &roots.store.roots;
+        let usage = KeyUsage::server_auth();
         let path = server.verify_for_usage(
             &algorithms,
             anchors,

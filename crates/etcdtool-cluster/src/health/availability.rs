@@ -94,7 +94,8 @@ fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
 
 fn quorum(members: &[Member]) -> Finding {
     let voters = || members.iter().filter(|member| !member.is_learner);
-    let (all, up) = (voters().count(), voters().filter(|it| it.is_up()).count());
+    let all = voters().count();
+    let up = voters().filter(|it| it.is_up()).count();
     let needed = majority(all);
     let respond = format!(
         "{up} of {} respond{}",
@@ -105,7 +106,8 @@ fn quorum(members: &[Member]) -> Finding {
         let untried = voters().filter(|it| it.is_untried()).count();
         let elsewhere =
             |presence| voters().filter(|it| it.is_unreached() && it.presence == presence).count();
-        let (seen, unknown) = (elsewhere(Presence::Up), elsewhere(Presence::Unknown));
+        let seen = elsewhere(Presence::Up);
+        let unknown = elsewhere(Presence::Unknown);
         let respond = match seen {
             0 => respond,
             _ => format!("{respond} here, {} up", counted(seen, "other is", "others are")),

@@ -36,7 +36,8 @@ fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
     };
     let ((ahead, least), (behind, most)) = (highest(0)?, lowest(1)?);
     if least - most > MAX_CLOCK_DIFFERENCE {
-        let (ahead, behind) = (ahead.shown_name(), behind.shown_name());
+        let ahead = ahead.shown_name();
+        let behind = behind.shown_name();
         let message = format!(
             "the clock of {ahead} is at least {:.0} s ahead of the clock of {behind}",
             least - most

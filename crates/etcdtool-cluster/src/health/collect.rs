@@ -155,7 +155,8 @@ impl Target<'_> {
     /// count each retry as a failed request.
     pub async fn time_of_read(&self, connection: &Connection) -> Reading<f64> {
         if self.0.status().is_some_and(|status| status.leader == 0) {
-            let (kind, reason) = (ProblemKind::NoQuorum, "quorum: no leader".to_owned());
+            let kind = ProblemKind::NoQuorum;
+            let reason = "quorum: no leader".to_owned();
             return Err(Problem { kind, reason });
         }
         let read = async {
@@ -305,7 +306,8 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
     };
     let (hashes, verdict) = comparison::compare(None, hash_all, &endpoints, connector).await;
     let unreached = voters.filter_map(|it| {
-        let (name, reason) = (naming::short_name(&it.member), it.endpoint().err()?.reason());
+        let name = naming::short_name(&it.member);
+        let reason = it.endpoint().err()?.reason();
         Some(format!("none from {name}: {reason}"))
     });
     let errors = hashes.endpoints.iter().filter_map(|(_, it)| it.as_ref().err());

@@ -77,7 +77,8 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
 
 impl Percentile {
     fn judge(&self, member: &Member, value: f64) -> Finding {
-        let (time, purpose) = (readable(value), self.purpose);
+        let time = readable(value);
+        let purpose = self.purpose;
         let message = format!("needs {time} {purpose} (99th percentile)");
         let level = self.threshold.severity(value).into();
         Finding::of(member, level, self.check, message).command(Suggestion::on_cluster("diagnose"))

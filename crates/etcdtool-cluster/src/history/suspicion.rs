@@ -19,7 +19,8 @@ const ENOUGH_MATCHES: usize = 16;
 /// Returns a reason to suspect that the cluster has a different history. `comparisons` must be
 /// ordered newest first.
 pub(super) fn find(tail: &Tail, comparisons: &[Comparison<'_>]) -> Option<String> {
-    let (stored, logged) = (stored_puts(comparisons), logged_puts(comparisons));
+    let stored = stored_puts(comparisons);
+    let logged = logged_puts(comparisons);
     match (count_matches(&stored), count_matches(&logged)) {
         (Err(reason), _) | (_, Err(reason)) => Some(reason),
         (Ok(0), Ok(0)) if tail.is_partial || !stored.is_empty() || !logged.is_empty() => {
@@ -37,9 +38,11 @@ fn stored_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
 /// Returns the committed puts in the write-ahead log whose keys are not deleted later. Assumes that
 /// every request succeeded.
 fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>> {
-    let (mut puts, mut deletions) = (Vec::new(), Vec::new());
+    let mut puts = Vec::new();
+    let mut deletions = Vec::new();
     for own in comparisons {
-        let (keys, change) = (&own.write.keys, own.write.change);
+        let keys = &own.write.keys;
+        let change = own.write.change;
         match (own.write.source, change) {
             (Source::Stored(_) | Source::Fallback | Source::Uncommitted, _)
             | (_, Change::Put { value: None, .. }) => {}
@@ -54,7 +57,8 @@ fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
 /// Counts the puts that the cluster has, or returns a reason to refuse. Only a put that is newer
 /// than the newest match can count as lost.
 fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
-    let (mut matches, mut overwritten) = (0, HashSet::new());
+    let mut matches = 0;
+    let mut overwritten = HashSet::new();
     for put in puts {
         let key = put.write.keys.key();
         let Some(readings) = put.readings else {

@@ -95,7 +95,8 @@ struct Newest<T> {
 
 impl<T> Default for Newest<T> {
     fn default() -> Self {
-        let (items, is_partial) = (Vec::new(), false);
+        let items = Vec::new();
+        let is_partial = false;
         Self { items, is_partial }
     }
 }
@@ -220,7 +221,8 @@ impl LoggedWrites {
     fn add_operation(&mut self, operation: &Operation<'_>, source: Source) {
         let (keys, change) = match *operation {
             Operation::Put { key, value, lease } => {
-                let (value, has_lease) = (value.map(hash), lease != Some(0));
+                let value = value.map(hash);
+                let has_lease = lease != Some(0);
                 (KeyRange::single(key), Change::Put { value, has_lease })
             }
             Operation::Delete { key, end: [] } => (KeyRange::single(key), Change::Delete),

@@ -66,7 +66,8 @@ fn member_below(directory: &Path) -> Option<Error> {
 /// suspicious.
 pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<String>> {
     let Layout { data_dir, wal_dir } = layout;
-    let (data, wal) = (data_dir.display(), wal_dir.display());
+    let data = data_dir.display();
+    let wal = wal_dir.display();
     if let Some(error) = wrong_level(data_dir) {
         return Err(error);
     }

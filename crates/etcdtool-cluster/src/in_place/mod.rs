@@ -82,7 +82,8 @@ impl InPlace {
     /// Fails if writing member `name` here would break the cluster. May return a note on how to get
     /// the earlier data back.
     pub fn check_new(&self, cluster: &NewCluster, name: &str) -> Result<Option<&'static str>> {
-        let (data_dir, wal_dir) = (self.layout.data_dir.display(), &self.layout.wal_dir);
+        let data_dir = self.layout.data_dir.display();
+        let wal_dir = &self.layout.wal_dir;
         let old_name = self.member.as_ref().map(|it| it.name.as_str());
         let is_listed = |old: &&str| cluster.members().iter().any(|it| it.name == *old);
         if let Some(old) = old_name.filter(is_listed).filter(|old| *old != name) {
@@ -115,7 +116,8 @@ impl InPlace {
     /// Writes the new data to staging directories, leaving the member's files unchanged. `write`
     /// receives a data directory and a log directory, and must create both.
     pub fn stage(&mut self, write: impl FnOnce(&Path, &Path) -> Result<()>) -> Result<()> {
-        let (data_dir, new) = (self.layout.data_dir.clone(), self.layout.new_data());
+        let data_dir = self.layout.data_dir.clone();
+        let new = self.layout.new_data();
         let fail = |error| refusal(&data_dir, &error);
         let places = [self.layout.snap_dir().join("db"), data_dir.join("member"), data_dir.clone()];
         // Prefer an owner other than root, because a manual restore may have left root's files in
@@ -196,7 +198,8 @@ fn old_members(layout: &Layout) -> Result<(Option<Member>, Vec<Member>)> {
     let listed = backend.as_ref().and_then(|it| it.members().ok());
     let is_foreign = listed.is_some_and(|it| !it.is_empty() && !it.iter().any(is_own));
     if is_foreign && id.is_some() && !wal_dir.starts_with(data_dir) {
-        let (data, wal) = (data_dir.display(), wal_dir.display());
+        let data = data_dir.display();
+        let wal = wal_dir.display();
         let message = format!("the write-ahead log in {wal} does not belong to {data}");
         return Err(Error::usage(message).hint("use the same --data-dir and --wal-dir as etcd"));
     }

@@ -104,7 +104,8 @@ impl Plan {
         if content.has_snap_dir || !content.log_files.is_empty() {
             let aside = free_name(&layout.data_dir.join("member"), &exists);
             add(layout.staging().join("old"), aside.clone());
-            let (mut directories, mut logs) = (vec![aside.clone()], aside.join("wal"));
+            let mut directories = vec![aside.clone()];
+            let mut logs = aside.join("wal");
             if !content.is_on_one_mount {
                 logs = free_name(&layout.wal_dir.join("wal"), &exists);
                 add(layout.log_staging().join("old"), logs.clone());
@@ -147,7 +148,8 @@ impl Plan {
 
 fn undo(layout: &Layout, content: &Content, aside: &Path, logs: &Path) -> String {
     let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
-    let (snap, wal) = (word(&layout.snap_dir()), word(&layout.wal_dir));
+    let snap = word(&layout.snap_dir());
+    let wal = word(&layout.wal_dir);
     let mut old = Vec::new();
     if content.has_snap_dir {
         old.push((word(&aside.join("snap")), snap.clone()));

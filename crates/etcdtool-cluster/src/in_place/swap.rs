@@ -18,7 +18,9 @@ pub(super) type Rename<'a> = &'a mut dyn FnMut(&Path, &Path) -> io::Result<()>;
 pub(super) fn rename(from: &Path, to: &Path) -> io::Result<()> {
     let renamed = fs::rename(from, to).and_then(|()| sync_folder_of(to));
     renamed.and_then(|()| sync_folder_of(from)).map_err(|error| {
-        let (from, to, reason) = (from.display(), to.display(), system_reason(&error));
+        let from = from.display();
+        let to = to.display();
+        let reason = system_reason(&error);
         io::Error::other(format!("cannot rename {from} to {to}: {reason}"))
     })
 }
@@ -70,7 +72,8 @@ pub(super) fn run(
     rename: Rename<'_>,
     check: impl Fn(&Path) -> io::Result<()>,
 ) -> io::Result<()> {
-    let (block, mut snap_dir) = (plan.layout.block(), plan.layout.snap_dir());
+    let block = plan.layout.block();
+    let mut snap_dir = plan.layout.snap_dir();
     rename(&block.from, &block.to)?;
     check(&snap_dir.join("db"))?;
     for Move { from, to } in &plan.moves {

@@ -124,7 +124,8 @@ impl Facts<'_> {
         if new.is_some_and(|new| self.owner() == Some(new.id) || is_starting) {
             return Ok(OldData::Stays);
         }
-        let (id, directory) = (files.ids.map(|ids| ids.member), files.data_dir.display());
+        let id = files.ids.map(|ids| ids.member);
+        let directory = files.data_dir.display();
         let is_separate = files.ids.is_some() && self.owner().is_none() && files.members.len() <= 1;
         if is_separate && self.is_unwritten {
             return Ok(OldData::Blank);

@@ -312,8 +312,8 @@ impl Settings {
             );
         }
         let listed = self.members().find(|(_, url)| urls.iter().any(|it| it == url));
-        let (own_name, own_urls) =
-            (self.value(NAME).or(listed.map(|(name, _)| name)), self.peer_urls());
+        let own_name = self.value(NAME).or(listed.map(|(name, _)| name));
+        let own_urls = self.peer_urls();
         let (own, given) = match (own_name, own_urls) {
             (Some(own), _) if own != name => (own.to_owned(), name.to_owned()),
             (_, Some(own)) if BTreeSet::from_iter(&own) != BTreeSet::from_iter(urls) => {

@@ -55,7 +55,8 @@ impl Cleaned {
     pub fn report(&self, connector: &Connector) {
         if let Some(problem) = &self.problem {
             let advice = problem.hint_message().cloned().unwrap_or_default();
-            let (message, reason) = (problem.message(), problem.reason());
+            let message = problem.message();
+            let reason = problem.reason();
             let reporter = connector.reporter();
             reporter.problem(&message!("{message}: {reason}; {}", advice));
         }

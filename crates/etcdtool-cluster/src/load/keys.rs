@@ -55,7 +55,8 @@ impl Keys {
     }
 
     pub fn key(&self, number: u64) -> Vec<u8> {
-        let (prefix, size) = (&self.prefix, self.key_size);
+        let prefix = &self.prefix;
+        let size = self.key_size;
         format!("{prefix}{number:0size$}").into_bytes()
     }
 

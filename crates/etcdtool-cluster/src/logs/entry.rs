@@ -195,7 +195,8 @@ impl<'a> Entry<'a> {
         let (message, json) = rest.split_at_checked(rest.find("{\"").unwrap_or(rest.len()))?;
         // Do not trim spaces, because the phrase `Running: ` ends with one.
         let message = message.trim_end_matches(['\t', '\r', '\n']).to_owned();
-        let (json, time) = (Cow::Owned(json.to_owned()), exact_time(time));
+        let json = Cow::Owned(json.to_owned());
+        let time = exact_time(time);
         Some(Self::with_fields(json, message, level, caller, time))
     }
 

@@ -140,7 +140,8 @@ impl LogOutput {
     /// Reads a log, which may be compressed. After a read error, the result covers the lines read
     /// so far.
     pub fn read(source: &str, input: impl Read + Send) -> Self {
-        let (mut log, mut parts) = (Self::default(), Parts::default());
+        let mut log = Self::default();
+        let mut parts = Parts::default();
         let read_error = input::read_blocks(input, &mut |lines| log.scan(lines, &mut parts)).err();
         log.end_scan();
         match parts.sorted() {

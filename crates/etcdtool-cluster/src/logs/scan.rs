@@ -40,7 +40,8 @@ impl LogOutput {
     pub(super) fn scan(&mut self, lines: &[u8], parts: &mut Parts) {
         self.lines += memchr_iter(b'\n', lines).count() as u64;
         // `untimed` holds the lines after the last one that supplied a timestamp.
-        let (mut rest, mut untimed) = (lines, lines);
+        let mut rest = lines;
+        let mut untimed = lines;
         // Read every line during a crash; otherwise skip ahead to the next candidate line.
         while let Some(offset) = match self.crash {
             Some(_) => (!rest.is_empty()).then_some(0),

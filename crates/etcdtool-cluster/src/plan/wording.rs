@@ -32,7 +32,8 @@ impl Plan {
         let members = self.survey.members.iter().map(|it| &it.member);
         let others = Vec::from_iter(members.filter(|it| it.id != self.member.id));
         let (url, owner) = peer_urls::find_client_url(urls, &others)?;
-        let (url, owner) = (printable(url.as_bytes()), naming::name(owner));
+        let url = printable(url.as_bytes());
+        let owner = naming::name(owner);
         Some(format!(
             "{url} is a client URL of member {owner}: --peer-urls needs the address of the new member, usually with port 2380"
         ))
@@ -40,7 +41,8 @@ impl Plan {
 
     /// Why the change needs `--force`.
     pub fn refusal(&self) -> Option<String> {
-        let (before, after) = (self.assessment.before, self.assessment.after);
+        let before = self.assessment.before;
+        let after = self.assessment.after;
         Some(match self.assessment.refusal? {
             Refusal::NoQuorum => format!(
                 "only {} are known to be healthy, and {} are needed",
@@ -207,7 +209,8 @@ impl Plan {
             return lines;
         }
         for member in &self.survey.members {
-            let (name, role) = (naming::name(&member.member), self.role(member.member.id));
+            let name = naming::name(&member.member);
+            let role = self.role(member.member.id);
             let unreachable = Some(Refusal::PeerUnreachable(member.member.id));
             lines.push(match member.problem() {
                 None if self.assessment.refusal == unreachable => {

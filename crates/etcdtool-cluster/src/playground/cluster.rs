@@ -129,7 +129,8 @@ impl Cluster {
         deadline: Instant,
     ) -> Result<()> {
         let probe = Probe::new(self.tls.as_ref())?;
-        let (mut waiting_for, mut reason) = (0, String::new());
+        let mut waiting_for = 0;
+        let mut reason = String::new();
         let all_ready = async {
             for (index, port) in ports.into_iter().enumerate() {
                 waiting_for = index;

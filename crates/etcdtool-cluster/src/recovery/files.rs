@@ -57,7 +57,8 @@ impl SurvivorFiles {
         let log = LogContent::read_intact(&wal, Some(applied.index)).map_err(|it| no_log(&it))?;
         let own = applied.members.iter().find(|it| it.id == log.member);
         if wal_dir.is_some() && !applied.ids.is_empty() && !applied.ids.contains(&log.member) {
-            let (wal, data) = (wal.display(), data_dir.display());
+            let wal = wal.display();
+            let data = data_dir.display();
             let message = format!("the write-ahead log in {wal} does not belong to {data}");
             return Err(Error::usage(message).hint("use the same --wal-dir as etcd"));
         }
@@ -102,7 +103,8 @@ impl SurvivorFiles {
         };
         survivor.terms.dedup_by_key(|start| start.term);
         let first_logged_write = add_writes(&mut survivor, &log).map_err(|it| no_log(&it))?;
-        let (mut alarms, mut has_logged_members) = (applied.alarms, false);
+        let mut alarms = applied.alarms;
+        let mut has_logged_members = false;
         let read = log.entries_after(applied.index, |entry| {
             has_logged_members |= entry.changed_member.is_some_and(|id| id != log.member);
             match Request::decode(entry.request).map(|it| it.action) {
@@ -144,7 +146,8 @@ fn read_database(
     wal: &Path,
     reporter: &Reporter,
 ) -> Result<(Arc<MappedFile>, Applied)> {
-    let (path, shown) = (data_dir.join("member/snap/db"), data_dir.display());
+    let path = data_dir.join("member/snap/db");
+    let shown = data_dir.display();
     if InPlace::is_interrupted(data_dir) {
         let message = format!("a replacement of the data in {shown} was interrupted");
         return Err(Error::new(Kind::ConditionNotMet, message)

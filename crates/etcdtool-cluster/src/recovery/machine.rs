@@ -44,7 +44,8 @@ impl Owner {
 
 #[cfg(unix)]
 fn name_in(list: &str, id: u32) -> String {
-    let (text, id) = (std::fs::read_to_string(list).unwrap_or_default(), id.to_string());
+    let text = std::fs::read_to_string(list).unwrap_or_default();
+    let id = id.to_string();
     let line = text.lines().find(|line| line.split(':').nth(2) == Some(&id));
     line.and_then(|line| line.split(':').next()).map_or(id.clone(), str::to_owned)
 }

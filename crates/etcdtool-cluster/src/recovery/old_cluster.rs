@@ -76,7 +76,8 @@ async fn ask_clients(
     others: &[&Member],
     connector: &Connector,
 ) -> Vec<Sighting> {
-    let (mut endpoints, mut of_members) = (given.to_vec(), Vec::new());
+    let mut endpoints = given.to_vec();
+    let mut of_members = Vec::new();
     for endpoint in others.iter().flat_map(|member| endpoints_of(member, connector)) {
         of_members.push(endpoint.as_str().to_owned());
         if !endpoints.contains(&endpoint) {

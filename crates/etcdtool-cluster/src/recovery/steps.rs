@@ -63,7 +63,8 @@ impl Step {
 impl Site<'_> {
     /// Builds a command for the new cluster that works from any machine.
     fn on_new(&self, words: &'static str) -> Suggestion {
-        let (new, known) = (self.new.0, Vec::from_iter(self.old.0.cloned()));
+        let new = self.new.0;
+        let known = Vec::from_iter(self.old.0.cloned());
         let urls = client_urls(new, &[], &known).into_iter();
         let mut urls = Vec::from_iter(urls.map(|url| with_known_host(&url, &new.peer_urls)));
         if !urls.iter().all(|url| is_loopback(url)) {
@@ -136,7 +137,8 @@ impl Site<'_> {
     /// Returns the commands for running etcd by hand, without a settings file. etcd runs as
     /// `owner`, if given.
     pub fn steps(&self, owner: Option<&Owner>) -> Vec<Step> {
-        let (mut steps, flags) = (Vec::from(self.start_by_hand(owner)), self.flags);
+        let mut steps = Vec::from(self.start_by_hand(owner));
+        let flags = self.flags;
         let mut urls = peer_urls(self.new.0);
         for (member, data_dir, wal_dir) in self.others() {
             let set_aside = self.set_aside(member, &data_dir, wal_dir.as_deref());

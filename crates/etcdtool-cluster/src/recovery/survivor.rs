@@ -122,7 +122,8 @@ impl Survivor {
 
     /// The index of the last entry to apply. `until` is the user's choice.
     pub fn end(&self, until: Option<u64>) -> Result<u64> {
-        let (applied, last) = (self.applied_index, self.last_index);
+        let applied = self.applied_index;
+        let last = self.last_index;
         match (until, &self.damage) {
             (None, None) => Ok(last),
             (None, Some(damage)) => {
@@ -155,7 +156,8 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
 pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
     let mut pairs = survivors.iter().zip(survivors.iter().skip(1));
     if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {
-        let (one, other) = (one.label(), other.label());
+        let one = one.label();
+        let other = other.label();
         let error = Error::usage(format!("{one} and {other} belong to different clusters"));
         return Err(error.hint("one of them may have been recovered or restored already"));
     }

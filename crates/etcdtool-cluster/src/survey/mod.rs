@@ -181,7 +181,8 @@ impl Survey {
         let places = places::Places::new(&listed, answers, connector);
         let behind_proxy = cluster::is_of_proxy(&listed).then(|| places.behind_proxy(lister));
         let members = listed.members.iter().map(|it| places.status_of(it));
-        let (members, shared) = (members.collect(), places.shared(lister));
+        let members = members.collect();
+        let shared = places.shared(lister);
         let status = behind_proxy.as_ref().and_then(MemberStatus::status);
         Self {
             header: listed.header.or(status.and_then(|it| it.header)),

@@ -174,7 +174,8 @@ pub async fn endpoints_of_members(
         }
         () => None,
     };
-    let (map, mut endpoints) = (&connector.settings().endpoint_map, Vec::new());
+    let map = &connector.settings().endpoint_map;
+    let mut endpoints = Vec::new();
     for member in &list.members {
         let mut surveyed = survey.iter().flat_map(|survey| &survey.members);
         let found = surveyed.find(|it| it.member.id == member.id && has_none(member));

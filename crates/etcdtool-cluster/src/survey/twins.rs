@@ -45,7 +45,8 @@ impl Twins {
             limit.limit(is_in_order(&both, log_position)),
             limit.limit(is_in_order(&both, process_age)),
         );
-        let (by_log, by_process) = (by_log.flatten(), by_process.flatten());
+        let by_log = by_log.flatten();
+        let by_process = by_process.flatten();
         let are_separate = by_log == Some(false) || by_process == Some(false);
         (are_separate || by_process.is_none()).then(|| Self {
             first: first.clone(),
@@ -70,7 +71,9 @@ async fn is_in_order(
 ) -> Option<bool> {
     // Try twice, because a restart or a clock jump can disturb one round.
     for _ in 0..2 {
-        let (before, between, after) = (read(first).await?, read(other).await?, read(first).await?);
+        let before = read(first).await?;
+        let between = read(other).await?;
+        let after = read(first).await?;
         let mut numbers = before.into_iter().zip(between).zip(after);
         if numbers.all(|((before, between), after)| (before..=after).contains(&between)) {
             return Some(true);

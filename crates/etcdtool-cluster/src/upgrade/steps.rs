@@ -22,7 +22,8 @@ impl Step {
 
 /// The steps that are left: followers first, so that the leader changes only once.
 pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<Step> {
-    let (to, target) = (upgrade.to, upgrade.target());
+    let to = upgrade.to;
+    let target = upgrade.target();
     let release = match upgrade.patch {
         Some(_) => format!("etcd {target} or later"),
         None => format!("the newest etcd {to}"),

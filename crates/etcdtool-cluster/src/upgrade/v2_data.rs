@@ -36,7 +36,8 @@ pub fn v2_data(seen: &Observation, local: &[LocalMember], upgrade: Upgrade) -> V
         let metrics = member.metrics.as_ref().ok();
         is_3_7 && metrics.and_then(|it| it.raft_snapshots) > Some(0.0)
     };
-    let (mut findings, mut unknown) = (Vec::new(), Vec::new());
+    let mut findings = Vec::new();
+    let mut unknown = Vec::new();
     for (member, _) in members(seen).filter(|(_, status)| upgrade.concerns(status)) {
         let shown = member.shown_name();
         let local = local.iter().find(|it| it.name == shown);

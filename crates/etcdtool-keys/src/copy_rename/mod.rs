@@ -238,12 +238,14 @@ async fn write_all(
     is_rename: bool,
     options: CopyOptions<'_>,
 ) -> Result<(i64, CopyStats)> {
-    let (if_absent, is_dry_run) = (options.if_absent, options.is_dry_run);
+    let if_absent = options.if_absent;
+    let is_dry_run = options.is_dry_run;
     let confirmed_at = options.confirmed_at.unwrap_or(i64::MAX);
     let mut copies = KeyCopies::start(request).await?;
     let bulk_options = BulkOptions { stop: Some(options.stop.clone()), ..BulkOptions::default() };
     let mut bulk = BulkWriter::new(request.destination.clone(), bulk_options);
-    let (mut stats, mut stop) = (CopyStats::default(), options.stop.clone());
+    let mut stats = CopyStats::default();
+    let mut stop = options.stop.clone();
     let written = async {
         loop {
             let copy = tokio::select! {

@@ -153,7 +153,8 @@ fn open(input: Input, options: ReadOptions, name: &str) -> Result<Records<'stati
 }
 
 fn send_chunks(records: Records<'_>, chunks: &mpsc::Sender<RecordChunk>) {
-    let (mut chunk, mut size) = (Vec::new(), 0);
+    let mut chunk = Vec::new();
+    let mut size = 0;
     for item in records {
         size += item.as_ref().map_or(0, |record| record.key.len() + record.value.len());
         chunk.push(item);

@@ -144,7 +144,8 @@ impl Importer {
                             && current.map_or(0, |pair| pair.mod_revision)
                                 != record.mod_revision =>
                     {
-                        let (line, key) = (record.line, &record.key);
+                        let line = record.line;
+                        let key = &record.key;
                         stats.add_problem(LineProblem::changed(line, key, current));
                     }
                     Ok(None) => preview.new += 1,
@@ -200,7 +201,8 @@ impl Importer {
         progress: &Progress,
     ) -> Result<()> {
         self.begin_file(None);
-        let (connection, bulk) = (self.writer.connection.clone(), self.options.bulk.clone());
+        let connection = self.writer.connection.clone();
+        let bulk = self.options.bulk.clone();
         let revert = Revert::new(connection, self.writer.timeout, bulk, self.undo.take(), false);
         let mut revert = revert.continuing(self.writer.stats.clone());
         let deleted = revert.restore(stale, stop, progress).await;
@@ -246,7 +248,8 @@ impl Importer {
     }
 
     fn valid_records(&mut self, chunk: RecordChunk) -> Vec<Record> {
-        let (stats, file_error) = (&mut self.writer.stats, &mut self.file_error);
+        let stats = &mut self.writer.stats;
+        let file_error = &mut self.file_error;
         valid_records(chunk, &self.options, stats, file_error)
     }
 
@@ -289,7 +292,8 @@ impl Importer {
 
     /// Reads the keys, and writes those records that the options select.
     async fn write_selected(&mut self, records: &[Arc<Record>], progress: &Progress) -> Result<()> {
-        let (options, undo) = (&self.options, &mut self.undo);
+        let options = &self.options;
+        let undo = &mut self.undo;
         let write_if = options.write_if;
         let last_revision = self.options.confirmed_at.unwrap_or(i64::MAX);
         let decide = |record: &Record, current: Option<Pair<'_>>| {

@@ -62,7 +62,8 @@ pub async fn inspect(
     inspected.invalid.begin_file(label);
     while let Some(chunk) = feed.next(stop).await {
         progress.advance(chunk.len() as u64);
-        let (stats, error) = (&mut inspected.invalid, &mut inspected.file_error);
+        let stats = &mut inspected.invalid;
+        let error = &mut inspected.file_error;
         let records = valid_records(chunk, options, stats, error);
         inspected.keys += records.len() as u64;
         for record in records {

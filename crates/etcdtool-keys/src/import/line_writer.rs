@@ -85,9 +85,11 @@ impl<C: LineChange> LineWriter<C> {
         if changes.iter().any(|change| self.bulk.is_writing(change.key())) {
             self.finish().await?;
         }
-        let (stats, mut selected) = (&mut self.stats, Vec::new());
+        let stats = &mut self.stats;
+        let mut selected = Vec::new();
         let each = |change: &Arc<C>, current: Result<Option<Pair<'_>>>| {
-            let (line, key) = (change.line(), change.key());
+            let line = change.line();
+            let key = change.key();
             let current = match current {
                 Ok(current) => current,
                 Err(error) => {
@@ -191,7 +193,8 @@ impl<C: LineChange> LineWriter<C> {
         }
         // Re-read keys whose condition failed: they may already have the right state, perhaps from
         // a transaction whose response was lost.
-        let (stats, skips_existing) = (&mut self.stats, self.skips_existing);
+        let stats = &mut self.stats;
+        let skips_existing = self.skips_existing;
         let each = |(change, may_be_written): &(Arc<C>, bool),
                     current: Result<Option<Pair<'_>>>| {
             match current {

@@ -199,7 +199,8 @@ impl Revert {
             if *stop.borrow() {
                 return Ok(());
             }
-            let (undo, simulation) = (&mut self.undo, &self.simulation);
+            let undo = &mut self.undo;
+            let simulation = &self.simulation;
             let decide = |undoable: &Undoable, current: Option<Pair<'_>>| {
                 let has = |state: &Option<KeyState>| {
                     let simulated = simulation.as_ref();

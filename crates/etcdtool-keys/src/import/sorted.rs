@@ -53,7 +53,8 @@ pub async fn read_sorted(
     let feed = feed.ok_or_else(|| Error::failed(format!("reading {name} failed")))?;
     let revision = feed.header().map_or(0, |header| header.revision);
     let (sender, parts) = mpsc::channel(1);
-    let (keys, mut left_out) = (FileKeys { revision, parts }, CountedKeys::default());
+    let keys = FileKeys { revision, parts };
+    let mut left_out = CountedKeys::default();
     // A tree is sent as a single part, so this cannot block although nothing receives yet.
     if feed.format() == RecordFormat::Tree {
         let all = send_parts(feed, stop, &name, &prefix, &sender, &mut left_out).await?;

@@ -225,7 +225,8 @@ impl UndoFile {
             return Err(cannot_read(path, format!("version {version} is not supported")));
         }
         let mut end = line.len() as u64;
-        let (mut parts, mut number) = (vec![(end, 2)], 2);
+        let mut parts = vec![(end, 2)];
+        let mut number = 2;
         let is_cut = loop {
             line.clear();
             reader.read_until(b'\n', &mut line).map_err(failed)?;
@@ -254,7 +255,8 @@ impl UndoFile {
         if self.cluster_id == cluster_id {
             return Ok(());
         }
-        let (path, of) = (self.path.display(), self.cluster_id);
+        let path = self.path.display();
+        let of = self.cluster_id;
         let message =
             format!("{path} belongs to cluster {of:x}, but this is cluster {cluster_id:x}");
         Err(Error::usage(message))
@@ -300,9 +302,11 @@ impl Undoable {
                 lease: lease.as_deref().map_or(Ok(0), lease_id)?,
             })
         };
-        let (value, base64) = (fields.old_value, fields.old_value_base64);
+        let value = fields.old_value;
+        let base64 = fields.old_value_base64;
         let old = fields.existed.then(|| state("old_value", value, base64, fields.old_lease));
-        let (value, base64) = (fields.new_value, fields.new_value_base64);
+        let value = fields.new_value;
+        let base64 = fields.new_value_base64;
         let new = (!fields.deleted).then(|| state("new_value", value, base64, fields.new_lease));
         Ok(Self {
             line: number,

@@ -119,7 +119,8 @@ pub async fn compare(
 fn by_end(one: &Used, other: &Used) -> Ordering {
     let is_total = |used: &Used| used.by == UsedBy::Total;
     is_total(one).cmp(&is_total(other)).then_with(|| {
-        let (one, other) = (&one.name, &other.name);
+        let one = &one.name;
+        let other = &other.name;
         match (one.starts_with(other), other.starts_with(one)) {
             (true, true) => Ordering::Equal,
             (true, false) => Ordering::Less,

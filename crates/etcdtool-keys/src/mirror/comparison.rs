@@ -217,7 +217,8 @@ impl Comparison<'_> {
     fn count_results(&self, bulk: &mut BulkWriter<WriteSize>) -> Result<u64> {
         // Writes from one transaction are adjacent and share a revision, so a new revision means a
         // new transaction.
-        let (mut last, mut unmet) = (None, 0);
+        let mut last = None;
+        let mut unmet = 0;
         for (size, result) in bulk.results() {
             match result {
                 WriteResult::Refused(error) => return Err(write_error(*error)),

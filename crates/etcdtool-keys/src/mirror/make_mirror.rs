@@ -202,7 +202,8 @@ fn revision_of(event: &Event) -> i64 {
 pub(super) fn watch_ended(message: &Message) -> Error {
     let response = &message.response;
     if response.compact_revision > 0 {
-        let (next, oldest) = (message.next_revision, response.compact_revision);
+        let next = message.next_revision;
+        let oldest = response.compact_revision;
         let cause = format!("revision {next} of the source is gone, the oldest is {oldest}");
         return Error::failed("the mirror has missed changes: they were compacted")
             .cause(Stage::ServerRefusal, None, cause)

@@ -83,7 +83,9 @@ impl Queue {
     pub(super) fn next(&self, most: usize, bytes: usize, within: usize) -> Option<Transaction> {
         let first = self.changes.front()?.revision;
         let mut keys = HashSet::new();
-        let (mut sum, mut whole, mut count) = (0, None, 0);
+        let mut sum = 0;
+        let mut whole = None;
+        let mut count = 0;
         let mut last = first;
         for change in &self.changes {
             if change.revision != last {

@@ -227,7 +227,8 @@ impl OwnBackups {
     /// Fails if the backups belong to another cluster, where the same revision numbers refer to
     /// different changes.
     pub fn check_cluster(&self, current: &CurrentCluster) -> Result<()> {
-        let (own, current) = (self.cluster, current.id);
+        let own = self.cluster;
+        let current = current.id;
         if own == current {
             return Ok(());
         }

@@ -40,7 +40,8 @@ pub async fn changes_since(
     };
     let (mut old, mut new) =
         tokio::try_join!(read(source, revision), read(KeySource::Cluster(cluster.clone()), 0))?;
-    let (mut differences, mut keys) = (Vec::new(), (0, 0));
+    let mut differences = Vec::new();
+    let mut keys = (0, 0);
     loop {
         old.peek().await?;
         new.peek().await?;

@@ -21,7 +21,8 @@ pub(super) fn kv(key: &str, state: &str) -> Option<PbKeyValue> {
 pub(super) fn differences(lines: &[&str]) -> Vec<KeyDifference> {
     let parse = |line: &&str| {
         let words = Vec::from_iter(line.split(' '));
-        let (old, new) = (kv(words[0], words[1]), kv(words[0], words[2]));
+        let old = kv(words[0], words[1]);
+        let new = kv(words[0], words[2]);
         KeyDifference { old, new }
     };
     lines.iter().map(parse).collect()

@@ -122,7 +122,8 @@ impl When {
 
     /// The state after an entry of a log.
     pub fn entry(log: &Arc<LoggedHistory>, index: u64) -> Self {
-        let (log, rules) = (Arc::clone(log), None);
+        let log = Arc::clone(log);
+        let rules = None;
         Self::Wal { log, index, rules }
     }
 

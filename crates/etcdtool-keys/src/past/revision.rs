@@ -174,7 +174,8 @@ impl Request<'_> {
         own: &'a OwnBackups,
         position: Option<&Position>,
     ) -> Result<(Snapshot, Option<&'a KnownTime>)> {
-        let (revision, storage) = (self.revision, &self.access.storage);
+        let revision = self.revision;
+        let storage = &self.access.storage;
         let route = own.changes.route(self.target());
         // The change files may belong to a history that ended in a restore which only a later
         // snapshot reveals.

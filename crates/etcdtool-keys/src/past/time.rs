@@ -67,7 +67,8 @@ pub(super) async fn resolve(
     let target =
         Target { at: Some(at), file: backups.file, backup: backups.backup, ..Target::default() };
     let backups = all.of(choose_cluster(&all, at, purpose, access).await?);
-    let (connector, reporter) = (access.connector, access.storage.reporter());
+    let connector = access.connector;
+    let reporter = access.storage.reporter();
     let route = backups.changes.route(target)?;
     let mut times = backups.timeline.times().iter();
     let base = route.as_ref().and_then(|route| times.rfind(|it| it.name <= route.base.name));

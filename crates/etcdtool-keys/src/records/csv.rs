@@ -137,7 +137,9 @@ impl Columns {
                 (found, None) => Ok(found.map(|(index, _)| index)),
             }
         });
-        let (key, value, lease) = (key?, value?, lease?);
+        let key = key?;
+        let value = value?;
+        let lease = lease?;
         let known = [key, value, lease];
         let mut columns = (0..).zip(&titles);
         let has_others =
@@ -152,7 +154,8 @@ impl Columns {
             _ => {
                 let column =
                     |found: Option<usize>, name| if found.is_some() { name } else { "NAME" };
-                let (key_column, value_column) = (column(key, "key"), column(value, "value"));
+                let key_column = column(key, "key");
+                let value_column = column(value, "value");
                 let [key, value, lease] = expected;
                 let found = titles.join(", ");
                 let advice = if names.is_none() && known == [None; 3] && !found.is_empty() {
@@ -228,7 +231,9 @@ impl<R: BufRead> Rows<R> {
 
     fn read(&mut self) -> Result<Option<Row>, RecordError> {
         let mut row = Row { line: self.line, ..Row::default() };
-        let (mut cell, mut state, mut length) = (Vec::new(), CellState::Start, 0);
+        let mut cell = Vec::new();
+        let mut state = CellState::Start;
+        let mut length = 0;
         while let Some(byte) = self.input.next() {
             let byte = byte.map_err(|error| RecordError::unreadable(self.line, error))?;
             // CR, LF and CRLF each end a line.

@@ -216,7 +216,8 @@ fn is_etcdctl_json(sample: &Sample<'_>) -> bool {
 }
 
 fn is_jsonl(sample: &Sample<'_>) -> bool {
-    let (document, first) = (&sample.document, sample.first_line());
+    let document = &sample.document;
+    let first = sample.first_line();
     let is_valid = serde_json::from_slice::<serde::de::IgnoredAny>(first).is_ok();
     let is_line = is_valid || first.len() == sample.text.len() && !sample.is_whole();
     if !first.starts_with(b"{") || !is_line {

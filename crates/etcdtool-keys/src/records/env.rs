@@ -22,7 +22,8 @@ impl<R: BufRead> Env<R> {
         start: &str,
         number: u64,
     ) -> Result<Result<String, &'static str>, RecordError> {
-        let (mut value, mut rest) = (Ok(String::new()), start.to_owned());
+        let mut value = Ok(String::new());
+        let mut rest = start.to_owned();
         // How many bytes of `rest` are already parsed.
         let mut read = 0;
         loop {
@@ -70,7 +71,8 @@ impl<R: BufRead> Env<R> {
 impl<R: BufRead + Send> Reader for Env<R> {
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
         while let Some(line) = self.lines.next()? {
-            let (number, text) = (line.number, line.text()?.to_owned());
+            let number = line.number;
+            let text = line.text()?.to_owned();
             let Some((name, start)) = assignment(&text) else {
                 if is_ignored(&text) {
                     continue;
@@ -139,7 +141,8 @@ fn closed(text: &str, quote: char) -> Option<(Result<String, &'static str>, &str
         return Some((Ok(value.to_owned()), after));
     }
     // `literal` is the value without escaped characters.
-    let (mut value, mut literal) = (String::new(), String::new());
+    let mut value = String::new();
+    let mut literal = String::new();
     let mut chars = text.chars();
     loop {
         match chars.next()? {

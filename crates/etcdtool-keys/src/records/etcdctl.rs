@@ -158,7 +158,8 @@ impl<R: BufRead> Fields<R> {
 impl<R: BufRead + Send> Reader for Fields<R> {
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
         while let Some(line) = self.lines.next()? {
-            let (number, text) = (line.number, String::from_utf8_lossy(line.bytes).into_owned());
+            let number = line.number;
+            let text = String::from_utf8_lossy(line.bytes).into_owned();
             if text.trim().is_empty() {
                 continue;
             }

@@ -42,7 +42,8 @@ impl<'r> KeyList<'r> {
     /// Reads the record whose map begins on this line. `name` is its first field, if that was read
     /// already.
     fn record(&mut self, line: u64, mut name: Option<Vec<u8>>) -> Result<Record, RecordError> {
-        let (mut fields, mut problem) = (Map::new(), None);
+        let mut fields = Map::new();
+        let mut problem = None;
         loop {
             let name = match name.take() {
                 Some(name) => name,

@@ -66,7 +66,8 @@ impl TreeWriter {
     /// a line break.
     fn write_map(&self, entries: &[Entry], start: usize, depth: usize, out: &mut String) {
         let is_json = self.syntax == TreeSyntax::Json;
-        let (outer, inner) = (INDENT.repeat(depth), INDENT.repeat(depth + 1));
+        let outer = INDENT.repeat(depth);
+        let inner = INDENT.repeat(depth + 1);
         let quoted = |bytes: &[u8]| match self.syntax {
             TreeSyntax::Yaml => yaml_scalar::inline(bytes),
             TreeSyntax::Json => serde_json::json!(String::from_utf8_lossy(bytes)).to_string(),

@@ -67,7 +67,8 @@ impl Scan {
         let Some(Filter { patterns, limit }) = &self.filter else {
             return Ok(chunk);
         };
-        let (mut keys, mut more) = (self.keys, false);
+        let mut keys = self.keys;
+        let mut more = false;
         let accepted = chunk.retain(|pair| {
             if more || !patterns.accepts(pair) {
                 return false;

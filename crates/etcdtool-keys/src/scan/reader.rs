@@ -128,7 +128,8 @@ impl Reader {
         let mut page = FIRST_PAGE.min(max_page);
         let mut first = None;
         loop {
-            let (keys, bytes) = (self.keys, self.bytes);
+            let keys = self.keys;
+            let bytes = self.bytes;
             self.rest.limit = left(keys).min(i64::try_from(page).unwrap_or(i64::MAX));
             let summary = match self.read(RangeCall::Whole).await {
                 Err(error) if error.is_response_too_large() && self.rest.limit > 1 => {
@@ -173,7 +174,8 @@ impl Reader {
 
     /// Counts the remaining keys, plus those already read.
     async fn count(&mut self) -> Result<RangeSummary> {
-        let (limit, count_only) = (self.rest.limit, self.rest.count_only);
+        let limit = self.rest.limit;
+        let count_only = self.rest.count_only;
         (self.rest.limit, self.rest.count_only) = (0, true);
         let counted = Box::pin(self.read(RangeCall::Whole)).await;
         (self.rest.limit, self.rest.count_only) = (limit, count_only);
@@ -182,7 +184,8 @@ impl Reader {
 
     /// Reads the rest. If a call fails, another one continues after the last key.
     async fn read(&mut self, call: RangeCall) -> Result<RangeSummary> {
-        let (limit, first) = (self.rest.limit, self.keys);
+        let limit = self.rest.limit;
+        let first = self.keys;
         loop {
             let before = self.keys;
             match self.call(call).await {

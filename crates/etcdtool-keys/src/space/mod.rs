@@ -52,7 +52,8 @@ impl KeySpace {
             SortedKeys::start(connection.clone(), request, timeout, convert).await
         };
         let (mut old, mut new) = tokio::try_join!(read(since, true), read(revision, false))?;
-        let (mut prefixes, mut present) = (Prefixes::default(), Prefixes::default());
+        let mut prefixes = Prefixes::default();
+        let mut present = Prefixes::default();
         let mut estimate = Estimate::default();
         loop {
             old.peek().await?;
@@ -86,7 +87,8 @@ impl KeySpace {
     /// Reads a snapshot or the database of a member.
     pub fn of_file(backend: &Backend<'_>, summary: &Summary) -> std::result::Result<Self, Damage> {
         let since = backend.compact_revision()?.max(1);
-        let (mut prefixes, mut old_bytes) = (Prefixes::default(), 0);
+        let mut prefixes = Prefixes::default();
+        let mut old_bytes = 0;
         for (index, record) in (0..).zip(backend.records()) {
             let record = record?;
             let bytes = (record.key.len() + record.value.len()) as u64;
@@ -140,7 +142,8 @@ async fn add_history(connection: &Connection, since: i64, prefixes: &mut Prefixe
 /// Finds the last compaction's revision (1 if there was none) by binary search, reading a
 /// nonexistent key at past revisions.
 async fn oldest_revision(connection: &Connection, current: i64) -> Result<i64> {
-    let (mut compacted, mut readable) = (0, current.max(1));
+    let mut compacted = 0;
+    let mut readable = current.max(1);
     while readable - compacted > 1 {
         let middle = compacted + (readable - compacted) / 2;
         let options = GetOptions::new().with_revision(middle);

@@ -152,7 +152,8 @@ impl CursorFile {
         let Some(mut position) = self.saved.take() else {
             return Ok(None);
         };
-        let (next, term) = (position.next_revision, position.raft_term);
+        let next = position.next_revision;
+        let term = position.raft_term;
         let path = self.file.path();
         if position.cluster_id != format!("{:x}", now.cluster) {
             let of = &position.cluster_id;

@@ -76,7 +76,8 @@ impl Tracker {
         request.revision = next;
         let shows_progress = request.progress_notify;
         request.progress_notify |= cursor.is_some();
-        let (mut keys, mut keys_file) = (None, None);
+        let mut keys = None;
+        let mut keys_file = None;
         if resync {
             if let Some(cursor) = &cursor {
                 let header = Cursor::new(start.cluster, &range, 1);

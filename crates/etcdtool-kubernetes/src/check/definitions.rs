@@ -45,7 +45,8 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
         }
         (Some(Some(defined)), Ok(json)) => {
             let version = text(json, "/apiVersion").rsplit('/').next();
-            let (version, storage) = (version.unwrap_or_default(), &defined.storage);
+            let version = version.unwrap_or_default();
+            let storage = &defined.storage;
             if version == storage {
                 return;
             }
@@ -54,7 +55,8 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
                 (Problem::OldVersion, state, rewrite_command(resource).into())
             } else {
                 let state = format!("stored as {version}, which the definition lacks");
-                let (definition, patch) = (word(&definition()), word(&adding_patch(version)));
+                let definition = word(&definition());
+                let patch = word(&adding_patch(version));
                 let command = message!("kubectl patch {definition} --type json -p {patch}");
                 (Problem::NoVersion, state, command)
             }
@@ -81,7 +83,8 @@ pub(super) fn stored_version_notes(
     let notes = facts.definitions.iter().filter_map(|(name, definition)| {
         let is_done = !with_old_objects.contains(name);
         let definition = definition.as_ref().filter(|it| is_done && !it.old_stored.is_empty())?;
-        let (object, old) = (word(&format!("crd/{name}")), shown(&definition.old_stored.join(", ")));
+        let object = word(&format!("crd/{name}"));
+let old = shown(&definition.old_stored.join(", "));
         let patch = word(&json!({"status": {"storedVersions": [definition.storage]}}).to_string());
         Some(format!(
             "{object}: no object is stored as {old}; before you remove that version: kubectl patch {object} --subresource status --type merge -p {patch}"

@@ -133,7 +133,8 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
 /// Why a pod is stuck, if its node is the cause. The kubelet sets the grace period to 0 once the
 /// containers have stopped.
 fn of_pod(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
-    let (pod, node) = (item.json(), text(item.json(), "/spec/nodeName"));
+    let pod = item.json();
+    let node = text(item.json(), "/spec/nodeName");
     let grace = pod.pointer("/metadata/deletionGracePeriodSeconds");
     let is_stopped = grace.and_then(Value::as_i64).unwrap_or_default() == 0;
     if node.is_empty() || is_stopped && !list(pod, "/metadata/finalizers").is_empty() {
@@ -160,14 +161,16 @@ fn of_claim(item: &Item<'_>, facts: &Facts) -> Option<Cause> {
 
 fn of_volume(volume: &Value) -> Option<Cause> {
     let claim = volume.pointer("/spec/claimRef")?;
-    let (namespace, name) = (text(claim, "/namespace"), text(claim, "/name"));
+    let namespace = text(claim, "/namespace");
+    let name = text(claim, "/name");
     let reason = format!("it is still bound to the claim {namespace}/{name}");
     let is_bound = text(volume, "/status/phase") == "Bound";
     is_bound.then(|| (reason, describe("pvc", namespace, name)))
 }
 
 fn describe(kind: &str, namespace: &str, name: &str) -> Message {
-    let (name, namespace) = (word(name), word(namespace));
+    let name = word(name);
+    let namespace = word(namespace);
     message!("kubectl describe {kind}/{name} -n {namespace}")
 }
 

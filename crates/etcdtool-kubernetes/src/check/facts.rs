@@ -100,7 +100,8 @@ impl Facts {
     /// The volumes whose data can be destroyed by deleting this object: the object is the volume or
     /// its claim, or owns, contains or uses that claim.
     pub(super) fn volumes_at_risk<'a>(&'a self, item: &'a Item<'_>) -> BTreeSet<&'a str> {
-        let (namespace, name) = (item.namespace(), item.name.name.as_str());
+        let namespace = item.namespace();
+        let name = item.name.name.as_str();
         let start = match item.plural() {
             "persistentvolumeclaims" => Fact::Claim(namespace, name),
             // Start at the whole namespace, because its other objects are deleted once its pods are
@@ -118,7 +119,8 @@ impl Facts {
 
     /// The hashes of an object and of all objects that can be deleted along with it.
     fn with_dependents(&self, start: Fact<'_>) -> HashSet<u64> {
-        let (mut waiting, mut seen) = (vec![self.hasher.hash_one(start)], HashSet::new());
+        let mut waiting = vec![self.hasher.hash_one(start)];
+        let mut seen = HashSet::new();
         while let Some(hash) = waiting.pop() {
             if seen.insert(hash) {
                 let dependents = self.dependents.range((hash, 0)..=(hash, u64::MAX));
@@ -131,7 +133,8 @@ impl Facts {
     /// The Unix time at which the last grace period ends among the stopping pods that hold up the
     /// deletion of this object.
     pub(super) fn grace_end(&self, item: &Item<'_>) -> Option<i64> {
-        let (json, name) = (item.json(), item.name.name.as_str());
+        let json = item.json();
+        let name = item.name.name.as_str();
         let is_foreground =
             list(json, "/metadata/finalizers").contains(&"foregroundDeletion".into());
         let of = |fact| self.grace_ends.get(&self.hasher.hash_one(fact)).copied();
@@ -218,7 +221,8 @@ impl Facts {
             self.insert(Fact::Owner(&kind, text(owner, "/name")));
         }
         if let (Some(envelope), None) = (item.envelope, item.refusal) {
-            let (key, resource) = (envelope.key, item.resource.name.as_str());
+            let key = envelope.key;
+            let resource = item.resource.name.as_str();
             self.insert(Fact::Decrypts { key, resource });
         }
         let created = metadata_time(json, "creationTimestamp");
@@ -228,7 +232,8 @@ impl Facts {
     }
 
     fn add_links(&mut self, item: &Item<'_>, json: &Value) {
-        let (namespace, name) = (item.namespace(), item.name.name.as_str());
+        let namespace = item.namespace();
+        let name = item.name.name.as_str();
         let uid = Fact::Uid(text(json, "/metadata/uid"));
         for owner in list(json, "/metadata/ownerReferences") {
             self.link(Fact::Uid(text(owner, "/uid")), uid);
@@ -247,7 +252,8 @@ impl Facts {
     }
 
     fn add_of_kind(&mut self, item: &Item<'_>, json: &Value) {
-        let (namespace, name) = (item.namespace(), item.name.name.as_str());
+        let namespace = item.namespace();
+        let name = item.name.name.as_str();
         let has_items = |value, pointer| !list(value, pointer).is_empty();
         match item.plural() {
             "apiservices" if !text(json, "/spec/service/name").is_empty() => {

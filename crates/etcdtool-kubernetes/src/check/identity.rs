@@ -26,7 +26,8 @@ pub(super) fn damage(item: &Item<'_>, facts: &Facts) -> Option<DecodeError> {
             return Some(OTHER_KIND);
         }
     }
-    let (namespace, name) = (text(json, "/metadata/namespace"), text(json, "/metadata/name"));
+    let namespace = text(json, "/metadata/namespace");
+    let name = text(json, "/metadata/name");
     let is_at_own_key =
         resource.key(Some(namespace), Some(name)) == item.key && !is_stray(item, facts);
     (!is_at_own_key).then_some(DecodeError::Damaged("its name or namespace differs from its key"))

@@ -118,7 +118,8 @@ fn decode(reader: &ObjectReader, pair: &Pair<'_>, resource: &KeyResource) -> Sto
 
 /// Checks that the API server can decode the object as one of this resource.
 fn check_type(json: &Value, resource: &KeyResource) -> std::result::Result<(), DecodeError> {
-    let (kind, version) = (text(json, "/kind"), text(json, "/apiVersion"));
+    let kind = text(json, "/kind");
+    let version = text(json, "/apiVersion");
     let (group, _) = version.split_once('/').unwrap_or_default();
     let is_expected = match resource.built_in {
         Some(built_in) => kind.eq_ignore_ascii_case(&built_in.singular),

@@ -42,7 +42,8 @@ pub async fn check(
     });
 
     let mut facts = Facts::default();
-    let (mut objects, mut encrypted) = (0, 0);
+    let mut objects = 0;
+    let mut encrypted = 0;
     each_item(reader, config.as_ref(), |item| {
         objects += 1;
         encrypted += u64::from(matches!(item.content, Err(DecodeError::Encrypted { .. })));

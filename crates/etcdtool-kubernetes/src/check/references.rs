@@ -40,7 +40,8 @@ pub(super) fn check_owners(item: &Item<'_>, facts: &Facts, findings: &mut Findin
         return;
     }
     let names: Vec<_> = owners.iter().map(|owner| text(owner, "/name")).collect();
-    let (names, object) = (names.join(", "), arguments(&item.name));
+    let names = names.join(", ");
+    let object = arguments(&item.name);
     let reason =
         format!("its owner {names} no longer exists: it will be deleted, unless you keep it");
     // The patch also succeeds if the garbage collector was faster.
@@ -81,7 +82,8 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
                 let name = text(webhook, "/name");
                 let effect = format!("the webhook {name} rejects every request that it matches");
                 let patch = json!({"webhooks": [{"name": name, "failurePolicy": "Ignore"}]});
-                let (object, patch) = (arguments(&item.name), word(&patch.to_string()));
+                let object = arguments(&item.name);
+                let patch = word(&patch.to_string());
                 let command = format!("kubectl patch {object} -p {patch}");
                 report(&effect, cause, &command);
             }
@@ -112,7 +114,8 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
 
 /// The name of a service that certainly cannot be called, with the reason.
 fn unreachable(service: &Value, facts: &Facts) -> Option<String> {
-    let (namespace, name) = (text(service, "/namespace"), text(service, "/name"));
+    let namespace = text(service, "/namespace");
+    let name = text(service, "/name");
     let resources = ["services", "endpoints", "endpointslices"];
     let is_unknown = resources.iter().any(|it| facts.has(Fact::UnreadResource(it)));
     // The `kubernetes` service is always reachable, because the API server calls itself directly.

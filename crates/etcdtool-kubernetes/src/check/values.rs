@@ -114,7 +114,8 @@ impl ValueCheck<'_> {
         let rename = rename.arg(format!("/damaged{key}"));
         // Take the name from the key, because the name in the value may be the damaged part.
         let name = ObjectName::of_key(item.key);
-        let (object, reason) = (arguments(&name), error.to_string());
+        let object = arguments(&name);
+        let reason = error.to_string();
         let kind = item.resource.built_in.map_or("", |it| &it.singular);
         let is_removable =
             REMOVABLE.contains(&item.plural()) && !facts.has(Fact::Owner(kind, &name.name));

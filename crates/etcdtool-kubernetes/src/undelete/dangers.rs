@@ -41,7 +41,8 @@ impl Facts {
         let volumes = self.0.iter().filter(|(key, _)| is_volume(key));
         let warnings = volumes.filter_map(|(key, volume)| {
             let name = self.name(key);
-            let (object, retain) = (arguments(&name), policy_command(&name.name, "Retain"));
+            let object = arguments(&name);
+let retain = policy_command(&name.name, "Retain");
             let warning = match self.danger(volume) {
                 Some(reason) => format!("the disk of {object} is in danger: {reason}; to keep the disk: {retain}"),
                 None => {
@@ -49,7 +50,8 @@ impl Facts {
                     let mut unread = unread.filter_map(|key| self.0.get_key_value(key));
                     let (unread, value) = unread.find(|(_, value)| value.name.is_none())?;
                     let is_safe = volume.name.is_some() && volume.destructive_policy.is_none();
-                    let (unread, problem) = (arguments(&self.name(unread)), value.problem.as_ref().filter(|_| !is_safe)?);
+                    let unread = arguments(&self.name(unread));
+let problem = value.problem.as_ref().filter(|_| !is_safe)?;
                     format!("it is unknown whether the disk of {object} is in danger, because {unread} cannot be read: {problem}")
                 }
             };

@@ -123,7 +123,8 @@ pub(super) fn is_named_claim(claim: &str, named: &[String]) -> bool {
 /// The keys of an object's namespace and CRD. They are derived from its key, so the object need not
 /// exist.
 pub(super) fn parents_of(key: &str) -> Vec<String> {
-    let (resource, namespace) = (KeyResource::of(key), ObjectName::of_key(key).namespace);
+    let resource = KeyResource::of(key);
+    let namespace = ObjectName::of_key(key).namespace;
     let namespace = namespace.map(|name| format!("/namespaces/{name}"));
     let definition = format!("{DEFINITIONS}{}", resource.name);
     let definition = resource.is_custom.then_some(definition);
@@ -225,7 +226,8 @@ impl Facts {
     /// how to prevent that.
     pub(super) fn blocker(&self, key: &str, cancelled: &Cancelled<'_>) -> Option<String> {
         let other = self.deleted_with(key, cancelled, MAX_OWNERS)?;
-        let (object, name) = (arguments(&self.name(key)), arguments(&self.name(other)));
+        let object = arguments(&self.name(key));
+        let name = arguments(&self.name(other));
         if self.0.get(key)?.parents.iter().any(|it| it == other) {
             return Some(format!("it is deleted with {name}: name that, too"));
         }
@@ -277,8 +279,8 @@ impl Facts {
         let objects = owners.chain([key]).filter_map(|it| self.0.get_key_value(it));
         let mut related = objects.flat_map(|(key, object)| object.parents.iter().chain([key]));
         let unread = related.find(|key| self.0.get(*key).is_some_and(|it| it.name.is_none()))?;
-        let (name, problem) =
-            (arguments(&self.name(unread)), self.0.get(unread)?.problem.as_ref()?);
+        let name = arguments(&self.name(unread));
+        let problem = self.0.get(unread)?.problem.as_ref()?;
         Some(format!("it may be deleted with {name}, which cannot be read: {problem}"))
     }
 
@@ -289,7 +291,8 @@ impl Facts {
     /// The key of the parent, StatefulSet or owner whose deletion also deletes this object. One
     /// surviving owner is enough to keep it.
     fn deleted_with(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> Option<&str> {
-        let (object, depth) = (self.0.get(key)?, depth.checked_sub(1)?);
+        let object = self.0.get(key)?;
+        let depth = depth.checked_sub(1)?;
         let is_ending = |key: &str| self.0.contains_key(key) && !self.stays(key, cancelled, depth);
         if let Some(parent) = object.parents.iter().find(|it| is_ending(it)) {
             return Some(parent);

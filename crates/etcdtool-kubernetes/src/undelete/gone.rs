@@ -81,7 +81,8 @@ pub async fn list_gone(
     }
     for set in plan.named.clone().iter().filter(|key| key.starts_with("/statefulsets/")) {
         if let Err(error) = add_claims(reader, plan, before, set, &restore_of).await {
-            let (name, reason) = (arguments(&before.facts.name(set)), error.reason());
+            let name = arguments(&before.facts.name(set));
+            let reason = error.reason();
             warnings.push(format!("it is unknown whether {name} has lost PVCs: {reason}").into());
         }
     }
@@ -221,7 +222,8 @@ async fn add_claims(
         ("Pod", pod) => pod.rsplit_once('-').is_some_and(|(stem, _)| stem == set.name),
         (kind, name) => kind == "StatefulSet" && name == set.name,
     };
-    let (claims, mut lost) = (ObjectRange::of_kind("persistentvolumeclaims"), Vec::new());
+    let claims = ObjectRange::of_kind("persistentvolumeclaims");
+    let mut lost = Vec::new();
     let read = each_change(reader, &claims, |change| {
         let is_deleted = change.new.is_none() && change.revision <= before.revision;
         if let Some(old) =

@@ -57,7 +57,8 @@ impl Facts {
     pub(super) fn new_disk_warning(&self, claim: &str, old: &str) -> Option<String> {
         let name = |key| arguments(&self.name(key));
         let on_new_disk = |verb, state| {
-            let (set, claim) = (name(self.set_that_needs(claim)?.set), name(claim));
+            let set = name(self.set_that_needs(claim)?.set);
+            let claim = name(claim);
             Some(format!("{set} {verb} start on a new and empty disk, because {claim} {state}"))
         };
         let state = match self.0.get(claim) {
@@ -118,7 +119,8 @@ impl Facts {
             }
             format!("kubectl patch {set} --type json -p {}", word(&json!(patch).to_string()))
         };
-        let (down, up) = (command(all, few, "Retain"), command(few, all, "Delete"));
+        let down = command(all, few, "Retain");
+        let up = command(few, all, "Delete");
         Some(format!(
             "run `{first} && {down} && {delete}`, which stops the pods from number {ordinal} upwards; then {create}; and then run `{up}`"
         ))

@@ -23,7 +23,8 @@ impl Kinds {
     /// Extracts the facts of a stored object, and adds placeholders to `facts` for owners that
     /// cannot be read.
     pub(super) fn object(&self, stored: &StoredObject, facts: &mut Facts) -> Object {
-        let (key, namespace) = (stored.key.as_str(), stored.name.namespace.as_deref());
+        let key = stored.key.as_str();
+        let namespace = stored.name.namespace.as_deref();
         let parents = parents_of(key);
         let json = match &stored.content {
             Ok(json) => json,
@@ -88,7 +89,8 @@ impl Kinds {
         let is_kind = |it: &Resource| it.singular == kind && it.group == group;
         let custom = self.custom.iter().find(|it| is_kind(it));
         let resource = custom.or_else(|| Resource::built_in().find(|it| is_kind(it)));
-        let (name, uid) = (text(reference, "/name"), text(reference, "/uid").to_owned());
+        let name = text(reference, "/name");
+        let uid = text(reference, "/uid").to_owned();
         if let Some(resource) = resource.filter(|it| namespace.is_some() || !it.is_namespaced) {
             let key = resource.key(namespace, Some(name));
             return Reference { key, uid };
@@ -114,7 +116,8 @@ pub(super) fn partner(key: &str, json: &Value) -> Option<Reference> {
             (format!("/persistentvolumes/{volume}"), "")
         }
         (_, Some(claim)) if is_volume(key) => {
-            let (namespace, name) = (text(claim, "/namespace"), text(claim, "/name"));
+            let namespace = text(claim, "/namespace");
+            let name = text(claim, "/name");
             (format!("/persistentvolumeclaims/{namespace}/{name}"), text(claim, "/uid"))
         }
         _ => return None,

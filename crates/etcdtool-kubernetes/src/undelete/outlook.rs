@@ -36,13 +36,15 @@ impl Outlook {
         verb: Option<Verb>,
         earlier_volumes: &BTreeMap<String, String>,
     ) -> Result<Self> {
-        let (mut restored, mut claims) = (Restored::default(), Vec::new());
+        let mut restored = Restored::default();
+        let mut claims = Vec::new();
         // Every verb but `create` overwrites, because even `kubectl apply` without
         // --force-conflicts changes fields that have no manager.
         let overwrites = verb.is_some_and(|verb| verb != Verb::Create);
         let mut keeping_ordinals = Vec::new();
         for object in objects.iter().filter(|it| overwrites || !it.exists) {
-            let (key, json) = (object.key.clone(), object.manifest.json());
+            let key = object.key.clone();
+            let json = object.manifest.json();
             if key.starts_with("/statefulsets/") {
                 let is_merged = object.exists && verb != Some(Verb::Replace);
                 if is_merged && json.pointer("/spec/ordinals").is_none() {

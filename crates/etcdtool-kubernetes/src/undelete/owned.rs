@@ -58,14 +58,16 @@ pub(super) struct OwnedClaims<'a> {
 
 impl<'a> OwnedClaims<'a> {
     pub(super) fn of(facts: &'a Facts, roots: &[String]) -> Self {
-        let (scope, mut claims) = (Scope::of(roots), Self::default());
+        let scope = Scope::of(roots);
+        let mut claims = Self::default();
         let is_root = |key: &str| {
             roots.iter().any(|root| root == key)
                 || parents_of(key).iter().any(|it| roots.contains(it))
         };
         let is_end = |owner: &&Reference| facts.find(owner).is_none_or(|it| it.name.is_none());
         for (key, claim) in facts.0.iter().filter(|(key, _)| is_claim(key) && scope.contains(key)) {
-            let (mut owners, is_ending) = (facts.ancestors(key), facts.is_ending(key));
+            let mut owners = facts.ancestors(key);
+            let is_ending = facts.is_ending(key);
             let set = facts.scaled_down_by(key);
             owners.extend(set.into_iter().flat_map(|set| facts.ancestors(set)));
             if scope.is_whole_cluster() {

@@ -187,7 +187,8 @@ impl Plan {
         }
         if is_in_danger {
             entry.replaced_policy.clone_from(&object.destructive_policy);
-            let (key, change) = (key.to_owned(), Change::Retain);
+            let key = key.to_owned();
+            let change = Change::Retain;
             self.steps.push(Step { key, change });
             if facts.is_released(object) {
                 let error = "its claim was gone before its policy became Retain: check that the disk still exists";
@@ -196,7 +197,8 @@ impl Plan {
         }
         if !object.is_deleting {
             if object.lacks_finalizer && object.problem.is_none() {
-                let (key, change) = (key.to_owned(), Change::AddFinalizer);
+                let key = key.to_owned();
+                let change = Change::AddFinalizer;
                 self.steps.push(Step { key, change });
             }
             return;

@@ -243,7 +243,8 @@ async fn latest_deletion(reader: &mut ObjectReader, key: &str) -> Result<Option<
     let mut version = reader.get(key).await?;
     while let Some(object) = version {
         if is_terminating(&object) {
-            let (range, marked) = (ObjectRange::single(key), reader.revision());
+            let range = ObjectRange::single(key);
+            let marked = reader.revision();
             let before = before_termination(reader, &range, marked, false).await?;
             return Ok(Some(Some(before).filter(|before| *before < marked)));
         }

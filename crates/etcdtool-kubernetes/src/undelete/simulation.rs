@@ -266,7 +266,8 @@ fn plan_keeps_its_objects_and_their_disks_and_names_all_other_dangers() {
     let mut kept = 0;
     for_each_seed(2000, |rng| {
         let mut cluster = Cluster::random(rng);
-        let (before, named) = (cluster.clone(), cluster.some_keys(rng));
+        let before = cluster.clone();
+        let named = cluster.some_keys(rng);
         let plan = Plan::new(&before.facts, &named);
         assert!(plan.steps.is_sorted_by_key(|it| it.change != Change::Retain));
         let is_cancel = |step: &&Step| step.change != Change::Retain;
@@ -298,7 +299,8 @@ fn plan_keeps_its_objects_and_their_disks_and_names_all_other_dangers() {
 fn second_run_completes_an_interrupted_one() {
     for_each_seed(2000, |rng| {
         let mut whole = Cluster::random(rng);
-        let (mut interrupted, named) = (whole.clone(), whole.some_keys(rng));
+        let mut interrupted = whole.clone();
+        let named = whole.some_keys(rng);
         let steps = Plan::new(&whole.facts, &named).steps;
         whole.write_all(&steps);
         interrupted.write_all(&steps[..rng.usize(..=steps.len())]);
@@ -312,9 +314,11 @@ fn race_is_never_reported_as_success() {
     let mut kept = 0;
     for_each_seed(2000, |rng| {
         let mut cluster = Cluster::random(rng);
-        let (before, named) = (cluster.facts.clone(), cluster.some_keys(rng));
+        let before = cluster.facts.clone();
+        let named = cluster.some_keys(rng);
         let mut plan = Plan::new(&before, &named);
-        let (mut expected, mut skipped) = (before.clone(), BTreeSet::new());
+        let mut expected = before.clone();
+        let mut skipped = BTreeSet::new();
         let mut robbed = Vec::new();
         for step in &plan.steps {
             cluster.tick(rng);
@@ -347,7 +351,8 @@ fn race_is_never_reported_as_success() {
 
 #[test]
 fn printed_commands_of_a_restore_destroy_no_disk_that_no_warning_has_named() {
-    let (mut protected, mut new_disks) = (0, 0);
+    let mut protected = 0;
+    let mut new_disks = 0;
     for_each_seed(4000, |rng| {
         let mut cluster = Cluster::random(rng);
         // The printed commands wait for the end of these deletions.
@@ -366,8 +371,8 @@ fn printed_commands_of_a_restore_destroy_no_disk_that_no_warning_has_named() {
             }
         }
         let after = cluster.facts.after(&restored);
-        let (dangers, warnings) =
-            (after.dangers_of(&restored), after.new_disks_of(&restored).concat());
+        let dangers = after.dangers_of(&restored);
+        let warnings = after.new_disks_of(&restored).concat();
         for (key, volume) in cluster.facts.0.iter_mut().filter(|(key, _)| is_volume(key)) {
             if dangers.contains_key(key.as_str()) {
                 volume.destructive_policy = None;

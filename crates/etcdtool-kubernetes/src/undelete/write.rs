@@ -60,7 +60,8 @@ impl Writer<'_> {
         reading: &Reading,
         steps: &[Step],
     ) -> Result<BTreeSet<String>> {
-        let (mut written, mut skipped) = (BTreeSet::new(), BTreeSet::new());
+        let mut written = BTreeSet::new();
+        let mut skipped = BTreeSet::new();
         for (done, step) in steps.iter().enumerate() {
             let made = match reading.values.get(&step.key) {
                 Some(_) if written.contains(&step.key) => {
@@ -116,7 +117,8 @@ impl Writer<'_> {
     async fn put(&self, connection: &Connection, step: &Step, old: &KeyValue) -> Result<bool> {
         let value = self.edit(old, &step.change);
         let value = value.map_err(|reason| Error::failed(reason).about(&step.key))?;
-        let (key, lease) = (&*old.key, PutOptions::new().with_lease(old.lease));
+        let key = &*old.key;
+        let lease = PutOptions::new().with_lease(old.lease);
         let unchanged = Compare::mod_revision(key, CompareOp::Equal, old.mod_revision);
         // Include the read in `or_else`, because kine accepts only transactions of the API server's
         // form.

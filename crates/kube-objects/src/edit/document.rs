@@ -36,7 +36,8 @@ impl Syntax {
             (_, Edit::Set(text)) => self.string(text).map(Some),
             _ => self.edit_list(value, edit),
         };
-        let (mut parts, mut is_found) = (Vec::new(), false);
+        let mut parts = Vec::new();
+        let mut is_found = false;
         for [key, value] in self.split(map, Container::Map)?.as_chunks().0 {
             if self.decode(key)? == *name {
                 is_found = true;
@@ -100,7 +101,8 @@ impl Syntax {
                 Ok([&b"{"[..], &fields.join(&b','), b"}"].concat())
             }
             (Self::Cbor, _) => {
-                let (mut out, count) = (Encoder::new(Vec::new()), parts.len() as u64);
+                let mut out = Encoder::new(Vec::new());
+                let count = parts.len() as u64;
                 let written = match container {
                     Container::Map => out.map(count / 2),
                     Container::List => out.array(count),
@@ -119,7 +121,8 @@ fn split_json(text: &[u8], container: Container) -> Option<Vec<&[u8]>> {
         Container::List => (b"[", b"]"),
     };
     let inside = text.trim_ascii().strip_prefix(start)?.strip_suffix(end)?;
-    let (mut rest, mut parts) = (inside.trim_ascii(), Vec::new());
+    let mut rest = inside.trim_ascii();
+    let mut parts = Vec::new();
     while !rest.is_empty() {
         let mut values = Deserializer::from_slice(rest).into_iter::<Value>();
         values.next()?.ok()?;

@@ -67,7 +67,9 @@ fn replace(
     let changed = |value: &[u8]| -> Result<_, Error> {
         Ok(change(value)?.map_or_else(Vec::new, |new| encode(number, &new)))
     };
-    let (mut fields, mut out, mut is_found) = (Fields::of(message), Vec::new(), false);
+    let mut fields = Fields::of(message);
+    let mut out = Vec::new();
+    let mut is_found = false;
     let mut start = 0;
     while let Some(field) = fields.next() {
         let ((found, wire), end) = (field?, message.len() - fields.remaining());

@@ -164,7 +164,8 @@ impl Manifest {
         let (_, field) = IMMUTABLE.iter().find(|(of, _)| *of == kind)?;
         let path = format!("/{}", field.replace('.', "/"));
         let current = Self::of(current.clone());
-        let (earlier, current) = (self.json.pointer(&path)?, current.json.pointer(&path)?);
+        let earlier = self.json.pointer(&path)?;
+        let current = current.json.pointer(&path)?;
         (earlier != current).then_some(field)
     }
 

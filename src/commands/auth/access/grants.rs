@@ -39,7 +39,8 @@ impl Grants {
         needs: &[PermissionType],
         wanted: &KeyRange,
     ) -> (Coverage, Vec<String>) {
-        let (mut least, mut granting) = (Coverage::All, BTreeSet::new());
+        let mut least = Coverage::All;
+        let mut granting = BTreeSet::new();
         for need in needs {
             let types = [*need, PermissionType::Readwrite].map(i32::from);
             let mut ranges = Vec::new();

@@ -101,7 +101,8 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
     // exist.
     let own = || auth::user_name(&cx.settings().connection).filter(|_| auth_enabled);
     let user = args.as_user.clone().or_else(own);
-    let (mut is_granted, mut roles) = (false, Vec::new());
+    let mut is_granted = false;
+    let mut roles = Vec::new();
     if let Some(user) = &user {
         let mut auth = connect(cx).await?;
         let held = auth.user_get(user.as_str()).await?.0.roles;

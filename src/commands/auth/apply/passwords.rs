@@ -35,8 +35,10 @@ impl Passwords<'_> {
         wanted: &Definitions,
         current: &Definitions,
     ) -> Result<BTreeMap<String, Password>> {
-        let (mut passwords, reporter) = (BTreeMap::new(), self.cx.reporter());
-        let (mut kept_hashes, mut is_unchecked) = (Vec::new(), false);
+        let mut passwords = BTreeMap::new();
+        let reporter = self.cx.reporter();
+        let mut kept_hashes = Vec::new();
+        let mut is_unchecked = false;
         for (name, user) in &wanted.users {
             let shown = printable(name.as_bytes());
             let location = format!("line {}, user {shown}", user.line);

@@ -103,7 +103,8 @@ impl AuthExportOutput {
                 _ => None,
             },
         };
-        let (roles, users) = (definitions.roles.iter(), definitions.users.iter());
+        let roles = definitions.roles.iter();
+        let users = definitions.users.iter();
         Self {
             roles: roles.map(|(name, it)| (name.clone(), role(it))).collect(),
             users: users.map(|(name, it)| (name.clone(), user(it))).collect(),

@@ -162,7 +162,8 @@ pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<
 async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Option<Message> {
     let granted = auth.role_get(role).await.ok()?.permissions();
     let commands = granted.iter().filter_map(|permission| {
-        let (key, end) = (permission.key(), permission.range_end());
+        let key = permission.key();
+        let end = permission.range_end();
         let scope = Scope::of(key, end);
         let is_shown = scope.describe(key, end).as_bytes() == written;
         let is_meant = is_shown || key == written || Some(key) == written.strip_suffix(b"*");
@@ -246,7 +247,8 @@ impl PermissionOptions {
             ));
         }
         if let Some(word) = [&key, &end].into_iter().find(|it| it.contains(&b'*')) {
-            let (word, part) = (printable(word), if self.prefix { "prefix" } else { "key" });
+            let word = printable(word);
+            let part = if self.prefix { "prefix" } else { "key" };
             return Some(format!("the * in '{word}' is part of the {part}, not a wildcard"));
         }
         if is_single && key.ends_with(b"/") {

@@ -207,7 +207,8 @@ impl Account {
 
     /// Grants the roles to the user, which exists by now.
     pub(super) async fn grant_roles(&self, auth: &mut AuthClient) -> Result<DoneOutput> {
-        let (user, mut header) = (self.user.as_str(), None);
+        let user = self.user.as_str();
+        let mut header = None;
         let roles = Vec::from_iter(self.roles.keys().map(String::as_str));
         for role in &roles {
             let granted = auth.user_grant_role(user, *role).await.map_err(|error| {

@@ -63,7 +63,8 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         return printer.run(add_with_access(args, cx)).await;
     }
     printer.check::<DoneOutput>()?;
-    let (name, password) = (args.name()?, args.password(cx)?);
+    let name = args.name()?;
+    let password = args.password(cx)?;
     cx.identify()?;
     printer.run(add(name, password, cx)).await
 }
@@ -76,7 +77,8 @@ async fn plan(args: &AddArgs, cx: &Context) -> Result<Account> {
 }
 
 async fn add_with_access(args: &AddArgs, cx: &Context) -> Result<DoneOutput> {
-    let (name, account) = (args.name()?, plan(args, cx).await?);
+    let name = args.name()?;
+    let account = plan(args, cx).await?;
     if account.has_own_role() && cx.must_ask(args.guard) {
         account.confirm(cx)?;
     }

@@ -225,7 +225,8 @@ pub(crate) async fn change_password(
 
 async fn grant_role(args: &GrantRoleArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<DoneOutput>()?;
-    let (user, role) = (args.name.as_str(), args.role.as_str());
+    let user = args.name.as_str();
+    let role = args.role.as_str();
     let mut auth = connect(cx).await?;
     // etcd silently accepts a role that the user already has, so point that out here.
     if cx.reporter().shows_status()
@@ -247,7 +248,8 @@ async fn revoke_role(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<DoneOutput>()?;
-    let (user, role) = (args.name.as_str(), args.role.as_str());
+    let user = args.name.as_str();
+    let role = args.role.as_str();
     let response = connect(cx).await?.user_revoke_role(user, role).await?;
     let message = format!("Role {role} is revoked from user {user}");
     printer.print(&DoneOutput::new(response.0.header, message))?;

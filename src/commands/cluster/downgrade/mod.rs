@@ -236,7 +236,8 @@ async fn show_versions(cx: &Context) -> Result<Survey> {
             Some(status) => format!("{}, storage {}", status.version, status.storage_version),
             None => it.answer.as_ref().err().map(Error::reason).unwrap_or_default(),
         };
-        let (name, state) = (naming::name(&it.member), printable(state.as_bytes()));
+        let name = naming::name(&it.member);
+        let state = printable(state.as_bytes());
         cx.reporter().status(&format!("  {name}: {state}"));
     }
     Ok(survey)

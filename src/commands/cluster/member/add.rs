@@ -106,7 +106,8 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
 /// The error if a member has the requested name but other peer URLs. etcd would start neither as a
 /// second member with that name, nor with URLs that the cluster does not list.
 fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
-    let (name, urls) = (naming::name(member), member.peer_ur_ls.join(","));
+    let name = naming::name(member);
+    let urls = member.peer_ur_ls.join(",");
     let message = format!("member {name} already exists at {urls}: nothing was changed");
     let [update, replace] = ["member update", "member replace"].map(|command| {
         let command = Suggestion::on_cluster(command).operand(&args.name);
@@ -145,8 +146,8 @@ async fn show_if_listed(
     {
         // Without a quorum, the list may come from an old member that returned after a recovery, so
         // compare cluster IDs.
-        let (connector, ask) =
-            (cx.connector(), async |connection: Connection| status(&connection).await);
+        let connector = cx.connector();
+        let ask = async |connection: Connection| status(&connection).await;
         let answers = connector
             .ask_each_within(connector.fresh_deadline(), &connector.settings().endpoints, ask)
             .await;

@@ -74,7 +74,8 @@ impl ChangeOptions {
         self.check_format::<MemberChangeOutput>(printer)?;
         let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
         let member = survey.member_to_change(name)?;
-        let (id, name) = (member.id, member.name.clone());
+        let id = member.id;
+        let name = member.name.clone();
         let others = endpoints_without(id, &survey, cx);
         let plan = plan(survey, member).await;
         let deadline = self.confirm(&plan, cx, printer)?;

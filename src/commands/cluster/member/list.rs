@@ -38,7 +38,8 @@ pub struct ListArgs {
 pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<MemberListOutput>()?;
     let linearizable = !args.consistency.is_serializable();
-    let (connection, start) = (cx.connection(), Instant::now());
+    let connection = cx.connection();
+    let start = Instant::now();
     let error = match cluster::list_members(&connection, linearizable).await {
         Ok(listed) => return show(listed, &connection, start, cx, printer).await,
         Err(error) => error,
@@ -48,7 +49,8 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
     }
     // The command still fails: without a quorum, the list can be outdated.
     if shows_states(printer) {
-        let (connection, start) = (cx.connection_after_prompt(), Instant::now());
+        let connection = cx.connection_after_prompt();
+        let start = Instant::now();
         if let Ok(listed) = cluster::list_members(&connection, false).await {
             show(listed, &connection, start, cx, printer).await?;
             cx.reporter().status(

@@ -148,7 +148,8 @@ impl Output for PlanOutput<'_> {
 
     fn table(&self) -> Table {
         let Self(plan) = self;
-        let (before, after) = (plan.assessment.before, plan.assessment.after);
+        let before = plan.assessment.before;
+        let after = plan.assessment.after;
         let mut table = table!([
             ("members", before.members, after.members),
             ("voters", before.voters, after.voters),

@@ -202,7 +202,8 @@ fn with_leader_hint(error: Error, survey: &Survey) -> Error {
     let Some(leader) = survey.leader().map(|it| &it.member) else {
         return error;
     };
-    let (name, urls) = (naming::short_name(leader), leader.client_ur_ls.join(","));
+    let name = naming::short_name(leader);
+    let urls = leader.client_ur_ls.join(",");
     let hint = format!(
         "with authentication, older versions of etcd promote a learner only at the leader: connect to {name}, which advertises {urls}"
     );

@@ -91,12 +91,14 @@ pub(super) async fn overview(
     problems: &mut Problems<'_>,
     cx: &Context,
 ) -> Result<Vec<LoggedChange>> {
-    let (saved, storage) = (saved_changes(args, saved, cx).await?, cx.storage());
+    let saved = saved_changes(args, saved, cx).await?;
+    let storage = cx.storage();
     let is_shown = |object: &StoredObject| {
         !args.objects.is_empty() || !object.content.as_ref().is_ok_and(LeftOut::is_derived)
     };
     let mut log = Log::default();
-    let (mut changed, mut objects) = (HashSet::new(), 0);
+    let mut changed = HashSet::new();
+    let mut objects = 0;
     for selected in parts {
         let mut add = |change: ObjectWrite, receipt: Option<Receipt>| -> Result<()> {
             let ObjectWrite { key, old, new, .. } = change;

@@ -22,7 +22,8 @@ impl Saved {
     pub(super) async fn find(backups: &Backups, at: Option<i64>, cx: &Context) -> Result<Self> {
         let start = Start { at, revision: 0, selects: false };
         let chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
-        let (own, reporter) = (&chosen.backups, cx.reporter());
+        let own = &chosen.backups;
+        let reporter = cx.reporter();
         let mut snapshots = Vec::from_iter(chosen.own_times().filter_map(|it| it.snapshot.clone()));
         if backups.has_end() {
             return Ok(Self { chosen, snapshots });

@@ -26,8 +26,10 @@ pub(super) async fn earlier(
     selection: &Selection,
     cx: &Context,
 ) -> Result<Earlier> {
-    let (reporter, access) = (cx.reporter(), cx.access());
-    let (all, is_chosen) = (KeyRange::prefix("/"), args.wal.has_end(&args.when));
+    let reporter = cx.reporter();
+    let access = cx.access();
+    let all = KeyRange::prefix("/");
+    let is_chosen = args.wal.has_end(&args.when);
     let options = args.reader.or_prefix(wal::prefix(log)?, cx);
     let last = When::entry(log, end).open(&all, Purpose::Restore, &access).await?;
     let last = options.open(last.keys, false, cx).await?;
@@ -55,8 +57,10 @@ pub(super) async fn earlier(
     };
     let state = when.open(&all, Purpose::Restore, &access).await?;
     let reader = options.open(state.keys, false, cx).await?;
-    let (doubts, mut lacking) = (state.doubts.unwrap_or_default(), 0);
-    let (mut later, mut derived) = (Vec::new(), 0_usize);
+    let doubts = state.doubts.unwrap_or_default();
+    let mut lacking = 0;
+    let mut later = Vec::new();
+    let mut derived = 0_usize;
     for (key, undecided) in &doubts.undecided {
         let Some(name) = objects.name(key, undecided) else {
             continue;
@@ -170,7 +174,8 @@ fn warn_of_earlier_deletions(deleted: &[(u64, ObjectName)], cx: &Context) {
     const MAX_NAMED: usize = 100;
     let warn = |message: String| cx.reporter().warn_always(&printable(message.as_bytes()));
     for (index, name) in deleted.iter().take(MAX_NAMED) {
-        let (name, before) = (arguments(name), index.saturating_sub(1));
+        let name = arguments(name);
+        let before = index.saturating_sub(1);
         warn(format!(
             "{name} is left out: entry {index} deleted it earlier; --until-index {before} includes it"
         ));

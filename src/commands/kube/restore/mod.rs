@@ -182,7 +182,8 @@ async fn conflicts(
     let found = async {
         let source = KeySource::Cluster(cx.endless_connection());
         let cluster = args.reader.open(source, false, cx).await?;
-        let (objects, volumes) = (&mut plan.objects, &plan.earlier_volumes);
+        let objects = &mut plan.objects;
+        let volumes = &plan.earlier_volumes;
         let resolved = conflicts::resolve(&cluster, objects, &controllers, args.free_volumes);
         let mut conflicts = Box::pin(resolved).await?;
         Box::pin(conflicts.add_consequences(&cluster, objects, volumes)).await?;

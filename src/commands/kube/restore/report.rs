@@ -49,8 +49,8 @@ impl Report<'_> {
             warn(warning);
         }
         for object in &self.conflicts.cancellable {
-            let (name, command) =
-                (shown(&arguments(object)), naming(self.undelete.clone(), object));
+            let name = shown(&arguments(object));
+            let command = naming(self.undelete.clone(), object);
             self.reporter
                 .warn_always(&message!("{name} still exists: `{}` cancels its deletion", command));
         }
@@ -58,7 +58,8 @@ impl Report<'_> {
             warn(&format!("{key} is left out: it is below another prefix"));
         }
         for object in &self.kubectl.refused {
-            let (name, item) = (arguments(&object.name), &object.duplicate);
+            let name = arguments(&object.name);
+            let item = &object.duplicate;
             warn(&format!(
                 "{name} has {item} twice: kubectl apply refuses the object, unlike create and replace"
             ));

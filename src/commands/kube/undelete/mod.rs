@@ -87,7 +87,8 @@ pub(super) async fn run(
     let writer = Writer { reader: &reader };
     writer.check(&mut before);
     let mut plan = Plan::new(&before.facts, &named);
-    let (mut saved, mut after) = (None, None);
+    let mut saved = None;
+    let mut after = None;
     let earlier_warnings = cx.reporter().warnings().len();
     if !args.guard.dry_run && !plan.steps.is_empty() {
         let written = write(args, &writer, &mut plan, (&before, &named), cx);

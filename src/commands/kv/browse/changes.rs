@@ -101,7 +101,9 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
     let mut history = History::start(connection.clone(), range, created, true).await?;
     let mut diff = DiffText::new();
     let mut changes = VecDeque::new();
-    let (mut text_size, mut value_size, mut count) = (0, 0, 0_usize);
+    let mut text_size = 0;
+    let mut value_size = 0;
+    let mut count = 0_usize;
     let size_of = |kv: &Option<PbKeyValue>| kv.as_ref().map_or(0, |kv| kv.value.len());
     while let Some(events) = history.next().await? {
         for event in events {

@@ -58,7 +58,8 @@ pub(super) enum Status {
 }
 
 pub(super) fn draw(frame: &mut Frame<'_>, state: &State, heading: &Heading) {
-    let (whole, areas) = (frame.area(), state.areas);
+    let whole = frame.area();
+    let areas = state.areas;
     // Clip the areas, because the terminal may have shrunk since they were computed.
     let [top, tree, pane, bottom] =
         [areas.top, areas.tree, areas.pane, areas.bottom].map(|it| it.intersection(whole));

@@ -256,7 +256,8 @@ impl State {
             }
             (KeyCode::Char('e'), _) | (_, None) => "select a key first",
             (KeyCode::Char('m'), Some(row)) => {
-                let (name, is_directory) = (row.name.clone(), row.is_directory());
+                let name = row.name.clone();
+                let is_directory = row.is_directory();
                 let purpose = Purpose::Rename { name, is_directory };
                 self.prompt = Some(Prompt::new(purpose, "New name: ", &row.name));
                 ""
@@ -272,7 +273,8 @@ impl State {
             // Confirm even a single deletion, because pressing `d` by accident is easier than
             // typing a command.
             (KeyCode::Char('d'), Some(row)) => {
-                let (content, name) = (&self.pane.content, printable(&row.name));
+                let content = &self.pane.content;
+                let name = printable(&row.name);
                 let keys = row.is_directory().then_some(content.keys);
                 let question = match keys {
                     Some(keys) => format!(
@@ -281,7 +283,8 @@ impl State {
                     ),
                     None => format!("Delete '{name}'?"),
                 };
-                let (name, revision) = (row.name.clone(), content.revision);
+                let name = row.name.clone();
+                let revision = content.revision;
                 let delete = Confirmed::Delete { name, keys, revision };
                 self.prompt = Some(Prompt::confirmation(delete, &question));
                 ""

@@ -120,7 +120,8 @@ impl Loads {
             && let Some(wanted) = state.wanted()
         {
             state.tree.expect_page();
-            let (reader, delays) = (self.reader.clone(), self.has_failed);
+            let reader = self.reader.clone();
+            let delays = self.has_failed;
             self.page = Some(self.start(async move {
                 if delays {
                     sleep(RETRY_DELAY).await;
@@ -157,7 +158,8 @@ impl Loads {
         let is_shown = state.pane.subject.as_ref() == Some(&subject) && !state.is_outdated;
         if !is_shown && self.content.is_none() && !matches!(subject, Subject::Proposal(_)) {
             state.is_outdated = false;
-            let (reader, wanted) = (self.reader.clone(), subject.clone());
+            let reader = self.reader.clone();
+            let wanted = subject.clone();
             let delays = self.has_failed;
             let task = self.start(async move {
                 if delays {
@@ -174,7 +176,8 @@ impl Loads {
         if self.previews.is_some() {
             return;
         }
-        let (reader, keys) = (self.reader.clone(), state.take_missing_previews());
+        let reader = self.reader.clone();
+        let keys = state.take_missing_previews();
         if keys.is_empty() {
             return;
         }
@@ -197,7 +200,8 @@ impl Loads {
         if self.counts.is_some() || !self.has_page {
             return;
         }
-        let (reader, prefixes) = (self.reader.clone(), state.take_missing_counts());
+        let reader = self.reader.clone();
+        let prefixes = state.take_missing_counts();
         if prefixes.is_empty() {
             return;
         }
@@ -239,7 +243,8 @@ impl Loads {
         else {
             return;
         };
-        let (connection, range) = (connection.clone(), range.clone());
+        let connection = connection.clone();
+        let range = range.clone();
         self.live = Some(self.start(async move {
             wait_for_cluster(&connection, &range).await;
             Message::Unwatched(Ended::Outdated)

@@ -187,7 +187,8 @@ async fn rename(
         return Err(refusal(&format!("'{}' does not exist", printable(from))));
     }
     let question = format!("Rename {}?", counted(keys.len(), "key", "keys"));
-    let (mut changes, mut names) = (Vec::new(), Vec::new());
+    let mut changes = Vec::new();
+    let mut names = Vec::new();
     for old in keys.into_values() {
         let key = [to, old.key.get(from.len()..).unwrap_or_default()].concat();
         names.push(KeyRange::single(&*key));
@@ -219,7 +220,8 @@ async fn revert(connection: &Connection, earlier: PbKeyValue) -> Result<Plan> {
 }
 
 async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
-    let (ranges, revision) = (&written.ranges, written.revision - 1);
+    let ranges = &written.ranges;
+    let revision = written.revision - 1;
     let mut before = read(connection, ranges, revision).await.map_err(|error| {
         if error.is(ServerError::Compacted) {
             refusal("the earlier state was compacted").hint(message!(
@@ -239,7 +241,8 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     let mut now = read(connection, &singles, 0).await?;
     let mut changes = Vec::new();
     for key in keys {
-        let (mut old, new) = (before.remove(&key), now.remove(&key));
+        let mut old = before.remove(&key);
+        let new = now.remove(&key);
         // Compare values, not revisions, because each undo writes a new revision that the next undo
         // must accept. If the undo deletes the key, compare its lease too: a different lease means
         // that another client owns the key.

@@ -65,7 +65,8 @@ impl Reader {
     /// Reads one page of a gap. If the page ends inside a directory, the next request skips the
     /// rest of that directory.
     pub(super) async fn page(&self, mut wanted: Wanted) -> Result<Page> {
-        let (range, limit) = (&wanted.gap.range, wanted.gap.page);
+        let range = &wanted.gap.range;
+        let limit = wanted.gap.page;
         let response = match &self.filter {
             Some(filter) => self.matches(filter, range, limit, wanted.from_end).await?,
             None if wanted.from_end => {
@@ -90,7 +91,8 @@ impl Reader {
         limit: i64,
         from_end: bool,
     ) -> Result<PbRangeResponse> {
-        let (mut response, mut found) = (PbRangeResponse::default(), VecDeque::new());
+        let mut response = PbRangeResponse::default();
+        let mut found = VecDeque::new();
         let (mut keys_left, mut bytes_left) = match (filter.is_draft, filter.has_values) {
             (true, true) => (DRAFT_VALUES, DRAFT_BYTES),
             (true, false) => (DRAFT_KEYS, DRAFT_BYTES),
@@ -141,8 +143,8 @@ impl Reader {
         name: &[u8],
         is_backward: bool,
     ) -> Result<Option<Vec<u8>>> {
-        let (before, after) =
-            (KeyRange::between("\0", name), KeyRange::from_key(end_of(name, false)));
+        let before = KeyRange::between("\0", name);
+        let after = KeyRange::from_key(end_of(name, false));
         let near = if is_backward { before } else { after };
         for range in [near, KeyRange::prefix("")] {
             let found = self.matches(filter, &range, 1, is_backward).await?;
@@ -169,7 +171,8 @@ impl Reader {
         for _ in 0..MAX_STEPS {
             let counts = parts.iter().map(|part| self.keys(part.clone(), 1));
             let counts = join_all(counts).await;
-            let (mut first, mut count) = (None, 0);
+            let mut first = None;
+            let mut count = 0;
             for (part, found) in parts.iter().zip(counts).rev() {
                 let found = found?;
                 let Some(kv) = found.kvs.into_iter().next() else {

@@ -60,7 +60,8 @@ impl Search {
     /// Describes the search result for the heading. `is_whole` is whether the lines show the whole
     /// value.
     pub(super) fn summary(&self, is_whole: bool) -> String {
-        let (text, count) = (printable(self.text.text.as_bytes()), self.matches.len());
+        let text = printable(self.text.text.as_bytes());
+        let count = self.matches.len();
         let scope = if is_whole { "" } else { " in the formatted text" };
         if count == 0 {
             return match self.stored_at {

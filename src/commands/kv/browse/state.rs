@@ -186,7 +186,8 @@ impl State {
     /// The gap to load next: the one nearest to the selection, on the screen or within one page of
     /// it.
     pub(super) fn wanted(&self) -> Option<Wanted> {
-        let (first, height) = (self.first_row(), self.height().max(1));
+        let first = self.first_row();
+        let height = self.height().max(1);
         self.tree.wanted(first.saturating_sub(height)..first + 2 * height)
     }
 
@@ -218,7 +219,8 @@ impl State {
             return self.pane.subject.clone();
         }
         let row = self.tree.selected_row()?;
-        let (key, shows_secrets) = (row.name.clone(), self.shows_secrets);
+        let key = row.name.clone();
+        let shows_secrets = self.shows_secrets;
         match row.kind {
             Kind::Key if self.history.as_ref() == Some(&key) => {
                 Some(Subject::History { key, shows_secrets })
@@ -258,7 +260,8 @@ impl State {
     }
 
     pub(super) fn apply(&mut self, change: Change) {
-        let (added_keys, change) = (change.added_keys, change.shown);
+        let added_keys = change.added_keys;
+        let change = change.shown;
         self.counts.add(&change.key, change.revision, added_keys);
         self.marks.add(&change.key);
         self.is_outdated |= self.pane.is_changed_by(&change.key);

@@ -88,7 +88,8 @@ impl CopyArgs {
         let source = cx.endless_connection();
         let (destination, is_one_cluster) = match &self.to {
             Some(to) => {
-                let (settings, flags) = (cx.settings(), &self.destination_options);
+                let settings = cx.settings();
+                let flags = &self.destination_options;
                 flags.warn_of_visible_password(cx.reporter());
                 let settings =
                     settings.named_destination(to, flags, cx.environment(), cx.reporter())?;

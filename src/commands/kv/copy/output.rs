@@ -70,7 +70,9 @@ impl Output for CopyOutput {
             (Relocation::Rename, true) => "would be renamed",
         };
         let counts = &self.counts;
-        let (new, changed, equal) = (counts.new, counts.changed, counts.equal);
+        let new = counts.new;
+        let changed = counts.changed;
+        let equal = counts.equal;
         write!(out, "{done}: {new} new, {changed} changed, {equal} equal")?;
         if counts.unmet > 0 {
             write!(out, ", {} left as they were", counts.unmet)?;

@@ -45,12 +45,14 @@ pub(crate) async fn warn(
     command: Suggestion,
     cx: &Context,
 ) -> Result<Option<Mistake>> {
-    let (from, to) = (request.rewrite.from(), request.rewrite.to());
+    let from = request.rewrite.from();
+    let to = request.rewrite.to();
     if from.is_empty() || to.is_empty() || is_folder(from) == is_folder(to) || selection.keys == 0 {
         return Ok(None);
     }
     let with_slash = |name: &[u8]| [name, b"/"].concat();
-    let (source, destination) = (printable(from), printable(to));
+    let source = printable(from);
+    let destination = printable(to);
     // Warn even with --quiet, because the next copy with the same mistake would overwrite this one.
     let warn = |effect: String, meant: Suggestion| {
         let warning = message!("{effect}; you probably meant `{}`", meant);

@@ -23,7 +23,8 @@ pub(crate) fn check_names(
     is_exact: bool,
     is_one_cluster: bool,
 ) -> Result<()> {
-    let (from, to) = (rewrite.from(), rewrite.to());
+    let from = rewrite.from();
+    let to = rewrite.to();
     if is_exact && (from.is_empty() || to.is_empty()) {
         return Err(Error::usage("--exact: a key cannot be empty"));
     }
@@ -48,7 +49,8 @@ pub(crate) async fn select(
     cx: &Context,
 ) -> Result<Selection> {
     let rewrite = request.rewrite.clone();
-    let (from, to) = (rewrite.from(), rewrite.to());
+    let from = rewrite.from();
+    let to = rewrite.to();
     let name = printable(from);
     let mut keys = request.count(request.source_keys()).await?;
     if request.is_exact && keys == 0 {

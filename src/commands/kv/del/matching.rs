@@ -77,8 +77,11 @@ async fn delete(
     }
     let written = written.and(writer.finish().await);
     drop(progress);
-    let (mut deleted, mut changed, mut refused) = (0, 0_usize, Ok(()));
-    let (mut revisions, mut checksum) = (Revisions::default(), WriteChecksum::default());
+    let mut deleted = 0;
+    let mut changed = 0_usize;
+    let mut refused = Ok(());
+    let mut revisions = Revisions::default();
+    let mut checksum = WriteChecksum::default();
     for (index, result) in writer.results() {
         match result {
             WriteResult::Written(revision) => {

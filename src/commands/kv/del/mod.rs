@@ -131,7 +131,8 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
         }
         return matching::run(args, cx, printer).await;
     }
-    let (mut connection, fence) = (cx.connection(), &args.conditions.fence);
+    let mut connection = cx.connection();
+    let fence = &args.conditions.fence;
     if cx.must_ask(args.guard) && !request.range.is_single() {
         let confirmed = ask(&connection, &request, cx).await?;
         connection = cx.connection_after_prompt();
@@ -273,7 +274,8 @@ async fn delete_confirmed(
     fence: &FenceOptions,
 ) -> Result<DelOutput> {
     let range = request.range.for_reading();
-    let (key, end) = (range.key(), range.end().unwrap_or_default());
+    let key = range.key();
+    let end = range.end().unwrap_or_default();
     let next = confirmed.revision + 1;
     let unchanged = etcd_client::Compare::mod_revision(key, CompareOp::Less, next).with_range(end);
     let delete = TxnOp::delete(key, Some(request.options()));

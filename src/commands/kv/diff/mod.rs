@@ -285,7 +285,9 @@ pub struct DiffSummaryOutput {
 impl Output for DiffSummaryOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let stats = &self.stats;
-        let (added, removed, changed) = (stats.added, stats.removed, stats.changed);
+        let added = stats.added;
+        let removed = stats.removed;
+        let changed = stats.changed;
         let equal = stats.equal;
         writeln!(out, "{added} added, {removed} removed, {changed} changed, {equal} equal")
     }

@@ -111,7 +111,8 @@ impl DuArgs {
     /// Interprets the value of `--since`: as a time if it parses as one and no such file exists,
     /// and otherwise as a file.
     fn since(&self, since: &Address) -> Result<When> {
-        let (text, file) = (since.to_string(), When::snapshot(since.clone()));
+        let text = since.to_string();
+        let file = When::snapshot(since.clone());
         if since.file().is_none_or(Path::exists) {
             return Ok(file);
         }
@@ -168,7 +169,8 @@ async fn growth(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let earlier_request = GetRequest { revision, ..request.clone() };
     let ranges = [(&earlier, earlier_request.clone()), (&source, request.clone())];
     let progress = reading::progress("comparing", ranges, cx).await?;
-    let (timeout, levels) = (cx.command_timeout(), (levels, depth));
+    let timeout = cx.command_timeout();
+    let levels = (levels, depth);
     let mut old = Directories::start(earlier, earlier_request, timeout, levels.clone()).await?;
     let mut new = Directories::start(source, request, timeout, levels).await?;
     show.begin(*new.header())?;

@@ -97,7 +97,8 @@ impl<R: Ranked> Ranking<R> {
 
     /// Removes all rows, and returns those to show.
     fn take(&mut self) -> Vec<R> {
-        let (mut rows, mut count) = (Vec::new(), 0);
+        let mut rows = Vec::new();
+        let mut count = 0;
         for largest in std::mem::take(&mut self.rows).split_off(&1).into_values() {
             count += largest.count;
             rows.extend(largest.rows);

@@ -115,7 +115,8 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
     let mut command = process::command(program, arguments);
     command.stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = command.spawn().map_err(failed)?;
-    let (stdin, stdout) = (child.stdin.take(), child.stdout.take());
+    let stdin = child.stdin.take();
+    let stdout = child.stdout.take();
     let write = async {
         if let Some(mut stdin) = stdin {
             // Ignore write errors, because a filter may exit without reading its input.
@@ -179,7 +180,8 @@ fn json_damage(before: &[u8], after: &[u8]) -> Option<String> {
     } else if !is_document(after) {
         return Some("the value is no longer a JSON object or array".to_owned());
     }
-    let (old, new) = (literals(before), literals(after));
+    let old = literals(before);
+    let new = literals(after);
     // Only integers from 2^53 on can be rounded, because smaller ones are exact in floating point.
     let large = |literal: &str| {
         let number = literal.parse::<f64>().ok()?;

@@ -108,7 +108,8 @@ impl Edit {
             return Err(condition::not_met(&self.current.key, None, "written"));
         };
         self.current = present;
-        let (ours, theirs) = (self.shown(value), self.shown(text_of(&self.current)?));
+        let ours = self.shown(value);
+        let theirs = self.shown(text_of(&self.current)?);
         self.merged = Some(merge(&ours, &theirs, self.current.mod_revision));
         Ok(None)
     }

@@ -28,7 +28,8 @@ pub(super) async fn run(
     printer.check::<ExportJobsOutput>()?;
     // Create and drop a draft, to fail before reading anything if the files cannot be written.
     drop(Draft::beside(file)?);
-    let (source, mut request) = (&state.keys, args.request(state));
+    let source = &state.keys;
+    let mut request = args.request(state);
     let dividing = cx.reporter().live();
     dividing.say("counting the keys of each part");
     let (ranges, counted) =

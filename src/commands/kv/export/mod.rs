@@ -124,7 +124,8 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
     if tree.is_some() && args.jobs > 1 {
         return Err(Error::usage("a tree is one file: remove --jobs"));
     }
-    let (when, range) = (args.source.when.get(), args.keys.range());
+    let when = args.source.when.get();
+    let range = args.keys.range();
     let state = when.open(&range, Purpose::Show, &cx.access()).await?;
     if let Some(file) = args.file() {
         swapped::check(args, &state, file, cx).await?;
@@ -238,7 +239,8 @@ impl Work {
         progress: &Progress,
         write: impl FnMut(&[u8]) -> Result<()>,
     ) -> Result<(Header, Exported)> {
-        let (tree, is_compressed) = (self.tree, etcdtool_keys::is_compressed(name));
+        let tree = self.tree;
+        let is_compressed = etcdtool_keys::is_compressed(name);
         let (mut scan, header) = self.start(cx).await?;
         let exported = match tree {
             Some(syntax) => {

@@ -62,7 +62,8 @@ impl From<Vec<ExportOutput>> for ExportJobsOutput {
 impl Output for ExportOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let keys = counted(self.keys, "key", "keys");
-        let (revision, size) = (self.revision, readable_size(self.size));
+        let revision = self.revision;
+        let size = readable_size(self.size);
         write!(out, "exported {keys} ({size}) as of revision {revision} to ")?;
         writeln!(out, "{}", self.file)
     }

@@ -28,7 +28,8 @@ pub(super) async fn check(
     let is_certain =
         is_export(prefix) && !is_export(file) || is_directory && prefix.extension().is_some();
     let is_possible = prefix.extension().is_some() && file.extension().is_none();
-    let (prefix, file) = (prefix.to_string_lossy(), file.to_string_lossy());
+    let prefix = prefix.to_string_lossy();
+    let file = file.to_string_lossy();
     if prefix.ends_with('/') || !is_certain && !is_possible {
         return Ok(());
     }

@@ -103,7 +103,8 @@ impl GetArgs {
     /// The request as etcdctl sends it.
     pub fn request(&self) -> Result<GetRequest> {
         let bounds = |name: &str, min: Option<i64>, max: Option<i64>| {
-            let (min, max) = (min.unwrap_or(0), max.unwrap_or(0));
+            let min = min.unwrap_or(0);
+            let max = max.unwrap_or(0);
             if max > 0 && min > max {
                 let message = format!("--min-{name}-rev {min} is above --max-{name}-rev {max}");
                 return Err(Error::usage(message));
@@ -234,7 +235,8 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     let when = args.source.when.get();
     let state = when.open(&request.range, Purpose::Show, &cx.access()).await?;
-    let (source, revision) = (state.keys, state.revision);
+    let source = state.keys;
+    let revision = state.revision;
     let request = GetRequest { revision, ..request };
     let each = args.keys.each();
     let mut parts = if args.keys.readable {

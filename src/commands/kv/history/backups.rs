@@ -22,7 +22,8 @@ pub(super) async fn show(
     cx: &Context,
     mut show: ShowList<'_, HistoryOutput>,
 ) -> Result<Outcome> {
-    let (at, reporter) = (args.at.as_ref().map(|it| it.seconds), cx.reporter());
+    let at = args.at.as_ref().map(|it| it.seconds);
+    let reporter = cx.reporter();
     let start = Start { at, revision: args.rev, selects: true };
     let mut chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
     chosen.backups.warn_of_problems(reporter);
@@ -96,8 +97,11 @@ fn add_snapshots(
     needs_previous: bool,
     cx: &Context,
 ) -> Result<()> {
-    let (base, timeline) = (chosen.base().map(|it| it.name), &chosen.backups.timeline);
-    let (mut has_base, mut left_out, mut damaged) = (false, 0, 0);
+    let base = chosen.base().map(|it| it.name);
+    let timeline = &chosen.backups.timeline;
+    let mut has_base = false;
+    let mut left_out = 0;
+    let mut damaged = 0;
     let has_changes = chosen.lineage.last_file().is_some();
     let kept = timeline.since_last_restore(|time| {
         if has_base {

@@ -26,7 +26,8 @@ pub(super) fn show(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let (mut show, log) = (printer.list::<LogHistoryOutput>()?, history.log());
+    let mut show = printer.list::<LogHistoryOutput>()?;
+    let log = history.log();
     let mut list = LogHistoryOutput {
         first_index: log.first_index(),
         last_index: log.content().last_index,
@@ -162,7 +163,8 @@ impl List for LogHistoryOutput {
     }
 
     fn plain(&self, write: Self::Item<'_>, out: &mut Text<'_>) -> io::Result<()> {
-        let (change, notes) = (change_type(write), notes(write));
+        let change = change_type(write);
+        let notes = notes(write);
         if out.is_human_readable() {
             write!(out, "entry {}: ", write.index)?;
         } else {

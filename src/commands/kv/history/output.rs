@@ -158,7 +158,8 @@ impl List for HistoryOutput {
     }
 
     fn plain(&self, event: &Event, out: &mut Text<'_>) -> io::Result<()> {
-        let (change, kv) = (ChangeType::of(event), pair(event));
+        let change = ChangeType::of(event);
+        let kv = pair(event);
         if out.is_human_readable() {
             write!(out, "revision {}: ", kv.mod_revision)?;
         } else {

@@ -65,7 +65,8 @@ pub(super) async fn preview(
     cx: &Context,
     stop: &Stop,
 ) -> Result<(ImportPreview, Result<()>)> {
-    let (connection, mut stop) = (cx.endless_connection(), stop.clone());
+    let connection = cx.endless_connection();
+    let mut stop = stop.clone();
     let progress = progress("comparing", total, cx);
     let mut importer = Importer::new(connection, cx.command_timeout(), plan.clone(), None);
     let mut preview = ImportPreview::default();

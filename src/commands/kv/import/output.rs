@@ -125,7 +125,8 @@ impl Output for ImportOutput {
         }
         write!(out, "written {}", tally.written)?;
         if tally.last_revision > 0 {
-            let (first, last) = (tally.first_revision, tally.last_revision);
+            let first = tally.first_revision;
+            let last = tally.last_revision;
             write!(out, " (revisions {first} to {last})")?;
         }
         if tally.deleted > 0 {
@@ -212,7 +213,9 @@ impl View for ImportDryRunOutput<'_> {
 impl Output for ImportDryRunOutput<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self(preview) = self;
-        let (new, changed, equal) = (preview.new, preview.changed, preview.equal);
+        let new = preview.new;
+        let changed = preview.changed;
+        let equal = preview.equal;
         write!(out, "new {new}, changed {changed}, equal {equal}")?;
         if preview.pruned > 0 {
             write!(out, ", deleted {}", preview.pruned)?;

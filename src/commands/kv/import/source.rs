@@ -138,7 +138,8 @@ impl ImportSource {
         if self.is_stream() {
             return Ok(None);
         }
-        let (progress, mut stop) = (progress("checking", None, cx), stop.clone());
+        let progress = progress("checking", None, cx);
+        let mut stop = stop.clone();
         let Some(feed) = self.open(false, cx, &mut stop).await? else {
             return Ok(Some(Inspected::default()));
         };

@@ -53,7 +53,8 @@ async fn undo(
     printer: &mut Printer,
     mut stop: Stop,
 ) -> Result<()> {
-    let (connection, is_dry) = (cx.endless_connection(), args.guard.dry_run);
+    let connection = cx.endless_connection();
+    let is_dry = args.guard.dry_run;
     let lines = Some(file.lines());
     let progress = progress("undoing", lines, cx);
     let mut revert = Revert::new(connection, cx.command_timeout(), args.bulk(&stop), None, is_dry);

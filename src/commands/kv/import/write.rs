@@ -86,7 +86,9 @@ async fn write(
     let pruned_prefix = plan.prune.clone().filter(|_| args.undo.is_none());
     let is_confirmed = plan.confirmed_at.is_some();
     let mut importer = Importer::new(connection, cx.command_timeout(), plan, undo);
-    let (mut first, mut formats, mut is_whole) = (Some(first), Vec::new(), true);
+    let mut first = Some(first);
+    let mut formats = Vec::new();
+    let mut is_whole = true;
     // The outer error aborts the import. The inner one means that a file is broken; the keys before
     // that point are written.
     let written: Result<Result<()>> = async {
@@ -180,8 +182,8 @@ pub(in crate::commands::kv) async fn start_undo_log(
     let cluster_id = cluster_id(&cx.connection()).await?;
     let log = UndoLog::open(path, cluster_id)?;
     if log.earlier > 0 {
-        let (path, writes) =
-            (path.display(), counted(log.earlier, "earlier write", "earlier writes"));
+        let path = path.display();
+        let writes = counted(log.earlier, "earlier write", "earlier writes");
         let message = format!("appending to {path}: importing it also undoes {writes}");
         cx.reporter().status(&message);
     }

@@ -39,7 +39,8 @@ pub(in crate::commands) async fn connect_with(
         };
         *password = Password::Known(found.into());
     }
-    let (endpoints, reporter) = (settings.endpoints.clone(), cx.reporter().clone());
+    let endpoints = settings.endpoints.clone();
+    let reporter = cx.reporter().clone();
     let settings = Arc::new(settings);
     let connection = Connection::new(endpoints, settings, Deadline::never(), reporter);
     // Print the route, because with a tunnel the same address can mean two different servers.

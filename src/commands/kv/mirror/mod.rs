@@ -129,11 +129,13 @@ impl MirrorArgs {
 }
 
 pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let (flags, environment) = (&args.destination_options, cx.environment());
+    let flags = &args.destination_options;
+    let environment = cx.environment();
     flags.warn_of_visible_password(cx.reporter());
     let settings =
         cx.settings().named_destination(&args.destination, flags, environment, cx.reporter())?;
-    let (counts, plan) = (Arc::new(SharedStats::default()), args.plan()?);
+    let counts = Arc::new(SharedStats::default());
+    let plan = args.plan()?;
     git_bash::warn_if_converted(plan.rewrite.to(), cx);
     let metrics = match &args.metrics_addr {
         Some(address) => Some(Server::bind(address).await?),
@@ -195,7 +197,8 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
 
 /// Asks before the first start overwrites more than one key, and before --prune deletes keys.
 async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
-    let (prune, is_first_start) = (mirror.options.prune, !mirror.is_started().await?);
+    let prune = mirror.options.prune;
+    let is_first_start = !mirror.is_started().await?;
     if !prune && !is_first_start {
         return Ok(());
     }
@@ -248,8 +251,8 @@ async fn check(
     let retry_policy = if is_dry_run { RetryPolicy::NEVER } else { plan.retry_policy };
     let mut is_reported = false;
     let checked = retry_unreachable(source, retry_policy, async || {
-        let (source, destination) =
-            (source.with_command_timeout(), destination.with_command_timeout());
+        let source = source.with_command_timeout();
+        let destination = destination.with_command_timeout();
         match is_same_cluster(&source, &destination, &plan.rewrite).await {
             Err(error) if can_pass(&error) => {
                 if !is_dry_run && !std::mem::replace(&mut is_reported, true) {

@@ -39,8 +39,10 @@ pub(crate) async fn show_until_end<T>(
     let mut signals = Signals::for_command()?;
     let mut ticks = interval_at(Instant::now() + TICK, TICK);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    let (reporter, mut rate) = (cx.reporter(), Rate::new());
-    let (mut count, mut live) = (0, None);
+    let reporter = cx.reporter();
+    let mut rate = Rate::new();
+    let mut count = 0;
+    let mut live = None;
     let mirrored = || MirrorOutput { is_plain_number, ..MirrorOutput::written(stats) };
     let ended = loop {
         tokio::select! {

@@ -120,7 +120,8 @@ impl Registration<'_> {
         let interval = MAX_INTERVAL.min(Duration::from_secs(self.ttl.unsigned_abs()) / 3);
         let key = printable(&self.request.key).into_owned();
         let reporter = self.cx.reporter();
-        let (mut is_lost, mut reported) = (false, None);
+        let mut is_lost = false;
+        let mut reported = None;
         loop {
             tokio::select! {
                 why = self.session.lost(), if !is_lost => {

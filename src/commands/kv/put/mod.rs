@@ -190,8 +190,10 @@ fn show(args: &PutArgs, put: &PutOutput, printer: &mut Printer) -> Result<Outcom
 
 /// The change that the request would make. Fails as the write would if a condition does not hold.
 async fn dry_run(args: &PutArgs, request: PutRequest, cx: &Context) -> Result<DiffOutput> {
-    let (key, connection) = (request.key.as_slice(), cx.connection());
-    let (fence, conditions) = (&args.conditions.fence, args.conditions());
+    let key = request.key.as_slice();
+    let connection = cx.connection();
+    let fence = &args.conditions.fence;
+    let conditions = args.conditions();
     if !conditions.is_empty() || fence.is_given() {
         let checked = run_if(&connection, fence, key, &conditions, None).await?;
         if let Err(present) = checked.result {
@@ -217,7 +219,8 @@ async fn dry_run(args: &PutArgs, request: PutRequest, cx: &Context) -> Result<Di
 
 pub(crate) async fn put(connection: &Connection, request: &PutRequest) -> Result<PutOutput> {
     let mut kv = connection.kv().await?;
-    let (key, value) = (request.key.as_slice(), request.value.as_slice());
+    let key = request.key.as_slice();
+    let value = request.value.as_slice();
     let response = kv.put(key, value, Some(request.options())).await?.0;
     Ok(PutOutput::from(response).with_lease(request.lease))
 }
@@ -256,7 +259,8 @@ pub(super) async fn put_if(
     if conditions.is_empty() && !fence.is_given() {
         return put(connection, request).await;
     }
-    let (key, value) = (request.key.as_slice(), request.value.as_slice());
+    let key = request.key.as_slice();
+    let value = request.value.as_slice();
     let operation = TxnOp::put(key, value, Some(request.options()));
     let Conditional { header, result } =
         run_if(connection, fence, key, conditions, operation).await?;

@@ -18,7 +18,8 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let (cluster, range) = (cx.endless_connection(), options.range());
+    let cluster = cx.endless_connection();
+    let range = options.range();
     let undo = match options.when.time.backups() {
         Some(backups) => {
             Box::pin(find_saved_undo(&backups, &range, revisions, checksum, &cx.access())).await?

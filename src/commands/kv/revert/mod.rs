@@ -57,7 +57,8 @@ pub struct RevertArgs {
 
 pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
-    let (options, range) = (&args.options, args.options.range());
+    let options = &args.options;
+    let range = args.options.range();
     if let Some(revisions) = &args.changes {
         return changes::run(options, revisions, args.checksum, cx, printer).await;
     }

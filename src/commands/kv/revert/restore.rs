@@ -69,12 +69,14 @@ impl RestoreOptions {
 
     /// The keys whose earlier state differs from the current one.
     pub(crate) async fn changes(&self, state: &State, cx: &Context) -> Result<Changes> {
-        let (source, revision) = (state.keys.clone(), state.revision);
+        let source = state.keys.clone();
+        let revision = state.revision;
         if revision == 0 && source.address().is_none() {
             return Err(Error::usage("--rev 0 is the current state: revisions count from 1"));
         }
         let cluster = cx.endless_connection();
-        let (range, timeout) = (self.range(), cx.command_timeout());
+        let range = self.range();
+        let timeout = cx.command_timeout();
         let progress = cx.reporter().progress("comparing", None, Unit::Items);
         let changes = changes_since(source, revision, &cluster, &range, timeout, &progress).await;
         changes.map_err(mention_snapshot)
@@ -221,7 +223,8 @@ async fn write(
     let progress = cx.reporter().progress("restoring", keys.total, Unit::Items);
     let bulk =
         BulkOptions { repeats_lost: true, stop: Some(stop.clone()), ..BulkOptions::default() };
-    let (connection, timeout) = (cx.endless_connection(), cx.command_timeout());
+    let connection = cx.endless_connection();
+    let timeout = cx.command_timeout();
     let mut revert = Revert::new(connection, timeout, bulk, undo, false);
     revert.add_conflicts(&restoration.conflicts);
     let written = revert.restore(differences, &mut stop, &progress).await;

@@ -71,7 +71,8 @@ pub(crate) async fn run_if(
     // permission.
     let read = conditions.first().map(|_| TxnOp::get(key, None));
     let conditions = conditions.iter().map(Compare::from).collect();
-    let (write, read) = (Vec::from_iter(operation.into()), Vec::from_iter(read));
+    let write = Vec::from_iter(operation.into());
+    let read = Vec::from_iter(read);
     let answer = fence.run(connection, conditions, write, read).await?;
     let inner = answer.responses.into_iter().next();
     let result = match inner.and_then(|operation| operation.response) {

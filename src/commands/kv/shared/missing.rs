@@ -19,7 +19,8 @@ pub(crate) async fn mention_prefix_if_missing(range: &KeyRange, cx: &Context) {
     if !cx.reporter().is_human_readable() || !range.is_single() {
         return;
     }
-    let (connection, request) = (cx.endless_connection(), GetRequest::of(range.clone()));
+    let connection = cx.endless_connection();
+    let request = GetRequest::of(range.clone());
     let found = count_keys(connection.clone(), request.clone(), cx.command_timeout()).await;
     if found.is_ok_and(|found| found.keys == 0) {
         mention_keys_below(connection.into(), &request, cx).await;
@@ -40,7 +41,8 @@ async fn mention_keys_below(source: KeySource, request: &GetRequest, cx: &Contex
         return;
     };
     if found.keys > 0 {
-        let (keys, directory) = (counted(found.keys, "key", "keys"), printable(&directory));
+        let keys = counted(found.keys, "key", "keys");
+        let directory = printable(&directory);
         let message = format!("note: --prefix finds {keys} below '{directory}'");
         cx.reporter().status(&message);
     }

@@ -73,7 +73,8 @@ async fn may_read(request: &GetRequest, connection: &Connection) -> Result<bool>
 
 fn range(permission: &Permission) -> Option<KeyRange> {
     let is_readable = permission.get_type() != PermissionType::Write as i32;
-    let (key, end) = (permission.key(), permission.range_end());
+    let key = permission.key();
+    let end = permission.range_end();
     is_readable.then(|| match end {
         [] => KeyRange::between(key, [key, b"\0"].concat()),
         end => KeyRange::between(key, end),

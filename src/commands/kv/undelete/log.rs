@@ -29,7 +29,8 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let options = &args.options;
-    let (mut deletion, mut last_incomplete) = (None, 0);
+    let mut deletion = None;
+    let mut last_incomplete = 0;
     if !args.wal.has_end(&options.when) {
         let (found, incomplete) = find_deletion(args, log, index, cx).await?;
         index = found.revisions.0.cast_unsigned().saturating_sub(1);

@@ -61,7 +61,8 @@ impl UndeleteArgs {
 
 pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
-    let (options, range) = (&args.options, args.options.range());
+    let options = &args.options;
+    let range = args.options.range();
     args.filter.check_range(&range)?;
     let (when, deletion) = match args.wal.given(&options.when, &cx.storage())? {
         Some(When::Wal { log, index, .. }) => {
@@ -79,7 +80,8 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     if undelete::lacks_keys(&range, &changes) {
         return Err(nothing_to_restore(options, state, cx).await);
     }
-    let (selection, flag) = (args.selection(), format!("--rev {}", state.revision));
+    let selection = args.selection();
+    let flag = format!("--rev {}", state.revision);
     let plan = undelete::plan(&selection, changes.differences, deletion.as_ref(), &flag);
     report_notices(&plan.notices, cx);
     let restoration = options.plan(plan.differences, &state, cx).await?;
@@ -87,7 +89,8 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
 }
 
 async fn nothing_to_restore(options: &RestoreOptions, state: State, cx: &Context) -> Error {
-    let (source, revision) = (state.keys, state.revision);
+    let source = state.keys;
+    let revision = state.revision;
     let state = match options.when.from.as_ref().or(source.address()) {
         Some(file) => file.to_string(),
         None => format!("revision {revision}"),

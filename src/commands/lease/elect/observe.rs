@@ -53,7 +53,8 @@ pub(crate) async fn show_leaders(
     show: &mut Show<'_, GetOutput>,
 ) -> Error {
     let mut connection = cx.endless_connection();
-    let (mut last, mut was_connected) = (None, false);
+    let mut last = None;
+    let mut was_connected = false;
     let mut last_answer = Instant::now();
     loop {
         let begun = Instant::now();
@@ -110,7 +111,8 @@ pub(super) async fn proclaim(
 /// The leader key, from the variables that `elect --exec` sets.
 fn leader_key(name: &[u8], cx: &Context) -> Option<LeaderKey> {
     let variable = |name| cx.environment().of_enclosing_lock(name);
-    let (key, revision) = (variable(env::LOCK_KEY)?, variable(env::LOCK_REV)?);
+    let key = variable(env::LOCK_KEY)?;
+    let revision = variable(env::LOCK_REV)?;
     let lease = key.as_bytes().strip_prefix(name)?.strip_prefix(b"/")?;
     let lease = std::str::from_utf8(lease).ok()?;
     let leader = LeaderKey::new().with_name(name).with_key(key);

@@ -224,7 +224,8 @@ impl Claim<'_> {
     }
 
     fn not_released(&self, unrevoked: &Error) -> Error {
-        let (reason, ttl) = (unrevoked.message(), self.ttl);
+        let reason = unrevoked.message();
+        let ttl = self.ttl;
         let message = format!("{reason}: the {self} may stay held for {ttl} s");
         let error = Error::new(Kind::OutcomeUnknown, message).because(unrevoked);
         match unrevoked.hint_message() {

@@ -24,7 +24,8 @@ pub struct DeleteArgs {
 
 pub fn run(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ConfigChangeOutput>()?;
-    let (path, name) = (file(cx)?, args.name.as_str());
+    let path = file(cx)?;
+    let name = args.name.as_str();
     let was_current = edit(&path, |before, draft| {
         before.context(name)?;
         draft.remove(name);

@@ -35,7 +35,8 @@ pub fn run(args: &ImportEnvArgs, cx: &Context, printer: &mut Printer) -> Result<
         return Err(Error::usage("there is no environment variable to import")
             .hint("set ETCDTOOL_ENDPOINTS, for example"));
     }
-    let (path, name) = (file(cx)?, args.name.as_str());
+    let path = file(cx)?;
+    let name = args.name.as_str();
     edit(&path, |before, editor| {
         refuse_existing(before, name)?;
         let mut found = found.iter();

@@ -73,7 +73,8 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
             .extend(tls_files(access).map(|(name, path)| (name, path.display().to_string()))),
     }
     settings.extend(access.prefix.clone().map(|prefix| ("etcd-prefix", prefix)));
-    let (path, name) = (file(cx)?, args.name.as_str());
+    let path = file(cx)?;
+    let name = args.name.as_str();
     edit(&path, |before, editor| {
         refuse_existing(before, name)?;
         settings.iter().try_for_each(|(setting, value)| match setting_named(setting) {
@@ -83,7 +84,8 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
     })?;
     let overrides = access.overrides.iter().flat_map(|list| list.split(','));
     for (resource, servers) in overrides.filter_map(|it| it.split_once('#')) {
-        let (resource, servers) = (resource.trim_start_matches('/'), servers.replace(';', ","));
+        let resource = resource.trim_start_matches('/');
+        let servers = servers.replace(';', ",");
         cx.reporter().warn(&format!(
             "--etcd-servers-overrides keeps {resource} in another etcd, which needs its own context: {servers}"
         ));
@@ -117,8 +119,8 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
     let mut settings = of_context(&format!("@{name}"), cx)?;
     // Reuse the open tunnel, so that the user logs in only once.
     settings.connection.tunnel.clone_from(&cx.settings().connection.tunnel);
-    let (config, tunnel) =
-        (settings.encryption_config.as_deref(), settings.connection.tunnel.as_ref());
+    let config = settings.encryption_config.as_deref();
+    let tunnel = settings.connection.tunnel.as_ref();
     let key_ring = KeyRing::open(config, tunnel, cx.reporter())?;
     if let Some(Err(error)) = config.map(|_| key_ring.configuration(&[], "")) {
         cx.reporter().warn(&format!("encrypted objects cannot be read: {error}"));
@@ -126,7 +128,8 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
     settings.connection.discover(cx.reporter()).await?;
     let connector = Connector::new(settings.connection, cx.reporter().clone());
     let connection = connector.connection();
-    let (source, prefix) = (KeySource::Cluster(connection), settings.etcd_prefix.as_deref());
+    let source = KeySource::Cluster(connection);
+    let prefix = settings.etcd_prefix.as_deref();
     let reader =
         ObjectReader::open(source, false, cx.command_timeout(), prefix, None, KeyRing::empty())
             .await?;

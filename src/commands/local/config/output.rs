@@ -326,7 +326,8 @@ impl Output for ConfigExplainOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.settings.iter().try_for_each(|setting| {
             let context = self.context.as_deref();
-            let (name, origin) = (setting.setting, setting.origin(context, true));
+            let name = setting.setting;
+            let origin = setting.origin(context, true);
             match &setting.value {
                 Some(value) => writeln!(out, "{name}: {value} ({origin})"),
                 None => writeln!(out, "{name}: ({origin})"),

@@ -40,7 +40,8 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
     config::check_name(&args.name).map_err(Error::usage)?;
     let settings = args.settings.iter().map(|setting| pair(setting));
     let settings = settings.collect::<Result<Vec<_>>>()?;
-    let (path, name) = (file(cx)?, args.name.as_str());
+    let path = file(cx)?;
+    let name = args.name.as_str();
     let record = kube_record(name, &settings, cx).await?;
     let is_new = edit(&path, |before, draft| {
         draft.context(name)?;

@@ -26,7 +26,8 @@ pub struct UseArgs {
 
 pub fn run(args: &UseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ConfigChangeOutput>()?;
-    let (path, name) = (file(cx)?, args.name.as_str());
+    let path = file(cx)?;
+    let name = args.name.as_str();
     edit(&path, |before, draft| {
         if name.is_empty() {
             draft.set_current(None);

@@ -118,7 +118,8 @@ fn inline(text: &str) -> String {
         _ => part.to_owned(),
     });
     let text = parts.collect::<Vec<_>>().join("`");
-    let (mut plain, mut rest) = (String::new(), text.as_str());
+    let mut plain = String::new();
+    let mut rest = text.as_str();
     while let Some((before, after)) = rest.split_once("](")
         && let Some((before, label)) = before.rsplit_once('[')
         && let Some((target, after)) = after.split_once(')')

@@ -183,7 +183,8 @@ pub(super) async fn retain(
     new: BackupName,
     cx: &Context,
 ) -> Result<Vec<BackupName>> {
-    let (keep, reporter) = (args.keep.clone(), cx.reporter().clone());
+    let keep = args.keep.clone();
+    let reporter = cx.reporter().clone();
     if keep.policy().is_empty() {
         return Ok(Vec::new());
     }
@@ -410,7 +411,8 @@ async fn save(
 ) -> Result<BackupRecord> {
     let save = async |connection: Connection| save::save(&connection, cx.reporter(), draft).await;
     let fetched = within_timeout(&source.endpoint, cx, save).await?;
-    let (unfinished, reporter) = (draft.handle()?, cx.reporter().clone());
+    let unfinished = draft.handle()?;
+    let reporter = cx.reporter().clone();
     let mut filled = samples.clone();
     // `save` has verified the checksum, so only the content is left to check.
     let inspected = tokio::task::spawn_blocking(move || {

@@ -104,7 +104,9 @@ impl Output for BackupListOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.backups.iter().try_for_each(|it| {
-            let (revision, size, notes) = (it.revision(), it.size(), it.notes());
+            let revision = it.revision();
+            let size = it.size();
+            let notes = it.notes();
             let line = format!("{}, {revision}, {size}, {notes}", it.name);
             writeln!(out, "{}", line.trim_end_matches([',', ' ']))
         })
@@ -166,7 +168,8 @@ impl Output for BackupCreateOutput {
             Some(file) => format!("saved {file}"),
             None => format!("piped {}", self.name),
         };
-        let (revision, size) = (self.backup.revision, readable_size(self.backup.file_size()));
+        let revision = self.backup.revision;
+        let size = readable_size(self.backup.file_size());
         writeln!(out, "{saved}: revision {revision}, {size}")?;
         let mut removed = self.removed.iter();
         removed.try_for_each(|name| writeln!(out, "removed {name}"))

@@ -103,14 +103,16 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         );
     }
     let catalog = args.selection.catalog(cx)?;
-    let (plan, reporter) = (verified_plan(args, &policy, &catalog, cx)?, cx.reporter());
+    let plan = verified_plan(args, &policy, &catalog, cx)?;
+    let reporter = cx.reporter();
     if let Some(warning) = plan.warning(catalog.location()) {
         reporter.warn_always(&warning);
     }
     if let Some(problems) = plan.problems(&catalog) {
         reporter.warn_always(&problems);
     }
-    let (old, changes) = (plan.removed().count(), plan.changes.len());
+    let old = plan.removed().count();
+    let changes = plan.changes.len();
     let files = counted(changes, "file", "files");
     if !args.guard.dry_run && old + changes > 0 {
         if cx.must_ask(args.guard) {
@@ -141,8 +143,10 @@ fn verified_plan(
     catalog: &Catalog,
     cx: &Context,
 ) -> Result<PrunePlan> {
-    let (location, listing) = (catalog.location(), ChangeListing::of(catalog)?);
-    let (mut backups, mut verified) = (catalog.backups().to_vec(), BTreeSet::new());
+    let location = catalog.location();
+    let listing = ChangeListing::of(catalog)?;
+    let mut backups = catalog.backups().to_vec();
+    let mut verified = BTreeSet::new();
     loop {
         let name = match policy.prune(&backups, &verified, &listing) {
             PruneStep::Verify(name) => name,

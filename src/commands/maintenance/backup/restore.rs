@@ -69,7 +69,8 @@ impl RestoreArgs {
             return Ok(());
         };
         cx.reporter().warn_always(warning);
-        let (yes, dry_run) = (self.yes, false);
+        let yes = self.yes;
+        let dry_run = false;
         if cx.must_ask(GuardOptions { yes, dry_run }) {
             let state = if at.is_in_future() {
                 "the newest state".to_owned()
@@ -104,7 +105,9 @@ pub(super) async fn run(
     let all = catalog.with_restores_in(&listing);
     let catalog = all.clone().of_cluster(cluster);
     let chosen = ChosenBackup::of(&catalog, args.at())?.ok_or_else(|| nothing_to_restore(args))?;
-    let (backup, name, reporter) = (chosen.backup, chosen.backup.name, cx.reporter());
+    let backup = chosen.backup;
+    let name = chosen.backup.name;
+    let reporter = cx.reporter();
     let target = Target {
         at: args.at(),
         revision: args.rev.filter(|it| *it > 0),

@@ -55,11 +55,14 @@ async fn measure(
     leases: &Leases,
     keep_alives: u32,
 ) -> LoadResult<Report> {
-    let (grant, keep_alive, revoke) = (Step::new()?, Step::new()?, Step::new()?);
+    let grant = Step::new()?;
+    let keep_alive = Step::new()?;
+    let revoke = Step::new()?;
     // Each client renews its leases on a stream of its own.
     let streams: Vec<_> = (0..session.plan.clients).map(|_| RefCell::default()).collect();
     let measured = session.load.measure(session.plan, async |client| {
-        let (connection, stream) = (client.connection, streams.get(client.number));
+        let connection = client.connection;
+        let stream = streams.get(client.number);
         let stream = stream.ok_or_else(|| Error::failed("no such client"))?;
         let id = grant.time(leases.grant(connection)).await?;
         for _ in 0..keep_alives {

@@ -77,7 +77,8 @@ async fn measure(
     let open = stream::iter(sessions.iter_mut().map(Ok))
         .try_for_each_concurrent(MAX_CONCURRENT, async |session| session.open(ttl).await);
     session.load.prepare(open).await?;
-    let (lock, unlock) = (Step::new()?, Step::new()?);
+    let lock = Step::new()?;
+    let unlock = Step::new()?;
     let measured = session.load.measure(session.plan, async |client| {
         let session = sessions.get(client.number);
         let session = session.ok_or_else(|| Error::failed("no such client"))?;

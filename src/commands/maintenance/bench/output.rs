@@ -187,7 +187,8 @@ impl Output for BenchOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let seconds = self.measured.took.as_secs_f64();
         for (name, measured) in self.measurements() {
-            let (count, per_second) = (measured.answered(), measured.per_second());
+            let count = measured.answered();
+            let per_second = measured.per_second();
             writeln!(out, "{name}: {count} in {seconds:.3} s, {per_second:.1} a second")?;
             for (name, latency) in latencies(measured) {
                 writeln!(out, "{name}: {latency}")?;

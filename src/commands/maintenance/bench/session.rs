@@ -79,7 +79,8 @@ impl KeyOptions {
             let message = format!("{keys} keys need a --key-size of at least {digits}");
             return Err(Error::usage(message));
         }
-        let (key_size, value_size) = (self.key_size as usize, self.value_size as usize);
+        let key_size = self.key_size as usize;
+        let value_size = self.value_size as usize;
         Ok(Keys {
             count: self.keys,
             distribution: self.distribution,

@@ -93,7 +93,8 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     // Check the output format now, so that a usage error comes before any write.
     printer.check::<CheckDatascaleOutput<'_>>()?;
-    let (plan, keys) = (args.plan(), args.keys());
+    let plan = args.plan();
+    let keys = args.keys();
     keys.check_unused(cx.connector()).await?;
     load::count_all_keys(cx.connector()).await?;
     let endpoint = cx.settings().connection.endpoints.first();
@@ -101,7 +102,9 @@ pub(super) async fn run(
     let mut load = Load::connect(cx.connector(), plan.clients).await?;
     let member = cx.connector().endless_connection_to(endpoint.clone());
     let before = memory(&member).await?;
-    let (count, bytes, clients) = (args.keys_written(), KEY_SIZE + VALUE_SIZE, plan.clients);
+    let count = args.keys_written();
+    let bytes = KEY_SIZE + VALUE_SIZE;
+    let clients = plan.clients;
     cx.reporter().status(&format!("writing {count} keys of {bytes} bytes with {clients} clients"));
     let after = Box::pin(memory(&member));
     let ended = Box::pin(args.load.run(&mut load, plan, &keys, after, cx));

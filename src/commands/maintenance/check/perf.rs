@@ -80,7 +80,8 @@ impl PerfArgs {
 
 pub(super) async fn run(args: &PerfArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CheckPerfOutput>()?;
-    let (plan, keys) = (args.plan(), args.keys());
+    let plan = args.plan();
+    let keys = args.keys();
     keys.check_unused(cx.connector()).await?;
     load::count_all_keys(cx.connector()).await?;
     let mut load = Load::connect(cx.connector(), plan.clients).await?;
@@ -188,7 +189,8 @@ impl Output for CheckPerfOutput {
         let measured = &self.performance.measured;
         let throughput = format!("{:.1}", measured.per_second());
         let wanted = f64::from(self.performance.wanted_per_second) * MIN_THROUGHPUT;
-        let (slowest, stddev) = (measured.slowest(), measured.stddev());
+        let slowest = measured.slowest();
+        let stddev = measured.stddev();
         let percentile = |percent| Cell::from(milliseconds(measured.percentile(percent)));
         let verdict = if self.performance.passed() { "PASS" } else { "FAIL" };
         table!([

@@ -70,7 +70,8 @@ impl Output for DefragFileOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let (file, took) = (&self.file, readable_duration(self.took));
+        let file = &self.file;
+        let took = readable_duration(self.took);
         writeln!(out, "{file}, {}, took {took}", self.sizes())
     }
 

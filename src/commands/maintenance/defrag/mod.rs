@@ -182,7 +182,8 @@ async fn defragment(
 ) -> Result<Outcome> {
     let mut signals = Signals::for_command()?;
     let count = targets.members.len();
-    let (mut has_changed, mut failures) = (false, targets.failed);
+    let mut has_changed = false;
+    let mut failures = targets.failed;
     let mut members = targets.members.into_iter().zip(1..);
     for (target, number) in members.by_ref() {
         let name = target.label().to_owned();
@@ -238,7 +239,8 @@ pub(in crate::commands) async fn defragment_one(
     signals: &mut Signals,
     cx: &Context,
 ) -> Result<PbStatusResponse> {
-    let (name, space) = (target.label(), space(&target.status));
+    let name = target.label();
+    let space = space(&target.status);
     let line = format!("{name} ({number} of {count}): defragmenting {space}");
     let reporter = cx.reporter();
     let is_replaced = is_replaced && reporter.is_terminal() && reporter.shows_status();

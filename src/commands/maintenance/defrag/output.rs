@@ -121,7 +121,8 @@ impl Output for DefragOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if out.is_terminal() && self.state == State::Done {
             let name = self.name.as_deref().unwrap_or(&self.endpoint);
-            let (sizes, took) = (self.outcome(), readable_duration(self.took));
+            let sizes = self.outcome();
+            let took = readable_duration(self.took);
             return writeln!(out, "{name}: defragmented in {took}, {sizes}");
         }
         let name = self.name.as_deref().unwrap_or_default();
@@ -151,7 +152,8 @@ impl Output for DefragOutput {
     }
 
     fn write_out(&self, _: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
-        let (endpoint, took) = (&self.endpoint, go_duration(self.took));
+        let endpoint = &self.endpoint;
+        let took = go_duration(self.took);
         match self.state {
             State::Planned => writeln!(out, "Would defragment etcd member[{endpoint}]"),
             State::Done => {

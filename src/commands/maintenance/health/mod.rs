@@ -238,8 +238,8 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     let draft = args.save.as_deref().map(Draft::beside).transpose()?;
     let draft = draft.map(|draft| args.overwrite.protect(draft));
     let waited = cx.settings().connection.tunnel.as_ref().map(|tunnel| tunnel.waited());
-    let (start, limit) =
-        (Instant::now(), args.wait_timeout().saturating_sub(waited.unwrap_or_default()));
+    let start = Instant::now();
+    let limit = args.wait_timeout().saturating_sub(waited.unwrap_or_default());
     let mut reported = None;
     let mut warned = HashSet::new();
     let seen = loop {

@@ -93,7 +93,8 @@ impl CheckResult {
         let since = since.map_or_else(String::new, |since| format!(" since {since}"));
         let command = self.command.as_ref();
         let command = command.map_or_else(String::new, |command| format!("; run `{command}`"));
-        let (level, message) = (&self.label.0, &self.message);
+        let level = &self.label.0;
+        let message = &self.message;
         format!("{level}: {message}{since}{command}")
     }
 }

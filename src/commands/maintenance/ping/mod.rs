@@ -147,7 +147,8 @@ struct Times {
 
 impl Times {
     fn new() -> Result<Self> {
-        let (member, read) = (Measured::new()?, Measured::new()?);
+        let member = Measured::new()?;
+        let read = Measured::new()?;
         Ok(Self { member, read })
     }
 
@@ -176,7 +177,8 @@ impl Times {
             let times = [0.0, 50.0, 100.0].map(|percent| measured.percentile(percent) * 1e3);
             times.map(|time| format!("{time:.1}")).join("/")
         };
-        let (member, read) = (times(&self.member), times(&self.read));
+        let member = times(&self.member);
+        let read = times(&self.read);
         format!(
             "{counts}; min/median/max: {member} ms for the member alone, {read} ms for a linearizable read"
         )

@@ -211,7 +211,8 @@ impl SpaceOutput {
             match sizes {
                 Ok(sizes) => {
                     let quota = sizes.quota.map(|quota| quota_used(quota, sizes.size));
-                    let (quota, alarms) = (quota.unwrap_or_default(), sizes.alarms.join(" "));
+                    let quota = quota.unwrap_or_default();
+                    let alarms = sizes.alarms.join(" ");
                     let [size, in_use, free] =
                         [sizes.size, sizes.in_use, sizes.free()].map(readable_size);
                     let line =

@@ -63,7 +63,8 @@ impl<'c> Collector<'c> {
             self.writes.stop();
         }
         let timeout = (options.interval / 2).max(MIN_TIMEOUT).min(self.cx.command_timeout());
-        let (last, members) = (self.last, &mut self.members);
+        let last = self.last;
+        let members = &mut self.members;
         let collect = async {
             if let Some(last) = last {
                 sleep(options.interval.saturating_sub(last.elapsed())).await;

@@ -148,7 +148,8 @@ pub(super) const COLUMNS: [Column; 16] = [
 pub(super) fn sorted<'m>(members: &'m [MemberLoad], column: &Column) -> Vec<&'m MemberLoad> {
     let mut members: Vec<_> = members.iter().collect();
     members.sort_by(|one, other| {
-        let (a, b) = ((column.cell)(one), (column.cell)(other));
+        let a = (column.cell)(one);
+        let b = (column.cell)(other);
         let by_value = match (a.value, b.value) {
             (Some(a), Some(b)) => b.total_cmp(&a),
             (None, None) => a.text.cmp(&b.text),

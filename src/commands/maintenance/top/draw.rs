@@ -109,7 +109,8 @@ pub(super) fn draw(
 }
 
 fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
-    let (healthy, voters) = (load.healthy_voters, load.voters);
+    let healthy = load.healthy_voters;
+    let voters = load.voters;
     let findings = load.findings.iter().filter(|it| it.check == QUORUM);
     let level = findings.map(|it| it.level).max().unwrap_or(Level::Ok);
     // Without a quorum, leave out the number of voters, because a finding shows it.

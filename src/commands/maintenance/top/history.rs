@@ -120,7 +120,8 @@ impl History {
             let Some(value) = point.values.get(metric).copied().flatten() else {
                 continue;
             };
-            let (first, end) = (age(point.end), age(point.start));
+            let first = age(point.end);
+            let end = age(point.start);
             for bar in bars.iter_mut().skip(first).take((end - first).max(1)) {
                 *bar = Some(bar.map_or(value, |highest| highest.max(value)));
             }

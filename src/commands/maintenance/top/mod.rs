@@ -77,7 +77,8 @@ pub async fn run(args: &TopArgs, cx: &Context, printer: &mut Printer) -> Result<
     // Silence the reporter, because the output itself shows connection problems from now on.
     cx.reporter().set_silent(true);
     let ended = if is_live {
-        let (cluster, flags) = (cluster_name(cx), cx.connection_flags());
+        let cluster = cluster_name(cx);
+        let flags = cx.connection_flags();
         screen::run(collector, options, args.count, styles, &cluster, flags).await
     } else {
         print(collector, options, args.count, show, cx.reporter()).await

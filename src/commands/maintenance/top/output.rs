@@ -139,7 +139,8 @@ impl TopOutput {
     pub fn new(seen: &Observation, elections: usize, writes: Option<Writes>) -> Self {
         let members = seen.members.as_deref().unwrap_or_default();
         let voters = || members.iter().filter(|member| !member.is_learner);
-        let (all, healthy) = (voters().count(), voters().filter(|it| has_leader(it)).count());
+        let all = voters().count();
+        let healthy = voters().filter(|it| has_leader(it)).count();
         let alarms = members.iter().flat_map(|member| &member.alarms);
         let alarms = alarms.chain(seen.stray_alarms.iter().map(|alarm| &alarm.name));
         Self {

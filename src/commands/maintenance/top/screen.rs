@@ -24,7 +24,8 @@ pub(super) async fn run(
     let mut screen = Screen::open()?;
     let mut state = State::new(options);
     let mut load = None;
-    let (start, mut history) = (Instant::now(), History::default());
+    let start = Instant::now();
+    let mut history = History::default();
     // While paused, the charts show this frozen copy, and the history keeps recording.
     let mut paused: Option<History> = None;
     loop {

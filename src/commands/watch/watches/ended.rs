@@ -17,13 +17,16 @@ impl Watches<'_> {
         missing: Missing,
     ) -> Result<Option<End>> {
         self.save()?;
-        let (delivery, retry_policy) = (self.delivery(), self.resync_policy());
-        let (tracker, watch) = (self.trackers.get_mut(number), self.watches.get(number));
+        let delivery = self.delivery();
+        let retry_policy = self.resync_policy();
+        let tracker = self.trackers.get_mut(number);
+        let watch = self.watches.get(number);
         let (Some(tracker), Some(watch)) = (tracker, watch) else {
             return Ok(None);
         };
         self.watcher.check_history(&watch.request.range).await?;
-        let (cx, show) = (self.cx, &mut self.show);
+        let cx = self.cx;
+        let show = &mut self.show;
         let resync = Resync { connector: cx.connector(), retry_policy, missing };
         let stopper = &self.stopper;
         let report = async |response, gap: Option<Gap>| {
@@ -48,7 +51,8 @@ impl Watches<'_> {
     }
 
     pub(super) fn watch_ended(&mut self, message: Message) -> Result<Option<End>> {
-        let (next, oldest) = (message.next_revision, message.response.compact_revision);
+        let next = message.next_revision;
+        let oldest = message.response.compact_revision;
         if oldest > 0 && self.trackers.get(message.watch).is_some_and(|it| it.resync) {
             let missing = Missing { from: next, oldest };
             self.missing.push_back((message.watch, missing));
@@ -94,7 +98,8 @@ impl Watches<'_> {
     }
 
     fn refused(&self, number: WatchNumber, reason: &str) -> Error {
-        let (ended, endpoint) = ("the watch ended", self.watcher.endpoint());
+        let ended = "the watch ended";
+        let endpoint = self.watcher.endpoint();
         match self.watches.get(number) {
             Some(watch) if identify(reason) == Some(ServerError::PermissionDenied) => {
                 let settings = &self.cx.settings().connection;

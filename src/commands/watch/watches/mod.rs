@@ -324,7 +324,8 @@ impl<'a> Watches<'a> {
                 let mut kv = it.kv.iter();
                 kv.all(|kv| self.filter.accepts(&Pair::from(kv)))
             });
-            let (source, next_revision) = (message.watch, message.next_after);
+            let source = message.watch;
+            let next_revision = message.next_after;
             let watched = WatchOutput::seen(message.response);
             let is_progress = watched.response.events.is_empty();
             let tracker = self.trackers.get(source);
@@ -374,7 +375,8 @@ impl<'a> Watches<'a> {
     fn start_command(&mut self, queue: WatchNumber, messages: Vec<Shown>) -> Result<()> {
         // Flush first, so that the command's output appears after the events.
         self.flush()?;
-        let (delivery, reporter) = (self.delivery(), self.cx.reporter());
+        let delivery = self.delivery();
+        let reporter = self.cx.reporter();
         let Some(watch) = self.watches.get_mut(queue) else {
             return Ok(());
         };

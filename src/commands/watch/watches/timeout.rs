@@ -72,7 +72,8 @@ impl Watches<'_> {
     /// `Break` if the watch has ended meanwhile, and otherwise whether some of those events are
     /// still missing.
     async fn catch_up(&mut self, current: i64) -> Result<ControlFlow<End, bool>> {
-        let (limit, mut is_first) = (Deadline::after(self.cx.command_timeout()), true);
+        let limit = Deadline::after(self.cx.command_timeout());
+        let mut is_first = true;
         loop {
             self.oldest_received = None;
             self.watcher.poll_progress_now();

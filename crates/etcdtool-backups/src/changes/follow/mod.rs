@@ -322,7 +322,8 @@ impl FollowState {
     }
 
     fn receive(&mut self, revision: WatchedRevision, now: Now) -> Result<()> {
-        let (number, last) = (revision.number, self.next.last);
+        let number = revision.number;
+        let last = self.next.last;
         // A watch starts by repeating the previous file's last revision, so do not store that one
         // again.
         if number != last {
@@ -397,7 +398,8 @@ impl FollowState {
 
     /// Writes the next file with a time after its parent's. Late revisions get a file of their own.
     fn seal(&mut self) -> Result<()> {
-        let (mut file, tip) = (self.next, self.tip.unwrap_or_default());
+        let mut file = self.next;
+        let tip = self.tip.unwrap_or_default();
         let mut earliest = tip.until;
         if std::mem::take(&mut self.has_late) && (tip.id, tip.last) == (file.parent, file.after) {
             earliest += RECEIVED_LATE;

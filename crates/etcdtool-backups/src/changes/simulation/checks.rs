@@ -126,7 +126,8 @@ impl Checks<'_> {
     fn check_revision(&self, revision: i64) {
         assert!(self.view.changes.has_revision(revision));
         if let Some(file) = self.view.changes.earlier_file_with(revision, None) {
-            let (revision, file) = (Some(revision), Some(file.id));
+            let revision = Some(revision);
+            let file = Some(file.id);
             match self.restore(Target { revision, file, ..Target::default() }) {
                 Ok(restored) => assert_eq!(Some(restored.state.revision), revision),
                 Err(error) => assert_eq!(error.kind(), Kind::Unhealthy, "{error}"),
@@ -150,7 +151,8 @@ impl Checks<'_> {
     /// The state is that of a moment at which the clock showed the time. If the files cover several
     /// such moments, it is that of each.
     fn check_exact(&self, restored: &Restored, time: i64) {
-        let (state, auth_marker) = (restored.state, restored.auth_marker);
+        let state = restored.state;
+        let auth_marker = restored.auth_marker;
         // No follower notices a step of its clock that is below a second.
         let slack = if self.truth.clock.errors.len() > 1 { SECOND } else { 0 };
         let is_true = |moment: i64| {

@@ -308,7 +308,8 @@ impl Cluster {
     pub(super) fn watched(&self, number: i64) -> Option<WatchedRevision> {
         let past = &self.data.past;
         let place = past.binary_search_by_key(&number, |(state, _)| state.revision);
-        let (event, mut events) = (past[place.ok()?].1.as_ref()?, EncodedEvents::default());
+        let event = past[place.ok()?].1.as_ref()?;
+        let mut events = EncodedEvents::default();
         events.add(event);
         let lease = event.kv.as_ref().unwrap().lease;
         Some(WatchedRevision {

@@ -98,7 +98,8 @@ impl Follower {
 
     /// The steps of `Session::start`.
     fn connect(&mut self, cluster: &Cluster, store: &Store, rng: &mut Rng) {
-        let (position, time) = (cluster.position(), cluster.clock.read());
+        let position = cluster.position();
+        let time = cluster.clock.read();
         if self.state.needs_listing(cluster.id()) {
             if store.is_away {
                 return;
@@ -193,7 +194,8 @@ impl Follower {
     }
 
     fn tick(&mut self, cluster: &Cluster) {
-        let (position, clock) = (cluster.position(), &cluster.clock);
+        let position = cluster.position();
+        let clock = &cluster.clock;
         self.next_tick = clock.real + INTERVAL;
         if self.state.is_waiting() {
             self.handle(Event::Stalled, cluster);

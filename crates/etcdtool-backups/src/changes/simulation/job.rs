@@ -38,7 +38,8 @@ impl Job {
         let name = store.reserve(cluster);
         let view = store.view(cluster.id(), cluster.clock.read());
         // The linearizable read lets the member catch up.
-        let (position, content) = (cluster.position(), cluster.now());
+        let position = cluster.position();
+        let content = cluster.now();
         let sampled = |mut writes: LastWrites| {
             cluster.stored_writes().for_each(|it| writes.add(&it));
             writes

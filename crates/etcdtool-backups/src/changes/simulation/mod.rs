@@ -128,7 +128,8 @@ impl World {
             self.faults.push(fault);
             self.inject(fault, outcomes, rng);
         }
-        let (cluster, store) = (&self.cluster, &mut self.store);
+        let cluster = &self.cluster;
+        let store = &mut self.store;
         let job = self.job.take_if(|job| job.is_due(cluster, store));
         let mut new =
             Vec::from_iter(job.filter(|job| job.finish(cluster, store)).map(|job| job.backup.name));
@@ -146,8 +147,10 @@ impl World {
     }
 
     fn inject(&mut self, fault: Fault, outcomes: &mut Outcomes, rng: &mut Rng) {
-        let (cluster, store) = (&mut self.cluster, &mut self.store);
-        let (file, snapshot) = (rng.choice(0..store.files.len()), rng.usize(..8));
+        let cluster = &mut self.cluster;
+        let store = &mut self.store;
+        let file = rng.choice(0..store.files.len());
+        let snapshot = rng.usize(..8);
         let pause = cluster.clock.real + rng.i64(0..60_000);
         match fault {
             Fault::Compaction if rng.bool() => cluster.compact(cluster.any_revision(rng)),
@@ -260,7 +263,8 @@ impl Drop for World {
             eprintln!("{} {after}..{last} {parent:x} > {id:x} {snapshot:?}", until - START);
         }
         for (name, StoredSnapshot { backup, content, .. }) in &self.store.snapshots {
-            let (time, history) = (name.time.as_millisecond() - START, backup.recorded_history);
+            let time = name.time.as_millisecond() - START;
+            let history = backup.recorded_history;
             eprintln!("{time} {name} {content:?}, history {history}, {:?}", backup.problem);
         }
     }

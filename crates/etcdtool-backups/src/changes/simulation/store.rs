@@ -74,7 +74,8 @@ fn damaged() -> Error {
 impl Store {
     /// `now` is a reading of the clock.
     pub(super) fn view(&self, cluster: u64, now: i64) -> View<'_> {
-        let (location, time) = (Location::Directory("b".into()), now / 1000);
+        let location = Location::Directory("b".into());
+        let time = now / 1000;
         let backups = self.snapshots.values().map(|snapshot| &snapshot.backup);
         let backups = backups.filter(|backup| backup.name.cluster == cluster);
         let mut backups = Vec::from_iter(backups.cloned());
@@ -116,7 +117,8 @@ impl Store {
 
     /// Whether there is damage that no check has found.
     pub(super) fn has_unknown_damage(&self) -> bool {
-        let (mut files, mut snapshots) = (self.files.iter(), self.snapshots.values());
+        let mut files = self.files.iter();
+        let mut snapshots = self.snapshots.values();
         files.any(|file| file.content.is_none() && !file.name.is_damaged)
             || snapshots.any(|snapshot| snapshot.is_damaged && snapshot.backup.problem.is_none())
     }
@@ -190,7 +192,8 @@ impl View<'_> {
 
     /// The steps of `backup prune`.
     pub(super) fn prune(&self, policy: &RetentionPolicy) -> PrunePlan {
-        let (mut backups, mut verified) = (self.catalog.backups().to_vec(), BTreeSet::new());
+        let mut backups = self.catalog.backups().to_vec();
+        let mut verified = BTreeSet::new();
         loop {
             let name = match policy.prune(&backups, &verified, &self.listing) {
                 PruneStep::Verify(name) => name,

@@ -99,13 +99,17 @@ impl<R: BufRead> Entry<R> {
     fn open(mut input: R) -> io::Result<Self> {
         let header: [u8; 26] = array(&mut input)?;
         let field = |start, length| number(&header, start, length);
-        let (flags, method, crc, size) = (field(2, 2), field(4, 2), field(10, 4), field(14, 4));
+        let flags = field(2, 2);
+        let method = field(4, 2);
+        let crc = field(10, 4);
+        let size = field(14, 4);
         let mut name = vec![0; field(22, 2) as usize];
         let mut extra = vec![0; field(24, 2) as usize];
         input.read_exact(&mut name)?;
         input.read_exact(&mut extra)?;
         let size = large_size(&extra).filter(|_| size == u64::from(u32::MAX)).unwrap_or(size);
-        let (is_encrypted, has_descriptor) = (flags & 1 != 0, flags & 8 != 0);
+        let is_encrypted = flags & 1 != 0;
+        let has_descriptor = flags & 8 != 0;
         let is_folder = name.ends_with(b"/");
         let data = match method {
             _ if is_encrypted => return Err(unsupported("the archive is encrypted")),

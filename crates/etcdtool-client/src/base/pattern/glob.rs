@@ -41,8 +41,10 @@ impl Glob {
 }
 
 fn translate(glob: &str) -> Result<String, &'static str> {
-    let (mut regex, mut rest) = (String::new(), glob.chars());
-    let (mut braces, mut begins_level) = (0, true);
+    let mut regex = String::new();
+    let mut rest = glob.chars();
+    let mut braces = 0;
+    let mut begins_level = true;
     while let Some(next) = rest.next() {
         let was_at_level = std::mem::replace(&mut begins_level, next == '/');
         match next {

@@ -97,7 +97,8 @@ impl BoundChild {
 
     /// Ends the program, and returns its last lines.
     pub(crate) fn finish(mut self) -> Vec<String> {
-        let (log, readers) = (self.log.clone(), std::mem::take(&mut self.readers));
+        let log = self.log.clone();
+        let readers = std::mem::take(&mut self.readers);
         drop(self);
         wait_briefly(|| readers.iter().all(JoinHandle::is_finished));
         log.lines()
@@ -202,7 +203,8 @@ impl Log {
     }
 
     fn record(&self, pipe: impl Read + Send + 'static) -> io::Result<JoinHandle<()>> {
-        let (log, mut pipe) = (self.clone(), BufReader::new(pipe));
+        let log = self.clone();
+        let mut pipe = BufReader::new(pipe);
         thread::Builder::new().spawn(move || {
             let mut line = Vec::new();
             while let Ok(1..) = (&mut pipe).take(MAX_LINE_BYTES).read_until(b'\n', &mut line) {

@@ -51,7 +51,8 @@ impl Witness {
         let events = events.filter_map(|event| Some((event.r#type, event.kv.as_ref()?)));
         let events =
             events.filter(|(_, pair)| pair.mod_revision > known.until && pair.key.len() <= MAX_KEY);
-        let (mut writes, mut seen) = (Vec::new(), Vec::new());
+        let mut writes = Vec::new();
+        let mut seen = Vec::new();
         let most = if whole.is_some() { KEYS } else { 1 };
         let mut earlier = events.clone();
         while let Some((kind, pair)) = earlier.next_back().filter(|_| writes.len() < most) {

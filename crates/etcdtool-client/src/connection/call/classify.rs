@@ -213,7 +213,8 @@ fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) 
 /// etcdctl's message. Errors that are not etcd's own, and all errors of a snapshot, contain gRPC's
 /// code.
 fn go_message(rpc: Rpc, status: &Status) -> String {
-    let (code, message) = (status.code(), status.message());
+    let code = status.code();
+    let message = status.message();
     let is_unknown = code == Code::Unknown && !message.starts_with("etcdserver: ");
     if is_unknown || rpc == rpc::SNAPSHOT {
         return format!("rpc error: code = {code:?} desc = {message}");

@@ -151,8 +151,10 @@ impl Members for Call<'_> {
     }
 
     async fn ask(&self, mut live: OpenSession) -> Outcome {
-        let (connection, rpc) = (self.connection, self.rpc);
-        let (mut log_ins, mut misses) = (0, 0);
+        let connection = self.connection;
+        let rpc = self.rpc;
+        let mut log_ins = 0;
+        let mut misses = 0;
         let is_for_member = live.session.is_for_member() && connection.retries() != Some(0);
         loop {
             let error = match self.exchange(&live).await {
@@ -189,7 +191,8 @@ impl Members for Call<'_> {
         // Skip unreachable endpoints, because their errors were already logged while dialling.
         if !error.is_unreachable() {
             let at = error.endpoint().map(|endpoint| format!(" at {endpoint}"));
-            let (at, reason) = (at.unwrap_or_default(), error.failure.reason());
+            let at = at.unwrap_or_default();
+            let reason = error.failure.reason();
             let line = format!("{}{at}: {reason}; {next}", self.rpc.doing);
             if self.connection.record_message(&line) {
                 self.connection.log(&line);
@@ -198,7 +201,8 @@ impl Members for Call<'_> {
     }
 
     fn silent(&self, endpoint: &str) {
-        let (doing, reason) = (self.rpc.doing, no_response_within(self.connection.interval()));
+        let doing = self.rpc.doing;
+        let reason = no_response_within(self.connection.interval());
         let line = format!("{doing} at {endpoint}: {reason}; also trying another endpoint");
         self.connection.log(&line);
     }
@@ -206,11 +210,13 @@ impl Members for Call<'_> {
 
 impl Call<'_> {
     async fn exchange(&self, live: &OpenSession) -> Outcome {
-        let (connection, rpc) = (self.connection, self.rpc);
+        let connection = self.connection;
+        let rpc = self.rpc;
         if matches!(self.content, Content::Stream(_)) {
             return self.exchange_once(live).await;
         }
-        let (answer, deadline) = (self.exchange_once(live), connection.deadline.renewed());
+        let answer = self.exchange_once(live);
+        let deadline = connection.deadline.renewed();
         let answer = connection.wait_for_call(rpc, &live.session, &live.token, deadline, answer);
         answer.await
     }

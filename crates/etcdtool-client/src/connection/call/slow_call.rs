@@ -112,7 +112,8 @@ impl Connection {
             return call.await;
         }
         let mut call = pin!(call);
-        let (mut pause, mut found) = (self.slow_call_threshold(), None::<MemberState>);
+        let mut pause = self.slow_call_threshold();
+        let mut found = None::<MemberState>;
         let times = if rpc.is_long { LONG_TIMEOUT_FACTOR } else { TIMEOUT_FACTOR };
         let latest = Deadline::after(deadline.allowed().saturating_mul(times));
         let mut limit = deadline;
@@ -191,7 +192,8 @@ impl Connection {
 
     async fn ask_members(&self, within: Duration) -> Option<PbMemberListResponse> {
         let live = self.current()?;
-        let (token, deadline) = (live.token.value, Deadline::after(within));
+        let token = live.token.value;
+        let deadline = Deadline::after(within);
         live.session.ask(rpc::MEMBER_LIST, (), token, deadline).await.ok()
     }
 
@@ -200,7 +202,8 @@ impl Connection {
         within: Duration,
     ) -> Option<Result<PbStatusResponse, Box<CallError>>> {
         let live = self.current()?;
-        let (token, deadline) = (live.token.value, Deadline::after(within));
+        let token = live.token.value;
+        let deadline = Deadline::after(within);
         Some(live.session.ask(rpc::STATUS, (), token, deadline).await)
     }
 }

@@ -31,7 +31,8 @@ impl PasswordCommand {
     /// Runs the program: the first line of its output is the password. No error contains the
     /// output.
     pub fn run(&self) -> Result<SecretString> {
-        let (start, allowed) = (Instant::now(), self.allowed.unwrap_or(TIMEOUT));
+        let start = Instant::now();
+        let allowed = self.allowed.unwrap_or(TIMEOUT);
         let late = || {
             self.failed(&format!("it printed no password within {allowed:?}")).hint(format!(
                 "check that it does not wait for input, or increase {}-timeout",
@@ -97,7 +98,8 @@ impl PasswordCommand {
 
     fn failed(&self, reason: &str) -> Error {
         let program = self.words.first().map_or("", String::as_str);
-        let (place, setting) = (&self.place, self.setting);
+        let place = &self.place;
+        let setting = self.setting;
         Error::usage(format!("{place}: {setting} {program} gave no password")).cause(
             Stage::Settings,
             None,

@@ -35,7 +35,8 @@ impl Tunnel {
         let word = unix_word(path);
         let line = format!("test -r {word} && exec cat {word}; exec sudo -n cat {word}");
         self.run_on_host(&line).await.map_err(|error| {
-            let (reason, path) = (error.reason(), printable(path.as_bytes()));
+            let reason = error.reason();
+            let path = printable(path.as_bytes());
             let message = format!("cannot read {path} on {}", self.via);
             if !reason.contains("sudo") {
                 let is_missing = reason.contains("cat: ");

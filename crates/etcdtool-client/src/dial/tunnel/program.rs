@@ -142,7 +142,8 @@ struct Relay<'a> {
 
 impl<'a> Relay<'a> {
     fn new(reporter: Option<&'a Reporter>) -> Self {
-        let (reporter, start) = (reporter.filter(|it| it.is_terminal()), Instant::now());
+        let reporter = reporter.filter(|it| it.is_terminal());
+        let start = Instant::now();
         Self { reporter, start, shown: start }
     }
 

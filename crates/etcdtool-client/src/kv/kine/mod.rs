@@ -47,7 +47,8 @@ impl Connection {
             return self.is_known_as_kine();
         };
         let ask = async || {
-            let (request, token) = (MemberListRequest::default(), live.token.value.clone());
+            let request = MemberListRequest::default();
+            let token = live.token.value.clone();
             let listed =
                 live.session.ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
             match Box::pin(listed).await {

@@ -61,7 +61,8 @@ impl Connection {
         let limit = usize::try_from(request.limit).ok().filter(|it| *it > 0).unwrap_or(usize::MAX);
         let needs_values = !request.keys_only || request.sort_target == SortTarget::Value as i32;
         let mut result = PbRangeResponse::default();
-        let (mut start, mut revision) = (range.key().max(listed.key()).to_vec(), request.revision);
+        let mut start = range.key().max(listed.key()).to_vec();
+        let mut revision = request.revision;
         loop {
             let is_full = request.count_only || !is_sorted && result.kvs.len() >= limit;
             let keys_only = is_full || !needs_values;

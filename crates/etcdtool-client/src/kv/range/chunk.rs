@@ -40,7 +40,8 @@ impl Chunk {
 
     /// The keys for which `keep` returns true.
     pub fn retain(&self, mut keep: impl FnMut(&Pair<'_>) -> bool) -> Result<Self, Malformed> {
-        let (mut kept, mut fields) = (Self::default(), Vec::new());
+        let mut kept = Self::default();
+        let mut fields = Vec::new();
         for pair in self.pairs() {
             let pair = pair?;
             if keep(&pair) {

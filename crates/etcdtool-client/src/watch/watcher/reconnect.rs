@@ -108,7 +108,8 @@ impl Watcher {
         }
         let loss = self.loss.get_or_insert_with(|| Loss::new(Instant::now(), &error));
         loss.error = error.clone();
-        let (failing_for, attempts) = (loss.since.elapsed(), loss.attempts);
+        let failing_for = loss.since.elapsed();
+        let attempts = loss.attempts;
         loss.attempts += 1;
         // A new watch gives up at once if no member is reachable, so a second attempt implies that
         // a member was reached.

@@ -43,7 +43,8 @@ impl Watcher {
         if let Some(stream) = self.stream.as_ref().filter(|_| response.canceled) {
             stream.cancel(response.watch_id);
         }
-        let (divides_revisions, is_kine) = (self.divides_revisions, self.is_kine);
+        let divides_revisions = self.divides_revisions;
+        let is_kine = self.is_kine;
         let is_polling = self.polling.is_some();
         let Some(watch) = self.watch(number) else {
             return Ok(());

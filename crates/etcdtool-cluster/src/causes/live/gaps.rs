@@ -112,7 +112,8 @@ fn symptoms(members: &[Member], findings: &[Finding]) -> Vec<Gap> {
 }
 
 fn slow_requests(member: &Member) -> Option<String> {
-    let (name, latency) = (member.shown_name(), member.latency);
+    let name = member.shown_name();
+    let latency = member.latency;
     if is_stalled(member) {
         return Some(format!("{name} has not answered a read"));
     }

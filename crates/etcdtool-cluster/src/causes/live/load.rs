@@ -84,7 +84,8 @@ pub(super) fn leases(it: &Subject<'_>) -> Option<Cause> {
 pub(super) fn writes(it: &Subject<'_>) -> Option<Cause> {
     let all = || it.members.iter().filter_map(Member::work);
     let sum = |value: fn(&Work) -> f64| all().map(value).sum::<f64>();
-    let (own, rate) = (it.member.work()?.write_rate, sum(|it| it.write_rate));
+    let own = it.member.work()?.write_rate;
+    let rate = sum(|it| it.write_rate);
     // The number of pending proposals fluctuates, so also estimate its mean as rate times duration.
     let duration = it.leader.and_then(|it| it.latency.write).unwrap_or(0.0);
     let waiting = sum(|it| it.pending_proposals).max(rate * duration);

@@ -60,7 +60,8 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     let voters = members.iter().filter(|it| !it.is_learner);
     let down = voters.clone().filter(|it| is_down(it));
     let all = voters.count();
-    let (running, needed) = (all - down.clone().count(), majority(all));
+    let running = all - down.clone().count();
+    let needed = majority(all);
     let statuses = || members.iter().filter_map(|it| it.status.as_ref().ok());
     let has_no_leader = statuses().next().is_some() && statuses().all(|it| it.leader.is_none());
     // The other cluster can be the restored one, and a recovery of this cluster would then create a

@@ -28,6 +28,7 @@ fn of_cluster(seen: &Observation) -> String {
     let members = seen.members.as_deref().unwrap_or_default().iter();
     let count = members.filter(|it| it.work().is_some()).count();
     let between = if count > 1 { ", network, clocks" } else { "" };
-    let (members, time) = (counted(count, "member", "members"), readable(seen.sample_seconds));
+    let members = counted(count, "member", "members");
+    let time = readable(seen.sample_seconds);
     format!("{members} for {time}: quorum, alarms, load, CPU, disks{between}")
 }

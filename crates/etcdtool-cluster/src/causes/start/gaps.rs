@@ -121,7 +121,8 @@ fn of_files(case: &Case<'_>) -> Option<Gap> {
 }
 
 fn of_log(case: &Case<'_>) -> Option<Gap> {
-    let (source, who) = (&case.log?.source, case.who());
+    let source = &case.log?.source;
+    let who = case.who();
     if let Some(report) = case.log?.ended_unit.as_ref().filter(|_| !case.works()) {
         let subject = format!("whether {who} runs: {source} ends with {report}");
         let needs =

@@ -80,7 +80,8 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
 
 /// Detects failed handshakes that keep a member from finding a majority or from joining.
 pub(super) fn of_start(case: &Case<'_>) -> Option<Cause> {
-    let (log, is_joining) = (case.log?, case.has(LogEvent::JoinUnanswered));
+    let log = case.log?;
+    let is_joining = case.has(LogEvent::JoinUnanswered);
     let probes = log.others();
     let probes = probes.filter_map(|(_, it)| it.events.get(&LogEvent::PeerUnreachable));
     let closed = Vec::from_iter(probes.map(|it| it.text.contains("dial tcp")));

@@ -65,7 +65,8 @@ impl Diagnosis {
     /// Adds what logs and files show to the diagnosis of the cluster.
     pub fn add(&mut self, sources: Sources<'_>) {
         let cases = sources.cases();
-        let (mut found, mut unexplained) = (Vec::new(), Vec::new());
+        let mut found = Vec::new();
+        let mut unexplained = Vec::new();
         for case in &cases {
             match first_cause(case) {
                 Some((rank, mut cause)) => {

@@ -135,7 +135,8 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
     if !differ || !case.has(LogEvent::Waits) || log.others().all(|(_, it)| !it.is_active) {
         return None;
     }
-    let (flags, listed) = (flags.join(","), listed.join(","));
+    let flags = flags.join(",");
+    let listed = listed.join(",");
     let urls = format!("its flags have {flags}, and the list of members has {listed}");
     let summary = format!("the others send to an old peer URL of {}", case.who());
     let cause =

@@ -216,7 +216,8 @@ impl Case<'_> {
 
     /// All steps that replace the member, adapted to its deployment.
     fn procedure(&self, set_aside: Step) -> Vec<Step> {
-        let (who, deployment) = (self.who(), self.deployment());
+        let who = self.who();
+        let deployment = self.deployment();
         let id = self.listed.map(|it| it.id.as_str());
         if let Some(steps) = deployment.rejoin(who, id, set_aside.clone()) {
             return steps;

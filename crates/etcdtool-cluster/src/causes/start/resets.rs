@@ -12,7 +12,8 @@ use crate::logs::{LogEvent, Tally};
 const DAY: i64 = 24 * 3600;
 
 pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
-    let (log, who) = (case.log?, case.who());
+    let log = case.log?;
+    let who = case.who();
     let start = log.empty_start()?;
     let line = quote(log, start);
     let earlier = format!("an earlier start in {} had data", log.source);
@@ -55,7 +56,8 @@ pub(super) fn loss_beside_peers(case: &Case<'_>) -> Option<String> {
 }
 
 pub(super) fn forced_start(case: &Case<'_>) -> Option<Cause> {
-    let (log, who) = (case.log?, case.who());
+    let log = case.log?;
+    let who = case.who();
     let line = quote(log, log.forced_start()?);
     let summary =
         format!("{who} has --force-new-cluster, which removes all other members at each start");

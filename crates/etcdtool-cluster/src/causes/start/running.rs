@@ -152,7 +152,8 @@ fn slow_disk(case: &Case<'_>) -> Option<Cause> {
 
 fn restart_loop(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
-    let (count, signals) = (log.restarts.tally.count, log.restarts.signals);
+    let count = log.restarts.tally.count;
+    let signals = log.restarts.signals;
     // Count the last run too, if it was stopped.
     if count + u64::from(log.has(LogEvent::Stop) && !case.works()) < MIN_RESTARTS {
         return None;

@@ -12,7 +12,8 @@ pub(super) fn opens_database(case: &Case<'_>) -> Option<Cause> {
     if is_over || case.has(LogEvent::Ready) || case.state().is_some_and(|it| *it != State::InUse) {
         return None;
     }
-    let (who, line) = (case.who(), case.line(LogEvent::OpensDatabase)?);
+    let who = case.who();
+    let line = case.line(LogEvent::OpensDatabase)?;
     let lock = case.files.map(|it| format!("a process has locked {}", it.database().display()));
     let summary = format!("{who} is still opening its database");
     Some(

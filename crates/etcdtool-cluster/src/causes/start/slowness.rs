@@ -50,14 +50,16 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
 
 fn large_reads(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
-    let (applied, answered) = (&log.requests.applied_reads, &log.requests.answered_reads);
+    let applied = &log.requests.applied_reads;
+    let answered = &log.requests.answered_reads;
     let groups = applied.iter().chain(answered).filter(|(_, it)| it.count >= MIN_LARGE_READS);
     let (prefix, reads) = groups.max_by_key(|(_, it)| it.count)?;
     let keys = match prefix.as_str() {
         "" => "all keys".to_owned(),
         prefix => format!("the prefix {prefix}"),
     };
-    let (count, size) = (reads.count, humanize::bytes(reads.largest as i64));
+    let count = reads.count;
+    let size = humanize::bytes(reads.largest as i64);
     let evidence = [
         Some(format!(
             "{}: {count} slow reads of {keys} with up to {size}{}",
@@ -112,7 +114,8 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let drifts = Vec::from_iter(drifts.filter(|(_, it)| is_drift(it)));
     let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
     let causes = drifts.into_iter().map(|(id, drift)| {
-        let (who, peer) = (case.who(), case.sources.name_of(id));
+        let who = case.who();
+        let peer = case.sources.name_of(id);
         let (member, side) = if is_ahead {
             (case.name.as_deref(), "ahead")
         } else {
@@ -146,7 +149,9 @@ fn busiest_client(case: &Case<'_>, cause: &str) -> Option<String> {
     let clients =
         log.requests.clients.iter().filter(|((method, _), _)| methods.contains(&method.as_str()));
     let ((method, host), it) = clients.max_by_key(|(_, it)| it.count)?;
-    let (source, count, address) = (&log.source, it.count, &it.text);
+    let source = &log.source;
+    let count = it.count;
+    let address = &it.text;
     Some(format!(
         "{source}: most slow {method} requests came from {host}: {count}, the last from {address}"
     ))

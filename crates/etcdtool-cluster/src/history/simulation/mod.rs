@@ -126,12 +126,14 @@ impl Store {
 }
 
 fn put(key: Bytes, value: Bytes) -> Operation<'static> {
-    let (value, lease) = (Some(value), Some(0));
+    let value = Some(value);
+    let lease = Some(0);
     Operation::Put { key, value, lease }
 }
 
 fn random_entry(rng: &mut Rng) -> Action<'static> {
-    let (key, value) = (rng.choice(KEYS).unwrap(), rng.choice(VALUES).unwrap());
+    let key = rng.choice(KEYS).unwrap();
+    let value = rng.choice(VALUES).unwrap();
     Action::Write(match rng.u8(..20) {
         // An election, a compaction or a change of members.
         0..=1 => return Action::None,
@@ -174,7 +176,8 @@ impl Files {
     }
 
     fn random(entries: Vec<Action<'static>>, rng: &mut Rng) -> Self {
-        let (end, mut files) = (entries.len(), Self::intact(entries));
+        let end = entries.len();
+        let mut files = Self::intact(entries);
         if rng.bool() {
             files.applied = Some(end.saturating_sub(rng.usize(..6)));
             files.committed = end.saturating_sub(rng.usize(..3));
@@ -199,8 +202,8 @@ impl Files {
             ..Tail::default()
         };
         if self.applied.is_some() {
-            let (database, mut records) =
-                (Store::after(&self.entries[..applied]), NewestRecords::default());
+            let database = Store::after(&self.entries[..applied]);
+            let mut records = NewestRecords::default();
             tail.revision = database.revision;
             database.changes.iter().for_each(|(_, record)| records.add(*record));
             records.finish(&mut tail);
@@ -256,15 +259,16 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
         entries.extend((0..own).map(|_| random_entry(rng)));
         let member = Store::after(&entries);
         let files = Files::random(entries, rng);
-        let (tail, mut cluster) = (files.tail(), fork.clone());
+        let tail = files.tail();
+        let mut cluster = fork.clone();
         for _ in 0..20 {
             if rng.u8(..15) == 0 {
                 cluster.compacted = rng.i64(cluster.compacted..=cluster.revision);
             }
             cluster.apply(&random_entry(rng));
             let history = cluster.judge(&tail);
-            let (verdict, lost) =
-                (name(&history), lost_changes(&member, &fork, files.purged, &cluster));
+            let verdict = name(&history);
+            let lost = lost_changes(&member, &fork, files.purged, &cluster);
             let is_compacted = cluster.compacted > 0;
             let is_clean = files.applied == Some(files.entries.len()) && !tail.has_unread_entries;
             // Without proof in either direction, scripts get the exit code that they have always

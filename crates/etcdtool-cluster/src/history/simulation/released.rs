@@ -17,7 +17,8 @@ struct Put {
 /// Whether it refuses files that fit the position of the cluster.
 pub(super) fn refuses(files: &Files, cluster: &Store) -> bool {
     let applied = files.applied.unwrap_or(0);
-    let (database, mut keys) = (Store::after(&files.entries[..applied]), HashSet::new());
+    let database = Store::after(&files.entries[..applied]);
+    let mut keys = HashSet::new();
     let records = database.changes.iter().rev().map(|(_, record)| record);
     let last = records.filter(|record| keys.insert(record.key) && !record.is_deletion);
     let stored = Vec::from_iter(last.map(|record| Put {
@@ -43,7 +44,8 @@ pub(super) fn refuses(files: &Files, cluster: &Store) -> bool {
 fn add(operation: &Operation<'static>, puts: &mut Vec<Put>) {
     match operation {
         Operation::Put { key, value, .. } => {
-            let (value, revision) = (value.unwrap(), None);
+            let value = value.unwrap();
+            let revision = None;
             let put = Put { key, value, revision };
             puts.insert(0, put);
         }
@@ -57,7 +59,8 @@ fn add(operation: &Operation<'static>, puts: &mut Vec<Put>) {
 
 /// The number of puts that the cluster has at a revision, or now; `None` for an objection.
 fn count(puts: &[Put], revision: Option<i64>, cluster: &Store) -> Option<usize> {
-    let (mut matches, mut overwritten) = (0, HashSet::new());
+    let mut matches = 0;
+    let mut overwritten = HashSet::new();
     for put in puts {
         let found = cluster.get(put.key, revision.unwrap_or(cluster.revision));
         let is_equal = found.is_some_and(|found| {

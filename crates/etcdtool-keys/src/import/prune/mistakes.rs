@@ -71,7 +71,8 @@ fn wrong_added_prefix(
     } else {
         return None;
     };
-    let (added, keys) = (printable(added), counted(stale.keys.len(), "key", "keys"));
+    let added = printable(added);
+    let keys = counted(stale.keys.len(), "key", "keys");
     Some(format!(
         "with --add-prefix '{added}', no existing key is imported, and --prune deletes {keys}: {mistake}"
     ))
@@ -80,7 +81,8 @@ fn wrong_added_prefix(
 fn missing_slash(prefix: &[u8], directory: &[u8], stale: &StaleKeys) -> Option<String> {
     let meant = Some([prefix, b"/"].concat()).filter(|meant| directory.starts_with(meant))?;
     let keys = unexpected(stale, |key| key.starts_with(&meant))?;
-    let (prefix, meant) = (printable(prefix), printable(&meant));
+    let prefix = printable(prefix);
+    let meant = printable(&meant);
     (!prefix.ends_with('/')).then(|| {
         format!("--prune deletes {keys} outside of '{meant}': the slash at the end of '{prefix}' is probably missing")
     })
@@ -98,7 +100,8 @@ fn outside_of_export(
             None => KeyRange::single(key),
         })
     });
-    let (ranges, original) = (ranges.collect::<Option<Vec<_>>>()?, rewrite.reversed());
+    let ranges = ranges.collect::<Option<Vec<_>>>()?;
+    let original = rewrite.reversed();
     let keys = unexpected(stale, |key| {
         let key = original.apply(key);
         ranges.iter().any(|range| range.contains(&key))
@@ -118,7 +121,8 @@ fn outside_of_directory(directory: &[u8], stale: &StaleKeys) -> Option<String> {
 }
 
 fn no_key_left(prefix: &[u8], stale: &StaleKeys) -> Option<String> {
-    let (prefix, keys) = (printable(prefix), counted(stale.keys.len(), "key", "keys"));
+    let prefix = printable(prefix);
+    let keys = counted(stale.keys.len(), "key", "keys");
     (stale.imported == 0).then(|| {
         format!("no existing key below '{prefix}' is imported, and --prune deletes {keys}: check the file and the prefix")
     })

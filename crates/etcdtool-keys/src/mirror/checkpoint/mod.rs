@@ -359,11 +359,13 @@ impl Checkpoint {
     ) -> Result<Committed> {
         data.number = self.data.number + 1;
         let value = serde_json::to_vec(&data).map_err(|error| Error::failed(error.to_string()))?;
-        let (start, mut has_reconnected) = (Instant::now(), false);
+        let start = Instant::now();
+        let mut has_reconnected = false;
         while !(self.is_in_file() && writes.is_empty()) {
             let mut batch = Batch::guarded(&self.conditions(writes));
             if let Storage::Key { key, .. } = &self.storage {
-                let (value, lease) = (&value, 0);
+                let value = &value;
+                let lease = 0;
                 batch.add(&[], &[Write::Put { key, value, lease }]);
             }
             batch.add(&[], writes);

@@ -52,7 +52,8 @@ impl<'a> Following<'a> {
             Some(most) => most,
             None => checkpoint.max_changes().await,
         };
-        let (reporter, retry_policy) = (mirror.reporter.clone(), mirror.options.retry_policy);
+        let reporter = mirror.reporter.clone();
+        let retry_policy = mirror.options.retry_policy;
         let mut watcher = Watcher::new(mirror.source.clone(), reporter, retry_policy);
         watcher.count_reconnects(Arc::clone(&mirror.stats.source_reconnects));
         let position = checkpoint.data();
@@ -139,7 +140,8 @@ impl<'a> Following<'a> {
         let (committed, messages) = self.commit(transaction).await?;
         match committed {
             Committed::Done => {
-                let (mut deletes, mut bytes) = (0, 0);
+                let mut deletes = 0;
+                let mut bytes = 0;
                 for change in self.queue.first(transaction.changes) {
                     deletes += u64::from(change.value.is_none());
                     bytes += change.size() as u64;
@@ -171,7 +173,8 @@ impl<'a> Following<'a> {
         let writes: Vec<_> = changes.map(QueuedChange::write).collect();
         let data = self.checkpoint.at(transaction.revision, transaction.within);
         let mut commit = std::pin::pin!(self.checkpoint.advance(data, &writes));
-        let (mut messages, mut waiting) = (Vec::new(), self.queue.bytes());
+        let mut messages = Vec::new();
+        let mut waiting = self.queue.bytes();
         loop {
             tokio::select! {
                 committed = &mut commit => return Ok((committed?, messages)),

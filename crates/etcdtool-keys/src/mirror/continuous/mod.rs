@@ -180,7 +180,8 @@ impl ContinuousMirror {
     /// compared next.
     async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
-        let (saved, cluster) = (checkpoint.data(), self.cluster(&self.source));
+        let saved = checkpoint.data();
+        let cluster = self.cluster(&self.source);
         let lacks_write = cluster.lacks(saved.last_writes.as_ref()).await;
         let is_restored = lacks_write.map_err(|error| error.about("querying the source"))?
             || saved.is_source_restored(&source)
@@ -204,13 +205,15 @@ impl ContinuousMirror {
     async fn completed_checkpoint(&self) -> Result<Option<CheckpointData>> {
         let source_cluster = self.source_cluster().await?;
         let destination = self.cluster(&self.destination);
-        let (place, rewrite) = (&self.options.checkpoint, &self.options.rewrite);
+        let place = &self.options.checkpoint;
+        let rewrite = &self.options.rewrite;
         destination.completed_checkpoint(place, source_cluster, rewrite).await
     }
 
     async fn claim(&self, source_cluster: u64) -> Result<Checkpoint> {
         let destination = self.cluster(&self.destination);
-        let (place, rewrite) = (&self.options.checkpoint, &self.options.rewrite);
+        let place = &self.options.checkpoint;
+        let rewrite = &self.options.rewrite;
         Checkpoint::claim(destination, place, source_cluster, rewrite).await
     }
 

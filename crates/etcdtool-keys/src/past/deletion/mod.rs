@@ -109,7 +109,8 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
         let found = last_with_lease.map_or(LastDeletion::None, LastDeletion::OnlyWithLease);
         return (found, 0);
     };
-    let (earliest, last) = (first.revision, last.revision);
+    let earliest = first.revision;
+    let last = last.revision;
     let is_cut = compacted > 0
         && earliest - compacted <= MAX_GAP
         && first.is_continuation()

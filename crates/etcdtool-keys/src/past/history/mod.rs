@@ -232,7 +232,8 @@ impl History {
     }
 
     fn take_events(&mut self, message: Message) -> Vec<Event> {
-        let (mut response, end) = (message.response, self.header.revision);
+        let mut response = message.response;
+        let end = self.header.revision;
         let revision = |event: &Event| event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
         for revision in response.events.iter().map(revision) {
             self.batch.revisions += usize::from(revision != self.batch.last_revision);

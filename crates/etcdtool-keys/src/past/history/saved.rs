@@ -107,7 +107,8 @@ impl SavedHistory {
 
     /// The changes from a revision on, each with the previous value.
     pub fn since(self, first: i64) -> impl Iterator<Item = Event> {
-        let (mut previous, mut deleted) = (BTreeMap::new(), BTreeSet::new());
+        let mut previous = BTreeMap::new();
+        let mut deleted = BTreeSet::new();
         let changes = self.changes.into_iter();
         changes.filter_map(move |((revision, key), mut event)| {
             event.prev_kv = previous.remove(&key);
@@ -178,7 +179,8 @@ impl Period {
 
     /// Whether this source and `older` agree on the state at `older`'s revision.
     fn continues(&self, older: &Self) -> bool {
-        let (known, all) = (self.keys_at(older.revision), older.keys_at(older.revision));
+        let known = self.keys_at(older.revision);
+        let all = older.keys_at(older.revision);
         let is_complete = self.compact_revision <= older.revision;
         older.revision <= self.revision
             && known.iter().all(|(key, kv)| all.get(key) == Some(kv))

@@ -61,7 +61,8 @@ async fn read(
     counted_from: i64,
     has_markers: bool,
 ) -> Result<Silence> {
-    let (first, last) = (*revisions.start(), *revisions.end());
+    let first = *revisions.start();
+    let last = *revisions.end();
     let mut scan = keys_at(connection, range.clone(), last, 0).await?;
     while let Some(chunk) = scan.next().await? {
         for pair in chunk.pairs() {
@@ -72,7 +73,9 @@ async fn read(
     }
     let mut switch = has_markers.then(|| Instant::now() + COUNTING);
     // A count can be slow, so the transactions start small.
-    let (mut next, mut size, mut max_size) = (counted_from, 1, OPERATIONS as i64);
+    let mut next = counted_from;
+    let mut size = 1;
+    let mut max_size = OPERATIONS as i64;
     while next < last {
         let end = last.min(next + size);
         match connection.with_command_timeout().count_at(range, next..end).await {

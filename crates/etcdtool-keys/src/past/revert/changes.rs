@@ -72,7 +72,8 @@ impl<'a> WrittenKeys<'a> {
             // If another revision wrote the key in between, start over from that state, so that its
             // write is kept.
             let old = event.prev_kv.as_ref().map(|kv| Pair::from(kv).into());
-            let (change, later) = (KeyDifference { old, new }, None);
+            let change = KeyDifference { old, new };
+            let later = None;
             self.keys.insert(kv.key.to_vec(), Written { change, later });
         } else {
             return Err(self.compacted());

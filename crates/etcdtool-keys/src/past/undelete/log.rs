@@ -48,7 +48,8 @@ pub fn check_is_last(
     let Some(lost) = lost.min_by_key(|key| is_undecided(key)) else {
         return Ok(None);
     };
-    let (key, before) = (printable(lost.key()), deletion.revisions.0 - 1);
+    let key = printable(lost.key());
+    let before = deletion.revisions.0 - 1;
     let choice = format!(
         "--until-index {end} restores the keys of later deletions, and --until-index {before} those that existed before the write-ahead log's last one"
     );
@@ -88,7 +89,9 @@ pub fn plan<'a>(
     state: LogState<'a>,
     only_certain: bool,
 ) -> Result<(Plan, Vec<UndecidedEntry<'a>>)> {
-    let (index, doubts, deletion) = (state.index, state.doubts, state.deletion);
+    let index = state.index;
+    let doubts = state.doubts;
+    let deletion = state.deletion;
     if state.changes.keys.0 == 0 {
         let keys = describe_keys(&selection.range);
         let message = format!("the write-ahead log does not have {keys} at entry {index}");

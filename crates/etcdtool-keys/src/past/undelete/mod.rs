@@ -130,7 +130,8 @@ pub fn plan(
     deletion: Option<&Deletion>,
     state_flag: &str,
 ) -> Plan {
-    let (filter, mut notices) = (&selection.filter, Vec::new());
+    let filter = &selection.filter;
+    let mut notices = Vec::new();
     differences.retain(|difference| match (&difference.old, &difference.new) {
         (Some(old), None) => filter.accepts(&Pair::from(old)) && is_part_of(deletion, &old.key),
         _ => false,

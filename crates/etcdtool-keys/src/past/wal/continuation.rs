@@ -78,7 +78,8 @@ impl WriteAheadLog {
                 .map_err(|it| it.hint("use the write-ahead log of another member"))?;
         }
         if index < self.content.start_index {
-            let (start, revision) = (self.content.start_index, backup.revision);
+            let start = self.content.start_index;
+            let revision = backup.revision;
             return Err(self.does_not_continue(self.reach(backup)).hint(format!(
                 "nothing after revision {revision} can be replayed: use a snapshot taken at entry {start} or later, or another member's write-ahead log"
             )));
@@ -90,7 +91,8 @@ impl WriteAheadLog {
     }
 
     fn reach(&self, backup: &Position) -> String {
-        let (index, log) = (backup.index, self.describe());
+        let index = backup.index;
+        let log = self.describe();
         format!("the snapshot ends with entry {index}, and {log}")
     }
 
@@ -120,7 +122,9 @@ impl WriteAheadLog {
     /// The evidence is indirect: a backup has no cluster ID, and a restore restarts entries and
     /// terms at 1 and can keep the member IDs.
     fn contradiction(&self, backup: &Position, found: &Evidence) -> Option<String> {
-        let (log, index, revision) = (&self.content, backup.index, backup.revision);
+        let log = &self.content;
+        let index = backup.index;
+        let revision = backup.revision;
         let is_whole = log.start_index == 0;
         // A complete log starts by adding the initial members, so it must also share a member with
         // the backup.
@@ -195,7 +199,8 @@ impl WriteAheadLog {
         let snapshot = Snapshot::of_member(database, &self.reporter);
         let compared = snapshot.inspect(Verify::PagesRead, |member: &Backend<'_>| {
             let replayed = Backend::parse(replayed)?;
-            let (index, revision) = (replayed.applied_index()?, replayed.revision()?);
+            let index = replayed.applied_index()?;
+let revision = replayed.revision()?;
             // If one side has more revisions without having applied more entries, the extra
             // revisions count as a difference.
             let uneven = self.member.as_ref().filter(|it| {
@@ -203,7 +208,8 @@ impl WriteAheadLog {
                     || index <= it.index && revision > it.revision
             });
             let uneven = uneven.map(|it| it.revision.min(revision).saturating_add(1));
-            let (first, last) = (member.compact_revision()?.max(1), member.revision()?);
+            let first = member.compact_revision()?.max(1);
+let last = member.revision()?;
             Ok(match replayed.first_difference(member)?.or(uneven) {
                 Some(revision) => Comparison::Differs(revision),
                 None if revision > last => Comparison::Incomplete(format!(

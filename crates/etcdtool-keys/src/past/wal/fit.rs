@@ -133,7 +133,8 @@ impl WriteAheadLog {
         };
         self.remove_expected(&mut unconfirmed)?;
         Ok(unconfirmed.keys().next().map(|key| {
-            let (keys, key) = (counted(unconfirmed.len(), "key", "keys"), printable(key));
+            let keys = counted(unconfirmed.len(), "key", "keys");
+let key = printable(key);
             format!(
                 "neither the member nor the write-ahead log confirms {keys} of the snapshot, for example '{key}'"
             )

@@ -201,14 +201,16 @@ impl LoggedHistory {
         mut after_entry: impl FnMut(&mut Model, u64),
         mut handle: impl FnMut(u64, &[u8], &Write<'_>, &Keys) -> Result<()>,
     ) -> Result<Model> {
-        let (log, mut model) = (&self.log, self.first.clone());
+        let log = &self.log;
+        let mut model = self.first.clone();
         let entries = until.saturating_sub(log.content.start_index);
         let progress =
             log.reporter.progress("reading the write-ahead log", Some(entries), Unit::Items);
         after_entry(&mut model, log.content.start_index);
         log.each_entry(0, until, |entry| {
             progress.advance(1);
-            let (index, mut handled) = (entry.index, Ok(()));
+            let index = entry.index;
+            let mut handled = Ok(());
             let request = Request::decode(entry.request).unwrap_or_else(|| {
                 let message = format!("leaving out entry {index}: it cannot be decoded");
                 if !log.reporter.warnings().contains(&message) {
@@ -245,7 +247,8 @@ impl WriteAheadLog {
     fn member_state(&self) -> (Option<Checkpoint>, Option<Settings>) {
         let first = self.content.start_index;
         let read = |member: &Backend<'_>| {
-            let (index, revision) = (member.applied_index()?, member.revision()?);
+            let index = member.applied_index()?;
+            let revision = member.revision()?;
             // etcd 3.4 records only the index of its last key write, so the database may be further
             // ahead than that index.
             let has_last_writes = || self.writing_entries(index).is_ok_and(|it| it.is_empty());

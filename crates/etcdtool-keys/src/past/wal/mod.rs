@@ -140,7 +140,8 @@ impl WriteAheadLog {
 
     /// Describes the log's range of entries, for messages.
     pub fn describe(&self) -> String {
-        let (first, last) = (self.first_index(), self.content.last_index);
+        let first = self.first_index();
+        let last = self.content.last_index;
         if first > last {
             return "the write-ahead log has no entries".to_owned();
         }
@@ -152,7 +153,8 @@ impl WriteAheadLog {
         let Some(damage) = &self.damage else {
             return Ok(());
         };
-        let (path, committed) = (self.directory.display(), self.committed);
+        let path = self.directory.display();
+        let committed = self.committed;
         let message =
             format!("the write-ahead log in {path} cannot be read beyond entry {committed}");
         let error = Error::new(Kind::Unhealthy, message).local_cause(damage);
@@ -165,7 +167,8 @@ impl WriteAheadLog {
 
     /// The index of the last entry to use: `until` if given, otherwise the last committed entry.
     pub fn end(&self, until: Option<u64>) -> Result<u64> {
-        let (committed, last) = (self.committed, self.content.last_index);
+        let committed = self.committed;
+        let last = self.content.last_index;
         if until.is_none_or(|until| until > committed) {
             self.check_intact()?;
         }

@@ -93,7 +93,8 @@ impl LoggedHistory {
         }
         // Apply the whole log, because a later write's condition can reveal the earlier state of
         // its key.
-        let (mut frozen, mut lacks_keys) = (HashMap::new(), None);
+        let mut frozen = HashMap::new();
+        let mut lacks_keys = None;
         let end = self.log().content.last_index;
         let model = self.each_write_from(range, end, later_backup.is_none(), &mut |write| {
             if write.index <= index || write.verdict.applied == Truth::No {
@@ -171,9 +172,11 @@ impl LoggedHistory {
                 database.add(1, record.key, value).map_err(unwritable)?;
             }
         }
-        let (mut entries, start) = (Entries::default(), self.later_backup(0).unwrap_or(0));
+        let mut entries = Entries::default();
+        let start = self.later_backup(0).unwrap_or(0);
         // Whether each key exists after the earlier writes of the same entry.
-        let (mut entry, mut written) = (0, HashMap::new());
+        let mut entry = 0;
+        let mut written = HashMap::new();
         self.each_write(range, until, |write| {
             if !write.is_likely() || write.index <= start {
                 return Ok(());
@@ -209,7 +212,8 @@ impl LoggedHistory {
         until: u64,
     ) -> Result<(LastDeletion, u64, BTreeSet<u64>)> {
         let mut undecided = BTreeSet::new();
-        let (mut deletions, mut last_incomplete) = (Vec::<Deleted>::new(), 0);
+        let mut deletions = Vec::<Deleted>::new();
+        let mut last_incomplete = 0;
         self.each_write(range, until, |write| {
             let is_incomplete = write.is_likely() && deletes_unnamed_keys(write, range);
             if is_incomplete {
@@ -240,7 +244,8 @@ impl LoggedHistory {
     }
 
     fn source(&self, database: TemporaryDatabase) -> Result<KeySource> {
-        let (file, log) = (database.finish().map_err(unwritable)?, self.log());
+        let file = database.finish().map_err(unwritable)?;
+        let log = self.log();
         let snapshot = Snapshot::of_file(&log.path, file, &log.reporter);
         Ok(KeyFile::new(snapshot, Purpose::Show).into())
     }

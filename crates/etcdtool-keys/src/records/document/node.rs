@@ -74,7 +74,8 @@ impl Node {
                 }
             }
             Event::Map => {
-                let (mut fields, mut lines) = (Vec::new(), BTreeMap::new());
+                let mut fields = Vec::new();
+                let mut lines = BTreeMap::new();
                 while let (Event::Name(name), line) = document.next()?.ok_or_else(incomplete)? {
                     if let Some(first) = lines.insert(name.clone(), line) {
                         let reason = format!("duplicate name: line {first} has it, too");

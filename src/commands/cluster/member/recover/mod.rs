@@ -99,7 +99,8 @@ struct Report {
 }
 
 pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput> {
-    let (reporter, is_dry_run) = (cx.reporter(), args.guard.dry_run);
+    let reporter = cx.reporter();
+    let is_dry_run = args.guard.dry_run;
     let mut others = Vec::new();
     for path in &args.others {
         others.extend(read_other(path, reporter)?);

@@ -166,8 +166,8 @@ impl Output for MemberRecoverOutput {
             return writeln!(out, "nothing was changed; {NOT_KNOWN}");
         };
         let Recovered { cluster_id, last_revision, revision, .. } = recovered;
-        let (data_dir, keys) =
-            (printable(recovered.data_dir.as_bytes()), counted(recovered.keys, "key", "keys"));
+        let data_dir = printable(recovered.data_dir.as_bytes());
+        let keys = counted(recovered.keys, "key", "keys");
         writeln!(
             out,
             "# {data_dir} has the new cluster {cluster_id}: {keys}, revision {last_revision} raised to {revision}"

@@ -92,8 +92,8 @@ pub(super) async fn run(
     let flags = cx.connection_flags();
     let site = Site { new: (&member, directories), old: (files.own(), old), others: &named, flags };
     let owner = Owner::of(old.data_dir);
-    let (steps, service_steps) =
-        (site.steps(owner.as_ref()), site.service_steps(recovery::settings_file(), owner.as_ref()));
+    let steps = site.steps(owner.as_ref());
+    let service_steps = site.service_steps(recovery::settings_file(), owner.as_ref());
     let mut notes = notes(&content, files.own().unwrap_or(&member), &named, &unnamed);
     let mut manual_notes = Vec::from_iter(owner.map(|owner| format!("the etcd commands run as {}, the owner of the old data, so that a service can open their files", owner.user)));
     notes.extend(manual_notes.iter().cloned().map(Message::from));
@@ -106,7 +106,9 @@ pub(super) async fn run(
             "the old data is unchanged: etcd needs the new --data-dir, and no --wal-dir".into(),
         );
     }
-    let (cluster_id, name, path) = (Id(cluster.id()), member.name.clone(), data_dir.clone());
+    let cluster_id = Id(cluster.id());
+    let name = member.name.clone();
+    let path = data_dir.clone();
     let SurvivorFiles { database, .. } = files;
     let old_data = cancellable(move |is_cancelled| {
         let source: &MappedFile = replayed.as_ref().map_or(Arc::as_ref(&database), |it| &it.file);

@@ -274,7 +274,8 @@ async fn plan_moves(
     is_configured: bool,
     cx: &Context,
 ) -> Result<Option<set_aside::Plan>> {
-    let (guard, is_forced) = (args.change.guard(), args.change.is_forced());
+    let guard = args.change.guard();
+    let is_forced = args.change.is_forced();
     let id = format!("{:x}", files.ids.map_or(0, |ids| ids.member));
     match data {
         OldData::Stays => return Ok(None),

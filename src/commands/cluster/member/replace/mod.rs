@@ -364,7 +364,8 @@ impl Progress {
         others.retain(|it| Some(it.id) != old.as_ref().map(|old| old.id));
         peer_urls::check_unused(urls, others.iter())?;
         if let (Some(old), Some(new)) = (&old, &new) {
-            let (old, new) = (naming::name(old), naming::name(new));
+            let old = naming::name(old);
+            let new = naming::name(new);
             let message = format!("the new member {new} was added before {old} was removed");
             let error = Error::new(Kind::ConditionNotMet, message);
             return Err(error.hint(message!(

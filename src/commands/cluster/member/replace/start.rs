@@ -139,7 +139,8 @@ fn is_default_port_taken() -> bool {
 async fn peer_port(member: &PbMember, cx: &Context) -> PeerPort {
     let urls = member.peer_ur_ls.iter();
     let urls = Vec::from_iter(urls.flat_map(|url| Endpoint::parse(url, false)));
-    let (connector, probe) = (cx.connector(), async |it: Connection| it.peer_port().await);
+    let connector = cx.connector();
+    let probe = async |it: Connection| it.peer_port().await;
     let results = connector.ask_each_within(connector.fresh_deadline(), &urls, probe);
     let results = results.await.into_iter().map(|(_, result)| result);
     let best = results.min_by_key(|it| (*it != PeerPort::Responds, *it == PeerPort::Closed));

@@ -51,7 +51,8 @@ impl Browser<'_> {
             return;
         };
         draft.is_draft = true;
-        let (filter, selection) = (self.loads.reader.filter.replace(draft), self.selection());
+        let filter = self.loads.reader.filter.replace(draft);
+        let selection = self.selection();
         let rows = self.state.tree.rows().iter();
         let open = rows.filter(|row| row.kind == Kind::Directory { is_open: true });
         let open = open.map(|row| row.name.clone()).collect();

@@ -230,7 +230,8 @@ impl Browser<'_> {
                 let done = description.done.clone();
                 let written =
                     Written { ranges: vec![range], revision: deleted.header.revision, description };
-                let (hint, undelete) = (written.undelete_hint(), written.undelete_command());
+                let hint = written.undelete_hint();
+                let undelete = written.undelete_command();
                 self.record(written);
                 if deleted.deleted > OPERATIONS as i64 {
                     self.state.notice = message!("{done}; {}", hint);

@@ -195,7 +195,8 @@ impl Tree {
             let is_closed = matches!(row.kind, Kind::Key | Kind::Directory { is_open: false });
             is_closed && !near.contains(index)
         };
-        let (mut longest, mut current) = (0..0, 0..0);
+        let mut longest = 0..0;
+        let mut current = 0..0;
         let mut known = 0;
         for (index, row) in self.rows.iter().enumerate() {
             if !can_go(&index, row) {

@@ -251,7 +251,8 @@ impl Tree {
     }
 
     fn locate(&self, key: &[u8]) -> KeyPosition {
-        let (mut known, mut depth) = (self.levels.prefix.len(), 0);
+        let mut known = self.levels.prefix.len();
+        let mut depth = 0;
         loop {
             let new = self.row_of(key, known, depth);
             let found = self.rows.binary_search_by(|row| row.order().cmp(&new.order()));

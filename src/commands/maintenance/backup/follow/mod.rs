@@ -107,17 +107,15 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
     };
     let ((jobs, waiting), (report, results)) = (unbounded_channel(), unbounded_channel());
     let has_worked = Cell::new(false);
-    let (follower, outbox) = (
-        Follower {
-            args,
-            cx,
-            jobs,
-            has_worked,
-            stop: Notify::new(),
-            metrics: Arc::new(Metrics::new()),
-        },
-        Outbox::default(),
-    );
+    let follower = Follower {
+        args,
+        cx,
+        jobs,
+        has_worked,
+        stop: Notify::new(),
+        metrics: Arc::new(Metrics::new()),
+    };
+    let outbox = Outbox::default();
     let mut recorder = Recorder::new(&follower, &outbox, encoding, results);
     let mut storing = Box::pin(outbox.store_all(&follower, location));
     let mut recording = Box::pin(recorder.run());

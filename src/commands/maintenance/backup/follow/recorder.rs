@@ -97,7 +97,8 @@ impl<'a> Recorder<'a> {
     /// file is waiting for lease lookups.
     pub(super) fn handle(&mut self, event: Event) -> Result<bool> {
         let now = Now { time: Timestamp::now().as_millisecond(), uptime: self.started.elapsed() };
-        let (mut needs_leases, is_broken) = (false, matches!(event, Event::Broken { .. }));
+        let mut needs_leases = false;
+        let is_broken = matches!(event, Event::Broken { .. });
         for action in self.state.handle(event, now)? {
             match action {
                 Action::Store(file, bytes) => self.outbox.add(file, bytes),
@@ -162,7 +163,8 @@ impl<'a> Recorder<'a> {
         failures.end();
         // Probe only if the interval is long, because short intervals already confirm the time
         // often enough.
-        let (started, needs_probes) = (self.started, self.follower.args.interval > PROBE_INTERVAL);
+        let started = self.started;
+        let needs_probes = self.follower.args.interval > PROBE_INTERVAL;
         let (sender, probes) = channel(1);
         // Poll the probe concurrently: while it is connecting, all other requests wait for it, so
         // it must keep running.
@@ -178,8 +180,8 @@ impl<'a> Recorder<'a> {
         cluster: &Connection,
         mut probes: Receiver<Event>,
     ) -> Result<()> {
-        let (mut ticks, mut lookups) =
-            (interval(self.follower.args.interval), interval(LEASE_LOOKUPS));
+        let mut ticks = interval(self.follower.args.interval);
+        let mut lookups = interval(LEASE_LOOKUPS);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         lookups.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut is_stopping = false;
@@ -283,7 +285,8 @@ async fn ask(cluster: &Connection) -> Result<TimedPosition> {
 async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) -> Infallible {
     loop {
         sleep(PROBE_INTERVAL).await;
-        let (sent, key) = (started.elapsed(), KeyRange::single(HEALTH_KEY));
+        let sent = started.elapsed();
+        let key = KeyRange::single(HEALTH_KEY);
         if let Ok(now) = watch::now(&cluster.with_command_timeout(), &key).await {
             // Sending cannot fail, because the receiver outlives this loop.
             let _ = probes.send(Event::Probed(now.revision, sent)).await;

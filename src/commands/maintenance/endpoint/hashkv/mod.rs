@@ -137,7 +137,8 @@ async fn members_to_compare(
     all: bool,
     cx: &Context,
 ) -> Result<(Vec<Endpoint>, Vec<(usize, Error)>)> {
-    let (connector, given) = (cx.connector(), &cx.settings().connection.endpoints);
+    let connector = cx.connector();
+    let given = &cx.settings().connection.endpoints;
     let mut members: Vec<Endpoint> = Vec::new();
     if !all && given.len() > 1 {
         let ask = async |connection: Connection| maintenance::status(&connection).await;

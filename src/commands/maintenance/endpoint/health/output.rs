@@ -132,7 +132,8 @@ impl Output for EndpointHealthOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         self.endpoints.iter().try_for_each(|health| {
-            let (endpoint, took) = (&health.endpoint, readable_duration(health.took));
+            let endpoint = &health.endpoint;
+            let took = readable_duration(health.took);
             match health.complaint() {
                 None => writeln!(out, "{endpoint} is healthy: took {took}"),
                 Some(line) => writeln!(out, "{line}"),
@@ -161,7 +162,8 @@ impl Output for EndpointHealthOutput {
         match format {
             // etcdctl reports the unhealthy endpoints on stderr.
             WriteOut::Simple => endpoints.filter(|health| health.healthy).try_for_each(|health| {
-                let (endpoint, took) = (&health.endpoint, go_duration(health.took));
+                let endpoint = &health.endpoint;
+                let took = go_duration(health.took);
                 writeln!(
                     out,
                     "{endpoint} is healthy: successfully committed proposal: took = {took}"

@@ -85,7 +85,8 @@ impl PingOutput {
         }
         for (member, endpoints) in self.group_by(|header| header.member_id) {
             if endpoints.len() > 1 {
-                let (member, endpoints) = (Id(member).to_string(), endpoints.join(", "));
+                let member = Id(member).to_string();
+                let endpoints = endpoints.join(", ");
                 remarks.push(format!(
                     "these endpoints have the same member ID, {member}: {endpoints}"
                 ));
@@ -167,8 +168,10 @@ impl<'a> PingedMember<'a> {
     }
 
     fn sentence(&self) -> String {
-        let (version, role) = (self.version, self.role);
-        let (member, cluster) = (&self.member_id, &self.cluster_id);
+        let version = self.version;
+        let role = self.role;
+        let member = &self.member_id;
+        let cluster = &self.cluster_id;
         let leader = match self.leader {
             Some(_) => "",
             None => ", which has no leader",

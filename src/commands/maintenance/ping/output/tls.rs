@@ -60,7 +60,8 @@ pub(super) struct CertificateView<'a> {
 
 impl<'a> TlsView<'a> {
     pub(super) fn new(tls: &'a TlsReport) -> Self {
-        let (agreed, seen) = (tls.session.as_ref(), &tls.handshake);
+        let agreed = tls.session.as_ref();
+        let seen = &tls.handshake;
         let (trusting, file) = match &tls.trust {
             Trust::File(file) => ("file", Some(file.display().to_string())),
             Trust::System => ("system", None),
@@ -114,7 +115,8 @@ impl<'a> CertificateView<'a> {
         } else {
             format!("signed by {}", contents.issuer)
         });
-        let (from, until) = (contents.not_before.day(), contents.not_after.day());
+        let from = contents.not_before.day();
+        let until = contents.not_after.day();
         details.push(format!("{from} to {until}, {}", remaining(contents)));
         details
     }

@@ -38,7 +38,8 @@ pub(crate) async fn boot(
     check_version(etcd, needed).await?;
     let folder = tempfile::tempdir().map_err(anyhow::Error::from)?;
     let copy = folder.path().join("data");
-    let (source, data_dir) = (Arc::clone(file), copy.clone());
+    let source = Arc::clone(file);
+    let data_dir = copy.clone();
     cancellable(move |is_cancelled| restore(&source, &data_dir, is_cancelled)).await?;
     let started =
         async { Ok::<_, Error>(start_and_read(&spec, &copy, summary.revision, cx).await) };

@@ -81,7 +81,8 @@ pub(super) async fn check(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<SnapshotCheckOutput>()?;
-    let (file, wal_dir) = (args.file.file.as_written(), args.wal_dir.as_deref());
+    let file = args.file.file.as_written();
+    let wal_dir = args.wal_dir.as_deref();
     if wal_dir.is_some() && !file.is_dir() {
         let message =
             format!("--wal-dir needs a data directory, but {} is not one", file.display());

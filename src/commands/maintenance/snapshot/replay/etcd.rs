@@ -85,7 +85,9 @@ impl Etcd<'_> {
 
     async fn wait_until_applied(&self, replay: &Replay) -> Result<()> {
         let bar = self.reporter.progress("replaying", Some(replay.entries()), Unit::Items);
-        let (timeout, mut applied, mut since) = (self.spec.start_timeout, 0, Instant::now());
+        let timeout = self.spec.start_timeout;
+        let mut applied = 0;
+        let mut since = Instant::now();
         while since.elapsed() < timeout {
             match replay.progress() {
                 Some(progress) if progress.is_done => return Ok(()),

@@ -96,7 +96,8 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
             "the snapshot is of etcd {original}, and etcd {version} may apply requests differently: --etcd PATH names another one"
         ));
     }
-    let (path, wal_dir) = (&args.wal, args.wal_dir.as_deref());
+    let path = &args.wal;
+    let wal_dir = args.wal_dir.as_deref();
     let log = WriteAheadLog::open(LogPaths { path, wal_dir }, Some(position.index), reporter)?;
     log.check_continues(&position)?;
     let replayer = Replayer { etcd: Etcd { spec, reporter }, log: &log };
@@ -139,7 +140,8 @@ fn open_backup(snapshot: &Snapshot) -> Result<(Arc<MappedFile>, Position)> {
 
 /// Fails if --until-rev or --until-index is earlier than the backup.
 fn check_end(args: &ReplayArgs, backup: &Position) -> Result<()> {
-    let (revision, index) = (backup.revision, backup.index);
+    let revision = backup.revision;
+    let index = backup.index;
     if args.until_rev.is_some_and(|it| it < revision)
         || args.until_index.is_some_and(|it| it < index)
     {
@@ -155,7 +157,8 @@ async fn replay(
     backup: &Arc<MappedFile>,
     position: &Position,
 ) -> Result<SnapshotReplayOutput> {
-    let (log, mut target) = (replayer.log, args.overwrite.open(&args.new).await?);
+    let log = replayer.log;
+    let mut target = args.overwrite.open(&args.new).await?;
     let result = match args.until_rev {
         Some(revision) if revision == position.revision => {
             replayer.run(backup, position.index).await?

@@ -24,7 +24,8 @@ pub(super) async fn until_revision(
     let mut low = distance(position.revision).saturating_sub(1);
     let mut high = entries.len().saturating_sub(1);
     // `before` is the latest result below the wanted revision; the next replay continues from it.
-    let (mut before, mut extra) = (None::<Replayed>, 0);
+    let mut before = None::<Replayed>;
+    let mut extra = 0;
     loop {
         let index = low.saturating_add(extra).min(low.midpoint(high)).min(high);
         let until = entries.get(index).copied().unwrap_or(position.index);

@@ -42,7 +42,8 @@ impl Backup {
         directory: Option<&Path>,
         skip_hash_check: bool,
     ) -> Result<(Self, Arc<MappedFile>)> {
-        let (path, file) = (snapshot.path(), snapshot.file()?);
+        let path = snapshot.path();
+        let file = snapshot.file()?;
         if file.is_in_use() {
             return Err(in_use(path));
         }
@@ -80,7 +81,8 @@ impl Backup {
         let is_checked = AtomicBool::new(false);
         thread::scope(|scope| {
             let early_copy = scope.spawn(|| EarlyCopy::new(file, directory?, &is_checked).ok());
-            let (mut checksum, mut is_kubernetes) = (Checksum::Missing, false);
+            let mut checksum = Checksum::Missing;
+            let mut is_kubernetes = false;
             let summary = thread::scope(|scope| {
                 scope.spawn(|| checksum = Checksum::verify(file));
                 summarize_with(backend, reporter, |record| {

@@ -129,7 +129,8 @@ impl View for SnapshotRestoreOutput {
 
 impl Output for SnapshotRestoreOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let (keys, revision) = (self.keys, self.revision);
+        let keys = self.keys;
+        let revision = self.revision;
         let file = printable(self.file.as_os_str().as_encoded_bytes());
         let is_plan = self.members.iter().all(|it| it.restore.is_some());
         let state = if is_plan && out.is_human_readable() {

@@ -16,7 +16,8 @@ pub fn note(summary: &Summary, database: &[u8], has_changes: bool) -> Option<Mes
     let size = database.len() as u64;
     let history = summary.records.saturating_sub(summary.latest.len());
     can_exceed_quota(size, has_changes && history > 0).then(|| {
-        let (size, history) = (readable_size(size), counted(history, "change", "changes"));
+        let size = readable_size(size);
+let history = counted(history, "change", "changes");
         message!(
             "the database has {size}, with a history of {history}: etcd refuses writes unless its --quota-backend-bytes (2 GiB by default) is higher. On the new cluster, `{}` drops the history",
             Suggestion::on_cluster("space reclaim")

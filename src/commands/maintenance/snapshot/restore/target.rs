@@ -65,13 +65,14 @@ impl Target {
         old: &[Member],
         source: (&[String], &[PathBuf]),
     ) -> Result<Vec<RestoredMember>> {
-        let (all, mut restored) = (self.cluster.members(), Vec::new());
+        let all = self.cluster.members();
+        let mut restored = Vec::new();
         for member in all {
             if args.members.is_none() && member.name != args.name {
                 continue;
             }
-            let (mut data_dir, mut wal_dir) =
-                (args.data_dir_of(&member.name)?, args.wal_dir.clone());
+            let mut data_dir = args.data_dir_of(&member.name)?;
+            let mut wal_dir = args.wal_dir.clone();
             // A plan's paths are for other machines, so make paths absolute only for a local
             // restore.
             if !args.is_plan() {

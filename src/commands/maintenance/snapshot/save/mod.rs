@@ -114,7 +114,8 @@ async fn save(
     };
     let start = Instant::now();
     let source = Source::current(cx).await?;
-    let (endpoint, status) = (source.endpoint.clone(), source.status.clone());
+    let endpoint = source.endpoint.clone();
+    let status = source.status.clone();
     let fetched = match (&mut destination, encoding.form()) {
         (Destination::Local(Target::File(draft)), Form::PLAIN) => {
             let save =
@@ -151,7 +152,8 @@ async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printe
             .hint("specify a file, or redirect standard output"));
     }
     let source = Source::current(cx).await?;
-    let (endpoint, status) = (source.endpoint.clone(), source.status.clone());
+    let endpoint = source.endpoint.clone();
+    let status = source.status.clone();
     let write = async |bytes: &[u8]| printer.chunk(bytes);
     let fetched = match encoding.form() {
         Form::PLAIN => copy(&endpoint, cx, write).await?,

@@ -22,7 +22,8 @@ impl Source {
     /// Chooses the member to take the snapshot from. Fails if no endpoint responds, or if the
     /// endpoints belong to different clusters.
     pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
-        let (connector, endpoints) = (cx.connector(), &cx.settings().connection.endpoints);
+        let connector = cx.connector();
+        let endpoints = &cx.settings().connection.endpoints;
         let ask = async |connection: Connection| maintenance::status(&connection).await;
         let answers = connector.ask_each_within(connector.fresh_deadline(), endpoints, ask).await;
         etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;

@@ -50,7 +50,8 @@ pub fn status(snapshot: &Snapshot, printer: &mut Printer) -> Result<Outcome> {
     let read = |backend: &Backend<'_>| read_contents(backend, snapshot.reporter());
     let inspected = snapshot.inspect(Verify::Checksum, read)?;
     let is_sound = inspected.is_sound();
-    let (file, contents) = (inspected.path, inspected.content);
+    let file = inspected.path;
+    let contents = inspected.content;
     let contents = contents.map_err(|damage| damaged(&file, &damage.to_string()))?;
     let shown = printer.print(&SnapshotStatusOutput {
         file,

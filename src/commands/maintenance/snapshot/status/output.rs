@@ -275,7 +275,8 @@ impl Output for SnapshotStatusOutput {
         writeln!(out, "{}", prefixes::heading(None))?;
         let mut prefixes = self.contents.prefixes.iter();
         prefixes.try_for_each(|Prefix { name, sizes }| {
-            let (size, name) = (readable_size(sizes.bytes), printable(name));
+            let size = readable_size(sizes.bytes);
+            let name = printable(name);
             let keys = sizes.keys;
             writeln!(out, "{}", format!("{keys:>9} {size:>9} {name}").trim_end())
         })
@@ -305,7 +306,8 @@ impl Output for SnapshotStatusOutput {
 
     /// Writes the formats of `etcdutl snapshot status`.
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
-        let (contents, summary) = (&self.contents, &self.contents.summary);
+        let contents = &self.contents;
+        let summary = &self.contents.summary;
         let status = EtcdutlStatus {
             hash: summary.hash,
             revision: summary.revision,

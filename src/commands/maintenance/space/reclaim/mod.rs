@@ -181,7 +181,8 @@ async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
 /// Waits until the member's background compaction stops freeing pages, because pages freed after a
 /// defragmentation stay in the file.
 async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
-    let (mut in_use, mut quiet) = (i64::MAX, 0);
+    let mut in_use = i64::MAX;
+    let mut quiet = 0;
     while quiet < QUIET_PAUSES {
         let connection = cx
             .connector()
@@ -218,7 +219,8 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
             let message = "the sizes cannot be verified, so the alarms stay raised";
             Error::new(Kind::Unhealthy, message).because(&error)
         })?;
-        let (name, quota) = (naming::short_name(&it.member), quotas.of(&status));
+        let name = naming::short_name(&it.member);
+        let quota = quotas.of(&status);
         let used = quota.used(u64::try_from(status.db_size).unwrap_or(0));
         match used {
             Some(used) if used >= MAX_USED => {

@@ -151,7 +151,8 @@ impl Output for SpaceReclaimOutput {
         for member in &self.members {
             let [before, after] = [member.target.status.db_size, member.size()].map(size);
             let [before, now] = [before, after].map(readable_size);
-            let (name, used) = (member.target.label(), quota_used(member.quota, after));
+            let name = member.target.label();
+            let used = quota_used(member.quota, after);
             out.sentence(&format!("{name}: {before} -> {now}, {used}"))?;
         }
         match self.disarmed.as_slice() {

@@ -100,7 +100,8 @@ impl KubeRecord {
         let mut choice = self.decide(recorded, &found, current);
         if self.is_implied && choice.warning.is_none() && current_context().await != choice.context
         {
-            let (owner, used) = (self.owner.as_deref(), choice.context.as_deref());
+            let owner = self.owner.as_deref();
+            let used = choice.context.as_deref();
             choice.warning = owner.zip(used).map(|(owner, used)| {
                 format!("--via uses kubectl's context {used}, as the context {owner} does; --context '' uses kubectl's current one").into()
             });

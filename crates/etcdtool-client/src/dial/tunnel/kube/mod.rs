@@ -94,8 +94,10 @@ impl Kube {
             .pods()
             .into_iter()
             .map(async |pod| self.forward(&pod.name, pod.port).ready_with(Some(reporter)).await);
-        let (mut starting, mut limit) = (FuturesUnordered::from_iter(forwards), Deadline::never());
-        let (mut has_one, mut failure) = (false, None);
+        let mut starting = FuturesUnordered::from_iter(forwards);
+        let mut limit = Deadline::never();
+        let mut has_one = false;
+        let mut failure = None;
         while let Some(Some(ready)) = limit.limit(starting.next()).await {
             // Once one pod is ready, wait only briefly for the rest, so that a pod on a dead node
             // does not delay the command.
@@ -175,7 +177,8 @@ impl Kube {
     }
 
     fn forward(&self, pod: &str, port: u16) -> Arc<Supervisor<PortForward>> {
-        let (flags, pod) = (self.flags(), pod.to_owned());
+        let flags = self.flags();
+        let pod = pod.to_owned();
         let mut state = self.state();
         let forward = state.forwards.entry((pod.clone(), port));
         Arc::clone(

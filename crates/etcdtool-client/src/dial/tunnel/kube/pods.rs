@@ -100,7 +100,8 @@ impl Pod {
                 client_port(&ports, "containerPort").and_then(of_container).unwrap_or(CLIENT_PORT)
             }
         };
-        let (name, ip) = (text(pod, "/metadata/name")?, text(pod, "/status/podIP"));
+        let name = text(pod, "/metadata/name")?;
+        let ip = text(pod, "/status/podIP");
         let host = text(pod, "/spec/hostname").unwrap_or(name);
         let subdomain = text(pod, "/spec/subdomain").unwrap_or(&object.name);
         let namespace = &object.namespace;

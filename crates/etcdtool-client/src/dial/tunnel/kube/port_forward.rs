@@ -21,7 +21,8 @@ impl Daemon for PortForward {
     const NAME: &'static str = KUBECTL;
 
     fn start(&self) -> io::Result<(BoundChild, Duration)> {
-        let (pod, ports) = (format!("pod/{}", self.pod), format!(":{}", self.port));
+        let pod = format!("pod/{}", self.pod);
+        let ports = format!(":{}", self.port);
         let mut command =
             kubectl(&self.flags, &["port-forward", "--address=127.0.0.1", &pod, &ports]);
         detach(&mut command);

@@ -35,7 +35,8 @@ pub(super) async fn forward(
     let (Some(stdin), Some(stderr)) = (child.stdin.take(), child.stderr.take()) else {
         return Err(program::failure(SSH, ["it has no pipes"]));
     };
-    let (mut lines, mut messages) = (BufReader::new(stderr).split(b'\n'), Vec::new());
+    let mut lines = BufReader::new(stderr).split(b'\n');
+    let mut messages = Vec::new();
     while let Ok(Some(line)) = lines.next_segment().await {
         let line = String::from_utf8_lossy(&line).into_owned();
         if !line.starts_with("debug") && !line.starts_with("OpenSSH") {

@@ -48,7 +48,8 @@ impl Daemon for Master {
         let (mut command, allowed) = if self.can_prompt() && !is_in_view {
             (with_prompts(), PROMPT_TIMEOUT)
         } else {
-            let (mut command, script) = (without_prompts(), folder.path().join("no-password"));
+            let mut command = without_prompts();
+            let script = folder.path().join("no-password");
             write_script(&script, NO_PASSWORD)?;
             command.env("SSH_ASKPASS", script);
             (command, START_TIMEOUT)

@@ -205,8 +205,8 @@ impl Ssh {
     /// a request or a keepalive ping has timed out.
     fn test_shared(&self) {
         if self.is_shared.load(Ordering::Relaxed) {
-            let (probe, is_shared) =
-                (self.forwarding(None, PROBE_ADDRESS), Arc::clone(&self.is_shared));
+            let probe = self.forwarding(None, PROBE_ADDRESS);
+            let is_shared = Arc::clone(&self.is_shared);
             tokio::spawn(
                 async move { is_shared.fetch_and(responds(probe).await, Ordering::Relaxed) },
             );

@@ -73,7 +73,8 @@ fn choose_cluster(
     start: Start,
     connected: &Connected,
 ) -> Result<(OwnBackups, bool)> {
-    let (id, at) = (connected.current.map(|current| current.id), start.at);
+    let id = connected.current.map(|current| current.id);
+    let at = start.at;
     let cluster = match id.filter(|_| !start.selects && all.named.is_none()) {
         None => all.obvious_cluster()?,
         connected => connected,
@@ -121,7 +122,8 @@ impl ChosenHistory {
         if other.is_some() {
             connected = Connected::default();
         }
-        let (at, backup) = (start.at, own.named);
+        let at = start.at;
+        let backup = own.named;
         let target = Target { at, backup, file, ..Target::default() };
         let route = match at.map(|_| own.changes.route(target)) {
             Some(route) if start.selects => route?,

@@ -45,7 +45,7 @@ impl Abbreviation {
         if path.iter().all(|command| is_in_full(command, words)) {
             return None;
         }
-        let name = Vec::from_iter(path.into_iter().map(Grammar::get_name)).join(" ");
+        let name = path.into_iter().map(Grammar::get_name).collect::<Vec<_>>().join(" ");
         let is_set = |flag| matches!(matches.try_get_one::<bool>(flag), Ok(Some(true)));
         let is_safe = READING.contains(&name.as_str()) || is_set("yes") || is_set("dry_run");
         let about = command.get_about().map(ToString::to_string);
@@ -66,8 +66,7 @@ fn is_in_full(command: &Grammar, words: &[OsString]) -> bool {
     let name = command.get_name();
     let hidden = command.get_aliases().filter(|it| !name.starts_with(it));
     let visible = command.get_name_and_visible_aliases();
-    let mut names = hidden.chain(visible);
-    names.any(|name| words.iter().any(|word| word == name))
+    hidden.chain(visible).any(|name| words.iter().any(|word| word == name))
 }
 
 #[cfg(test)]

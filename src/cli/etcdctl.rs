@@ -111,7 +111,7 @@ pub(super) fn asks_first(command: &Command) -> bool {
 
 /// Reports an unknown help topic. As in etcdctl, the exit code is still 0.
 fn unknown_topic(command: &[String], cx: &Context) -> etcdctl::Result {
-    let words = Vec::from_iter(command.iter().map(|word| format!("`{word}`"))).join(" ");
+    let words = command.iter().map(|word| format!("`{word}`")).collect::<Vec<_>>().join(" ");
     cx.reporter().line(&format!("Unknown help topic [{words}]"));
     Ok(Outcome::DONE)
 }

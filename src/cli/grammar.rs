@@ -43,11 +43,9 @@ pub(super) fn shortest_for(words: &[OsString], mode: Mode) -> Option<Grammar> {
 
 /// Whether one of the words may be the command's name, which can be abbreviated.
 fn may_be_named(command: &Grammar, words: &[OsString]) -> bool {
-    let mut names = command.get_all_aliases().chain([command.get_name()]);
-    names.any(|name| {
+    command.get_all_aliases().chain([command.get_name()]).any(|name| {
         let name = name.as_bytes();
-        let mut words = words.iter().map(|word| word.as_encoded_bytes());
-        words.any(|word| name.starts_with(word))
+        words.iter().map(|word| word.as_encoded_bytes()).any(|word| name.starts_with(word))
     })
 }
 
@@ -77,8 +75,11 @@ fn root_with(has_flag: impl Fn(&Setting) -> bool, mode: Mode) -> Grammar {
 }
 
 fn entries(mode: Mode) -> impl Iterator<Item = &'static Entry> + Clone {
-    let listed = GROUPS.iter().flat_map(|(_, entries)| *entries);
-    listed.chain(UNLISTED).filter(move |entry| is_available(entry, mode))
+    GROUPS
+        .iter()
+        .flat_map(|(_, entries)| *entries)
+        .chain(UNLISTED)
+        .filter(move |entry| is_available(entry, mode))
 }
 
 /// Whether the command exists in this mode.

@@ -119,14 +119,13 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
     let mut text = String::new();
     if command.has_subcommands() {
         let heading = command.get_styles().get_header();
-        let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());
-        let subcommands: Vec<_> = subcommands.collect();
+        let subcommands: Vec<_> =
+            command.get_subcommands().filter(|it| !it.is_hide_set()).collect();
         text += &format!("{heading}Commands:{heading:#}\n");
         let width = subcommands.iter().map(|it| it.get_name().len()).max();
         let width = width.unwrap_or_default().max(NAME_WIDTH);
         let line = |it: &Command| {
-            let about = it.get_about().map(ToString::to_string);
-            let mut about = about.unwrap_or_default();
+            let mut about = it.get_about().map(ToString::to_string).unwrap_or_default();
             if mode.is_native() {
                 let indent = width + 3;
                 about = wrap(&about, WIDTH - indent).join(&format!("\n{:indent$}", ""));
@@ -140,8 +139,13 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
     // Keep global flags without a heading: `endpoint` has one for its subcommands, and `options`
     // does not show it.
     let is_of_program = |flag: &Arg| flag.is_global_set() && flag.get_help_heading().is_some();
-    let own = command.get_arguments().filter(|it| !is_of_program(it));
-    let mut own = Vec::from_iter(own.filter(|it| it.get_id() != "help").cloned());
+    let mut own = Vec::from_iter(
+        command
+            .get_arguments()
+            .filter(|it| !is_of_program(it))
+            .filter(|it| it.get_id() != "help")
+            .cloned(),
+    );
     if mode.is_drop_in() {
         let own = own.into_iter().filter(|it| !it.is_global_set());
         text += &arguments(own.chain([help_flag()]), styles);
@@ -172,8 +176,7 @@ fn short_help(command: &Command, path: &str, lists: &str) -> StyledStr {
     };
     let room = HEIGHT.saturating_sub(render("").to_string().lines().count());
     let all = examples(command);
-    let lines = all.lines().skip(1);
-    let lines = lines.take_while(|line| line.is_empty() || line.starts_with("  "));
+    let lines = all.lines().skip(1).take_while(|line| line.is_empty() || line.starts_with("  "));
     let mut chosen = String::new();
     let mut example = String::new();
     for line in lines {
@@ -237,8 +240,7 @@ fn overview(mode: Mode, is_long: bool) -> StyledStr {
         text += &format!("\n`{program} help TOPIC` shows a page of the manual.");
     } else {
         let is_listed = |option: &&Arg| is_long || MOST_USED.contains(&option.get_id().as_str());
-        let listed = root.get_arguments().filter(is_listed);
-        let listed = listed.filter(|it| it.get_id() != "help");
+        let listed = root.get_arguments().filter(is_listed).filter(|it| it.get_id() != "help");
         text += &arguments(listed.cloned().chain([help_flag()]), styles);
     }
     text += &format!("\n`{program} COMMAND --help` shows the options of a command.\n");
@@ -259,8 +261,7 @@ fn with_text(command: Command, text: String) -> Command {
 const SUMMARIES: &str = include_str!("summaries.txt");
 
 fn summary(name: &str) -> &'static str {
-    let mut lines = SUMMARIES.lines();
-    let summary = lines.find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    let summary = SUMMARIES.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     summary.unwrap_or_default()
 }
 
@@ -269,10 +270,11 @@ fn groups(mode: Mode, styles: &Styles) -> String {
     let heading = styles.get_header();
     let mut list = String::new();
     for (group, entries) in GROUPS {
-        let entries =
-            entries.iter().filter(|(_, origin, _)| mode.is_native() || *origin == Origin::Both);
-        let lines = entries.map(|(name, ..)| line_of(name, NAME_WIDTH, summary(name), styles));
-        let commands: String = lines.collect();
+        let commands: String = entries
+            .iter()
+            .filter(|(_, origin, _)| mode.is_native() || *origin == Origin::Both)
+            .map(|(name, ..)| line_of(name, NAME_WIDTH, summary(name), styles))
+            .collect();
         if !commands.is_empty() {
             list += &format!("{heading}{group}:{heading:#}\n{commands}\n");
         }
@@ -320,21 +322,25 @@ fn arguments(listed: impl IntoIterator<Item = Arg>, styles: &Styles) -> String {
             None => sections.push((title.to_owned(), text)),
         }
     }
-    let sections = sections.iter();
-    let sections = sections.map(|(title, text)| format!("{heading}{title}:{heading:#}\n{text}"));
-    sections.collect::<Vec<_>>().join("\n")
+    sections
+        .iter()
+        .map(|(title, text)| format!("{heading}{title}:{heading:#}\n{text}"))
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 /// The help of an option, in lines that fit beside its name.
 fn explanation(option: &Arg) -> Vec<String> {
-    let summary = option.get_help().map(ToString::to_string);
-    let mut summary = summary.unwrap_or_default();
-    let details = option.get_long_help().map(ToString::to_string);
-    let details = details.filter(|_| !option.is_global_set());
-    let details = details.unwrap_or_default().replacen(&summary, "", 1);
+    let mut summary = option.get_help().map(ToString::to_string).unwrap_or_default();
+    let details = option
+        .get_long_help()
+        .map(ToString::to_string)
+        .filter(|_| !option.is_global_set())
+        .unwrap_or_default()
+        .replacen(&summary, "", 1);
     let takes_value = option.get_action().takes_values();
-    let defaults = option.get_default_values().iter();
-    let defaults: Vec<_> = defaults.map(|value| value.to_string_lossy()).collect();
+    let defaults: Vec<_> =
+        option.get_default_values().iter().map(|value| value.to_string_lossy()).collect();
     if takes_value && !defaults.is_empty() && !option.is_hide_default_value_set() {
         summary += &format!(" [default: {}]", defaults.join(" "));
     }

@@ -108,8 +108,11 @@ fn start_of(program: &OsString, words: &[OsString], mode: Mode) -> Option<usize>
         let line = words.iter().take(index + 1).cloned().collect();
         matches!(parse(line, mode, false), Parsed::Run(cli) if job_of(&cli.command).is_some())
     };
-    let mut before_separator = words.iter().take_while(|word| *word != "--").enumerate();
-    before_separator.position(|(index, word)| word == program && ends_with_job(index))
+    words
+        .iter()
+        .take_while(|word| *word != "--")
+        .enumerate()
+        .position(|(index, word)| word == program && ends_with_job(index))
 }
 
 fn is_flag(word: &OsString) -> bool {

@@ -72,8 +72,12 @@ fn hint(tunnel: &Tunnel, own: &Endpoint, cx: &Context) -> Message {
     let search = deadline.limit(find(tunnel, cacert, own));
     let found = block_on(async { Ok::<_, Error>(search.await.flatten()) }).ok().flatten();
     let endpoints = found.as_deref().unwrap_or("URL,URL");
-    let mut settings = cx.settings().explained.iter();
-    let context = settings.find(|it| it.setting == "context").and_then(|it| it.value.as_deref());
+    let context = cx
+        .settings()
+        .explained
+        .iter()
+        .find(|it| it.setting == "context")
+        .and_then(|it| it.value.as_deref());
     let shown = shell_word(endpoints);
     match context {
         Some(name) if found.is_some() => message!(
@@ -101,7 +105,10 @@ async fn find(tunnel: &Tunnel, cacert: Option<&Path>, own: &Endpoint) -> Option<
     let hosts = Settings::new(&String::from_utf8_lossy(&text)).other_hosts();
     let scheme = if own.is_tls() { "https" } else { "http" };
     let (_, port) = own.as_str().rsplit_once(':')?;
-    let urls = hosts.iter().map(|host| format!("{scheme}://{host}:{port}"));
-    let urls = Vec::from_iter(urls.filter(|url| Endpoint::parse(url, false).is_ok()));
+    let urls: Vec<_> = hosts
+        .iter()
+        .map(|host| format!("{scheme}://{host}:{port}"))
+        .filter(|url| Endpoint::parse(url, false).is_ok())
+        .collect();
     (!urls.is_empty()).then(|| urls.join(","))
 }

@@ -57,8 +57,8 @@ fn next_name(
     named: for<'a> fn(&'a Command, &OsString) -> Option<&'a Command>,
 ) -> Option<usize> {
     let parent = path.last()?;
-    let names = words.iter().enumerate();
-    let mut commands = names.filter_map(|(index, name)| Some((index, named(parent, name)?)));
+    let mut commands =
+        words.iter().enumerate().filter_map(|(index, name)| Some((index, named(parent, name)?)));
     let has_all_flags = |(index, command): &(usize, &Command)| {
         let takes_next_word = |flag: &str| {
             let known = path.iter().find_map(|command| find(command, flag));

@@ -12,8 +12,10 @@ use crate::settings::context::Context;
 use crate::settings::options::member_id;
 
 pub async fn run(args: &MoveLeaderArgs, cx: &Context, printer: &mut Printer) -> Result {
-    let target = args.target.as_deref();
-    let target = target.ok_or_else(|| Failure::usage("move-leader command needs 1 argument"))?;
+    let target = args
+        .target
+        .as_deref()
+        .ok_or_else(|| Failure::usage("move-leader command needs 1 argument"))?;
     let target = member_id(target).map_err(Failure::usage)?;
     printer.run(move_to(target, cx)).await
 }
@@ -32,7 +34,7 @@ async fn move_to(target: u64, cx: &Context) -> Result<MoveLeaderOutput> {
             return Ok(MoveLeaderOutput::new(from, to, Some(response)));
         }
     }
-    let given = Vec::from_iter(endpoints.iter().map(Endpoint::as_str)).join(" ");
+    let given = endpoints.iter().map(Endpoint::as_str).collect::<Vec<_>>().join(" ");
     Err(Failure::usage(format!("no leader endpoint given at [{given}]")))
 }
 

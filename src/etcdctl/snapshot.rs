@@ -45,7 +45,7 @@ fn only_endpoint(cx: &Context) -> Result<Endpoint> {
     if let [endpoint] = endpoints.as_slice() {
         return Ok(endpoint.clone());
     }
-    let names = Vec::from_iter(endpoints.iter().map(Endpoint::as_str)).join(" ");
+    let names = endpoints.iter().map(Endpoint::as_str).collect::<Vec<_>>().join(" ");
     Err(Failure::usage(format!(
         "snapshot must be requested to one selected node, not multiple [{names}]"
     )))

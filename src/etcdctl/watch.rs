@@ -195,7 +195,7 @@ fn range(args: &OneWatchArgs, is_line: bool, cx: &Context) -> Result<KeyRange> {
     let start = first.and_then(|first| command.iter().rposition(|word| word == first));
     let of_command = command.iter().take(start.unwrap_or_default());
     let words = variables.iter().chain(args.words()).chain(of_command);
-    Ok(range_of(&Vec::from_iter(words.cloned()), args.prefix)?)
+    Ok(range_of(&words.cloned().collect::<Vec<_>>(), args.prefix)?)
 }
 
 fn invalid(message: &str) -> Failure {

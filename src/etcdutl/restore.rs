@@ -216,10 +216,8 @@ fn refusal(error: RestoreError, data_dir: &Path, snapshot: &[u8]) -> Error {
         RestoreError::WrongChecksum => {
             let end = snapshot.len().saturating_sub(SHA256.output_len());
             let (content, expected) = snapshot.split_at(end);
-            let numbers = |checksum: &[u8]| {
-                let numbers = checksum.iter().map(u8::to_string);
-                numbers.collect::<Vec<_>>().join(" ")
-            };
+            let numbers =
+                |checksum: &[u8]| checksum.iter().map(u8::to_string).collect::<Vec<_>>().join(" ");
             let expected = numbers(expected);
             let found = numbers(digest(&SHA256, content).as_ref());
             format!("expected sha256 [{expected}], got [{found}]")

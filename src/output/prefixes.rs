@@ -58,15 +58,16 @@ pub(crate) fn write_table(
 ) -> io::Result<()> {
     let headings = ["PREFIX", "KEYS", "SIZE", "WRITTEN"].into_iter();
     let count = 3 + usize::from(with_written);
-    let mut table = Table::new(&Vec::from_iter(headings.take(count)));
+    let mut table = Table::new(&headings.take(count).collect::<Vec<_>>());
     let rows = prefixes.iter().map(|Prefix { name, sizes }| {
         let note = if name.is_empty() { "keys without /" } else { "" };
         (*sizes, note, name.as_slice())
     });
     let rest = total.map(|total| rest(prefixes, *total));
     let rest = rest.filter(|rest| !prefixes.is_empty() && *rest != KeySizes::default());
-    let last = [(rest, OTHER_KEYS), (total.copied(), TOTAL)].into_iter();
-    let last = last.filter_map(|(sizes, note)| Some((sizes?, note, b"".as_slice())));
+    let last = [(rest, OTHER_KEYS), (total.copied(), TOTAL)]
+        .into_iter()
+        .filter_map(|(sizes, note)| Some((sizes?, note, b"".as_slice())));
     for (sizes, note, name) in rows.chain(last) {
         let [bytes, written] = [sizes.bytes, sizes.written].map(readable_size);
         let cells = [label(out, name, note), sizes.keys.into(), bytes.into(), written.into()];

@@ -151,8 +151,8 @@ fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
         _ => values.text("endpoints").unwrap_or_default(),
     };
     let items = list::items(list);
-    let items = items.iter().map(|item| item.trim());
-    let items = Vec::from_iter(items.filter(|item| !item.is_empty()));
+    let items: Vec<_> =
+        items.iter().map(|item| item.trim()).filter(|item| !item.is_empty()).collect();
     if items.is_empty() {
         // Match etcdctl's exit code: for an empty string, it waits for a member with an empty name
         // and fails to connect.

@@ -102,8 +102,9 @@ impl Contexts {
 
     /// Determines the config file's path without reading the file.
     pub(super) fn unread(options: &GlobalOptions, environment: &Environment) -> Self {
-        let config = setting_named("config").and_then(|it| given(it, options, environment));
-        let config = config.map(|(path, _)| path.into());
+        let config = setting_named("config")
+            .and_then(|it| given(it, options, environment))
+            .map(|(path, _)| path.into());
         Self {
             is_file_given: config.is_some(),
             file: config.or_else(|| config::default_file(environment)),
@@ -192,8 +193,8 @@ impl Contexts {
 /// The first context-related flag given, which drop-in mode refuses. That includes `--via`, because
 /// drop-in mode does not read contexts and could write to a protected one.
 fn flag_of_contexts(options: &GlobalOptions) -> Option<&'static str> {
-    let mut flags = ["context", "config", "via"].into_iter();
-    let given = flags.find(|flag| options.settings.get(flag).is_some());
+    let given =
+        ["context", "config", "via"].into_iter().find(|flag| options.settings.get(flag).is_some());
     given.or(options.confirm_context.as_ref().map(|_| "confirm-context"))
 }
 
@@ -205,8 +206,11 @@ fn own_endpoints(context: &NamedContext) -> Vec<Endpoint> {
             || context.text("insecure-transport").as_deref() == Some("false");
     let items = |key: &str| context.get(key).map_or(&[][..], |entry| entry.items.as_slice());
     let mapped = items("endpoint-map").iter().flat_map(|pair| pair.split('='));
-    let all = items("endpoints").iter().map(String::as_str).chain(mapped);
-    all.chain(implied_endpoint(context))
+    items("endpoints")
+        .iter()
+        .map(String::as_str)
+        .chain(mapped)
+        .chain(implied_endpoint(context))
         .filter_map(|text| Endpoint::parse(text, is_secure).ok())
         .collect()
 }
@@ -238,8 +242,9 @@ fn is_elsewhere(
     };
     // With the same rank the domain wins over endpoints.
     let found = [given("endpoints"), given("discovery-srv")];
-    let found = found.into_iter().flatten();
-    let Some((name, (value, origin))) = found.max_by_key(|(_, (_, origin))| origin.rank()) else {
+    let Some((name, (value, origin))) =
+        found.into_iter().flatten().max_by_key(|(_, (_, origin))| origin.rank())
+    else {
         return false;
     };
     if rank.goes_with(origin.rank()) {

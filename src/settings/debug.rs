@@ -32,8 +32,11 @@ impl Settings {
     fn as_go(&self, setting: &Setting) -> String {
         let default = DEFAULTS.iter().find(|(name, _)| *name == setting.name);
         let default = default.map_or(setting.default, |(_, default)| default);
-        let mut set = self.explained.iter().filter(|it| it.origin != Origin::Default);
-        let set = set.find(|it| it.setting == setting.name);
+        let set = self
+            .explained
+            .iter()
+            .filter(|it| it.origin != Origin::Default)
+            .find(|it| it.setting == setting.name);
         let value = set.and_then(|it| it.value.as_deref()).unwrap_or(default);
         let shown = match setting.kind {
             Kind::Switch => boolean::parse(value).map(|it| it.to_string()),

@@ -48,8 +48,9 @@ impl<'a> Values<'a> {
             // first, so it is already merged.
             let user = values.text("user");
             let of_context = context.and_then(|context| context.find(setting, user));
-            let found = [of_context, given].into_iter().flatten();
-            let Some((value, origin)) = found.max_by_key(|(_, origin)| origin.rank()) else {
+            let Some((value, origin)) =
+                [of_context, given].into_iter().flatten().max_by_key(|(_, origin)| origin.rank())
+            else {
                 continue;
             };
             match setting.check(&value, mode.is_native()) {

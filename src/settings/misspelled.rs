@@ -24,8 +24,11 @@ const SYNONYMS: &[(&str, &str)] = &[
 /// Returns a warning for each unknown variable that resembles a known one. Values are left out,
 /// because they may be secrets.
 pub(super) fn warnings(environment: &Environment) -> Vec<String> {
-    let known = settings().filter(|it| it.sources.has_variable());
-    let known: Vec<_> = known.map(|it| it.variable()).chain(env::OF_COMMANDS).collect();
+    let known: Vec<_> = settings()
+        .filter(|it| it.sources.has_variable())
+        .map(|it| it.variable())
+        .chain(env::OF_COMMANDS)
+        .collect();
     let warnings = environment.with_prefix().filter_map(|(name, value)| {
         if known.iter().any(|it| it.has_name(name)) {
             return None;

@@ -144,8 +144,11 @@ impl Settings {
             Some(own) => {
                 let is_given =
                     contexts.named.is_none() && values.rank("endpoints") > Rank::CurrentContext;
-                let given = connection.endpoints.first().filter(|_| is_given);
-                let given = given.map(|endpoint| endpoint.as_str().to_owned());
+                let given = connection
+                    .endpoints
+                    .first()
+                    .filter(|_| is_given)
+                    .map(|endpoint| endpoint.as_str().to_owned());
                 let protection = Protection::new(own.name().to_owned(), given, confirmed.clone());
                 Some(Arc::new(ProtectedContexts::in_use(protection)))
             }

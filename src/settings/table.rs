@@ -171,8 +171,7 @@ pub fn settings() -> impl Iterator<Item = &'static Setting> {
 
 /// Whether the setting also applies to commands without a cluster.
 pub fn is_local(name: &str) -> bool {
-    let sections = SECTIONS.iter();
-    let mut sections = sections.filter(|(heading, _)| [OUTPUT, BACKUPS].contains(heading));
+    let mut sections = SECTIONS.iter().filter(|(heading, _)| [OUTPUT, BACKUPS].contains(heading));
     sections.any(|(_, settings)| settings.iter().any(|setting| setting.name == name))
 }
 
@@ -209,8 +208,10 @@ impl Setting {
         };
         let summary = format!("{summary}{default}");
         let variables = format!("Environment: {variables}");
-        let full = [summary.as_str(), details, variables.as_str()].into_iter();
-        let full: Vec<_> = full.filter(|line| !line.is_empty()).collect();
+        let full: Vec<_> = [summary.as_str(), details, variables.as_str()]
+            .into_iter()
+            .filter(|line| !line.is_empty())
+            .collect();
         let argument = Arg::new(self.id())
             .short(self.short())
             .long(self.name)

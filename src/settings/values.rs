@@ -51,9 +51,12 @@ pub(super) fn name_server(text: &str) -> Result<SocketAddr, WrongValue> {
 
 /// Parses pairs as in `a=b,c=d`: each advertised address, and the address to dial instead.
 pub(super) fn endpoint_map(text: &str) -> Result<EndpointMap, WrongValue> {
-    let pairs = text.split(',').map(str::trim);
-    let pairs = pairs.filter(|pair| !pair.is_empty());
-    let pairs: Option<Vec<_>> = pairs.map(|pair| pair.split_once('=')).collect();
+    let pairs: Option<Vec<_>> = text
+        .split(',')
+        .map(str::trim)
+        .filter(|pair| !pair.is_empty())
+        .map(|pair| pair.split_once('='))
+        .collect();
     let pairs = pairs
         .ok_or_else(|| WrongValue::new("expected ADVERTISED=REACHABLE, separated by commas"))?;
     EndpointMap::new(pairs.into_iter()).map_err(|error| WrongValue::new(error.reason()))
@@ -75,16 +78,18 @@ pub(super) fn count(text: &str) -> Result<u32, WrongValue> {
 }
 
 pub(super) fn choices<T: ValueEnum>() -> Vec<PossibleValue> {
-    let values = T::value_variants().iter();
-    values.filter_map(ValueEnum::to_possible_value).collect()
+    T::value_variants().iter().filter_map(ValueEnum::to_possible_value).collect()
 }
 
 pub(super) fn check_choice(text: &str, choices: &[PossibleValue]) -> Result<(), WrongValue> {
     if choices.iter().any(|choice| choice.matches(text, false)) {
         return Ok(());
     }
-    let visible = choices.iter().filter(|choice| !choice.is_hide_set());
-    let names: Vec<_> = visible.map(PossibleValue::get_name).collect();
+    let names: Vec<_> = choices
+        .iter()
+        .filter(|choice| !choice.is_hide_set())
+        .map(PossibleValue::get_name)
+        .collect();
     let reason = format!("expected one of {}", names.join(", "));
     Err(WrongValue { etcdctl: reason.clone(), reason })
 }

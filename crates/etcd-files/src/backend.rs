@@ -225,8 +225,7 @@ impl<'a> Backend<'a> {
             Ok(bucket) => (bucket, None),
             Err(damage) => (None, Some(Err(damage))),
         };
-        let entries = bucket.into_iter().flat_map(move |it| it.decode(decode));
-        entries.chain(damage)
+        bucket.into_iter().flat_map(move |it| it.decode(decode)).chain(damage)
     }
 }
 
@@ -241,9 +240,14 @@ impl Member {
 
     pub(crate) fn from_json(member: &Json) -> Option<Self> {
         let urls = |name: &str| {
-            let urls = member.get(name).and_then(Json::as_array);
-            let urls = urls.into_iter().flatten().filter_map(Json::as_str);
-            urls.map(str::to_owned).collect()
+            member
+                .get(name)
+                .and_then(Json::as_array)
+                .into_iter()
+                .flatten()
+                .filter_map(Json::as_str)
+                .map(str::to_owned)
+                .collect()
         };
         let name = member.get("name").and_then(Json::as_str);
         Some(Self {

@@ -89,8 +89,8 @@ impl NewCluster {
     }
 
     fn voters(&self) -> Message {
-        let members = self.members.iter();
-        let voters = members.fold(Message::default(), |voters, it| voters.number(1, it.id));
+        let voters =
+            self.members.iter().fold(Message::default(), |voters, it| voters.number(1, it.id));
         // Field 5 is raft's `auto_leave`, which is off.
         voters.number(5, 0)
     }

@@ -24,8 +24,10 @@ pub struct Edit<'a> {
 impl<'a> Edit<'a> {
     /// Starts without changes.
     pub fn new(database: &Database<'a>) -> Result<Self, Damage> {
-        let buckets = database.buckets()?.into_iter();
-        let buckets = buckets.map(|bucket| (bucket.name().to_vec(), bucket.value().to_vec()));
+        let buckets = database
+            .buckets()?
+            .into_iter()
+            .map(|bucket| (bucket.name().to_vec(), bucket.value().to_vec()));
         Ok(Self { database: *database, pages: Vec::new(), buckets: buckets.collect() })
     }
 

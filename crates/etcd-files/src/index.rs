@@ -159,8 +159,10 @@ fn fetch(locations: &[Entry], file: &[u8], size: usize) {
     const TOGETHER: usize = 16;
     const CACHE_LINE: usize = 64;
     if locations.len().is_multiple_of(TOGETHER) {
-        let next = locations.iter().take(TOGETHER);
-        let next = next.filter_map(|location| Location::decode(*location).entry(file));
+        let next = locations
+            .iter()
+            .take(TOGETHER)
+            .filter_map(|location| Location::decode(*location).entry(file));
         let lines = next.flat_map(|entry| entry.iter().take(size).step_by(CACHE_LINE));
         black_box(lines.fold(0, |sum, byte| sum ^ byte));
     }
@@ -276,8 +278,14 @@ impl<'a> Builder<'a> {
         self.locations = Vec::new();
         let written = self.scratch.finish()?;
         let locations = entries(written.as_deref().unwrap_or_default());
-        let runs = self.runs.iter().cloned().map(|run| locations.get(run));
-        let runs: Vec<_> = runs.flatten().chain([&last[..]]).collect();
+        let runs: Vec<_> = self
+            .runs
+            .iter()
+            .cloned()
+            .map(|run| locations.get(run))
+            .flatten()
+            .chain([&last[..]])
+            .collect();
         let locations = match write(merge(self.file, &runs)) {
             Ok(file) => Locations::InFile(file.into()),
             Err(_) => Locations::InMemory(merge(self.file, &runs).collect()),
@@ -381,8 +389,7 @@ fn write(locations: impl Iterator<Item = Entry>) -> io::Result<MappedFile> {
 
 /// The common prefix of two keys.
 fn common<'a>(key: &'a [u8], other: &[u8]) -> &'a [u8] {
-    let pairs = key.iter().zip(other);
-    let length = pairs.take_while(|(a, b)| a == b).count();
+    let length = key.iter().zip(other).take_while(|(a, b)| a == b).count();
     key.get(..length).unwrap_or_default()
 }
 

@@ -116,9 +116,11 @@ impl Finder {
         let mut len = 0;
         let mut seen = Hashes::default();
         for part in &self.parts {
-            let written = part.written.iter();
-            let lists = written.filter_map(|range| written_entries.get(range.clone()));
-            let lists = lists.chain([&part.entries[..]]);
+            let lists = part
+                .written
+                .iter()
+                .filter_map(|range| written_entries.get(range.clone()))
+                .chain([&part.entries[..]]);
             seen.clear();
             // Iterate in reverse, so that the first record seen for a key is its latest.
             for entry in lists.rev().flat_map(|list| list.iter().rev()) {

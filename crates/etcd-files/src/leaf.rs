@@ -68,8 +68,7 @@ impl<'a> Leaf<'a> {
 
     pub(crate) fn entries(&self) -> impl Iterator<Item = (&'a [u8], &'a [u8])> + use<'a> {
         let bytes = self.bytes;
-        let elements = self.elements.iter().enumerate();
-        elements.map(move |(index, element)| {
+        self.elements.iter().enumerate().map(move |(index, element)| {
             let (_, [key, value, end]) = positions(index, element);
             // `parse` has checked the positions.
             let part = |range| bytes.get(range).unwrap_or_default();
@@ -83,8 +82,7 @@ impl<'a> Leaf<'a> {
 pub(crate) fn damaged_entries(page: &[u8]) -> impl Iterator<Item = Option<(&[u8], &[u8])>> {
     let (elements, _) = page.get(HEADER..).unwrap_or_default().as_chunks();
     let count = u16_at(page, 10).unwrap_or_default();
-    let elements = elements.iter().take(count.into()).enumerate();
-    elements.map(|(index, element)| {
+    elements.iter().take(count.into()).enumerate().map(|(index, element)| {
         let (_, [key, value, end]) = positions(index, element);
         Some((page.get(key..value)?, page.get(value..end)?))
     })

@@ -301,8 +301,8 @@ fn read_records(
 
 /// The files of a log, the oldest first. Like etcd, it ignores files with other names.
 fn log_files(directory: &Path) -> Result<Vec<PathBuf>, Error> {
-    let files = directory.read_dir()?.map(|entry| Ok(entry?.path()));
-    let mut files = files.collect::<io::Result<Vec<_>>>()?;
+    let mut files =
+        directory.read_dir()?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
     files.retain(|path| index_in_name(path).is_some());
     files.sort();
     if files.is_empty() { Err(io::Error::from(io::ErrorKind::NotFound).into()) } else { Ok(files) }

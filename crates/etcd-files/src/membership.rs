@@ -87,8 +87,8 @@ impl Members {
             return self.started(id)?.remove("isLearner").map(drop);
         }
         let urls = new.get("peerURLs")?;
-        let mut listed = self.listed.iter();
-        let is_taken = listed.any(|(other, it)| *other != id && has_common_url(it, &new));
+        let is_taken =
+            self.listed.iter().any(|(other, it)| *other != id && has_common_url(it, &new));
         if kind == 2 {
             let member = self.listed.get_mut(&id).filter(|_| !is_taken)?;
             member.insert("peerURLs".to_owned(), urls.clone());

@@ -75,8 +75,7 @@ impl Meta {
     /// The later of the intact meta pages. bbolt writes only one at a time, so the other may be
     /// damaged.
     pub(crate) fn latest(file: &[u8]) -> Option<Self> {
-        let both = Self::both(file).into_iter().flatten();
-        both.max_by_key(|meta| meta.transaction)
+        Self::both(file).into_iter().flatten().max_by_key(|meta| meta.transaction)
     }
 
     /// Parses both meta pages; `None` for a damaged one.
@@ -93,8 +92,7 @@ impl Meta {
 /// Guesses the page size: the one at which the most pages start with their own page number.
 pub(crate) fn likely_page_size(file: &[u8]) -> usize {
     let pages = |size: &usize| {
-        let pages = (0..).zip(file.chunks(*size));
-        pages.filter(|(id, page)| u64_at(page, 0) == Some(*id)).count()
+        (0..).zip(file.chunks(*size)).filter(|(id, page)| u64_at(page, 0) == Some(*id)).count()
     };
     PAGE_SIZES.into_iter().max_by_key(pages).unwrap_or(PAGE_SIZES[0])
 }

@@ -86,10 +86,10 @@ impl<'a> Page<'a> {
     /// Parses a page. `bytes` must run from the start of the page to the end of the database.
     pub(crate) fn parse(id: u64, bytes: &'a [u8], page_size: usize) -> Result<Self, Damage> {
         let page = Self::parse_start(id, bytes)?;
-        let size = usize::try_from(page.span).ok();
-        let size = size.and_then(|span| span.checked_mul(page_size));
-        let bytes = size.and_then(|size| bytes.get(..size));
-        let bytes = bytes.ok_or_else(|| Damage::of_page(id, "the page is cut off"))?;
+        let size = usize::try_from(page.span).ok().and_then(|span| span.checked_mul(page_size));
+        let bytes = size
+            .and_then(|size| bytes.get(..size))
+            .ok_or_else(|| Damage::of_page(id, "the page is cut off"))?;
         Ok(Self { bytes, ..page })
     }
 

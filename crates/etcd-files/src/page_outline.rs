@@ -187,9 +187,13 @@ impl Values {
             wrong_formats |= u8::from(!has_format) << index;
         }
         let is_compaction = |key: &[u8]| COMPACTION_KEYS.iter().any(|name| name.as_bytes() == key);
-        let compactions = leaf.entries().filter(|(key, _)| is_compaction(key));
-        let compactions = compactions.filter_map(|(_, value)| Revision::decode(value));
-        let compaction = compactions.map(|(revision, _)| revision.main).max().unwrap_or(0);
+        let compaction = leaf
+            .entries()
+            .filter(|(key, _)| is_compaction(key))
+            .filter_map(|(_, value)| Revision::decode(value))
+            .map(|(revision, _)| revision.main)
+            .max()
+            .unwrap_or(0);
         Ok(Some(Self { range, wrong_formats, compaction }))
     }
 

@@ -54,8 +54,8 @@ impl RaftSnapshot {
     /// Encodes the `.snap` file. `members` is the v2 store as JSON, and `voters` is raft's
     /// `ConfState`.
     pub(crate) fn write(&self, members: &[u8], voters: &Message) -> Vec<u8> {
-        let metadata = Message::default().bytes(1, &voters.0);
-        let metadata = metadata.number(2, self.index).number(3, self.term);
+        let metadata =
+            Message::default().bytes(1, &voters.0).number(2, self.index).number(3, self.term);
         let data = Message::default().bytes(1, members).bytes(2, &metadata.0).0;
         let file = Message::default().number(1, crc32c::crc32c(&data).into());
         file.bytes(2, &data).0

@@ -110,8 +110,7 @@ impl Restore<'_> {
         early_copy: Option<EarlyCopy>,
         proceed: impl Fn(u64) -> bool,
     ) -> Result<(), RestoreError> {
-        let mut members = self.cluster.members().iter();
-        let member = members.find(|member| member.name == self.name);
+        let member = self.cluster.members().iter().find(|member| member.name == self.name);
         let member = member.ok_or(RestoreError::UnknownMember)?;
         if snapshot.is_in_use() {
             return Err(RestoreError::InUse);

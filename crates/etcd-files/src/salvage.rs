@@ -172,8 +172,9 @@ fn walk<'a>(
             damaged_entries(page.bytes()).for_each(&mut read);
             continue;
         }
-        let children = (0..).map_while(|index| page.child(index));
-        let children = children.map(|child| child.map_or(u64::MAX, |(_, id)| id));
+        let children = (0..)
+            .map_while(|index| page.child(index))
+            .map(|child| child.map_or(u64::MAX, |(_, id)| id));
         let first = open.len();
         open.extend(children);
         open.get_mut(first..).unwrap_or_default().reverse();

@@ -68,9 +68,11 @@ fn has_v2_keys(store: &[u8]) -> Result<bool, Damage> {
 
 /// The nodes below a node that are not hidden.
 fn children(node: &Json) -> impl Iterator<Item = (&String, &Json)> {
-    let children = node.get("Children").and_then(Json::as_object);
-    let children = children.into_iter().flat_map(Map::iter);
-    children.filter(|(name, _)| !name.starts_with('_'))
+    node.get("Children")
+        .and_then(Json::as_object)
+        .into_iter()
+        .flat_map(Map::iter)
+        .filter(|(name, _)| !name.starts_with('_'))
 }
 
 /// Returns the v2 request in an entry, which is either the message itself or its field 2. Only v2

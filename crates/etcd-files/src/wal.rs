@@ -71,9 +71,9 @@ impl<'a> Log<'a> {
     pub(crate) fn has_later_records(&self) -> bool {
         const RESERVED: [u8; 4096] = [0; 4096];
         let rest = self.file.get(self.position..).unwrap_or_default();
-        let blocks = (self.position..).step_by(RESERVED.len());
-        let blocks = blocks.zip(rest.chunks(RESERVED.len()));
-        let mut positions = blocks
+        let mut positions = (self.position..)
+            .step_by(RESERVED.len())
+            .zip(rest.chunks(RESERVED.len()))
             .filter(|(_, block)| **block != RESERVED)
             .flat_map(|(start, block)| (start..start + block.len()).step_by(8));
         positions.any(|position| {
@@ -185,8 +185,9 @@ impl Frame<'_> {
     fn has_missing_sector(&self) -> bool {
         let first = SECTOR - self.start % SECTOR;
         let (first, rest) = self.bytes.split_at(first.min(self.bytes.len()));
-        let mut parts = std::iter::once(first).chain(rest.chunks(SECTOR));
-        parts.any(|part| part.iter().all(|byte| *byte == 0))
+        std::iter::once(first)
+            .chain(rest.chunks(SECTOR))
+            .any(|part| part.iter().all(|byte| *byte == 0))
     }
 }
 

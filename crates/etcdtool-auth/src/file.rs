@@ -183,13 +183,14 @@ fn entries<'a>(node: &'a Node, what: &str) -> Result<&'a [Field]> {
 /// The users or the roles with their names.
 fn named<'a>(section: Option<&'a Node>, what: &str) -> Result<Vec<(&'a str, &'a Node)>> {
     let all = section.map(|node| entries(node, what)).transpose()?;
-    let all = all.unwrap_or_default().iter();
-    all.map(|Field { name, value }| match str::from_utf8(name) {
-        Ok("") => Err(at(value, "the name is empty")),
-        Ok(name) => Ok((name, value)),
-        Err(_) => Err(at(value, "the name is not UTF-8 text")),
-    })
-    .collect()
+    all.unwrap_or_default()
+        .iter()
+        .map(|Field { name, value }| match str::from_utf8(name) {
+            Ok("") => Err(at(value, "the name is empty")),
+            Ok(name) => Ok((name, value)),
+            Err(_) => Err(at(value, "the name is not UTF-8 text")),
+        })
+        .collect()
 }
 
 /// The fields of a map, which must be among the known ones.

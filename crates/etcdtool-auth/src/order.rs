@@ -56,11 +56,11 @@ impl Order<'_> {
             // user with a random password, and without the role that marks that password as random.
             (DeleteRole(role), DeleteUser(user)) => *role == pending_role(user),
             (RevokeRole { user, .. }, _) => self.gives_access(other, user),
-            (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => {
-                let mut users = self.current.users.iter();
-                users
-                    .any(|(name, user)| user.roles.contains(role) && self.gives_access(other, name))
-            }
+            (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => self
+                .current
+                .users
+                .iter()
+                .any(|(name, user)| user.roles.contains(role) && self.gives_access(other, name)),
             _ => false,
         }
     }

@@ -92,11 +92,17 @@ impl Planner<'_> {
         // If a role is not in the file and is not pruned, keep its temporary role. After an
         // interrupted run, the temporary role may hold the only copy of a permission, and this file
         // cannot grant that permission again.
-        let roles = self.current.roles.keys();
-        let others = roles.filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
+        let others = self
+            .current
+            .roles
+            .keys()
+            .filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
         needed.extend(others.map(|role| keeping_role(role)));
-        let roles = self.current.roles.keys();
-        let left = roles.filter(|role| role.starts_with(TEMPORARY) && !needed.contains(*role));
+        let left = self
+            .current
+            .roles
+            .keys()
+            .filter(|role| role.starts_with(TEMPORARY) && !needed.contains(*role));
         changes.extend(left.cloned().map(Change::DeleteRole));
         self.revoke_permissions(&mut changes);
         if self.prunes {
@@ -160,8 +166,8 @@ impl Planner<'_> {
     ) -> BTreeSet<String> {
         let existing = self.current.users.keys();
         let stays = |user: &&String| !self.is_pruned(user);
-        let mut pending =
-            BTreeSet::from_iter(existing.filter(stays).map(|user| pending_role(user)));
+        let mut pending: BTreeSet<_> =
+            existing.filter(stays).map(|user| pending_role(user)).collect();
         for user in self.wanted.users.keys() {
             let role = pending_role(user);
             if !self.current.users.contains_key(user) {

@@ -12,8 +12,8 @@ impl Definitions {
         let mut definitions = Self::default();
         for role in backend.roles() {
             let role = role?;
-            let stored = role.permissions.into_iter();
-            let stored = stored.map(|grant| (grant.kind, grant.key, grant.range_end));
+            let stored =
+                role.permissions.into_iter().map(|grant| (grant.kind, grant.key, grant.range_end));
             let permissions = effective_permissions(&role.name, stored);
             definitions.roles.insert(role.name, permissions);
         }
@@ -59,8 +59,8 @@ pub fn effective_permissions(
     let mut permissions = Permissions::new();
     for (number, key, end) in stored.filter(|_| role != ROOT) {
         let keys = Keys { key, end };
-        let mut known = Access::ALL.into_iter();
-        let access = known.find(|access| i32::from(access.permission_type()) == number);
+        let access =
+            Access::ALL.into_iter().find(|access| i32::from(access.permission_type()) == number);
         if let Some(access) = access.filter(|_| !keys.is_empty()) {
             add_permission(&mut permissions, keys, access);
         }

@@ -89,8 +89,8 @@ impl Address {
         match self {
             Self::Stdin => None,
             Self::File(path) => {
-                let directory = path.parent().filter(|it| *it != Path::new(""));
-                let directory = directory.unwrap_or(Path::new("."));
+                let directory =
+                    path.parent().filter(|it| *it != Path::new("")).unwrap_or(Path::new("."));
                 Some((Self::File(directory.into()), path.file_name()?.to_str()?))
             }
             Self::Object(url) => {

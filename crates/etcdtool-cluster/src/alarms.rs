@@ -32,8 +32,7 @@ pub fn is_alarm(error: &str) -> bool {
 }
 
 fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
-    let mut words = text.split_whitespace();
-    words.find_map(|word| word.strip_prefix(name))
+    text.split_whitespace().find_map(|word| word.strip_prefix(name))
 }
 
 #[cfg(test)]

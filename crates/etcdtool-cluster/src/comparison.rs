@@ -33,14 +33,17 @@ pub struct Hashes {
 impl Hashes {
     /// The endpoints that responded.
     pub fn answered(&self) -> impl Iterator<Item = (&str, &PbHashKvResponse)> {
-        let endpoints = self.endpoints.iter();
-        endpoints.filter_map(|(endpoint, hash)| Some((endpoint.as_str(), hash.as_ref().ok()?)))
+        self.endpoints
+            .iter()
+            .filter_map(|(endpoint, hash)| Some((endpoint.as_str(), hash.as_ref().ok()?)))
     }
 
     /// The returned hashes, each with the index of its endpoint.
     pub fn by_index(&self) -> impl Iterator<Item = (usize, &PbHashKvResponse)> {
-        let endpoints = self.endpoints.iter().enumerate();
-        endpoints.filter_map(|(position, (_, hash))| Some((position, hash.as_ref().ok()?)))
+        self.endpoints
+            .iter()
+            .enumerate()
+            .filter_map(|(position, (_, hash))| Some((position, hash.as_ref().ok()?)))
     }
 
     /// The name of a member, or its endpoint.
@@ -81,8 +84,7 @@ pub async fn hash(connection: &Connection, rev: i64) -> Result<PbHashKvResponse,
 /// The revision up to which keys were hashed. Servers before 3.6 don't return it.
 pub fn hashed_revision(hash: &PbHashKvResponse, requested: i64) -> i64 {
     let present = hash.header.as_ref().map_or(0, |header| header.revision);
-    let known = [hash.hash_revision, requested].into_iter();
-    known.into_iter().find(|&it| it > 0).unwrap_or(present)
+    [hash.hash_revision, requested].into_iter().into_iter().find(|&it| it > 0).unwrap_or(present)
 }
 
 /// The revision at which the store was compacted. Without a compaction, some servers return 0 and
@@ -173,8 +175,7 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
 
 /// The current revision of each member.
 fn revisions(hashes: &Hashes) -> impl Iterator<Item = i64> {
-    let headers = hashes.answered().filter_map(|(_, hash)| hash.header);
-    headers.map(|header| header.revision)
+    hashes.answered().filter_map(|(_, hash)| hash.header).map(|header| header.revision)
 }
 
 /// The highest revision that all members have.

@@ -37,8 +37,10 @@ pub struct Progress {
 
 impl Progress {
     pub fn of(survey: &Survey) -> Self {
-        let downgrades = survey.answers().filter_map(|(_, it)| it.downgrade_info.as_ref());
-        let mut downgrades = downgrades.filter(|it| it.enabled);
+        let mut downgrades = survey
+            .answers()
+            .filter_map(|(_, it)| it.downgrade_info.as_ref())
+            .filter(|it| it.enabled);
         let target = downgrades.find_map(|it| it.target_version.parse().ok());
         let in_phase = |phase, next_step| Self { phase, target, next_member: None, next_step };
         if let Some(missing) = names(survey, |it| version(it).is_none() || !it.is_healthy()) {
@@ -93,8 +95,12 @@ fn first_step(survey: &Survey) -> Message {
 
 /// The names of the selected members; `None` if there are none.
 fn names(survey: &Survey, is_selected: impl Fn(&MemberStatus) -> bool) -> Option<String> {
-    let members = survey.members.iter().filter(|it| is_selected(it));
-    let names = Vec::from_iter(members.map(|it| naming::short_name(&it.member)));
+    let names: Vec<_> = survey
+        .members
+        .iter()
+        .filter(|it| is_selected(it))
+        .map(|it| naming::short_name(&it.member))
+        .collect();
     (!names.is_empty()).then(|| names.join(", "))
 }
 

@@ -64,8 +64,10 @@ impl EnvironmentFile {
             listen_peer_urls: value(LISTEN_PEER_URLS).map(str::to_owned),
             listen_client_urls: value(LISTEN_CLIENT_URLS).map(str::to_owned),
         };
-        let all = value(MEMBERS).unwrap_or_default().split(',');
-        let all = all.filter_map(|it| Some(it.split_once('=')?.1.to_owned()));
+        let all = value(MEMBERS)
+            .unwrap_or_default()
+            .split(',')
+            .filter_map(|it| Some(it.split_once('=')?.1.to_owned()));
         Some(Self {
             cluster_id: value(CLUSTER_ID).map(str::to_owned),
             other_urls: all.filter(|url| !member.peer_urls.contains(url)).collect(),
@@ -86,10 +88,11 @@ impl EnvironmentFile {
 
 /// The value of --initial-cluster for a new member with this name and these peer URLs.
 pub fn initial_cluster(others: &[PbMember], name: &str, urls: &[String]) -> String {
-    let others = others.iter().map(|it| (it.name.as_str(), it.peer_ur_ls.as_slice()));
-    let members = others.chain([(name, urls)]);
-    let members =
-        members.flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")));
+    let members = others
+        .iter()
+        .map(|it| (it.name.as_str(), it.peer_ur_ls.as_slice()))
+        .chain([(name, urls)])
+        .flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")));
     Vec::from_iter(members).join(",")
 }
 
@@ -99,9 +102,10 @@ impl JoiningMember {
     pub fn like(model: &str, name: &str, peer_urls: &[String]) -> Self {
         let (is_tls, port) =
             MemberUrl::parse(model).map_or((false, 2379), |it| (it.is_tls, it.port));
-        let parsed = peer_urls.iter().filter_map(|url| MemberUrl::parse(url));
-        let client_urls =
-            parsed.map(|MemberUrl { host, .. }| MemberUrl { is_tls, host, port }.to_string());
+        let client_urls = peer_urls
+            .iter()
+            .filter_map(|url| MemberUrl::parse(url))
+            .map(|MemberUrl { host, .. }| MemberUrl { is_tls, host, port }.to_string());
         Self {
             name: name.to_owned(),
             peer_urls: peer_urls.to_vec(),
@@ -154,8 +158,7 @@ impl JoiningMember {
             (LISTEN_CLIENT_URLS, client),
             (CLUSTER_ID, format!("{cluster_id:x}")),
         ];
-        let lines = variables.iter().map(|(name, value)| format!("{name}={}\n", unix_word(value)));
-        lines.collect()
+        variables.iter().map(|(name, value)| format!("{name}={}\n", unix_word(value))).collect()
     }
 }
 

@@ -233,8 +233,7 @@ fn unreadable(path: &Path, error: &io::Error) -> State {
 }
 
 fn paths(directory: &Path) -> impl Iterator<Item = PathBuf> + use<> {
-    let entries = fs::read_dir(directory).into_iter().flatten();
-    entries.flatten().map(|entry| entry.path())
+    fs::read_dir(directory).into_iter().flatten().flatten().map(|entry| entry.path())
 }
 
 /// Returns the cluster's members as the stopped member would load them at startup. `backend` is

@@ -74,22 +74,27 @@ pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -
     let earlier = members.iter().filter(|it| it.name < member.name);
     let on_host = earlier.filter(|it| host_of(it) == host_of(member));
     let port = on_host.fold(CLIENT_PORT, |port, _| port.saturating_add(PORT_DISTANCE));
-    let urls = member.peer_urls.iter().map(|url| match MemberUrl::parse(url) {
-        Some(url) => MemberUrl { port, ..url }.to_string(),
-        None => format!("http://localhost:{CLIENT_PORT}"),
-    });
-    urls.collect()
+    member
+        .peer_urls
+        .iter()
+        .map(|url| match MemberUrl::parse(url) {
+            Some(url) => MemberUrl { port, ..url }.to_string(),
+            None => format!("http://localhost:{CLIENT_PORT}"),
+        })
+        .collect()
 }
 
 /// Converts advertised URLs to listen URLs. Host names other than `localhost` become `0.0.0.0`,
 /// because etcd listens on addresses, not on names.
 pub(super) fn listen_urls(urls: &[String]) -> String {
     let on_all_addresses = |url: MemberUrl| url.with_host("0.0.0.0").to_string();
-    let urls = urls.iter().map(|url| match MemberUrl::parse(url) {
-        Some(url) if url.host != "localhost" && url.ip().is_none() => on_all_addresses(url),
-        _ => url.clone(),
-    });
-    let urls: Vec<_> = urls.collect();
+    let urls: Vec<_> = urls
+        .iter()
+        .map(|url| match MemberUrl::parse(url) {
+            Some(url) if url.host != "localhost" && url.ip().is_none() => on_all_addresses(url),
+            _ => url.clone(),
+        })
+        .collect();
     // Drop duplicates, because etcd fails to start if it listens on a port twice.
     let address = |url: &str| url.replace("://localhost:", "://127.0.0.1:");
     let is_covered = |position: usize, url: &String| {
@@ -97,8 +102,12 @@ pub(super) fn listen_urls(urls: &[String]) -> String {
         urls.iter().take(position).any(|it| address(it) == address(url))
             || all.is_some_and(|all| all != *url && urls.contains(&all))
     };
-    let needed = urls.iter().enumerate().filter(|(position, url)| !is_covered(*position, url));
-    needed.map(|(_, url)| url.as_str()).collect::<Vec<_>>().join(",")
+    urls.iter()
+        .enumerate()
+        .filter(|(position, url)| !is_covered(*position, url))
+        .map(|(_, url)| url.as_str())
+        .collect::<Vec<_>>()
+        .join(",")
 }
 
 #[cfg(test)]

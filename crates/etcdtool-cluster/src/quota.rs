@@ -42,9 +42,11 @@ impl Quotas {
         addresses: &[Endpoint],
         connector: &Connector,
     ) -> Self {
-        let members = members.into_iter();
-        let silent = members.filter(|(_, status)| status.db_size_quota == 0);
-        let endpoints: Vec<_> = silent.map(|(endpoint, _)| endpoint).collect();
+        let endpoints: Vec<_> = members
+            .into_iter()
+            .filter(|(_, status)| status.db_size_quota == 0)
+            .map(|(endpoint, _)| endpoint)
+            .collect();
         let addresses = match addresses {
             _ if endpoints.is_empty() => Vec::new(),
             [] => endpoints,

@@ -53,9 +53,11 @@ pub fn plan(
     warnings.push(EMPTY_CLUSTER);
     let member = files.data_dir.join("member");
     let wal = files.wal_dir.clone().filter(|wal| !wal.starts_with(&member));
-    let moves =
-        [member].into_iter().chain(wal).map(|from| Move { to: free_name(&from, &exists), from });
-    let moves = moves.collect();
+    let moves = [member]
+        .into_iter()
+        .chain(wal)
+        .map(|from| Move { to: free_name(&from, &exists), from })
+        .collect();
     Ok(Plan { moves, doubt, warnings })
 }
 
@@ -64,7 +66,7 @@ impl Plan {
     /// is safe to repeat.
     pub fn undo(&self, database: &Path) -> String {
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
-        let aside = Vec::from_iter(self.moves.iter().map(|it| word(&it.to)));
+        let aside: Vec<_> = self.moves.iter().map(|it| word(&it.to)).collect();
         let database = word(database);
         let mut commands = vec![
             format!("ls -d {} >/dev/null", aside.join(" ")),
@@ -84,8 +86,11 @@ impl Plan {
     /// Returns the moves that undo the first `done` moves after a failure, so that etcd does not
     /// start on only some of its files.
     pub fn rollback(&self, done: usize) -> impl Iterator<Item = Move> {
-        let done = self.moves.iter().take(done).rev();
-        done.map(|Move { from, to }| Move { from: to.clone(), to: from.clone() })
+        self.moves
+            .iter()
+            .take(done)
+            .rev()
+            .map(|Move { from, to }| Move { from: to.clone(), to: from.clone() })
     }
 }
 
@@ -99,8 +104,7 @@ pub fn free_name(path: &Path, exists: impl Fn(&Path) -> bool) -> PathBuf {
         }
         PathBuf::from(name)
     };
-    let mut names = (1..u32::MAX).map(numbered);
-    names.find(|name| !exists(name)).unwrap_or_default()
+    (1..u32::MAX).map(numbered).find(|name| !exists(name)).unwrap_or_default()
 }
 
 #[cfg(test)]

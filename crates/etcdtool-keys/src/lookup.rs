@@ -121,8 +121,8 @@ impl GroupSize {
     }
 
     fn adapt(&self, kvs: &[Option<PbKeyValue>]) {
-        let sizes = kvs.iter().flatten().map(|kv| kv.key.len() + kv.value.len());
-        let bytes = sizes.sum::<usize>().max(1);
+        let bytes =
+            kvs.iter().flatten().map(|kv| kv.key.len() + kv.value.len()).sum::<usize>().max(1);
         let wanted = RESPONSE_SIZE.saturating_mul(kvs.len()) / bytes;
         self.wanted.store(wanted.clamp(1, OPERATIONS), Relaxed);
     }

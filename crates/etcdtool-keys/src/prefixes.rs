@@ -98,9 +98,10 @@ impl Prefixes {
                 *directories.entry(directory).or_default() += *sizes;
             }
         }
-        let prefixes =
-            directories.into_iter().map(|(name, sizes)| Prefix { name: name.to_vec(), sizes });
-        let mut prefixes: Vec<_> = prefixes.collect();
+        let mut prefixes: Vec<_> = directories
+            .into_iter()
+            .map(|(name, sizes)| Prefix { name: name.to_vec(), sizes })
+            .collect();
         let sort = |prefixes: &mut Vec<Prefix>, size: fn(&KeySizes) -> u64| {
             prefixes.sort_by(|a, b| {
                 let by_size = size(&b.sizes).cmp(&size(&a.sizes));

@@ -29,8 +29,10 @@ impl Revisions {
         }
         let start = self.spans.partition_point(|span| span.1 < first - 1);
         let end = self.spans.partition_point(|span| span.0 - 1 <= last);
-        let joined = self.spans.drain(start..end);
-        let joined = joined.fold((first, last), |all, it| (all.0.min(it.0), all.1.max(it.1)));
+        let joined = self
+            .spans
+            .drain(start..end)
+            .fold((first, last), |all, it| (all.0.min(it.0), all.1.max(it.1)));
         self.spans.insert(start, joined);
     }
 

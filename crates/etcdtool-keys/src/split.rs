@@ -72,8 +72,10 @@ async fn part_starts(
             let mut reached = before;
             while !is_close(reached) && from < to && counts < MAX_COUNTS {
                 let middle = from.midpoint(to);
-                let separator = separators.get(middle).map(|separator| separator.after(&low));
-                let separator = separator.unwrap_or_default();
+                let separator = separators
+                    .get(middle)
+                    .map(|separator| separator.after(&low))
+                    .unwrap_or_default();
                 let (rest, next) = count(&separator, &high).await?;
                 counts += 1;
                 let position = up_to.saturating_sub(rest);
@@ -147,8 +149,11 @@ fn ranges(whole: &KeyRange, starts: Vec<Vec<u8>>) -> Vec<KeyRange> {
         return vec![whole.clone()];
     };
     let ends = starts.clone().into_iter().chain([end.to_vec()]);
-    let starts = std::iter::once(whole.key().to_vec()).chain(starts);
-    starts.zip(ends).map(|(start, end)| KeyRange::between(start, end)).collect()
+    std::iter::once(whole.key().to_vec())
+        .chain(starts)
+        .zip(ends)
+        .map(|(start, end)| KeyRange::between(start, end))
+        .collect()
 }
 
 #[cfg(test)]

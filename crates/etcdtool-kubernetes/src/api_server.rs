@@ -19,9 +19,7 @@ impl ApiServer {
     /// Finds the API server processes in `proc` below `root` that this user can see. Some systems
     /// have no `/proc`.
     pub(crate) fn running(root: &Path) -> impl Iterator<Item = Self> + use<> {
-        let processes = fs::read_dir(root.join("proc")).into_iter().flatten();
-        let processes = processes.flatten();
-        processes.filter_map(|process| {
+        fs::read_dir(root.join("proc")).into_iter().flatten().flatten().filter_map(|process| {
             let process = process.path();
             let line = fs::read(process.join("cmdline")).ok()?;
             Self::of(String::from_utf8_lossy(&line).split_terminator('\0'), process)

@@ -86,8 +86,11 @@ impl Planned {
 /// The names of the definitions that are created together with their resources.
 pub(super) fn new_definitions(objects: &[Planned]) -> Vec<String> {
     let used: BTreeSet<_> = objects.iter().filter_map(Planned::definition).collect();
-    let new = objects.iter().filter(|it| !it.exists && used.contains(&it.key));
-    new.map(|it| it.manifest.name().name).collect()
+    objects
+        .iter()
+        .filter(|it| !it.exists && used.contains(&it.key))
+        .map(|it| it.manifest.name().name)
+        .collect()
 }
 
 /// Finds conflicts between the objects to restore and the cluster. Removes unavailable Service
@@ -140,8 +143,8 @@ pub async fn resolve(
 
 /// The object as arguments of kubectl: `configmap/colors -n shop`.
 pub fn arguments(name: &ObjectName) -> String {
-    let namespace = name.namespace.as_deref().map(shell_word);
-    let namespace = namespace.map(|it| format!(" -n {it}")).unwrap_or_default();
+    let namespace =
+        name.namespace.as_deref().map(shell_word).map(|it| format!(" -n {it}")).unwrap_or_default();
     format!("{}{namespace}", shell_word(&name.to_string()))
 }
 
@@ -254,16 +257,24 @@ impl Conflicts {
         objects: &mut [Planned],
         terminating: &BTreeMap<String, String>,
     ) -> Result<()> {
-        let deleted = objects.iter().filter(|it| !it.exists).map(|it| &it.key);
-        let deleted = Vec::from_iter(deleted.chain(terminating.keys()).cloned());
+        let deleted: Vec<_> = objects
+            .iter()
+            .filter(|it| !it.exists)
+            .map(|it| &it.key)
+            .chain(terminating.keys())
+            .cloned()
+            .collect();
         let doomed = Box::pin(ending_claims(cluster, &deleted)).await?;
         for claim in &doomed {
             let name = arguments(&ObjectName::of_key(claim));
             self.warnings
                 .push(format!("{name} ends with its owner: a restored owner does not keep it"));
         }
-        let keys = objects.iter().map(|it| it.key.as_str());
-        let mut keys = BTreeSet::from_iter(keys.filter(|it| it.starts_with("/persistentvolume")));
+        let mut keys: BTreeSet<_> = objects
+            .iter()
+            .map(|it| it.key.as_str())
+            .filter(|it| it.starts_with("/persistentvolume"))
+            .collect();
         keys.extend(doomed.iter().map(String::as_str));
         keys.extend(
             terminating.keys().map(String::as_str).filter(|it| it.starts_with("/namespaces/")),
@@ -360,9 +371,12 @@ impl Conflicts {
         cluster: &ObjectReader,
         objects: &mut [Planned],
     ) -> Result<Vec<Reserved>> {
-        let new = objects.iter().filter(|it| !it.exists);
-        let new = new.filter_map(|it| it.key.strip_prefix("/persistentvolumes/"));
-        let new: BTreeSet<_> = new.map(str::to_owned).collect();
+        let new: BTreeSet<_> = objects
+            .iter()
+            .filter(|it| !it.exists)
+            .filter_map(|it| it.key.strip_prefix("/persistentvolumes/"))
+            .map(str::to_owned)
+            .collect();
         if !new.is_empty() {
             let current = cluster.names("/persistentvolumes/").await?;
             self.missing_volumes.extend(new.difference(&current).cloned());

@@ -79,11 +79,12 @@ impl KeyRing {
 /// The keys of the running API servers and of the installations below `root`.
 fn find(root: &Path, reporter: &Reporter) -> EncryptionKeys {
     let named = ApiServer::running(root).filter_map(|server| server.file(FLAG));
-    let installed = INSTALLATIONS.iter().filter_map(|it| it.encryption_config);
-    let installed = installed.flat_map(|file| existing(root, file));
+    let installed = INSTALLATIONS
+        .iter()
+        .filter_map(|it| it.encryption_config)
+        .flat_map(|file| existing(root, file));
     let warn = |error: Error| reporter.warn(&format!("{}: {}", error.message(), error.reason()));
-    let files = named.chain(installed);
-    let readable = files.filter_map(|file| read(&file).map_err(warn).ok());
+    let readable = named.chain(installed).filter_map(|file| read(&file).map_err(warn).ok());
     readable.fold(EncryptionKeys::default(), EncryptionKeys::with)
 }
 
@@ -95,8 +96,8 @@ fn in_use(root: &Path, endpoints: &[Endpoint], prefix: &str) -> Result<Option<En
         return Ok(Some(keys.unwrap_or_default()));
     }
     let installed = INSTALLATIONS.iter().filter(|it| is_cluster(it.endpoint));
-    let files = installed.filter_map(|it| it.encryption_config);
-    let files = files.flat_map(|file| existing(root, file));
+    let files =
+        installed.filter_map(|it| it.encryption_config).flat_map(|file| existing(root, file));
     // Take the highest number, because OpenShift has a numbered folder for each revision.
     let newest = files.max_by_key(|file| (file.as_os_str().len(), file.clone()));
     newest.map(|file| read(&file)).transpose()
@@ -108,8 +109,7 @@ fn has_one_of(list: &str, endpoints: &[Endpoint]) -> bool {
         let endpoint = Endpoint::parse(&text.replace("localhost:", "127.0.0.1:"), false);
         Some(endpoint.ok()?.address().clone())
     };
-    let ours = endpoints.iter().filter_map(|it| address(it.as_str()));
-    let ours: Vec<_> = ours.collect();
+    let ours: Vec<_> = endpoints.iter().filter_map(|it| address(it.as_str())).collect();
     let mut listed = list.split(',').filter_map(address);
     listed.any(|it| ours.contains(&it))
 }

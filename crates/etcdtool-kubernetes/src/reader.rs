@@ -139,8 +139,8 @@ impl ObjectReader {
         let KeySource::Cluster(connection) = &self.source else {
             return Ok(());
         };
-        let keys = keys.iter().map(|key| self.full_key(key).into_bytes());
-        let keys: Vec<_> = keys.enumerate().collect();
+        let keys: Vec<_> =
+            keys.iter().map(|key| self.full_key(key).into_bytes()).enumerate().collect();
         read_keys(
             connection,
             ScanOptions::new(self.timeout),

@@ -76,8 +76,10 @@ impl UsedClaims {
         let name = manifest.name();
         let json = manifest.json();
         let pods = ["/spec", "/spec/template/spec", "/spec/jobTemplate/spec/template/spec"];
-        let volumes = pods.iter().flat_map(|pod| list(json, &format!("{pod}/volumes")));
-        let claims = volumes.map(|volume| text(volume, "/persistentVolumeClaim/claimName"));
+        let claims = pods
+            .iter()
+            .flat_map(|pod| list(json, &format!("{pod}/volumes")))
+            .map(|volume| text(volume, "/persistentVolumeClaim/claimName"));
         for claim in claims.filter(|claim| !claim.is_empty()) {
             self.named.insert((name.namespace.clone(), claim.to_owned()));
         }
@@ -157,7 +159,7 @@ pub(super) async fn ending_volumes(
         Ok(())
     });
     read.await?;
-    let related = BTreeSet::from_iter(volumes.iter().flat_map(|it| it.1.clone()));
+    let related: BTreeSet<_> = volumes.iter().flat_map(|it| it.1.clone()).collect();
     let related = Vec::from_iter(related);
     let mut found = BTreeMap::new();
     let read =

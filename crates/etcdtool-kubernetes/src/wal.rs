@@ -25,7 +25,7 @@ fn find_entry_hint() -> Message {
 /// The standard prefix with the most writes in the log. The objects that identify the prefix in a
 /// backup cannot be used, because they are older than the log.
 pub fn prefix(log: &LoggedHistory) -> Result<Option<&'static str>> {
-    let mut writes = Vec::from_iter(PREFIXES.iter().map(|prefix| (0_u64, *prefix)));
+    let mut writes: Vec<_> = PREFIXES.iter().map(|prefix| (0_u64, *prefix)).collect();
     log.each_write(&KeyRange::prefix("/"), u64::MAX, |write| {
         for (count, prefix) in &mut writes {
             let rest = write.key.strip_prefix(prefix.as_bytes());
@@ -226,7 +226,7 @@ impl LoggedObjects {
             }
             Ok(())
         })?;
-        let mut deleted = Vec::from_iter(deleted.into_values());
+        let mut deleted: Vec<_> = deleted.into_values().collect();
         deleted.sort_by_cached_key(|(index, name)| (Reverse(*index), name.to_string()));
         Ok(deleted)
     }

@@ -72,8 +72,11 @@ fn has_next(
 fn half(input: &mut Decoder<'_>) -> Result<f64, minicbor::decode::Error> {
     let start = input.position() + 1;
     input.skip()?;
-    let bits = input.input().get(start..).and_then(|rest| rest.first_chunk());
-    let bits = bits.map_or(0, |bytes| u16::from_be_bytes(*bytes));
+    let bits = input
+        .input()
+        .get(start..)
+        .and_then(|rest| rest.first_chunk())
+        .map_or(0, |bytes| u16::from_be_bytes(*bytes));
     let exponent = i32::from(bits >> 10 & 31);
     let fraction = f64::from(bits & 1023);
     let number = match exponent {

@@ -118,7 +118,7 @@ pub(crate) fn field(path: &str, name: &str) -> String {
 /// containers run in order, and an `env` variable can use only earlier ones.
 fn reordering(path: &str, old: &[(String, Value)], new: &[(String, Value)]) -> Option<FieldChange> {
     let [old, new] =
-        [old, new].map(|items| Vec::from_iter(items.iter().map(|(name, _)| name.as_str())));
+        [old, new].map(|items| items.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>());
     let [in_old, in_new] = [&old, &new].map(HashSet::<_>::from_iter);
     let kept = old.iter().filter(|name| in_new.contains(name));
     let is_reordered = kept.ne(new.iter().filter(|name| in_old.contains(name)));
@@ -133,8 +133,10 @@ fn by_name(items: &[Value]) -> Option<Vec<(String, Value)>> {
         _ => None,
     };
     ITEM_NAMES.iter().find_map(|name| {
-        let named = items.iter().map(|item| Some((text(item.get(name)?)?, item.clone())));
-        let named: Vec<_> = named.collect::<Option<_>>()?;
+        let named: Vec<_> = items
+            .iter()
+            .map(|item| Some((text(item.get(name)?)?, item.clone())))
+            .collect::<Option<_>>()?;
         let names: HashSet<_> = named.iter().map(|(name, _)| name).collect();
         (names.len() == items.len()).then_some(named)
     })

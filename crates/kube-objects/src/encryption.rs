@@ -47,8 +47,7 @@ impl<'a> Envelope<'a> {
         let colon = rest.iter().position(|byte| *byte == b':')?;
         let has_form = |start: usize, form: &[u8]| {
             let form_of = |byte: &u8| if byte.is_ascii_digit() { b'0' } else { *byte };
-            let found = rest.iter().skip(start).take(form.len()).map(form_of);
-            found.eq(form.iter().copied())
+            rest.iter().skip(start).take(form.len()).map(form_of).eq(form.iter().copied())
         };
         let has_hour = colon >= 3 && has_form(colon - 3, b"T00");
         let time = TIME_ENDS.iter().find(|it| has_hour && has_form(colon, it));

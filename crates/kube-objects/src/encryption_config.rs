@@ -60,8 +60,7 @@ impl EncryptionKeys {
             return Err("its kind is not EncryptionConfiguration".to_owned());
         }
         let entries = list(config, "resources").ok_or("it has no list 'resources'")?;
-        let entries = entries.iter().map(Entry::from_config);
-        entries.collect::<Result<_, _>>().map(Self)
+        entries.iter().map(Entry::from_config).collect::<Result<_, _>>().map(Self)
     }
 
     /// Adds the keys of another configuration.
@@ -153,8 +152,10 @@ impl EncryptionKeys {
             let entries = self.0.iter().filter(has_name);
             entries.flat_map(|it| &it.providers).collect::<Vec<_>>()
         };
-        let names = [(plural, group), ("*", group), ("*", "*")].into_iter();
-        let found = names.map(of_name).find(|it| !it.is_empty());
+        let found = [(plural, group), ("*", group), ("*", "*")]
+            .into_iter()
+            .map(of_name)
+            .find(|it| !it.is_empty());
         found.unwrap_or_default()
     }
 
@@ -220,8 +221,11 @@ impl Entry {
                 }
             }
         }
-        let resources = list(entry, "resources").into_iter().flatten();
-        let resources = resources.filter_map(Value::as_str).map(str::to_owned);
+        let resources = list(entry, "resources")
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_str)
+            .map(str::to_owned);
         Ok(Self { resources: resources.collect(), providers })
     }
 }

@@ -59,10 +59,8 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
     // fields within one second.
     let owns_all = |manager: &Manager| {
         let mut changed = changes.iter().filter(|change| change.new.is_some()).peekable();
-        let owns = |change: &FieldChange| {
-            let mut fields = manager.fields.iter();
-            fields.any(|field| overlap(field, &change.field))
-        };
+        let owns =
+            |change: &FieldChange| manager.fields.iter().any(|field| overlap(field, &change.field));
         changed.peek().is_some() && changed.all(owns)
     };
     let index = managers.iter().rposition(has_written);
@@ -113,8 +111,11 @@ fn add_owned(owned: &Map<String, Value>, path: &str, fields: &mut Vec<String>) {
 #[must_use]
 pub fn kept_fields(applied: &Value, current: &Value, managed: &[Value]) -> Vec<String> {
     if managed.is_empty() {
-        let all = changes(applied, current, false).into_iter();
-        return all.filter(|it| it.old.is_none()).map(|it| it.field).collect();
+        return changes(applied, current, false)
+            .into_iter()
+            .filter(|it| it.old.is_none())
+            .map(|it| it.field)
+            .collect();
     }
     let mut kept = BTreeSet::new();
     for owned in managed.iter().filter_map(|it| it.get("fieldsV1")) {
@@ -155,7 +156,7 @@ fn child<'a>(parent: &'a Value, step: &str, path: &str) -> Option<(&'a Value, St
     let (item, label) = match identity.as_object() {
         Some(keys) => (
             items.find(|item| keys.iter().all(|(key, it)| item.get(key) == Some(it)))?,
-            Vec::from_iter(keys.values().map(Value::to_string)).join(","),
+            keys.values().map(Value::to_string).collect::<Vec<_>>().join(","),
         ),
         None => (items.find(|item| **item == identity)?, name.to_owned()),
     };

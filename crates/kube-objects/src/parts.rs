@@ -30,7 +30,7 @@ pub(crate) fn message(
             decoder.unknown_fields += 1;
             continue;
         };
-        let inner = Vec::from_iter(pointers.iter().filter_map(|it| below(it, field.name)));
+        let inner: Vec<_> = pointers.iter().filter_map(|it| below(it, field.name)).collect();
         match &field.value {
             // Always decode an inline message, because its fields appear directly in its parent.
             _ if field.is_inline || inner.contains(&"") => wanted.extend_from_slice(encoded),

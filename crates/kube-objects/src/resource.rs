@@ -67,8 +67,10 @@ impl Resource {
             let singular = word()?;
             let group = word()?;
             let scope = word()?;
-            let short_names = SHORT_NAMES.split(' ').filter_map(|it| it.split_once('='));
-            let short_names = short_names.filter(|(_, of)| *of == plural);
+            let short_names = SHORT_NAMES
+                .split(' ')
+                .filter_map(|it| it.split_once('='))
+                .filter(|(_, of)| *of == plural);
             let group = if group == "-" { "" } else { group };
             let renamed = PATHS.iter().find(|(name, _)| *name == plural);
             let path = match renamed {

@@ -55,8 +55,7 @@ pub(crate) enum ValueType {
 impl Types {
     fn parse(text: &'static str) -> Self {
         let mut lines = text.lines();
-        let kinds = lines.by_ref().map_while(|line| line.split_once(' '));
-        let kinds = kinds.collect();
+        let kinds = lines.by_ref().map_while(|line| line.split_once(' ')).collect();
         let messages = lines.filter_map(|line| {
             let mut words = line.split(' ');
             Some((words.next()?, words.filter_map(Field::parse).collect()))

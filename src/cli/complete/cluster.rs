@@ -47,8 +47,11 @@ pub(super) async fn names(
         }
         Candidates::Leases => {
             let leases = list_leases(&connection).await?.leases;
-            let ids = leases.iter().map(|lease| format!("{:x}", lease.id));
-            ids.map(CompletionCandidate::new).collect()
+            leases
+                .iter()
+                .map(|lease| format!("{:x}", lease.id))
+                .map(CompletionCandidate::new)
+                .collect()
         }
         Candidates::Members => {
             // Use a serializable read, so that completion also works without a leader.
@@ -113,8 +116,7 @@ async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>
 }
 
 fn common_prefix<'k>(one: &[u8], other: &'k [u8]) -> &'k [u8] {
-    let pairs = one.iter().zip(other);
-    let length = pairs.take_while(|(one, other)| one == other).count();
+    let length = one.iter().zip(other).take_while(|(one, other)| one == other).count();
     other.get(..length).unwrap_or_default()
 }
 
@@ -138,6 +140,6 @@ fn lock(key: &[u8]) -> Option<&[u8]> {
 
 /// Sorted names without duplicates. Names that are not text are left out: shells cannot show them.
 fn distinct<'k>(names: impl Iterator<Item = &'k [u8]>) -> Vec<CompletionCandidate> {
-    let names = BTreeSet::from_iter(names.filter_map(|name| str::from_utf8(name).ok()));
+    let names: BTreeSet<_> = names.filter_map(|name| str::from_utf8(name).ok()).collect();
     names.into_iter().map(CompletionCandidate::new).collect()
 }

@@ -53,8 +53,7 @@ fn words(mut arguments: impl Iterator<Item = OsString>) -> Option<Vec<OsString>>
 /// Formats each candidate as a line with its value, a tab and its help.
 fn with_help(candidates: &[CompletionCandidate]) -> String {
     let line = |candidate: &CompletionCandidate| {
-        let help = candidate.get_help().map(ToString::to_string);
-        let help = help.unwrap_or_default();
+        let help = candidate.get_help().map(ToString::to_string).unwrap_or_default();
         let help = help.lines().next().unwrap_or_default();
         Some(format!("{}\t{help}\n", candidate.get_value().to_str()?))
     };

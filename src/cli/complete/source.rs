@@ -56,8 +56,10 @@ impl UnfinishedLine {
 
     /// Whether the line reads keys from a backup.
     fn reads_file(&self) -> bool {
-        let mut words = self.words.iter().map(|word| word.to_string_lossy());
-        words.any(|word| word == "--from" || word.starts_with("--from="))
+        self.words
+            .iter()
+            .map(|word| word.to_string_lossy())
+            .any(|word| word == "--from" || word.starts_with("--from="))
     }
 
     /// Parses only the global options, because the rest of the line may be incomplete or wrong.
@@ -86,10 +88,8 @@ impl UnfinishedLine {
 
     fn contexts(&self, options: &GlobalOptions) -> Result<Vec<CompletionCandidate>> {
         let settings = Settings::without_context(options, &self.environment, self.mode)?;
-        let file = settings.contexts.file.as_deref();
-        let file = file.map(ConfigFile::read).transpose()?.flatten();
-        let contexts = file.into_iter().flat_map(|file| file.config.contexts);
-        let found = contexts.map(|context| {
+        let file = settings.contexts.file.as_deref().map(ConfigFile::read).transpose()?.flatten();
+        let found = file.into_iter().flat_map(|file| file.config.contexts).map(|context| {
             let endpoints = context.text("endpoints");
             CompletionCandidate::new(context.name).help(endpoints.map(Into::into))
         });

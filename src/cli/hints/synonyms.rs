@@ -57,8 +57,7 @@ const SYNONYMS: &[(&str, &str)] = &[
 
 /// Our names for the word.
 pub(super) fn synonyms(word: &str) -> impl Iterator<Item = &'static str> {
-    let rows = SYNONYMS.iter();
-    let rows = rows.filter(move |(words, _)| words.split(' ').any(|it| it == word));
+    let rows = SYNONYMS.iter().filter(move |(words, _)| words.split(' ').any(|it| it == word));
     rows.flat_map(|(_, names)| names.split(' '))
 }
 

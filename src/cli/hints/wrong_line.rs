@@ -56,8 +56,10 @@ pub(in crate::cli) fn for_wrong_line(
             // watch.
             let is_format = argument.starts_with("--write-out");
             let flag = argument.split(' ').next().unwrap_or_default();
-            let advice = typed.advice("--watch").filter(|_| is_format);
-            let advice = advice.or_else(|| typed.advice(&format!("{flag}={value}")));
+            let advice = typed
+                .advice("--watch")
+                .filter(|_| is_format)
+                .or_else(|| typed.advice(&format!("{flag}={value}")));
             advice.or_else(|| {
                 let ContextValue::Strings(known) = error.get(ContextKind::ValidValue)? else {
                     return None;
@@ -160,8 +162,10 @@ impl<'a> Typed<'a> {
     /// Finds the command with the most similar name. At the top level, subcommands count too, so
     /// `member-list` finds `member list`.
     fn similar_command(&self, name: &str) -> Option<String> {
-        let names = visible(self.command).flat_map(Grammar::get_name_and_visible_aliases);
-        let mut names = Vec::from_iter(names.map(str::to_owned));
+        let mut names: Vec<_> = visible(self.command)
+            .flat_map(Grammar::get_name_and_visible_aliases)
+            .map(str::to_owned)
+            .collect();
         if self.path.is_empty() {
             names.extend(commands(self.program).into_iter().map(|(path, _)| path));
         }

@@ -31,8 +31,8 @@ pub(super) async fn read_permissions(
     auth: &mut AuthClient,
 ) -> Result<Option<Permissions>> {
     Ok(if_found(auth.role_get(role).await)?.map(|found| {
-        let stored = found.0.perm.into_iter();
-        let stored = stored.map(|grant| (grant.perm_type, grant.key, grant.range_end));
+        let stored =
+            found.0.perm.into_iter().map(|grant| (grant.perm_type, grant.key, grant.range_end));
         effective_permissions(role, stored)
     }))
 }

@@ -65,8 +65,8 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
 /// The healthy follower with the longest log.
 fn choose(survey: &Survey) -> Result<&MemberStatus> {
     let leader = survey.leader().map(|it| it.member.id);
-    let members = survey.members.iter();
-    let followers = members.filter(|it| Some(it.member.id) != leader && blocker(it).is_none());
+    let followers =
+        survey.members.iter().filter(|it| Some(it.member.id) != leader && blocker(it).is_none());
     let index = |it: &MemberStatus| it.status().map_or(0, |status| status.raft_index);
     let best = followers.max_by_key(|it| (it.is_healthy(), index(it), Reverse(it.member.id)));
     best.ok_or_else(|| {

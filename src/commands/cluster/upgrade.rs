@@ -69,8 +69,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     printer.check::<UpgradeCheckOutput>()?;
     let mut sources = read(&args.flags_from, cx)?;
     // Rates do not matter here, so no time is spent on sampling.
-    let backups = args.backups.as_ref();
-    let backups = backups.map(|it| Location::new(it, &cx.storage()));
+    let backups = args.backups.as_ref().map(|it| Location::new(it, &cx.storage()));
     let scope = Scope { sample: Duration::ZERO, backups: backups.transpose()?, ..Scope::default() };
     let seen = collect(&scope, cx.connector()).await?;
     if seen.is_kine {
@@ -111,10 +110,14 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
 
 /// The finding for members on other machines, whose flags could not be checked.
 fn unknown_flags(seen: &Observation, local: &[LocalMember]) -> Option<Finding> {
-    let members = seen.members.as_deref().unwrap_or_default().iter();
-    let names = members.map(Member::shown_name);
-    let others = names.filter(|name| !local.iter().any(|it| it.name == *name));
-    let others: Vec<_> = others.collect();
+    let others: Vec<_> = seen
+        .members
+        .as_deref()
+        .unwrap_or_default()
+        .iter()
+        .map(Member::shown_name)
+        .filter(|name| !local.iter().any(|it| it.name == *name))
+        .collect();
     (!others.is_empty()).then(|| {
         let message = format!(
             "the flags of {} were not searched: run this on their machines, or use --flags-from",
@@ -209,8 +212,7 @@ impl UpgradeCheckOutput {
     ) -> Self {
         let is_critical = |finding: &Finding| finding.level == Level::Critical;
         let allowed = upgrade.filter(|_| !findings.iter().any(is_critical));
-        let steps = allowed.map(steps).into_iter().flatten();
-        let steps = steps.map(|step| UpgradeStep {
+        let steps = allowed.map(steps).into_iter().flatten().map(|step| UpgradeStep {
             command: step.command.render(flags),
             action: step.action,
             member: step.member,

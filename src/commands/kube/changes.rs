@@ -230,7 +230,7 @@ impl LoggedChange {
     /// its index and there is at least one row.
     pub fn first(object: &ObjectNames, managers: Vec<Manager>, entry: Option<i64>) -> Vec<Self> {
         let set = |manager| Self { revision: entry, ..Self::set(object.clone(), manager) };
-        let mut changes = Vec::from_iter(managers.into_iter().map(set));
+        let mut changes: Vec<_> = managers.into_iter().map(set).collect();
         if changes.is_empty() && entry.is_some() {
             changes.push(Self { change: Logged::Set, ..Self::deletion(object.clone(), entry) });
         }
@@ -239,8 +239,7 @@ impl LoggedChange {
 
     fn lines(&self) -> Vec<String> {
         let prefix = if self.undecided { "(undecided) " } else { "" };
-        let lines = self.descriptions().into_iter();
-        lines.map(|line| format!("{prefix}{line}")).collect()
+        self.descriptions().into_iter().map(|line| format!("{prefix}{line}")).collect()
     }
 
     fn descriptions(&self) -> Vec<String> {
@@ -297,8 +296,9 @@ impl List for KubeLogOutput {
         let time = item.time.as_deref().unwrap_or("-");
         let manager = item.manager.as_deref().unwrap_or("-");
         let object = if self.has_objects { format!("{}  ", item.object) } else { String::new() };
-        let mut lines = item.lines().into_iter();
-        lines.try_for_each(|line| writeln!(out, "{time:20}  {manager}  {object}{line}"))
+        item.lines()
+            .into_iter()
+            .try_for_each(|line| writeln!(out, "{time:20}  {manager}  {object}{line}"))
     }
 
     fn table<'i>(&self, items: impl IntoIterator<Item = &'i LoggedChange>) -> Table {

@@ -77,9 +77,11 @@ impl KubeDiffArgs {
             (DiffSource { keys, prefix, revision }, reader)
         } else {
             let keys = source.open(Vec::new(), cx).await?;
-            let mut explained = cx.settings().explained.iter();
-            let has_context =
-                explained.any(|it| it.setting == "context" && it.origin.rank() == Rank::Flag);
+            let has_context = cx
+                .settings()
+                .explained
+                .iter()
+                .any(|it| it.setting == "context" && it.origin.rank() == Rank::Flag);
             let settings = match other {
                 Compared::Context(name) if source.is_file() && !has_context => {
                     Some(of_context(name, cx)?)
@@ -141,8 +143,10 @@ pub(super) async fn run(
         Box::pin(args.open(&args.old, &args.new_source(), cx)).await?,
         Box::pin(args.open(&args.new_source(), &args.old, cx)).await?,
     );
-    let excluded = ["events", "leases", "masterleases"].iter().filter(|_| !args.all);
-    let excluded = excluded.map(|name| format!("{}/{name}/", new_reader.prefix()).into_bytes());
+    let excluded = ["events", "leases", "masterleases"]
+        .iter()
+        .filter(|_| !args.all)
+        .map(|name| format!("{}/{name}/", new_reader.prefix()).into_bytes());
     let options = DiffOptions {
         are_members: false,
         excluded: excluded.collect::<Arc<_>>(),

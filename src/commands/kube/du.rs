@@ -112,8 +112,8 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
     for (manager, writes) in writers.unwrap_or_default().writes {
         groups.entry(manager).or_default().writes = writes;
     }
-    let groups = groups.into_iter().map(|(name, group)| UsedByObjects { name, ..group });
-    let mut groups: Vec<_> = groups.collect();
+    let mut groups: Vec<_> =
+        groups.into_iter().map(|(name, group)| UsedByObjects { name, ..group }).collect();
     groups.sort_by(|one, other| {
         (Reverse(one.bytes), &one.name).cmp(&(Reverse(other.bytes), &other.name))
     });

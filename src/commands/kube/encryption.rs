@@ -175,8 +175,10 @@ fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
 fn rewrite(groups: &BTreeMap<GroupName, Group>) -> Option<String> {
     let has_several = |kind| groups.keys().filter(|(it, ..)| it == kind).count() > 1;
     let served = groups.iter().filter(|(_, group)| group.is_served);
-    let kinds = served.filter(|((kind, ..), group)| group.outdated.count > 0 || has_several(kind));
-    let mut kinds: Vec<_> = kinds.map(|((kind, ..), _)| kind.as_str()).collect();
+    let mut kinds: Vec<_> = served
+        .filter(|((kind, ..), group)| group.outdated.count > 0 || has_several(kind))
+        .map(|((kind, ..), _)| kind.as_str())
+        .collect();
     kinds.dedup();
     (!kinds.is_empty()).then(|| rewrite_command(&kinds.join(",")))
 }

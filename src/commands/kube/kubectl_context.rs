@@ -12,8 +12,12 @@ pub(in crate::commands) fn warn(cx: &Context) {
     let Some(tunnel) = &cx.settings().connection.tunnel else {
         return;
     };
-    let mut settings = cx.settings().explained.iter();
-    let context = settings.find(|it| it.setting == "context").and_then(|it| it.value.as_ref());
+    let context = cx
+        .settings()
+        .explained
+        .iter()
+        .find(|it| it.setting == "context")
+        .and_then(|it| it.value.as_ref());
     let context = context.map(|name| format!(" (etcdtool's context {name})"));
     let warning = format!(
         "before you run kubectl, check that kubectl's current context selects the cluster whose etcd is behind {}{}",

@@ -70,8 +70,7 @@ impl<'a> Problems<'a> {
         }
         let objects = counted(self.unreadable, "object", "objects");
         let error = Error::failed(format!("{objects} could not be decoded"));
-        let reasons = self.reasons.into_iter();
-        let error = reasons.fold(error, |error, reason| error.local_cause(reason));
+        let error = self.reasons.into_iter().fold(error, |error, reason| error.local_cause(reason));
         Err(if self.encrypted > 0 {
             error.hint("use --encryption-config to specify the file with the API server's keys")
         } else {

@@ -175,12 +175,15 @@ impl Output for LeaseTimetoliveOutput {
         if out.is_human_readable() {
             let [left, granted] = [*ttl, *granted_ttl].map(human_duration);
             writeln!(out, "lease {id} expires in {left}, granted for {granted}")?;
-            let mut keys = self.keys.iter().flatten();
-            return keys.try_for_each(|key| writeln!(out, "  {}", printable(key.bytes())));
+            return self
+                .keys
+                .iter()
+                .flatten()
+                .try_for_each(|key| writeln!(out, "  {}", printable(key.bytes())));
         }
         write!(out, "lease {id} granted with TTL({granted_ttl}s), remaining({ttl}s)")?;
         if let Some(keys) = &self.keys {
-            let keys = Vec::from_iter(keys.iter().map(Key::bytes));
+            let keys: Vec<_> = keys.iter().map(Key::bytes).collect();
             out.write_all(b", attached keys([")?;
             out.write_all(&keys.join(&b' '))?;
             out.write_all(b"])")?;
@@ -194,7 +197,7 @@ impl Output for LeaseTimetoliveOutput {
         let Some(keys) = &self.keys else {
             return table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl);
         };
-        let keys = Vec::from_iter(keys.iter().map(|key| printable(key.bytes())));
+        let keys: Vec<_> = keys.iter().map(|key| printable(key.bytes())).collect();
         table!("LEASE" => self.id, "TTL" => ttl, "GRANTED TTL" => granted_ttl, "KEYS" => Cell::unwrapped(keys.join("\n")))
     }
 
@@ -204,8 +207,10 @@ impl Output for LeaseTimetoliveOutput {
             WriteOut::Fields => {
                 write_fields(out, self.header, self.id, self.ttl)?;
                 fields::bare(out, "GrantedTTL", self.granted_ttl)?;
-                let mut keys = self.keys.iter().flatten();
-                keys.try_for_each(|key| fields::quoted(out, "Key", key.bytes()))
+                self.keys
+                    .iter()
+                    .flatten()
+                    .try_for_each(|key| fields::quoted(out, "Key", key.bytes()))
             }
             _ => json_or_header(format, out, self, self.header),
         }
@@ -281,7 +286,7 @@ impl Lease {
         let names = self.first_keys.iter().map(|key| printable(key).into_owned());
         let more = count.saturating_sub(self.first_keys.len());
         let more = (more > 0).then(|| format!("… and {more} more (-o wide shows all)"));
-        Vec::from_iter(names.chain(more)).join("\n")
+        names.chain(more).collect::<Vec<_>>().join("\n")
     }
 }
 
@@ -328,13 +333,11 @@ impl List for LeaseListOutput {
             (ListPart::Item { .. } | ListPart::End { .. }, _) => Ok(()),
             (ListPart::Begin, WriteOut::Simple) => {
                 writeln!(out, "found {} leases", leases.len())?;
-                let mut leases = leases.iter();
-                leases.try_for_each(|lease| writeln!(out, "{}", hex_id(lease.id)))
+                leases.iter().try_for_each(|lease| writeln!(out, "{}", hex_id(lease.id)))
             }
             (ListPart::Begin, WriteOut::Fields) => {
                 fields::header(out, header)?;
-                let mut leases = leases.iter();
-                leases.try_for_each(|lease| fields::lease(out, "ID", lease.id))
+                leases.iter().try_for_each(|lease| fields::lease(out, "ID", lease.id))
             }
             (ListPart::Begin, _) => json_or_header(format, out, &self.response, header.into()),
         }

@@ -58,8 +58,12 @@ pub(super) async fn run(
         (id, result)
     };
     // Print only at the end, because a slow reader would delay a revocation after its check.
-    let pending = stream::iter(ids.iter().copied()).take_while(|_| ready(!has_failed.get()));
-    let results: Vec<_> = pending.map(revoke).buffered(CONCURRENT).collect().await;
+    let results: Vec<_> = stream::iter(ids.iter().copied())
+        .take_while(|_| ready(!has_failed.get()))
+        .map(revoke)
+        .buffered(CONCURRENT)
+        .collect()
+        .await;
     drop(progress);
     let mut leases = Vec::new();
     let mut failure = None::<Error>;
@@ -90,8 +94,7 @@ pub(super) async fn run(
             kind => kind,
         };
         let message = format!("not all leases were revoked: {}", error.message());
-        let hint = error.hint_message().cloned();
-        let hint = hint.unwrap_or_else(|| "run the command again".into());
+        let hint = error.hint_message().cloned().unwrap_or_else(|| "run the command again".into());
         return Err(Error::new(kind, message).because(&error).hint(hint));
     }
     if kept > 0 {
@@ -229,8 +232,9 @@ impl Output for LeaseRevokeManyOutput {
     const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut leases = self.leases.iter();
-        leases.try_for_each(|lease| writeln!(out, "lease {} {}", lease.id, lease.result.text()))
+        self.leases
+            .iter()
+            .try_for_each(|lease| writeln!(out, "lease {} {}", lease.id, lease.result.text()))
     }
 
     fn table(&self) -> Table {

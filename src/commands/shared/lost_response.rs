@@ -32,8 +32,7 @@ pub async fn recover<A>(
         Err(error) if error.kind() == Kind::OutcomeUnknown => error,
         answer => return answer,
     };
-    let mut causes = lost.causes().iter();
-    let failed = causes.find_map(|cause| cause.endpoint.as_deref());
+    let failed = lost.causes().iter().find_map(|cause| cause.endpoint.as_deref());
     // Try to learn the member's cluster ID, so that the reads below reject members of other
     // clusters.
     if let Some(member) = failed.and_then(|failed| connection.only(failed)) {

@@ -39,10 +39,12 @@ pub(crate) fn wrap_hanging(line: &Line<'_>, width: usize, indent: usize) -> Vec<
 /// Wraps text between words. Commands and words that do not fit are broken too, because a view
 /// would cut them off.
 pub(crate) fn wrap_words(text: &str, width: usize) -> Vec<String> {
-    let lines = fill(words(text), width, 0).into_iter();
-    let lines = lines.flat_map(|line| fill(line.split_inclusive(' '), width, 0));
-    let lines = lines.flat_map(|line| wrap(&line.into(), width));
-    lines.map(|line| line.to_string()).collect()
+    fill(words(text), width, 0)
+        .into_iter()
+        .flat_map(|line| fill(line.split_inclusive(' '), width, 0))
+        .flat_map(|line| wrap(&line.into(), width))
+        .map(|line| line.to_string())
+        .collect()
 }
 
 /// Shortens a text to the width by leaving out its middle.
@@ -52,10 +54,12 @@ pub(crate) fn without_middle(text: &str, width: usize) -> String {
     }
     let fitting = |characters: &mut dyn Iterator<Item = char>, room: usize| {
         let mut used = 0;
-        Vec::from_iter(characters.take_while(|c| {
-            used += c.width().unwrap_or(0);
-            used <= room
-        }))
+        characters
+            .take_while(|c| {
+                used += c.width().unwrap_or(0);
+                used <= room
+            })
+            .collect::<Vec<_>>()
     };
     let start = fitting(&mut text.chars(), width.saturating_sub(width / 2 + 1));
     let end = fitting(&mut text.chars().rev(), width / 2);

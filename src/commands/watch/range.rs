@@ -19,8 +19,7 @@ impl OneWatchArgs {
         }
         let words: Vec<_> = self.words().cloned().collect();
         if self.prefix {
-            let prefixes = words.iter().map(|word| KeyRange::prefix(bytes_of(word)));
-            return Ok(prefixes.collect());
+            return Ok(words.iter().map(|word| KeyRange::prefix(bytes_of(word))).collect());
         }
         if words.len() > 2 {
             return Err(Error::usage("a range takes only a first key and an end")
@@ -31,8 +30,7 @@ impl OneWatchArgs {
 
     /// The words before the command.
     pub(crate) fn words(&self) -> impl Iterator<Item = &OsString> {
-        let range = self.key.iter().chain(&self.range_end);
-        range.chain(&self.more)
+        self.key.iter().chain(&self.range_end).chain(&self.more)
     }
 }
 

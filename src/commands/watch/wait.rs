@@ -143,8 +143,10 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     let limit = args.timeout.map_or_else(Deadline::never, Deadline::after);
     // Limit each read: it needs some time even with a short --timeout, but without a quorum it
     // would never return.
-    let read_timeout = args.timeout.filter(|timeout| !timeout.is_zero());
-    let read_timeout = read_timeout.map_or(cx.command_timeout(), |it| it.max(MIN_READ_TIMEOUT));
+    let read_timeout = args
+        .timeout
+        .filter(|timeout| !timeout.is_zero())
+        .map_or(cx.command_timeout(), |it| it.max(MIN_READ_TIMEOUT));
     let read_timeout = read_timeout.min(cx.command_timeout());
     let options = ScanOptions::new(read_timeout);
     let mut found = read(args, options, cx).await?;

@@ -14,8 +14,7 @@ pub(crate) fn write(
     mut rows: Vec<Vec<String>>,
 ) -> io::Result<()> {
     if format == WriteOut::Simple {
-        let mut rows = rows.iter();
-        return rows.try_for_each(|row| writeln!(out, "{}", row.join(", ")));
+        return rows.iter().try_for_each(|row| writeln!(out, "{}", row.join(", ")));
     }
     for cell in rows.iter_mut().flatten() {
         *cell = cell.trim().to_owned();
@@ -26,8 +25,10 @@ pub(crate) fn write(
         .iter()
         .enumerate()
         .map(|(column, title)| {
-            let cells = rows.iter().filter_map(|row| row.get(column));
-            cells.map(|cell| width(cell)).fold(width(title), usize::max)
+            rows.iter()
+                .filter_map(|row| row.get(column))
+                .map(|cell| width(cell))
+                .fold(width(title), usize::max)
         })
         .collect();
     rule(out, &widths, ["┌", "┬", "┐"])?;

@@ -99,8 +99,7 @@ impl Bordered {
 
     /// Draws a row as a table of its own: a wider cell stays whole, and does not widen other rows.
     fn row(&self, row: &[Cell]) -> String {
-        let columns = self.columns.iter();
-        let cells = columns.filter_map(|column| Some((column, row.get(column.index)?)));
+        let cells = self.columns.iter().filter_map(|column| Some((column, row.get(column.index)?)));
         let (cells, widths): (Vec<_>, Vec<_>) = cells
             .map(|(column, cell)| {
                 let own = Column::new(column.index, [cell.text.as_str()].into_iter());

@@ -177,11 +177,15 @@ impl Cell {
         if !color || self.tone == Tone::Plain {
             return self.text.as_str().into();
         }
-        let lines = self.text.split('\n').map(|line| match line {
-            "" => String::new(),
-            _ => self.tone.paint(line),
-        });
-        lines.collect::<Vec<_>>().join("\n").into()
+        self.text
+            .split('\n')
+            .map(|line| match line {
+                "" => String::new(),
+                _ => self.tone.paint(line),
+            })
+            .collect::<Vec<_>>()
+            .join("\n")
+            .into()
     }
 }
 

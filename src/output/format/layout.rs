@@ -43,8 +43,7 @@ impl Column {
 
     /// Widens the column so that no line of these texts wraps.
     pub(super) fn fitting<'a>(self, texts: impl Iterator<Item = &'a str>) -> Self {
-        let widths = texts.flat_map(str::lines).map(str::width);
-        let width = widths.fold(self.width, usize::max);
+        let width = texts.flat_map(str::lines).map(str::width).fold(self.width, usize::max);
         Self { width, ..self }
     }
 
@@ -67,8 +66,8 @@ impl Column {
 /// Splits a line into words and whole commands, each with its trailing space. Other quoted text may
 /// be split, because it can be long.
 pub(super) fn unbreakable(line: &str) -> Vec<&str> {
-    let parts = words(line).into_iter();
-    parts
+    words(line)
+        .into_iter()
         .flat_map(|part| part.split_inclusive(move |c| c == ' ' && !part.starts_with('`')))
         .collect()
 }

@@ -131,8 +131,7 @@ impl Table {
 
     /// The number of bytes in all cells.
     pub(super) fn bytes(&self) -> usize {
-        let cells = self.rows.iter().flat_map(|row| &row.cells);
-        cells.map(|cell| cell.text.len()).sum()
+        self.rows.iter().flat_map(|row| &row.cells).map(|cell| cell.text.len()).sum()
     }
 
     /// The cells of the column with this index.

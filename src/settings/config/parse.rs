@@ -120,9 +120,10 @@ pub fn parse(text: &str) -> Result<Config, Mistake> {
                     check_name(name).map_err(|reason| mistake(line, reason))?;
                     let table =
                         item.as_table_like().ok_or_else(|| mistake(line, expected.clone()))?;
-                    let entries =
-                        table.iter().map(|(name, item)| entry(name, item, line_of(table, name)));
-                    let settings = entries.collect::<Result<Vec<_>, _>>()?;
+                    let settings = table
+                        .iter()
+                        .map(|(name, item)| entry(name, item, line_of(table, name)))
+                        .collect::<Result<Vec<_>, _>>()?;
                     check_together(&settings)?;
                     let name = name.to_owned();
                     config.contexts.push(NamedContext { name, line, settings });
@@ -208,8 +209,7 @@ fn in_toml(kind: Kind) -> &'static str {
 
 fn from_toml(setting: &Setting, item: &Item) -> Option<Vec<String>> {
     let strings = |array: &Array| {
-        let items = array.iter().map(|item| Some(item.as_str()?.to_owned()));
-        items.collect::<Option<Vec<_>>>()
+        array.iter().map(|item| Some(item.as_str()?.to_owned())).collect::<Option<Vec<_>>>()
     };
     match setting.kind {
         Kind::Switch => Some(vec![item.as_bool()?.to_string()]),
@@ -230,9 +230,11 @@ fn from_toml(setting: &Setting, item: &Item) -> Option<Vec<String>> {
 }
 
 fn split(list: &str) -> Vec<String> {
-    let items = list::items(list).into_iter();
-    let items = items.map(|item| item.trim().to_owned());
-    items.filter(|item| !item.is_empty()).collect()
+    list::items(list)
+        .into_iter()
+        .map(|item| item.trim().to_owned())
+        .filter(|item| !item.is_empty())
+        .collect()
 }
 
 fn check(setting: &Setting, items: Vec<String>) -> Result<Vec<String>, String> {
@@ -272,8 +274,10 @@ fn to_toml(setting: &Setting, items: &[String]) -> TomlValue {
         Kind::Bytes | Kind::Count => size(first, false).unwrap_or_default().into(),
         Kind::Endpoints | Kind::Command => TomlValue::Array(items.iter().collect()),
         Kind::EndpointMap => {
-            let pairs = items.iter().filter_map(|pair| pair.split_once('='));
-            let pairs = pairs.map(|(from, to)| (from, TomlValue::from(to)));
+            let pairs = items
+                .iter()
+                .filter_map(|pair| pair.split_once('='))
+                .map(|(from, to)| (from, TomlValue::from(to)));
             TomlValue::InlineTable(pairs.collect::<InlineTable>())
         }
         _ => first.into(),

@@ -77,8 +77,7 @@ impl GivenSettings {
 
     /// The name of the first given setting that only applies to a cluster connection.
     pub fn of_connection(&self) -> Option<&'static str> {
-        let mut names = self.values.keys();
-        names.find(|name| !table::is_local(name)).copied()
+        self.values.keys().find(|name| !table::is_local(name)).copied()
     }
 
     /// The given flags that suggested commands repeat.

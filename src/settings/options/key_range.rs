@@ -60,8 +60,7 @@ impl ReadRangeOptions {
     /// The keys given with `--each`, in order and without duplicates.
     pub fn each(&self) -> Vec<Vec<u8>> {
         let mut seen = HashSet::new();
-        let keys = self.each.iter().filter(|key| seen.insert(*key));
-        keys.map(bytes_of).collect()
+        self.each.iter().filter(|key| seen.insert(*key)).map(bytes_of).collect()
     }
 
     /// Whether a second key was given as the end of a range.

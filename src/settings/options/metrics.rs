@@ -13,7 +13,6 @@ pub struct MetricsOptions {
 impl MetricsOptions {
     /// Empty if the metrics are at the client URLs.
     pub fn endpoints(&self) -> Result<Vec<Endpoint>> {
-        let urls = self.metrics_url.iter();
-        urls.map(|url| Endpoint::parse(url, false)).collect()
+        self.metrics_url.iter().map(|url| Endpoint::parse(url, false)).collect()
     }
 }

@@ -36,10 +36,12 @@ impl<'a> Database<'a> {
     /// The pages are checked when they are read.
     pub fn parse(file: &'a [u8]) -> Result<Self, Damage> {
         let meta = Self::meta_of(file)?;
-        let size = usize::try_from(meta.page_count).ok();
-        let size = size.and_then(|count| count.checked_mul(meta.page_size));
-        let bytes = size.and_then(|size| file.get(..size));
-        let bytes = bytes.ok_or_else(|| Damage::of_file("the end of the file is missing"))?;
+        let size = usize::try_from(meta.page_count)
+            .ok()
+            .and_then(|count| count.checked_mul(meta.page_size));
+        let bytes = size
+            .and_then(|size| file.get(..size))
+            .ok_or_else(|| Damage::of_file("the end of the file is missing"))?;
         Ok(Self { bytes, meta })
     }
 
@@ -118,8 +120,7 @@ impl<'a> Database<'a> {
     /// The bytes from the start of a page to the end of the database; empty if the page is beyond
     /// the end.
     pub(crate) fn bytes_from(&self, id: u64) -> &'a [u8] {
-        let start = usize::try_from(id).ok();
-        let start = start.and_then(|id| id.checked_mul(self.meta.page_size));
+        let start = usize::try_from(id).ok().and_then(|id| id.checked_mul(self.meta.page_size));
         let bytes = start.and_then(|start| self.bytes.get(start..));
         bytes.unwrap_or_default()
     }
@@ -162,8 +163,7 @@ impl<'a> Database<'a> {
 
     /// The bucket with this name.
     pub fn bucket(&self, name: &str) -> Result<Option<Bucket<'a>>, Damage> {
-        let mut buckets = self.buckets()?.into_iter();
-        Ok(buckets.find(|bucket| bucket.name == name.as_bytes()))
+        Ok(self.buckets()?.into_iter().find(|bucket| bucket.name == name.as_bytes()))
     }
 
     /// Checks all pages and the order of the keys. Returns the pages that are in use.

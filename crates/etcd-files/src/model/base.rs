@@ -78,7 +78,10 @@ impl Base {
     }
 
     pub(super) fn keys_of(&self, lease: i64) -> impl Iterator<Item = &[u8]> {
-        let numbers = self.attached.get(&lease).into_iter().flatten();
-        numbers.filter_map(|number| Some(self.keys.record(&self.file, *number)?.key))
+        self.attached
+            .get(&lease)
+            .into_iter()
+            .flatten()
+            .filter_map(|number| Some(self.keys.record(&self.file, *number)?.key))
     }
 }

@@ -199,6 +199,5 @@ pub(super) fn merge(candidates: impl IntoIterator<Item = Candidate>) -> Vec<Cand
 /// Evaluates `holds` on each possible state of a key. If the results differ, the answer is
 /// uncertain and leans towards the first.
 pub(super) fn judge(candidates: &[Candidate], holds: impl Fn(&Candidate) -> Truth) -> Truth {
-    let results = candidates.iter().map(holds);
-    results.reduce(Truth::or_perhaps).unwrap_or(Truth::No)
+    candidates.iter().map(holds).reduce(Truth::or_perhaps).unwrap_or(Truth::No)
 }

@@ -56,7 +56,7 @@ fn within<'a>(
     base: Option<&'a Base>,
 ) -> Vec<&'a [u8]> {
     let is_within = |key: &&[u8]| contains(start, end, key);
-    let mut keys = Vec::from_iter(keys.map(Vec::as_slice).take_while(is_within));
+    let mut keys: Vec<_> = keys.map(Vec::as_slice).take_while(is_within).collect();
     if let Some(base) = base {
         let stored = base.records_from(start).map(|it| it.key);
         keys.extend(stored.take_while(is_within));

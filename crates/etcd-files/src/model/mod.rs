@@ -224,8 +224,12 @@ impl Model {
 
     /// Whether one of the requests could have written this record, with this value.
     pub fn has_written(&self, record: &Record<'_>) -> bool {
-        let mut candidates = self.keys.seen.get(record.key).into_iter().flatten();
-        candidates.any(|it| it.value.is_some() && it.fits(Some(record)))
+        self.keys
+            .seen
+            .get(record.key)
+            .into_iter()
+            .flatten()
+            .any(|it| it.value.is_some() && it.fits(Some(record)))
     }
 
     /// Whether the cluster may be at this revision after the requests applied so far.
@@ -396,8 +400,10 @@ impl Model {
             changes = changes.max(is_attached);
             let new = old.iter().flat_map(|old| {
                 let is_deleted = applied.min((old.lease == Some(lease)).into());
-                let cases = is_deleted.cases().iter();
-                cases.map(|is_deleted| if *is_deleted { old.deleted(index) } else { old.clone() })
+                is_deleted
+                    .cases()
+                    .iter()
+                    .map(|is_deleted| if *is_deleted { old.deleted(index) } else { old.clone() })
             });
             let new = merge(new);
             outcomes.push((key, new));
@@ -410,8 +416,8 @@ impl Model {
         let unknown = may_have_older.then(|| self.keys.attached.remove(&None));
         for key in unknown.flatten().unwrap_or_default() {
             if let Some(old) = self.keys.seen.get_mut(&key) {
-                let deleted = old.iter().filter(|it| it.lease.is_none());
-                let deleted = deleted.map(|it| it.deleted(index));
+                let deleted =
+                    old.iter().filter(|it| it.lease.is_none()).map(|it| it.deleted(index));
                 *old = merge(old.iter().cloned().chain(deleted));
             }
         }

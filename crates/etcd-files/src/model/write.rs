@@ -41,8 +41,12 @@ impl Branch<'_> {
 
     /// Whether the branch makes a revision if it is taken.
     fn changes(&self) -> Truth {
-        let steps = self.steps.iter().map(|it| it.runs.applied.min(it.changes));
-        steps.max().unwrap_or(Truth::No).min(self.accepted.applied)
+        self.steps
+            .iter()
+            .map(|it| it.runs.applied.min(it.changes))
+            .max()
+            .unwrap_or(Truth::No)
+            .min(self.accepted.applied)
     }
 }
 
@@ -63,8 +67,11 @@ impl Model {
         self.observe(conditions, success);
         let is_full = self.has_alarm(NOSPACE).min(needs_space(operation));
         let verdict = verdict.requiring(!is_full, Reason::Alarm);
-        let results = conditions.iter().map(|it| (it, self.keys.meet(it)));
-        let open = Vec::from_iter(results.filter(|(_, holds)| *holds != Truth::Yes));
+        let open: Vec<_> = conditions
+            .iter()
+            .map(|it| (it, self.keys.meet(it)))
+            .filter(|(_, holds)| *holds != Truth::Yes)
+            .collect();
         let holds = all(open.iter().map(|(_, holds)| *holds));
         let then = self.branch(success, (holds, Reason::Condition), verdict);
         let otherwise = self.branch(failure, (!holds, Reason::Otherwise), verdict);
@@ -145,7 +152,7 @@ impl Model {
             return;
         }
         let old = self.keys.get(key);
-        let new = Vec::from_iter(old.iter().filter_map(|it| it.having_had(revision)));
+        let new: Vec<_> = old.iter().filter_map(|it| it.having_had(revision)).collect();
         if new.is_empty() {
             self.origin.trusts_clients = false;
             return;
@@ -268,8 +275,7 @@ impl Model {
     fn run(&self, step: &Step<'_>, old: &[Candidate], index: u64) -> Vec<Candidate> {
         let revision = self.revision.count(Truth::Yes);
         merge(old.iter().flat_map(|old| {
-            let cases = step.runs.applied.cases().iter();
-            cases.filter_map(move |runs| match *step.operation {
+            step.runs.applied.cases().iter().filter_map(move |runs| match *step.operation {
                 _ if !runs => Some(old.clone()),
                 Operation::Put { value, lease, .. } => old.put((value, lease), index, revision),
                 _ => Some(old.deleted(index)),
@@ -309,9 +315,13 @@ fn needs_space(operation: &Operation<'_>) -> Truth {
     let Operation::Txn { success, failure, .. } = operation else {
         return matches!(operation, Operation::Put { .. }).into();
     };
-    let operations = success.iter().chain(failure).map(|it| match it {
-        Operation::Txn { .. } => needs_space(it).min(Truth::Likely),
-        _ => needs_space(it),
-    });
-    operations.max().unwrap_or(Truth::No)
+    success
+        .iter()
+        .chain(failure)
+        .map(|it| match it {
+            Operation::Txn { .. } => needs_space(it).min(Truth::Likely),
+            _ => needs_space(it),
+        })
+        .max()
+        .unwrap_or(Truth::No)
 }

@@ -174,10 +174,9 @@ impl Job {
         let mut described = described_state(store, &file, prunes);
         for (name, user) in &mut described.users {
             let source = file.users.get(name).and_then(|user| user.password.as_ref());
-            let wanted = source.and_then(password_of);
-            let wanted = wanted.map(|(Password::Plain(text) | Password::Hash(text))| {
-                text.expose_secret().to_owned()
-            });
+            let wanted = source.and_then(password_of).map(
+                |(Password::Plain(text) | Password::Hash(text))| text.expose_secret().to_owned(),
+            );
             let is_replaced = updates || cluster.unfinished.contains(name);
             user.password = match store.users.get(name).map(|old| old.password.clone()) {
                 None => wanted,
@@ -236,9 +235,11 @@ impl Job {
             return "refused";
         };
         self.has_warned |= plan.warnings.contains(&Warning::MixedPermissions);
-        let mut roles = cluster.store.roles.iter();
-        let is_kept =
-            roles.any(|(role, permissions)| role.starts_with(TEMPORARY) && !permissions.is_empty());
+        let is_kept = cluster
+            .store
+            .roles
+            .iter()
+            .any(|(role, permissions)| role.starts_with(TEMPORARY) && !permissions.is_empty());
         for (outcome, has_occurred) in [
             ("mixed permissions", self.has_warned),
             ("resumed with a random password", !cluster.unfinished.is_empty()),
@@ -261,9 +262,13 @@ impl Job {
             if let Some(reduction) = change.reduction()
                 && !reduction.is_complete(&cluster.permissions(reduction.role))
             {
-                let users = cluster.store.users.iter();
-                let holders = users.filter(|(_, user)| user.roles.contains(reduction.role));
-                let holders = holders.map(|(name, _)| name.clone()).collect();
+                let holders = cluster
+                    .store
+                    .users
+                    .iter()
+                    .filter(|(_, user)| user.roles.contains(reduction.role))
+                    .map(|(name, _)| name.clone())
+                    .collect();
                 self.send_all(reduction.regrant(holders), cluster, rng)?;
             }
         }
@@ -320,7 +325,8 @@ impl Job {
             assert!(!store.roles.contains_key(&keeping_role(role)), "{role} is unfinished");
         }
         let is_listed = |role: &&String| *role != ROOT && !role.starts_with(&pending_role(""));
-        let roles = |store: &Store| Vec::from_iter(store.roles.keys().filter(is_listed).cloned());
+        let roles =
+            |store: &Store| store.roles.keys().filter(is_listed).cloned().collect::<Vec<_>>();
         assert_eq!(roles(store), roles(described), "the roles differ");
         let mut pending =
             store.roles.keys().filter_map(|role| role.strip_prefix(&pending_role("")));

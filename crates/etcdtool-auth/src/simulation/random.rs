@@ -141,8 +141,7 @@ pub(super) fn described_state(before: &Store, file: &Definitions, prunes: bool) 
     }
     for (name, user) in &file.users {
         let stays_root = name == ROOT && before.is_admin(ROOT);
-        let roles = user.roles.iter().cloned().chain(stays_root.then(|| ROOT.to_owned()));
-        let roles = roles.collect();
+        let roles = user.roles.iter().cloned().chain(stays_root.then(|| ROOT.to_owned())).collect();
         let password = None;
         after.users.insert(name.clone(), store::User { roles, password });
     }

@@ -304,17 +304,22 @@ fn form_in(files: &Files, name: BackupName) -> Form {
 fn read_snapshot(path: &Path) -> Option<(Option<i64>, Option<String>)> {
     let file = MappedFile::open(path).ok()?;
     let backend = Backend::parse(&file).ok()?;
-    let version = backend.storage_version().ok().flatten();
-    let version = version.or_else(|| backend.cluster_version().ok().flatten());
+    let version = backend
+        .storage_version()
+        .ok()
+        .flatten()
+        .or_else(|| backend.cluster_version().ok().flatten());
     Some((backend.revision().ok(), version))
 }
 
 impl Location {
     /// The newest backup name of a cluster, ignoring names that are far in the future.
     pub fn last_name(&self, cluster: u64) -> Result<Option<BackupName>> {
-        let files = self.files()?.into_keys();
-        let names = files.filter_map(|file| BackupName::of_file(&file));
-        let names = names.filter(|it| it.cluster == cluster && !it.is_in_future());
+        let names = self
+            .files()?
+            .into_keys()
+            .filter_map(|file| BackupName::of_file(&file))
+            .filter(|it| it.cluster == cluster && !it.is_in_future());
         Ok(names.max())
     }
 
@@ -363,7 +368,7 @@ impl Location {
         let Self::Directory(directory) = self else {
             return Ok(Vec::new());
         };
-        let mut names = Vec::from_iter(self.files()?.into_keys());
+        let mut names: Vec<_> = self.files()?.into_keys().collect();
         names.retain(|name| {
             let target = name.strip_suffix(".part").and_then(|name| name.rsplit_once('.'));
             let path = directory.join(name);

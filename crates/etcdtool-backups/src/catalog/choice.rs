@@ -85,9 +85,10 @@ impl Catalog {
     /// Fails if the store failed to return a backup that is newer than `chosen` and not after
     /// `until`. That backup may be good, so falling back to an older one could lose data.
     pub fn check_newer(&self, chosen: Option<BackupName>, until: Option<i64>) -> Result<()> {
-        let mut newer = self.backups.iter().rev();
-        let failed = newer
-            .find(|it| it.failure.is_some() && Some(it.name) > chosen && it.name.is_until(until));
+        let failed =
+            self.backups.iter().rev().find(|it| {
+                it.failure.is_some() && Some(it.name) > chosen && it.name.is_until(until)
+            });
         match (failed.and_then(|it| it.failure.clone()), chosen) {
             (None, _) => Ok(()),
             (Some(error), None) => Err(error),

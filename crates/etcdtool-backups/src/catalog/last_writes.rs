@@ -63,7 +63,7 @@ impl LastWrites {
             hash.update(record.value);
         }
         let digits = format!("{:02x}", hash.finish().as_ref().first().unwrap_or(&0));
-        let mut words = Vec::from_iter(self.short_hashes.split(' ').map(str::to_owned));
+        let mut words: Vec<_> = self.short_hashes.split(' ').map(str::to_owned).collect();
         if let Some(word) = words.get_mut(age) {
             word.push_str(&ABSENT.repeat((write + 1).saturating_sub(word.len() / 2)));
             word.replace_range(2 * write..2 * write + 2, &digits);
@@ -76,8 +76,10 @@ impl LastWrites {
     pub(crate) fn last_difference(&self, other: &Self) -> Option<i64> {
         let [own, others] = [self, other].map(|it| it.short_hashes.split(' '));
         let age = own.zip(others).position(|(own, other)| {
-            let mut writes = own.as_bytes().chunks(2).zip(other.as_bytes().chunks(2));
-            writes.any(|(own, other)| own != other && ![own, other].contains(&ABSENT.as_bytes()))
+            own.as_bytes()
+                .chunks(2)
+                .zip(other.as_bytes().chunks(2))
+                .any(|(own, other)| own != other && ![own, other].contains(&ABSENT.as_bytes()))
         })?;
         Some(self.revision.saturating_sub(age as i64))
     }

@@ -192,17 +192,20 @@ impl Catalog {
 
     /// The last good snapshot of any cluster up to a time.
     pub fn last_snapshot(&self, until: i64) -> Option<Address> {
-        let mut backups = self.backups.iter();
-        let last =
-            backups.rfind(|it| it.name.is_until(Some(until)) && it.unusable_reason().is_none());
+        let last = self
+            .backups
+            .iter()
+            .rfind(|it| it.name.is_until(Some(until)) && it.unusable_reason().is_none());
         Some(self.location.address_of(&last?.file()))
     }
 
     /// The clusters that have a good backup, or a backup that the store failed to return.
     pub fn clusters(&self) -> BTreeSet<u64> {
-        let backups = self.backups.iter();
-        let good = backups.filter(|backup| backup.may_be_good());
-        good.map(|it| it.name.cluster).collect()
+        self.backups
+            .iter()
+            .filter(|backup| backup.may_be_good())
+            .map(|it| it.name.cluster)
+            .collect()
     }
 
     /// A warning about the backups that have a problem, if there are any.
@@ -216,8 +219,8 @@ impl Catalog {
         let is_unfinished =
             |it: &Backup| !self.has_file(&it.name.record()) && it.name.age().as_secs() < 3600;
         let backups = backups.filter(|it| !is_unfinished(it) && !it.is_archived());
-        let problems =
-            Vec::from_iter(backups.filter_map(|it| Some((it.name, it.problem.as_ref()?))));
+        let problems: Vec<_> =
+            backups.filter_map(|it| Some((it.name, it.problem.as_ref()?))).collect();
         Some(match problems.as_slice() {
             [] => return None,
             [(name, problem)] => format!("{name} has a problem: {problem}"),
@@ -233,13 +236,15 @@ impl Catalog {
         // A good backup of the same cluster is skipped only if its revision is lower, so give that
         // as the reason.
         let reason = |cluster| (cluster == chosen.cluster).then_some("it has a lower revision");
-        let listed = self.backups.iter();
-        let listed = listed
+        let listed = self
+            .backups
+            .iter()
             .filter_map(|it| Some((it.name, it.unusable_reason().or(reason(it.name.cluster))?)));
         let unlisted = self.unlisted().into_iter().filter_map(BackupName::of_file);
-        let all = listed.chain(unlisted.map(|name| (name, NO_RECORD)));
-        let newer = all.filter(|(name, _)| *name > chosen && name.is_until(until));
-        Vec::from_iter(newer.map(|(name, reason)| format!("skipping the newer {name}: {reason}")))
+        let newer = listed
+            .chain(unlisted.map(|name| (name, NO_RECORD)))
+            .filter(|(name, _)| *name > chosen && name.is_until(until));
+        newer.map(|(name, reason)| format!("skipping the newer {name}: {reason}")).collect()
     }
 
     /// The files that belong to no backup and may be snapshots, such as those of other programs.
@@ -252,8 +257,11 @@ impl Catalog {
         // An unfinished snapshot, a description of one, or a folder of a bucket.
         let is_other =
             |file: &str| [".part", ".json", ".sha256", "/"].iter().any(|end| file.ends_with(end));
-        let files = self.files.keys().map(String::as_str);
-        files.filter(|file| !is_listed(file) && !is_other(file)).collect()
+        self.files
+            .keys()
+            .map(String::as_str)
+            .filter(|file| !is_listed(file) && !is_other(file))
+            .collect()
     }
 
     /// The locations one level further down that have backups.
@@ -288,7 +296,7 @@ impl Catalog {
         let history = self.timeline(cluster).history();
         let mut found = Snapshots::default();
         let mut files = self.unlisted();
-        let listed = Vec::from_iter(self.backups.iter().map(|it| (it, it.file())));
+        let listed: Vec<_> = self.backups.iter().map(|it| (it, it.file())).collect();
         for (backup, file) in listed.iter().filter(|(_, file)| self.has_file(file)) {
             if backup.has_record && backup.name.cluster != cluster {
                 continue;
@@ -335,8 +343,8 @@ fn names(location: &Location, files: &Files) -> Vec<BackupName> {
     let is_ours = |file: &&String| {
         location.is_bucket() || [".db", ".json"].iter().any(|end| file.ends_with(end))
     };
-    let names = files.keys().filter(is_ours);
-    let names = BTreeSet::from_iter(names.filter_map(|file| BackupName::of_file(file)));
+    let names: BTreeSet<_> =
+        files.keys().filter(is_ours).filter_map(|file| BackupName::of_file(file)).collect();
     names.into_iter().collect()
 }
 

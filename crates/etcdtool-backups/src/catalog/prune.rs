@@ -41,7 +41,7 @@ impl RetentionPolicy {
         let as_checked = |backup: &Backup| Backup { checked: Some(0), ..backup.clone() };
         let if_checked = self.apply(backups.iter().map(as_checked).collect());
         let kept = self.apply(backups);
-        let mut needed = Vec::from_iter(successors(&if_checked).chain(successors(&kept)));
+        let mut needed: Vec<_> = successors(&if_checked).chain(successors(&kept)).collect();
         let plan = self.with_changes(kept, listing);
         // Once a change file is removed, its revisions exist only in the next snapshot, so verify
         // that snapshot too.
@@ -106,18 +106,18 @@ impl RetentionPolicy {
 /// Confirms the predecessor of each kept backup that would look like a rollback once the backups
 /// before it are removed.
 fn confirm_new_neighbours(backups: &mut [Kept]) {
-    let kept = backups.iter_mut().filter(|it| !it.reasons.is_empty());
-    let kept = Vec::from_iter(kept.map(|it| &mut it.backup));
+    let kept: Vec<_> =
+        backups.iter_mut().filter(|it| !it.reasons.is_empty()).map(|it| &mut it.backup).collect();
     let mut last = HashMap::new();
     let mut predecessors = BTreeMap::new();
     for backup in kept.iter().filter(|it| it.shows_history()) {
         let previous = last.insert((backup.name.cluster, backup.history), backup.name);
         predecessors.extend(previous.map(|previous| (backup.name, previous)));
     }
-    let mut after = Vec::from_iter(
-        kept.iter()
-            .map(|backup| Backup { recorded_history: backup.history, ..Backup::clone(backup) }),
-    );
+    let mut after: Vec<_> = kept
+        .iter()
+        .map(|backup| Backup { recorded_history: backup.history, ..Backup::clone(backup) })
+        .collect();
     number_histories_with(&mut after, |name| predecessors.get(&name).copied());
     for (backup, after) in kept.into_iter().zip(after) {
         backup.confirmed_predecessor = after.confirmed_predecessor;
@@ -142,8 +142,7 @@ fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
 impl PrunePlan {
     /// The backups to remove, the oldest first.
     pub fn removed(&self) -> impl Iterator<Item = &Backup> {
-        let removed = self.backups.iter().filter(|kept| kept.reasons.is_empty());
-        removed.map(|kept| &kept.backup)
+        self.backups.iter().filter(|kept| kept.reasons.is_empty()).map(|kept| &kept.backup)
     }
 
     fn kept(&self) -> impl Iterator<Item = &Backup> {

@@ -190,17 +190,17 @@ impl World<'_> {
     /// The times of the later backups of its history that look good.
     fn successors(&self, name: BackupName) -> Vec<i64> {
         let history = self.bucket[&name].history;
-        let later = self
-            .bucket
+        self.bucket
             .iter()
-            .filter(|(other, it)| **other > name && it.history == history && it.looks_good());
-        later.map(|(other, _)| other.time.as_second()).collect()
+            .filter(|(other, it)| **other > name && it.history == history && it.looks_good())
+            .map(|(other, _)| other.time.as_second())
+            .collect()
     }
 
     /// Whether later backups fill all places of the policy.
     fn is_replaced(&self, name: BackupName) -> bool {
         let later = self.successors(name);
-        let days = BTreeSet::from_iter(later.iter().map(|time| time / DAY));
+        let days: BTreeSet<_> = later.iter().map(|time| time / DAY).collect();
         later.len() >= self.policy.last as usize && days.len() >= self.policy.daily as usize
     }
 

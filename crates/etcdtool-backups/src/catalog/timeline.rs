@@ -153,9 +153,8 @@ impl Timeline {
     /// For each history, the first snapshot at or after `revision`. It contains that revision
     /// unless it was compacted.
     pub fn reaching(&self, revision: i64) -> Vec<&KnownTime> {
-        let times = self.0.iter();
-        let mut found =
-            Vec::from_iter(times.filter(|it| it.revision >= revision && it.snapshot.is_some()));
+        let mut found: Vec<_> =
+            self.0.iter().filter(|it| it.revision >= revision && it.snapshot.is_some()).collect();
         found.dedup_by_key(|it| it.history);
         found
     }
@@ -184,8 +183,7 @@ impl<'a> Choice<'a> {
 
     /// The last backup before a restore that precedes the chosen one.
     pub fn last_before_restore(&self) -> Option<&'a KnownTime> {
-        let mut earlier = self.earlier.iter();
-        earlier.rfind(|it| it.history < self.chosen.history)
+        self.earlier.iter().rfind(|it| it.history < self.chosen.history)
     }
 }
 

@@ -62,8 +62,11 @@ impl Backup {
             }
             Ok(true) => {
                 // Shorten the keys, because a post-quantum key has 2,000 characters.
-                let keys = self.recipients.iter();
-                let keys = Vec::from_iter(keys.map(|key| String::from_iter(key.chars().take(62))));
+                let keys: Vec<_> = self
+                    .recipients
+                    .iter()
+                    .map(|key| key.chars().take(62).collect::<String>())
+                    .collect();
                 let keys = match keys.as_slice() {
                     [] => "a key of --encrypt-to".to_owned(),
                     keys => keys.join(" or "),

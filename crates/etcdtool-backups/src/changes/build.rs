@@ -80,8 +80,8 @@ impl Route {
         let location = self.folder.backups();
         let snapshot = self.base.snapshot(location, storage);
         let checked = snapshot.inspect(Verify::Checksum, |_: &Backend<'_>| Ok(()));
-        let checked = checked.and_then(|it| it.sound());
-        let checked = checked.map_err(|error| self.base.explain(error, location));
+        let checked =
+            checked.and_then(|it| it.sound()).map_err(|error| self.base.explain(error, location));
         if let (Err(error), Damage::Record) = (&checked, damage)
             && error.kind() == Kind::Unhealthy
         {
@@ -104,8 +104,11 @@ impl Route {
         let mut ttls = HashMap::new();
         let mut next = None;
         let read = self.folder.read_each(&self.files, storage, |content| {
-            let listed = content.listed.iter().map(|(lease, ttl)| (*lease, *ttl));
-            let (new, ended): (Vec<_>, Vec<_>) = listed.partition(|(_, ttl)| *ttl > 0);
+            let (new, ended): (Vec<_>, Vec<_>) = content
+                .listed
+                .iter()
+                .map(|(lease, ttl)| (*lease, *ttl))
+                .partition(|(_, ttl)| *ttl > 0);
             for (lease, ttl) in new {
                 ttls.insert(lease, ttl);
                 extension.keep_lease(lease, true);

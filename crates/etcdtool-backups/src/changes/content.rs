@@ -100,8 +100,7 @@ impl Content {
 
     pub fn revisions(&self) -> impl Iterator<Item = ReceivedRevision> {
         // `fits` has already decoded every revision, so `map_while` drops none.
-        let encoded = self.revisions.iter().cloned();
-        encoded.map_while(|bytes| ReceivedRevision::decode(bytes).ok())
+        self.revisions.iter().cloned().map_while(|bytes| ReceivedRevision::decode(bytes).ok())
     }
 
     fn fits(&self, file: &ChangeFile) -> bool {

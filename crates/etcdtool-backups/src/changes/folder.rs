@@ -222,8 +222,8 @@ fn at_once<T: Send>(
     work: impl Fn(&ChangeFile) -> Result<T> + Sync,
 ) -> Vec<Result<T>> {
     thread::scope(|scope| {
-        let threads = Vec::from_iter(files.iter().map(|file| scope.spawn(|| work(file))));
+        let threads: Vec<_> = files.iter().map(|file| scope.spawn(|| work(file))).collect();
         let lost = |_| Err(Error::failed("a thread ended without a result"));
-        Vec::from_iter(threads.into_iter().map(|it| it.join().unwrap_or_else(lost)))
+        threads.into_iter().map(|it| it.join().unwrap_or_else(lost)).collect::<Vec<_>>()
     })
 }

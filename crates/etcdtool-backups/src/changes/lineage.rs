@@ -125,12 +125,12 @@ impl Lineage {
     /// A revision that was certainly received before Unix second `at`, to which `route` leads. A
     /// file can contain revisions newer than its own time, so this goes back two confirmed files.
     pub fn revision_before(&self, at: i64, route: &Route) -> i64 {
-        let pairs = self.files.iter().zip(self.files.iter().skip(1));
-        let mut confirmed = pairs.rev().filter(|(before, file)| {
-            file.until > before.until + RECEIVED_LATE
-                && file.until < at.saturating_mul(1000)
-                && file.after <= route.end.last
-        });
+        let mut confirmed =
+            self.files.iter().zip(self.files.iter().skip(1)).rev().filter(|(before, file)| {
+                file.until > before.until + RECEIVED_LATE
+                    && file.until < at.saturating_mul(1000)
+                    && file.after <= route.end.last
+            });
         let file = confirmed.nth(1).map(|(_, file)| file).or(self.files.first());
         file.map_or(0, |it| it.after)
     }
@@ -166,8 +166,8 @@ impl Lineage {
         storage: &Storage,
         mut handle: impl FnMut(Event, Receipt) -> Result<()>,
     ) -> Result<bool> {
-        let files = self.files.iter().filter(|it| it.last > it.after.max(self.skipped));
-        let files = Vec::from_iter(files.copied());
+        let files: Vec<_> =
+            self.files.iter().filter(|it| it.last > it.after.max(self.skipped)).copied().collect();
         let mut done = 0;
         let mut has_damage = false;
         loop {

@@ -107,11 +107,13 @@ impl Changes {
     /// follower has stopped.
     pub fn new(listing: &ChangeListing, backups: &[Backup], cluster: u64) -> Self {
         let latest = (listing.time + MAX_CLOCK_DIFFERENCE) * 1000;
-        let files = listing.files.iter().filter(|file| file.cluster == cluster);
-        let (files, future): (Vec<_>, Vec<ChangeFile>) =
-            files.partition(|file| file.until <= latest);
-        let backups = backups.iter();
-        let backups = backups.filter(|backup| backup.name.cluster == cluster && !backup.is_piped);
+        let (files, future): (Vec<_>, Vec<ChangeFile>) = listing
+            .files
+            .iter()
+            .filter(|file| file.cluster == cluster)
+            .partition(|file| file.until <= latest);
+        let backups =
+            backups.iter().filter(|backup| backup.name.cluster == cluster && !backup.is_piped);
         let mut changes = Self {
             folder: listing.folder.clone(),
             nodes: Vec::new(),
@@ -151,8 +153,9 @@ impl Changes {
             })
         };
         let snapshot = file.snapshot.and_then(|name| {
-            let mut backups = self.backups.iter();
-            backups.position(|it| it.name == name && it.problem.is_none() && is_continued(it))
+            self.backups
+                .iter()
+                .position(|it| it.name == name && it.problem.is_none() && is_continued(it))
         });
         let inherited = previous.and_then(|it| self.node(it)?.base);
         let earliest = parent.and_then(|parent| Some(self.node(parent)?.time + 1));
@@ -182,8 +185,10 @@ impl Changes {
 
     /// The good snapshots with their Unix seconds.
     fn snapshots(&self) -> impl DoubleEndedIterator<Item = (i64, &Backup)> {
-        let good = self.backups.iter().filter(|it| it.problem.is_none());
-        good.map(|it| (it.name.time.as_second(), it))
+        self.backups
+            .iter()
+            .filter(|it| it.problem.is_none())
+            .map(|it| (it.name.time.as_second(), it))
     }
 
     /// The files that can be restored, each with the time and the revisions that it adds.
@@ -219,8 +224,11 @@ impl Changes {
     /// The times that can be restored, the oldest first. A clock that was set back begins a new
     /// period.
     pub fn periods(&self) -> Vec<Period> {
-        let jumps = self.nodes.iter().enumerate();
-        let jumps = jumps.filter_map(|(index, node)| self.set_back_from(node).and(Some(index)));
+        let jumps = self
+            .nodes
+            .iter()
+            .enumerate()
+            .filter_map(|(index, node)| self.set_back_from(node).and(Some(index)));
         let jumps = Vec::from_iter(jumps);
         let spans =
             self.spans().map(|(index, span)| (jumps.partition_point(|jump| *jump <= index), span));
@@ -239,15 +247,20 @@ impl Changes {
         // Start no earlier than the first backup, because a restore needs a backup from before its
         // target, and a backup's name can be ahead of the clock.
         let first = self.snapshots().next().map_or(0, |(second, _)| second * 1000);
-        Vec::from_iter(
-            spans.into_iter().map(|(_, period)| Period { from: period.from.max(first), ..period }),
-        )
+        spans
+            .into_iter()
+            .map(|(_, period)| Period { from: period.from.max(first), ..period })
+            .collect()
     }
 
     /// A warning if the newest changes cannot be restored.
     pub fn problem(&self) -> Option<String> {
-        let unusable = self.nodes.iter().rev().take_while(|it| it.base.is_none());
-        let mut unusable = unusable.filter(|it| it.file.last > it.file.after);
+        let mut unusable = self
+            .nodes
+            .iter()
+            .rev()
+            .take_while(|it| it.base.is_none())
+            .filter(|it| it.file.last > it.file.after);
         let (last, until) = unusable.next().map(|it| (it.file.last, it.file.until))?;
         Some(format!(
             "the saved changes up to {} (revision {last}) cannot be restored: a file before them or their snapshot is missing or damaged",

@@ -80,7 +80,7 @@ impl ChangeFile {
     /// Parses a file name. Only the canonical spelling is accepted.
     pub fn parse(name: &str) -> Option<Self> {
         let (fields, suffix) = name.split_once(EXTENSION)?;
-        let fields = Vec::from_iter(fields.split('_'));
+        let fields: Vec<_> = fields.split('_').collect();
         let [until, cluster, after, last, parent, id, fingerprint, surplus, snapshot, auth_marker] =
             *fields
         else {
@@ -111,8 +111,10 @@ impl fmt::Display for ChangeFile {
         let Self { cluster, after, last, parent, id, fingerprint, surplus, auth_marker, .. } = self;
         let until = Timestamp::from_millisecond(self.until).unwrap_or_default();
         let until = format!("{until:.3}").replace(['-', ':'], "");
-        let snapshot = self.snapshot.map(|it| it.timestamp().replace(['-', ':'], ""));
-        let snapshot = snapshot.as_deref().unwrap_or(NO_SNAPSHOT);
+        let snapshot = match self.snapshot {
+            Some(name) => name.timestamp().replace(['-', ':'], ""),
+            None => NO_SNAPSHOT.to_owned(),
+        };
         let suffix = self.form.suffix();
         write!(
             f,

@@ -30,8 +30,11 @@ impl Catalog {
     /// it.
     pub fn last_writes(&self) -> Option<(BackupName, &LastWrites)> {
         let history = self.last_known()?.history;
-        let backups = self.backups().iter().rev();
-        let mut backups = backups.filter(|backup| is_known(backup) && backup.history == history);
+        let mut backups = self
+            .backups()
+            .iter()
+            .rev()
+            .filter(|backup| is_known(backup) && backup.history == history);
         backups.find_map(|backup| Some((backup.name, backup.last_writes.as_ref()?)))
     }
 
@@ -47,8 +50,8 @@ impl Catalog {
         let last = self.last_known();
         let number = last.map_or(0, |it| it.history);
         let revision = now.revision;
-        let known = self.backups().iter().rev();
-        let mut known = known.filter(|it| is_known(it) && it.history == number);
+        let mut known =
+            self.backups().iter().rev().filter(|it| is_known(it) && it.history == number);
         let by_backups = known.find_map(|backup| {
             let name = backup.name;
             let continuity = now.continues(&backup.position());
@@ -123,15 +126,17 @@ fn as_predecessor(last: &Backup, writes: Option<&LastWrites>) -> Option<Predeces
 impl Changes {
     /// The last position of each history that a follower has left.
     pub fn abandoned_positions(&self) -> Vec<Position> {
-        let files = Vec::from_iter(self.nodes.iter().map(|node| node.file));
+        let files: Vec<_> = self.nodes.iter().map(|node| node.file).collect();
         breaks(&files).map(|(last, _)| last.position()).collect()
     }
 
     /// The files after a backup. Files from the same second are excluded, because they may predate
     /// it.
     fn files_since(&self, backup: BackupName) -> impl Iterator<Item = ChangeFile> {
-        let files = self.nodes.iter().map(|node| node.file);
-        files.filter(move |file| file.until / 1000 > backup.time.as_second())
+        self.nodes
+            .iter()
+            .map(|node| node.file)
+            .filter(move |file| file.until / 1000 > backup.time.as_second())
     }
 }
 
@@ -145,8 +150,8 @@ impl ChangeListing {
             number_histories_with(backups, |name| chained.get(&name).copied());
         }
         for cluster in BTreeSet::from_iter(backups.iter().map(|it| it.name.cluster)) {
-            let files = self.files.iter().filter(|file| file.cluster == cluster);
-            let files = Vec::from_iter(files.copied());
+            let files: Vec<_> =
+                self.files.iter().filter(|file| file.cluster == cluster).copied().collect();
             let own =
                 backups.iter_mut().filter(|it| it.name.cluster == cluster && it.shows_history());
             let mut own = Vec::from_iter(own);

@@ -45,7 +45,7 @@ impl Catalog {
                 name.cluster == first.name.cluster && (first.name..=last.name).contains(&name)
             })
         };
-        let others = Vec::from_iter(spans.iter().zip(1..).filter(|(span, _)| !is_read(span)));
+        let others: Vec<_> = spans.iter().zip(1..).filter(|(span, _)| !is_read(span)).collect();
         if others.is_empty() {
             return Vec::new();
         }

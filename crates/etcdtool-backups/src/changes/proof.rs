@@ -69,9 +69,10 @@ impl Changes {
         storage: &Storage,
     ) -> Result<Vec<String>> {
         // Ignore the recorded damage and check again, because a file may have been repaired.
-        let files = listing.files.iter_mut();
-        let recorded =
-            files.filter_map(|file| std::mem::take(&mut file.is_damaged).then_some(file.id));
+        let recorded = listing
+            .files
+            .iter_mut()
+            .filter_map(|file| std::mem::take(&mut file.is_damaged).then_some(file.id));
         let recorded = HashSet::<u64>::from_iter(recorded);
         let found = Self::new(&listing, catalog.backups(), cluster).examine(backups, storage)?;
         let mut changed = listing.files.iter().filter(|file| {
@@ -90,8 +91,7 @@ impl Changes {
     fn examine(&self, backups: &[Backup], storage: &Storage) -> Result<Findings> {
         let mut found = Findings::default();
         let is_good = |backup: &Backup| {
-            let mut checked = backups.iter();
-            checked.any(|it| it.name == backup.name && it.problem.is_none())
+            backups.iter().any(|it| it.name == backup.name && it.problem.is_none())
         };
         for (index, node) in self.nodes.iter().enumerate() {
             if let Some(next) = self.snapshot_of(node).filter(|it| is_good(it)) {
@@ -104,8 +104,8 @@ impl Changes {
             }
         }
         let later = self.nodes_since(backups);
-        let files = later.iter().map(|it| it.file);
-        let files = Vec::from_iter(files.filter(|it| found.read.insert(it.id)));
+        let files: Vec<_> =
+            later.iter().map(|it| it.file).filter(|it| found.read.insert(it.id)).collect();
         let problems = &mut found.problems;
         for (id, error) in self.folder.damaged(&files, storage)? {
             found.damaged.insert(id);
@@ -133,10 +133,15 @@ impl Changes {
         if newest.is_none_or(|it| it.time < oldest.time.as_millisecond()) {
             return Vec::new();
         }
-        let named = self.nodes.iter().filter_map(|it| self.snapshot_of(it));
-        let start = named.map(|it| it.name).filter(|it| *it < oldest).max();
+        let start = self
+            .nodes
+            .iter()
+            .filter_map(|it| self.snapshot_of(it))
+            .map(|it| it.name)
+            .filter(|it| *it < oldest)
+            .max();
         let start = start.unwrap_or(oldest).time.as_millisecond();
-        Vec::from_iter(self.nodes.iter().filter(|it| it.time >= start))
+        self.nodes.iter().filter(|it| it.time >= start).collect()
     }
 
     /// Checks that the previous snapshot plus the saved changes equals the snapshot `next`. Skipped
@@ -167,8 +172,8 @@ impl Changes {
         let base = route.base.name;
         let next = next.name;
         if let Some(revision) = difference {
-            let files = route.files.iter();
-            let wrong = files.filter(|file| file.after < revision && revision <= file.last);
+            let wrong =
+                route.files.iter().filter(|file| file.after < revision && revision <= file.last);
             found.damaged.extend(wrong.map(|file| file.id));
             let message =
                 format!("{base} with its changes differs from {next} in revision {revision}");

@@ -53,8 +53,7 @@ impl<'a> ChosenBackup<'a> {
         warnings.extend(target.backup.and_then(|name| self.catalog.unusable(name)));
         warnings.extend(self.catalog.archived_cluster(name.cluster));
         warnings.extend(changes.loss().filter(|_| is_latest));
-        let mut earlier = self.catalog.backups().iter();
-        let earlier = earlier.rfind(|it| {
+        let earlier = self.catalog.backups().iter().rfind(|it| {
             it.name.cluster == name.cluster
                 && it.history < self.backup.history
                 && it.has_revision_with_problem()

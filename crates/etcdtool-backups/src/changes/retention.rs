@@ -32,7 +32,7 @@ impl Changes {
         limit: Option<Duration>,
     ) -> Vec<ChangeFile> {
         // Take the backups from the plan, because it includes the verification results.
-        let backups = Vec::from_iter(plan.iter().map(|kept| kept.backup.clone()));
+        let backups: Vec<_> = plan.iter().map(|kept| kept.backup.clone()).collect();
         let good = backups.iter().filter(|backup| backup.may_be_good());
         let mut old = Vec::new();
         for cluster in BTreeSet::from_iter(good.map(|backup| backup.name.cluster)) {
@@ -54,8 +54,8 @@ impl Changes {
         let Some(newest) = restorable.or(self.nodes.last()) else {
             return Vec::new();
         };
-        let mut plan =
-            Vec::from_iter(plan.iter_mut().filter(|it| it.backup.name.cluster == cluster));
+        let mut plan: Vec<_> =
+            plan.iter_mut().filter(|it| it.backup.name.cluster == cluster).collect();
         // Keep all files if the store failed to return a backup, because that snapshot may be the
         // only base for some changes.
         let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
@@ -69,8 +69,11 @@ impl Changes {
         let before_recent = HashSet::<usize>::from_iter(recent.filter_map(|node| node.previous));
         let is_wanted = |index: usize, node: &Node| {
             let grace = if parents.contains(&index) { 0 } else { GRACE };
-            let start = self.history_of(node).and_then(|it| starts.get(&it));
-            let start = start.or(starts.values().min()).copied();
+            let start = self
+                .history_of(node)
+                .and_then(|it| starts.get(&it))
+                .or(starts.values().min())
+                .copied();
             let is_needed = limit.is_some() && before_recent.contains(&index);
             is_unclear || is_needed || Some(node.time + grace) >= limit.or(start)
         };
@@ -116,7 +119,7 @@ impl Changes {
             }
             !begun.contains(&history)
         });
-        Vec::from_iter(old.map(|(_, it)| it.file))
+        old.map(|(_, it)| it.file).collect()
     }
 
     /// Given two consecutive snapshots with kept change files between them, adds any reasons to

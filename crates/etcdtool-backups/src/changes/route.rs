@@ -128,9 +128,12 @@ impl Changes {
     }
 
     pub(super) fn route_from(&self, base: &Backup, end: usize, target: Target) -> Option<Route> {
-        let files = self.back_from(Some(end)).map(|(_, node)| node.file);
-        let files = files.take_while(|it| Some(it.last) > base.revision);
-        let mut files = Vec::from_iter(files.filter(|it| it.last > it.after));
+        let mut files: Vec<_> = self
+            .back_from(Some(end))
+            .map(|(_, node)| node.file)
+            .take_while(|it| Some(it.last) > base.revision)
+            .filter(|it| it.last > it.after)
+            .collect();
         files.reverse();
         let named = || {
             self.back_from(Some(end)).map(|(_, node)| node.file).filter(|it| it.auth_marker != 0)
@@ -162,8 +165,7 @@ impl Changes {
     /// revisions from after its `until`.
     fn furthest(&self, history: u32) -> Option<(usize, &Node, &Backup)> {
         let restorable = || {
-            let nodes = self.nodes.iter().enumerate();
-            nodes.filter_map(|(index, node)| {
+            self.nodes.iter().enumerate().filter_map(|(index, node)| {
                 let base = self.node(node.base?)?;
                 let snapshot = self.snapshot_of(base).filter(|it| it.history <= history)?;
                 Some((base, (index, node, snapshot)))
@@ -246,12 +248,14 @@ impl Changes {
         }
         let periods = self.periods();
         let periods = periods.iter().map(Period::seconds).filter(|(from, to)| from <= to);
-        let ends = periods.flat_map(<[i64; 2]>::from);
-        let times = Vec::from_iter(ends.chain(self.snapshots().map(|(second, _)| second)));
+        let times: Vec<_> = periods
+            .flat_map(<[i64; 2]>::from)
+            .chain(self.snapshots().map(|(second, _)| second))
+            .collect();
         let before = times.iter().filter(|it| **it < at).max();
         let after = times.iter().filter(|it| **it > at).min();
-        let flags = before.into_iter().chain(after);
-        let flags = flags.map(|it| format!("--at {}", date_and_time(*it)));
+        let flags =
+            before.into_iter().chain(after).map(|it| format!("--at {}", date_and_time(*it)));
         let reason = if time > newest.file.until {
             "the saved changes end before that time"
         } else {
@@ -265,9 +269,11 @@ impl Changes {
         let has_it = |it: &Period| (it.first_revision..=it.last_revision).contains(&revision);
         let found = Vec::from_iter(self.spans().filter(|(_, it)| has_it(it)));
         let Some(&(index, last)) = found.last() else {
-            let ends = self.spans().filter(|(_, it)| it.first_revision <= it.last_revision);
-            let ends =
-                Vec::from_iter(ends.flat_map(|(_, it)| [it.first_revision, it.last_revision]));
+            let ends: Vec<_> = self
+                .spans()
+                .filter(|(_, it)| it.first_revision <= it.last_revision)
+                .flat_map(|(_, it)| [it.first_revision, it.last_revision])
+                .collect();
             let before = ends.iter().filter(|it| **it < revision).max();
             let after = ends.iter().filter(|it| **it > revision).min();
             let flags = before.into_iter().chain(after).map(|it| format!("--rev {it}"));
@@ -373,8 +379,7 @@ impl Route {
 
     /// The IDs of the files that [`Route::build`] reads for a revision.
     pub(super) fn files_up_to_target(&self) -> impl Iterator<Item = u64> {
-        let files = self.files.iter();
-        files.filter(|it| Some(it.after) < self.target.revision).map(|it| it.id)
+        self.files.iter().filter(|it| Some(it.after) < self.target.revision).map(|it| it.id)
     }
 
     pub(super) fn is_beyond(&self, received: &ReceivedRevision) -> bool {

@@ -59,8 +59,8 @@ impl Changes {
         let lag = end.map(|end| u64::try_from(now - end).unwrap_or(0));
         let ahead = end.and_then(|end| u64::try_from(end - now).ok());
         let is_far_ahead = ahead > Some(max_lag.as_secs() + 1);
-        let ahead = ahead.filter(|ahead| is_far_ahead || *ahead > CLOCK_TOLERANCE);
-        let ahead = ahead.map(Duration::from_secs);
+        let ahead =
+            ahead.filter(|ahead| is_far_ahead || *ahead > CLOCK_TOLERANCE).map(Duration::from_secs);
         let problem = self.problem();
         let unknown_age = ahead.map(go_duration).map(|ahead| {
             format!("the time of the newest changes is {ahead} in the future, so their age is unknown: check the clocks")
@@ -109,9 +109,11 @@ impl Changes {
             }
             is_joined
         });
-        let seconds =
-            times.into_iter().map(|(doubt, from, to)| ((from + 999) / 1000, to / 1000, doubt));
-        let mut seconds = Vec::from_iter(seconds.filter(|(from, to, _)| from <= to));
+        let mut seconds: Vec<_> = times
+            .into_iter()
+            .map(|(doubt, from, to)| ((from + 999) / 1000, to / 1000, doubt))
+            .filter(|(from, to, _)| from <= to)
+            .collect();
         seconds.sort_unstable();
         seconds
     }

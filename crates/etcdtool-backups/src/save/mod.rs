@@ -126,8 +126,7 @@ const NEAR: u64 = 1000;
 pub fn choose<'a, T>(
     answers: impl Iterator<Item = (T, &'a PbStatusResponse)> + Clone,
 ) -> Option<T> {
-    let indexes = answers.clone().map(|(_, status)| status.raft_index);
-    let last = indexes.max().unwrap_or(0);
+    let last = answers.clone().map(|(_, status)| status.raft_index).max().unwrap_or(0);
     let rank = |status: &PbStatusResponse| {
         let has_no_leader = status.leader == 0;
         let behind = last.saturating_sub(status.raft_applied_index);

@@ -78,8 +78,7 @@ pub(super) fn container_of(start: &[u8]) -> Option<(String, Remedy)> {
         let hint = "etcdtool decrypts it with the key file that --identity names";
         return Some(("encrypted by age".to_owned(), Remedy::Text(hint)));
     }
-    let mut containers = CONTAINERS.iter();
-    let (_, kind, remedy) = containers.find(|(magic, ..)| start.starts_with(magic))?;
+    let (_, kind, remedy) = CONTAINERS.iter().find(|(magic, ..)| start.starts_with(magic))?;
     Some(((*kind).to_owned(), *remedy))
 }
 

@@ -204,9 +204,11 @@ fn download(object: &Bucket, address: &Address, storage: &Storage) -> Result<Dow
         && let (Some(name), Some((prefix, _))) = (address.backup_name(), address.split())
         && let Some(prefix) = storage.bucket(&prefix)?
     {
-        let forms = Form::ALL.into_iter();
-        let mut snapshots = forms.map(|form| prefix.join(&name.snapshot(form)).download());
-        return snapshots.find(|it| !is_missing(it)).unwrap_or(exact);
+        return Form::ALL
+            .into_iter()
+            .map(|form| prefix.join(&name.snapshot(form)).download())
+            .find(|it| !is_missing(it))
+            .unwrap_or(exact);
     }
     exact
 }

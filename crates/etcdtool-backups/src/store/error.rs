@@ -30,8 +30,11 @@ pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> E
 /// removed.
 pub fn is_archived(error: &Error) -> bool {
     let codes = ["InvalidObjectState", "BlobArchived", "BlobBeingRehydrated"];
-    let mut reasons = error.causes().iter().map(|cause| &cause.message);
-    reasons.any(|reason| codes.iter().any(|code| reason.starts_with(code)))
+    error
+        .causes()
+        .iter()
+        .map(|cause| &cause.message)
+        .any(|reason| codes.iter().any(|code| reason.starts_with(code)))
 }
 
 /// The error for a response that reports success but cannot be used.

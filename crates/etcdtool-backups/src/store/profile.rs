@@ -123,9 +123,12 @@ pub(super) fn ignored(settings: &StoreSettings) -> Option<String> {
         };
         settings.get(variable).or(settings.get(preferred)).is_some()
     };
-    let others = profile.other_settings().into_iter();
-    let missing = others.filter(|&(variable, _, value)| !value.is_empty() && !is_set(variable));
-    let mut variables = Vec::from_iter(missing.map(|(variable, ..)| variable));
+    let mut variables: Vec<_> = profile
+        .other_settings()
+        .into_iter()
+        .filter(|&(variable, _, value)| !value.is_empty() && !is_set(variable))
+        .map(|(variable, ..)| variable)
+        .collect();
     variables.dedup();
     (!variables.is_empty()).then(|| {
         let variables = variables.join(" and ");
@@ -152,7 +155,7 @@ fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
         config.get(&format!("profile {name}")),
         credentials.get(name),
     ];
-    let parts = Vec::from_iter(parts.into_iter().flatten());
+    let parts: Vec<_> = parts.into_iter().flatten().collect();
     if parts.is_empty() {
         return Ok(None);
     }
@@ -200,7 +203,7 @@ fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
             // Any text may follow a title.
             let (title, _) = rest.split_once(']').ok_or_else(|| invalid(number, "has no ]"))?;
             let title = title.replace(['"', '\''], "");
-            section = Vec::from_iter(title.split_whitespace()).join(" ");
+            section = title.split_whitespace().collect::<Vec<_>>().join(" ");
             sections.entry(section.clone()).or_default();
             parent = None;
         } else if let Some((key, value)) = setting.split_once(['=', ':']) {

@@ -39,8 +39,8 @@ impl TokenFile {
                 .hint("set the variable to the path of a file that has only the token")
         };
         let saved = SavedFile::read("its content", File::open(&self.path), SMALL);
-        let text = saved.and_then(|saved| saved.text());
-        let text = text.map_err(|error| invalid(&error.reason()))?;
+        let text =
+            saved.and_then(|saved| saved.text()).map_err(|error| invalid(&error.reason()))?;
         let token = text.trim();
         if text.len() > MAX_SIZE || token.contains(char::is_control) {
             return Err(invalid("the file is too large, or is not one line of text"));

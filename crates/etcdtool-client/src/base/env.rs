@@ -138,8 +138,7 @@ impl Environment {
     /// Variables that are not Unicode count as unset.
     pub fn new(mode: Mode, variables: impl IntoIterator<Item = (String, String)>) -> Self {
         let is_setting = |name: &str| name.starts_with(OURS) || name.starts_with(ETCDCTLS);
-        let variables = variables.into_iter();
-        let (settings, others) = variables.partition(|(name, _)| is_setting(name));
+        let (settings, others) = variables.into_iter().partition(|(name, _)| is_setting(name));
         Self { settings, unused: Vec::new(), others, mode }
     }
 
@@ -197,15 +196,18 @@ impl Environment {
 
     /// The name of the variable that sets a tunnel, even if the current mode ignores that variable.
     pub fn name_of_tunnel(&self) -> Option<&str> {
-        let mut names = self.with_prefix().map(|(name, _)| name);
-        names.find(|name| VIA.is_named(name, OURS) || VIA.is_named(name, ETCDCTLS))
+        self.with_prefix()
+            .map(|(name, _)| name)
+            .find(|name| VIA.is_named(name, OURS) || VIA.is_named(name, ETCDCTLS))
     }
 
     /// The variables with the prefix of this program or of etcdctl, known or not, that have a
     /// value.
     pub fn with_prefix(&self) -> impl Iterator<Item = (&str, &str)> {
-        let set = self.settings.iter().filter(|(_, value)| !value.is_empty());
-        set.map(|(name, value)| (name.as_str(), value.as_str()))
+        self.settings
+            .iter()
+            .filter(|(_, value)| !value.is_empty())
+            .map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
     /// The name of etcdctl's variable if it is set, even to an empty value.
@@ -230,8 +232,7 @@ impl Environment {
     pub fn token_folders(&self) -> Vec<PathBuf> {
         let [_, cache] = FOLDERS;
         let folders = [self.absolute(RUNTIME_FOLDER), self.folder(cache)];
-        let folders = folders.into_iter().flatten();
-        folders.map(|it| it.join("etcdtool").join("tokens")).collect()
+        folders.into_iter().flatten().map(|it| it.join("etcdtool").join("tokens")).collect()
     }
 
     pub fn config_folder(&self) -> Option<PathBuf> {

@@ -7,7 +7,9 @@ const SIMILAR: f64 = 0.6;
 /// The name that was most likely meant, if one is similar enough.
 pub fn nearest<T: AsRef<str>>(meant: &str, names: impl IntoIterator<Item = T>) -> Option<T> {
     let similarity = |name: &T| strsim::normalized_damerau_levenshtein(meant, name.as_ref());
-    let rated = names.into_iter().map(|name| (similarity(&name), name));
-    let (similarity, name) = rated.max_by(|(one, _), (other, _)| one.total_cmp(other))?;
+    let (similarity, name) = names
+        .into_iter()
+        .map(|name| (similarity(&name), name))
+        .max_by(|(one, _), (other, _)| one.total_cmp(other))?;
     (similarity > SIMILAR).then_some(name)
 }

@@ -36,8 +36,11 @@ pub fn counted<N: Display + PartialEq + From<u8>>(count: N, one: &str, many: &st
 
 /// Two lower-case digits for each byte.
 pub fn to_hex(bytes: &[u8]) -> String {
-    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 0xF]);
-    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
+    bytes
+        .iter()
+        .flat_map(|byte| [byte >> 4, byte & 0xF])
+        .filter_map(|digit| char::from_digit(digit.into(), 16))
+        .collect()
 }
 
 /// The text with control characters, invisible ones and invalid UTF-8 escaped (`\n`, `\x00`,
@@ -141,8 +144,7 @@ pub fn printable_lines(text: impl Into<String>) -> String {
     if is_printable_ascii(text.as_bytes()) {
         return text;
     }
-    let lines = text.split('\n').map(|line| printable(line.as_bytes()));
-    lines.collect::<Vec<_>>().join("\n")
+    text.split('\n').map(|line| printable(line.as_bytes())).collect::<Vec<_>>().join("\n")
 }
 
 /// Leaves out the middle of a message that quotes a very long line of input. The end stays, because

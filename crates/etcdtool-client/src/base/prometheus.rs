@@ -26,10 +26,13 @@ impl MetricsText {
 
     /// Adds a value to the last family.
     pub fn sample(&mut self, labels: &[(&str, &str)], value: impl Display) -> &mut Self {
-        let labels = Vec::from_iter(labels.iter().map(|(name, text)| {
-            let text = text.replace('\\', r"\\").replace('"', "\\\"");
-            format!("{name}=\"{}\"", text.replace('\n', r"\n"))
-        }));
+        let labels: Vec<_> = labels
+            .iter()
+            .map(|(name, text)| {
+                let text = text.replace('\\', r"\\").replace('"', "\\\"");
+                format!("{name}=\"{}\"", text.replace('\n', r"\n"))
+            })
+            .collect();
         let _ = match labels.join(",").as_str() {
             "" => writeln!(self.text, "{} {value}", self.family),
             labels => writeln!(self.text, "{}{{{labels}}} {value}", self.family),

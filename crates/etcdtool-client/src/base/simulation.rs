@@ -20,7 +20,7 @@ pub fn for_each_seed_in_parallel<T: Default + Send>(
     simulate: impl Fn(&mut Rng, &mut T) + Sync,
 ) -> Vec<T> {
     let threads = std::thread::available_parallelism().map_or(1, NonZero::get);
-    let mut counts = Vec::from_iter((0..threads).map(|_| T::default()));
+    let mut counts: Vec<_> = (0..threads).map(|_| T::default()).collect();
     let simulate = &simulate;
     std::thread::scope(|scope| {
         for (first, counts) in counts.iter_mut().enumerate() {

@@ -60,8 +60,10 @@ pub(super) fn parse_at(text: &str, now: i64) -> Result<i64, String> {
         Some(time)
     } else {
         // If the text has an offset, resolve `today` and `yesterday` in that zone.
-        let offset = text.rfind(['+', '-']).and_then(|start| text.get(start..));
-        let offset = offset.and_then(|it| absolute(&format!("1970-01-01T00:00{it}")));
+        let offset = text
+            .rfind(['+', '-'])
+            .and_then(|start| text.get(start..))
+            .and_then(|it| absolute(&format!("1970-01-01T00:00{it}")));
         absolute(&with_dates(text, now - offset.unwrap_or(0)))
     };
     time.ok_or_else(|| {
@@ -90,8 +92,7 @@ fn civil(text: &str) -> Option<DateTime> {
     let text = text.replace('T', " ");
     // These also accept numbers without leading zeros.
     let formats = ["%F %H:%M:%S%.f", "%F %H:%M", "%F"];
-    let mut times = formats.iter().map(|it| DateTime::strptime(it, &text));
-    times.find_map(Result::ok)
+    formats.iter().map(|it| DateTime::strptime(it, &text)).find_map(Result::ok)
 }
 
 /// The most recent past occurrence of a time such as `14:02` or `14:02:30+01:00`.
@@ -132,8 +133,7 @@ fn absolute(text: &str) -> Option<i64> {
     let text = text.trim_end_matches(" UTC");
     // Remove the space before the offset, which logs and git write.
     let joined = text.replace(" +", "+").replace(" -", "-");
-    let with_offset = joined.parse::<Timestamp>().ok();
-    let with_offset = with_offset.or_else(|| of_mail(text));
+    let with_offset = joined.parse::<Timestamp>().ok().or_else(|| of_mail(text));
     let time =
         with_offset.or_else(|| Offset::UTC.to_timestamp(civil(text.trim_end_matches('Z'))?).ok());
     Some(time?.as_second())

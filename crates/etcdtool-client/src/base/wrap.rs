@@ -10,7 +10,7 @@ const MAX_LABEL: usize = 9;
 /// Breaks a paragraph into lines of at most `width` columns. A longer word or command has a line of
 /// its own.
 pub fn wrap(text: &str, width: usize) -> Vec<String> {
-    let text = Vec::from_iter(text.split_whitespace()).join(" ");
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     if text.is_empty() {
         return Vec::new();
     }
@@ -34,8 +34,10 @@ pub fn wrap_message(message: &str, width: usize) -> String {
 /// indent plus two.
 fn hanging_indent(line: &str) -> usize {
     let text = line.trim_start();
-    let label = text.split_once(' ').map(|(word, _)| word);
-    let label = label.filter(|it| it.ends_with(':') && it.width() <= MAX_LABEL);
+    let label = text
+        .split_once(' ')
+        .map(|(word, _)| word)
+        .filter(|it| it.ends_with(':') && it.width() <= MAX_LABEL);
     line.len() - text.len() + label.map_or(2, |it| it.width() + 1)
 }
 

@@ -26,8 +26,8 @@ pub fn documents(text: &str, limit: usize) -> Result<Vec<Value>, String> {
     options.duplicate_keys = DuplicateKeyPolicy::LastWins;
     options.strict_booleans = true;
     let mut text = text.as_bytes();
-    let documents = serde_saphyr::read_with_options(&mut text, options).take(limit);
-    let documents = documents.collect::<Result<_, _>>();
+    let documents =
+        serde_saphyr::read_with_options(&mut text, options).take(limit).collect::<Result<_, _>>();
     documents.map_err(|error| match error.location() {
         Some(at) => format!("invalid YAML in line {}, column {}", at.line(), at.column()),
         None => "invalid YAML".to_owned(),

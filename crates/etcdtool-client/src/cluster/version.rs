@@ -2,8 +2,7 @@
 
 /// The leading numbers of a version: 3, 7 and 0 for 3.7.0-rc.1; none if the text is not a version.
 pub fn version_numbers(version: &str) -> Vec<u32> {
-    let numbers = version.split(['.', '-']).map(str::parse);
-    numbers.map_while(Result::ok).collect()
+    version.split(['.', '-']).map(str::parse).map_while(Result::ok).collect()
 }
 
 /// Whether a version has a fix. `fixed_since` lists the first patch of each minor version with the

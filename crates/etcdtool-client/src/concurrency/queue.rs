@@ -81,8 +81,10 @@ fn queue_entry(prefix: Vec<u8>, key: Vec<u8>, answer: PbTxnResponse) -> Result<Q
     let create_revision = if answer.succeeded {
         revision
     } else {
-        let own = ranges.next().flatten();
-        let own = own.ok_or_else(|| Error::failed("the server's response has no key"))?;
+        let own = ranges
+            .next()
+            .flatten()
+            .ok_or_else(|| Error::failed("the server's response has no key"))?;
         own.create_revision
     };
     let first = ranges.next().flatten();

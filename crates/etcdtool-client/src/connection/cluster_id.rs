@@ -110,16 +110,17 @@ fn several_clusters<'a>(ids: impl Iterator<Item = (&'a str, u64)>) -> Option<Vec
     for (endpoint, id) in ids.filter(|(_, id)| *id != 0) {
         clusters.entry(id).or_default().push(endpoint);
     }
-    let lines = clusters.iter();
-    let lines = lines.map(|(id, endpoints)| format!("cluster {id:x}: {}", endpoints.join(", ")));
+    let lines =
+        clusters.iter().map(|(id, endpoints)| format!("cluster {id:x}: {}", endpoints.join(", ")));
     (clusters.len() > 1).then(|| lines.collect())
 }
 
 pub fn headers(
     answers: &[(String, Result<PbStatusResponse>)],
 ) -> impl Iterator<Item = (&str, Option<PbResponseHeader>)> {
-    let answers = answers.iter();
-    answers.filter_map(|(endpoint, answer)| Some((endpoint.as_str(), answer.as_ref().ok()?.header)))
+    answers
+        .iter()
+        .filter_map(|(endpoint, answer)| Some((endpoint.as_str(), answer.as_ref().ok()?.header)))
 }
 
 #[cfg(test)]

@@ -51,8 +51,7 @@ impl Connection {
         if let Some(live) = self.open_session(endpoints).filter(is_checked) {
             return Ok(live);
         }
-        let all = self.shared.endpoints.iter();
-        let chosen = all.filter(|one| endpoints.contains(one.as_str()));
+        let chosen = self.shared.endpoints.iter().filter(|one| endpoints.contains(one.as_str()));
         let avoided = self.shared.avoided.as_deref();
         let (last, first): (Vec<_>, Vec<_>) = chosen.partition(|one| Some(one.as_str()) == avoided);
         // Boxed to keep the future small, because most calls find an open session.
@@ -72,8 +71,9 @@ impl Connection {
     ) -> std::result::Result<OpenSession, CallError> {
         let dialer = self.dialer();
         let dialer = dialer.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
-        let opening = endpoints.iter().enumerate();
-        let mut opening: FuturesUnordered<_> = opening
+        let mut opening: FuturesUnordered<_> = endpoints
+            .iter()
+            .enumerate()
             .map(async |(index, endpoint)| (index, self.open(rpc, &dialer, endpoint).await))
             .collect();
         let mut unreachable = BTreeMap::new();

@@ -119,12 +119,11 @@ impl Connector {
         };
         let answers = self.ask_each_within(self.deadline(), endpoints, ask).await;
         if self.settings.is_native {
-            let ids = answers.iter();
-            let ids = ids.filter_map(|(endpoint, (_, id))| Some((endpoint.as_str(), (*id)?)));
+            let ids =
+                answers.iter().filter_map(|(endpoint, (_, id))| Some((endpoint.as_str(), (*id)?)));
             self.home.warn_of_several(ids, &self.reporter);
         }
-        let answers = answers.into_iter();
-        answers.map(|(endpoint, (answer, _))| (endpoint, answer)).collect()
+        answers.into_iter().map(|(endpoint, (answer, _))| (endpoint, answer)).collect()
     }
 
     /// Calls `ask` for all endpoints at once. The results are in the order of the endpoints.
@@ -136,7 +135,6 @@ impl Connector {
     ) -> Vec<(String, T)> {
         let connect = |endpoint: &Endpoint| self.connection_to([endpoint.clone()], deadline);
         let answers = join_all(endpoints.iter().map(connect).map(ask)).await;
-        let names = endpoints.iter().map(|it| it.as_str().to_owned());
-        names.zip(answers).collect()
+        endpoints.iter().map(|it| it.as_str().to_owned()).zip(answers).collect()
     }
 }

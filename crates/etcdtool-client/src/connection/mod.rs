@@ -218,8 +218,7 @@ impl Connection {
     }
 
     pub fn endpoint_list(&self) -> String {
-        let endpoints = self.shared.endpoints.iter().map(Endpoint::as_str);
-        endpoints.collect::<Vec<_>>().join(",")
+        self.shared.endpoints.iter().map(Endpoint::as_str).collect::<Vec<_>>().join(",")
     }
 
     /// The connection flags for this cluster if it is a command's destination; otherwise empty.
@@ -234,8 +233,7 @@ impl Connection {
     }
 
     pub(crate) fn endpoints(&self) -> Endpoints {
-        let all = self.shared.endpoints.iter();
-        all.map(|one| one.as_str().to_owned()).collect()
+        self.shared.endpoints.iter().map(|one| one.as_str().to_owned()).collect()
     }
 
     /// The endpoint that calls go to, as the user wrote it; `None` before the first call.
@@ -385,6 +383,9 @@ impl Connection {
 }
 
 fn connect_locks(endpoints: &[Endpoint]) -> HashMap<String, Mutex<()>> {
-    let names = endpoints.iter().map(|one| one.as_str().to_owned());
-    names.map(|name| (name, Mutex::default())).collect()
+    endpoints
+        .iter()
+        .map(|one| one.as_str().to_owned())
+        .map(|name| (name, Mutex::default()))
+        .collect()
 }

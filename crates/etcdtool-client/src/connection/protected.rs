@@ -160,8 +160,11 @@ impl ProtectedContexts {
             }
         }
         let limit = Deadline::after(LOOKUP_TIMEOUT);
-        let all = endpoints.iter().chain(protected.iter().map(|(_, own)| *own));
-        let all: Vec<_> = all.map(|endpoint| locations(endpoint, limit)).collect();
+        let all: Vec<_> = endpoints
+            .iter()
+            .chain(protected.iter().map(|(_, own)| *own))
+            .map(|endpoint| locations(endpoint, limit))
+            .collect();
         let all = join_all(all).await;
         let (given, own) = all.split_at_checked(endpoints.len())?;
         protected.iter().zip(own).find_map(|((name, _), own)| {
@@ -196,12 +199,16 @@ async fn locations(endpoint: &Endpoint, limit: Deadline) -> Vec<Location> {
         return vec![Location::ThisMachine(port)];
     }
     let found = limit.limit(tokio::net::lookup_host((host, port))).await;
-    let found = found.and_then(Result::ok).into_iter().flatten();
-    let found = found.map(|address| match address.ip().to_canonical() {
-        ip if is_this_machine(ip, port) => Location::ThisMachine(port),
-        ip => Location::Ip(ip, port),
-    });
-    found.chain([Location::Name(name, port)]).collect()
+    found
+        .and_then(Result::ok)
+        .into_iter()
+        .flatten()
+        .map(|address| match address.ip().to_canonical() {
+            ip if is_this_machine(ip, port) => Location::ThisMachine(port),
+            ip => Location::Ip(ip, port),
+        })
+        .chain([Location::Name(name, port)])
+        .collect()
 }
 
 /// Whether `ip` belongs to this machine, where one server usually listens on several addresses.

@@ -37,8 +37,7 @@ pub fn identify(message: &str) -> Option<ServerError> {
 pub(crate) fn report_of(message: &str, path: &str) -> Option<(Kind, Stage, Option<Message>)> {
     let (pattern, _, report) = find(message)?;
     let (kind, stage, hint) = (*report)?;
-    let mut hints = HINTS_OF_CALLS.iter();
-    let own = hints.find(|(of, call, _)| of == pattern && *call == path);
+    let own = HINTS_OF_CALLS.iter().find(|(of, call, _)| of == pattern && *call == path);
     let hint = match own.map_or(hint, |(.., text)| Hint::Text(text)) {
         Hint::Absent => None,
         Hint::Text(text) => Some(text.into()),

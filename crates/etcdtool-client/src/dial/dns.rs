@@ -140,8 +140,11 @@ async fn over_tcp(server: SocketAddr, query: &Packet<'_>) -> io::Result<Vec<u8>>
 /// and truncated responses.
 fn is_response(packet: &[u8], query: &Packet<'_>) -> bool {
     let has_other_name = Packet::parse(packet).is_ok_and(|response| {
-        let mut questions = response.questions.iter().zip(&query.questions);
-        questions.any(|(answered, asked)| answered.qname != asked.qname)
+        response
+            .questions
+            .iter()
+            .zip(&query.questions)
+            .any(|(answered, asked)| answered.qname != asked.qname)
     });
     header_buffer::id(packet) == Ok(query.id())
         && header_buffer::has_flags(packet, PacketFlag::RESPONSE) == Ok(true)

@@ -177,8 +177,7 @@ impl Endpoint {
             _ if self.stands_for.is_some() => self.stands_for.as_deref().unwrap_or_default(),
             Address::Tcp(host, _) => host.strip_suffix('.').unwrap_or(host),
             Address::Unix(path) => {
-                let name = path.file_name().and_then(|name| name.to_str());
-                let name = name.unwrap_or_default();
+                let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
                 name.split_once(':').map_or(name, |(host, _)| host)
             }
         }

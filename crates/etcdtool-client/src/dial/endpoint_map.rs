@@ -34,8 +34,7 @@ impl EndpointMap {
         member: &PbMember,
     ) -> impl Iterator<Item = Result<Endpoint>> {
         let id = MemberId::listed(list, member.id);
-        let urls = member.client_ur_ls.iter();
-        urls.map(move |url| Ok(self.reach(url)?.for_member(id)))
+        member.client_ur_ls.iter().map(move |url| Ok(self.reach(url)?.for_member(id)))
     }
 
     /// Returns `endpoints` plus the members' advertised client addresses, mapped and without

@@ -60,8 +60,7 @@ impl DialError {
     #[must_use]
     pub(crate) fn of_destination(mut self) -> Self {
         self.hint = self.hint.map(|hint| {
-            let flags = ["cacert", "cert", "key"].iter();
-            flags.fold(hint, |hint, flag| {
+            ["cacert", "cert", "key"].iter().fold(hint, |hint, flag| {
                 hint.replace(&format!("--{flag}"), &format!("--dest-{flag}"))
             })
         });

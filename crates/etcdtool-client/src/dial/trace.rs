@@ -122,8 +122,7 @@ impl Trace {
     }
 
     pub(crate) fn time_since(&self, first: Step) -> Duration {
-        let steps = self.steps.iter().filter(|(step, _)| *step >= first);
-        steps.map(|(_, time)| *time).sum()
+        self.steps.iter().filter(|(step, _)| *step >= first).map(|(_, time)| *time).sum()
     }
 }
 

@@ -149,7 +149,7 @@ impl Batch {
 
     fn append(&mut self, conditions: &[Compare], writes: &[Write<'_>]) {
         if !conditions.is_empty() {
-            let conditions = Vec::from_iter(conditions.iter().map(etcd_client::Compare::from));
+            let conditions: Vec<_> = conditions.iter().map(etcd_client::Compare::from).collect();
             let part = PbTxnRequest::from(Txn::new().when(conditions));
             self.bytes += part.encoded_len();
             self.txn.compare.extend(part.compare);

@@ -206,8 +206,10 @@ pub struct TxnRequest {
 impl TxnRequest {
     /// Whether a branch has a put or a deletion.
     pub fn has_writes(&self) -> bool {
-        let mut operations = self.success.iter().chain(&self.failure);
-        operations.any(|operation| !matches!(operation, Operation::Get(_)))
+        self.success
+            .iter()
+            .chain(&self.failure)
+            .any(|operation| !matches!(operation, Operation::Get(_)))
     }
 }
 

@@ -91,8 +91,7 @@ impl PingReport {
 
     /// Whether the endpoint is a server that speaks HTTP/2.
     pub fn is_reached(&self) -> bool {
-        let mut steps = self.steps.iter();
-        steps.any(|it| it.step == Step::Http2 && matches!(it.outcome, StepOutcome::Ok))
+        self.steps.iter().any(|it| it.step == Step::Http2 && matches!(it.outcome, StepOutcome::Ok))
     }
 }
 

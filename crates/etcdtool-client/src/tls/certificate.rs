@@ -137,8 +137,7 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
         not_before: validity.not_before.into(),
         not_after: validity.not_after.into(),
         is_for_clients: purposes.is_none_or(|(_, purposes)| {
-            let mut purposes = purposes.0.iter();
-            purposes.any(|purpose| [CLIENT_AUTHENTICATION, ANY_PURPOSE].contains(purpose))
+            purposes.0.iter().any(|purpose| [CLIENT_AUTHENTICATION, ANY_PURPOSE].contains(purpose))
         }),
     })
 }

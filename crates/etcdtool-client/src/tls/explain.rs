@@ -221,8 +221,8 @@ fn client_certificate(alert: AlertDescription, own: Option<&Certificate>) -> Exp
     if let Some(fault) = own.and_then(fault_of_own) {
         return fault;
     }
-    let signed = own.map(|own| format!(", which is signed by '{}'", own.issuer));
-    let signed = signed.unwrap_or_default();
+    let signed =
+        own.map(|own| format!(", which is signed by '{}'", own.issuer)).unwrap_or_default();
     match alert {
         A::CertificateRevoked => (
             "the server reports that the client certificate is revoked".to_owned(),

@@ -105,8 +105,10 @@ fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'s
     let constraint = |tag| constraints.iter().find(|it| it.tag() == tag);
     let is_authority = constraint(Tag::Boolean).is_some_and(|it| it.value() != [0]);
     let most_below = constraint(Tag::Integer).map(|it| it.decode_as::<u64>());
-    let usage = value(KeyUsage::OID).map(BitStringRef::from_der);
-    let usage = usage.transpose()?.map_or(&[][..], |it| it.raw_bytes());
+    let usage = value(KeyUsage::OID)
+        .map(BitStringRef::from_der)
+        .transpose()?
+        .map_or(&[][..], |it| it.raw_bytes());
     let may_sign = usage.iter().all(|byte| *byte == 0)
         || usage.first().is_some_and(|it| it & KEY_CERT_SIGN != 0);
     let purposes = list(ExtendedKeyUsage::OID)?;

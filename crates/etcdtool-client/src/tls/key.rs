@@ -41,8 +41,8 @@ pub fn private_key_in(
         .or_else(|| any_supported_type(&key).ok())
         .or_else(|| any_supported_type(&with_public_part(&key)?).ok());
     signing_key.ok_or_else(|| {
-        let found = bits(&key).map(|bits| format!(", found RSA with {bits} bits"));
-        let found = found.unwrap_or_default();
+        let found =
+            bits(&key).map(|bits| format!(", found RSA with {bits} bits")).unwrap_or_default();
         let reason = format!("it is not supported: expected {SUPPORTED}{found}");
         unreadable(file, reason)
     })

@@ -69,8 +69,11 @@ impl TlsSettings {
 
     /// The paths of those files that are on the SSH host.
     pub fn paths_on_host(&self) -> Vec<&str> {
-        let files = [&self.cacert, &self.cert, &self.key].into_iter().flatten();
-        files.filter_map(|file| path_on_host(file)).collect()
+        [&self.cacert, &self.cert, &self.key]
+            .into_iter()
+            .flatten()
+            .filter_map(|file| path_on_host(file))
+            .collect()
     }
 
     /// All settings as text, for the name of a cached token.
@@ -164,8 +167,12 @@ impl Tls {
 
     /// Takes the content of each of [`TlsSettings::paths_on_host`], for all later connections.
     pub(super) fn set_host_files(&self, contents: Vec<Vec<u8>>) {
-        let paths = self.settings.paths_on_host().into_iter().map(PathBuf::from);
-        let files = paths.zip(contents.into_iter().map(Into::into));
+        let files = self
+            .settings
+            .paths_on_host()
+            .into_iter()
+            .map(PathBuf::from)
+            .zip(contents.into_iter().map(Into::into));
         *self.on_host.lock().unwrap_or_else(PoisonError::into_inner) = files.collect();
     }
 
@@ -220,8 +227,10 @@ impl Tls {
         let last = latest.built.clone();
         let built = self.read_all(last.as_deref()).and_then(|contents| {
             let is_unchanged = |last: &&Arc<Built>| {
-                let old = last.contents.values().map(ExposeSecret::expose_secret);
-                old.eq(contents.values().map(ExposeSecret::expose_secret))
+                last.contents
+                    .values()
+                    .map(ExposeSecret::expose_secret)
+                    .eq(contents.values().map(ExposeSecret::expose_secret))
             };
             match last.as_ref().filter(is_unchanged) {
                 Some(last) => Ok(Arc::clone(last)),

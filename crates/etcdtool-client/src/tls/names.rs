@@ -24,8 +24,7 @@ const SUFFIX: &str = ".etcdtool.invalid";
 pub(crate) fn server_name(text: &str) -> Option<ServerName<'static>> {
     // Strip an IPv6 zone, because it only selects an interface on this machine.
     let address = text.split('%').next()?.parse::<IpAddr>();
-    let name = address.map(ServerName::from);
-    let name = name.or_else(|_| text.to_owned().try_into());
+    let name = address.map(ServerName::from).or_else(|_| text.to_owned().try_into());
     name.ok().or_else(|| with_suffix(text))
 }
 
@@ -59,8 +58,7 @@ pub(super) fn verify(certificate: &CertificateDer<'_>, name: &ServerName<'_>) ->
 
 fn matches_with_suffix(certificate: &CertificateDer<'_>, name: &str) -> bool {
     let copy = Adapted::new(certificate, |extensions| {
-        let mut extensions = extensions.iter_mut();
-        let extension = extensions.find(|it| it.extn_id == SubjectAltName::OID)?;
+        let extension = extensions.iter_mut().find(|it| it.extn_id == SubjectAltName::OID)?;
         let mut names = SubjectAltName::from_der(extension.extn_value.as_bytes()).ok()?;
         for name in &mut names.0 {
             // Do not append the suffix to a lone `*`. That would make it a valid wildcard, but in

@@ -50,11 +50,17 @@ impl Roots {
 
     /// The first issuer in `path`, including the root, that is not allowed to sign the chain.
     fn unfit_issuer(&self, path: &VerifiedPath<'_>, now: UnixTime) -> Option<Unfit> {
-        let roots = self.store.roots.iter().zip(&self.certificates);
-        let root = roots.filter(|(anchor, _)| std::ptr::eq(*anchor, path.anchor()));
+        let root = self
+            .store
+            .roots
+            .iter()
+            .zip(&self.certificates)
+            .filter(|(anchor, _)| std::ptr::eq(*anchor, path.anchor()));
         let intermediates = path.intermediate_certificates().map(|it| it.der());
-        let all = intermediates.chain(root.map(|(_, der)| der.as_ref().into()));
-        all.enumerate().find_map(|(below, der)| issuers::check(&der, below, now))
+        intermediates
+            .chain(root.map(|(_, der)| der.as_ref().into()))
+            .enumerate()
+            .find_map(|(below, der)| issuers::check(&der, below, now))
     }
 }
 
@@ -142,9 +148,11 @@ fn verify_chain(
 ) -> Result<(), Error> {
     let intermediates: Vec<_> = intermediates.iter().map(Adapted::intermediate).collect();
     let chain: &Vec<_> = &std::iter::once(server).chain(&intermediates).collect();
-    let algorithms = algorithms::supported().all.iter();
-    let algorithms: Vec<_> =
-        algorithms.map(|&algorithm| OnOriginals { algorithm, chain }).collect();
+    let algorithms: Vec<_> = algorithms::supported()
+        .all
+        .iter()
+        .map(|&algorithm| OnOriginals { algorithm, chain })
+        .collect();
     let algorithms: Vec<_> = algorithms.iter().map(|it| it as _).collect();
     let intermediates: Vec<_> = intermediates.iter().map(|it| it.der.clone()).collect();
     let unfit = OnceCell::new();

@@ -180,8 +180,13 @@ impl Diagnosis {
             self.causes.iter().any(restates)
                 || gaps.any(|it| it.subject.ends_with(&finding.message))
         };
-        let found = self.findings.iter().filter(|it| it.level >= Level::Warn);
-        let mut found = Vec::from_iter(found.filter(|it| !is_named(it)).cloned());
+        let mut found: Vec<_> = self
+            .findings
+            .iter()
+            .filter(|it| it.level >= Level::Warn)
+            .filter(|it| !is_named(it))
+            .cloned()
+            .collect();
         for finding in &mut found {
             finding.command.take_if(|it| *it == Suggestion::on_cluster("diagnose"));
         }

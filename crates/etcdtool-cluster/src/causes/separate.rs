@@ -18,7 +18,7 @@ pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
     // Include servers with equal IDs, because restores with the same name and peer URL produce the
     // same IDs.
     let copies = seen.copies.iter().map(|[_, other]| other.as_str());
-    let others = Vec::from_iter(seen.other_clusters.iter().map(String::as_str).chain(copies));
+    let others: Vec<_> = seen.other_clusters.iter().map(String::as_str).chain(copies).collect();
     if others.is_empty() {
         return None;
     }
@@ -54,13 +54,13 @@ pub(super) fn of_member(member: &Member) -> Option<Cause> {
 /// Returns a cause if a member runs without peers, although its flags list another member that also
 /// runs alone.
 pub(super) fn of_logs(logs: &[LogOutput]) -> Option<Cause> {
-    let alone = logs.iter().filter(|log| log.has(LogEvent::Ready) && log.others().next().is_none());
-    let alone =
-        alone.filter_map(|log| Some((log, log.flags.name.as_ref()?, log.cluster_id.as_ref()?)));
-    let mut pairs = alone.clone().flat_map(|one| alone.clone().map(move |other| [one, other]));
-    let pair = pairs.find(|[(log, name, _), (_, other_name, _)]| {
-        name != other_name && log.flags.lists(other_name)
-    })?;
+    let alone = logs
+        .iter()
+        .filter(|log| log.has(LogEvent::Ready) && log.others().next().is_none())
+        .filter_map(|log| Some((log, log.flags.name.as_ref()?, log.cluster_id.as_ref()?)));
+    let pair = alone.clone().flat_map(|one| alone.clone().map(move |other| [one, other])).find(
+        |[(log, name, _), (_, other_name, _)]| name != other_name && log.flags.lists(other_name),
+    )?;
     let mut cause = cause(pair[0].1);
     cause.evidence.extend(pair.map(|(log, name, id)| {
         format!("{}: {name} is the only member of the cluster {id}", log.source)

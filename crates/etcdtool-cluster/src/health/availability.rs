@@ -121,8 +121,10 @@ fn quorum(members: &[Member]) -> Finding {
         let level = if up + seen + unknown < all || all == 2 { Level::Warn } else { Level::Ok };
         return Finding::new(level, QUORUM, message);
     }
-    let mut problems = members.iter().filter(|member| member.is_up());
-    let problems = problems.find_map(|member| member.read_seconds.as_ref().err());
+    let problems = members
+        .iter()
+        .filter(|member| member.is_up())
+        .find_map(|member| member.read_seconds.as_ref().err());
     match problems {
         Some(problem) if problem.kind == ProblemKind::Refused => {
             let message = format!("a read was refused: {}", problem.reason);
@@ -228,8 +230,9 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
     }
     // Metrics have no timestamps, so the rate is known only for a recently started process.
     // Subtract the initial election.
-    let young = metrics().filter_map(|it| Some((it.leader_changes? - 1.0, it.started?)));
-    let young = young.filter(|(_, started)| seen.taken as f64 - started < UNSTABLE_WITHIN);
+    let young = metrics()
+        .filter_map(|it| Some((it.leader_changes? - 1.0, it.started?)))
+        .filter(|(_, started)| seen.taken as f64 - started < UNSTABLE_WITHIN);
     let most = young.max_by(|one, other| one.0.total_cmp(&other.0));
     if let Some((changes, started)) = most.filter(|(changes, _)| *changes >= ELECTIONS.warning) {
         let changes = counted(changes as u64, "change", "changes");

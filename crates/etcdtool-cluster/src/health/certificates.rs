@@ -18,8 +18,10 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         let finding = judge(&format!("the server certificate of {name}"), end, seen.taken);
         Some((end, finding))
     });
-    let of_client = seen.client_certificate_end.into_iter();
-    let of_client = of_client.map(|end| (end, judge("the client certificate", end, seen.taken)));
+    let of_client = seen
+        .client_certificate_end
+        .into_iter()
+        .map(|end| (end, judge("the client certificate", end, seen.taken)));
     let others = seen.certificates.iter().filter_map(|it| {
         let end = *it.end.as_ref().ok()?;
         Some((end, judge(&it.name, end, seen.taken)))

@@ -209,8 +209,7 @@ impl Target<'_> {
         metrics: Reading<Metrics>,
     ) -> Member {
         let listed = &self.0.member;
-        let alarms = survey.alarms().into_iter();
-        let alarms = alarms.filter(|alarm| alarm.member == listed.id);
+        let alarms = survey.alarms().into_iter().filter(|alarm| alarm.member == listed.id);
         let leader = survey.leader().and_then(MemberStatus::status);
         let is_serving = read_seconds.is_ok() || listed.is_learner;
         let status = self.0.answer.as_ref().map(|(_, status)| Status {
@@ -289,10 +288,14 @@ async fn late_twins(survey: &Survey, connector: &Connector) -> Vec<Endpoint> {
 /// equality needs all of them.
 async fn data(survey: &Survey, connector: &Connector) -> Data {
     let voters = survey.members.iter().filter(|it| !it.member.is_learner);
-    let endpoints = voters.clone().filter_map(|it| it.endpoint().ok());
-    let mut endpoints: Vec<_> = endpoints.cloned().collect();
-    let twins = survey.twins.iter().filter(|it| endpoints.contains(&it.first));
-    let twins: Vec<_> = twins.map(|it| it.other.clone()).collect();
+    let mut endpoints: Vec<_> =
+        voters.clone().filter_map(|it| it.endpoint().ok()).cloned().collect();
+    let twins: Vec<_> = survey
+        .twins
+        .iter()
+        .filter(|it| endpoints.contains(&it.first))
+        .map(|it| it.other.clone())
+        .collect();
     endpoints.extend(twins);
     endpoints.extend(late_twins(survey, connector).await);
     let hash_all = async |rev| {

@@ -33,8 +33,9 @@ pub(super) fn of_authorities(authorities: &[Certificate]) -> impl Iterator<Item 
 /// The certificate at the member's peer port, and its authorities. Empty without TLS.
 pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<CertificateEnd> {
     let map = &connector.settings().endpoint_map;
-    let mut urls = member.peer_ur_ls.iter().flat_map(|url| map.reach(url));
-    let Some(url) = urls.find(|url| url.is_tls()) else {
+    let Some(url) =
+        member.peer_ur_ls.iter().flat_map(|url| map.reach(url)).find(|url| url.is_tls())
+    else {
         return Vec::new();
     };
     let name = format!("the peer certificate of {}", naming::short_name(member));

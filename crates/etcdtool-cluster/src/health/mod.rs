@@ -88,10 +88,7 @@ pub fn describe_checks(seen: &Observation, excluded: &[String]) -> String {
     findings.retain(|finding| !finding.is_excluded);
     // The sort is stable, so checks without a problem stay in the order in which they ran.
     findings.sort_by_key(|it| it.level);
-    let is_open = |check| {
-        let mut findings = findings.iter();
-        findings.any(|it| it.check == check && it.level == Level::Unknown)
-    };
+    let is_open = |check| findings.iter().any(|it| it.check == check && it.level == Level::Unknown);
     let mut checks = Vec::new();
     for finding in &findings {
         if !is_open(finding.check) && !checks.contains(&finding.check) {

@@ -138,8 +138,7 @@ impl Observation {
 
     /// Like `new`, but also includes what the survey found.
     pub fn of(survey: &Survey, members: Vec<Member>, sample: Duration) -> Self {
-        let strays = survey.alarms().into_iter();
-        let strays = strays.filter(|alarm| !survey.has_member(alarm.member));
+        let strays = survey.alarms().into_iter().filter(|alarm| !survey.has_member(alarm.member));
         let stray =
             |alarm: Alarm| StrayAlarm { member: format!("{:x}", alarm.member), name: alarm.name };
         let copies = survey.copies();

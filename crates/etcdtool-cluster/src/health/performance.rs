@@ -54,9 +54,10 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         Some(Finding::of(member, Level::Unknown, METRICS, message))
     });
     let mut findings: Vec<_> = unread.collect();
-    let measured = members.iter().filter(|it| it.is_up());
-    let measured =
-        measured.filter_map(|member| Some((member, &member.metrics.as_ref().ok()?.activity)));
+    let measured = members
+        .iter()
+        .filter(|it| it.is_up())
+        .filter_map(|member| Some((member, &member.metrics.as_ref().ok()?.activity)));
     for percentile in &PERCENTILES {
         let all = measured.clone();
         findings.extend(notable(all.filter_map(|(member, activity)| {

@@ -49,8 +49,11 @@ impl Scrape<'_> {
                 }
             }
             endpoint?;
-            let errors = read.iter().filter_map(|read| read.as_ref().err());
-            let errors: String = errors.map(|error| format!("; {}", error.reason())).collect();
+            let errors: String = read
+                .iter()
+                .filter_map(|read| read.as_ref().err())
+                .map(|error| format!("; {}", error.reason()))
+                .collect();
             Err(Problem::failed(format!("no --metrics-url has them{errors}")))
         };
         members.iter().map(of_member).collect()

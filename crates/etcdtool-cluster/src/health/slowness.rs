@@ -25,8 +25,7 @@ const DISK: Measure = |member| member.metrics.as_ref().ok()?.activity.wal_fsync_
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let leader = replication::leader(members).map(|(leader, _)| leader);
-    let voters = members.iter().filter(|it| !it.is_learner);
-    let checks = voters.map(|member| {
+    let checks = members.iter().filter(|it| !it.is_learner).map(|member| {
         let it = Compared { member, members, leader };
         [it.cpu(), it.disk(), it.network()]
     });
@@ -128,8 +127,7 @@ impl Compared<'_> {
     }
 
     fn others(&self, measure: Measure) -> impl Iterator<Item = (&Member, f64)> {
-        let others = self.members.iter();
-        let others = others.filter(|it| it.id != self.member.id && !it.is_learner);
+        let others = self.members.iter().filter(|it| it.id != self.member.id && !it.is_learner);
         others.filter_map(move |it| Some((it, measure(it)?)))
     }
 

@@ -30,8 +30,7 @@ const EXTRAPOLATION: f64 = 50.0;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
-    let statuses = members.iter();
-    let statuses = statuses.filter_map(|member| Some((member, member.status.as_ref().ok()?)));
+    let statuses = members.iter().filter_map(|member| Some((member, member.status.as_ref().ok()?)));
     if statuses.clone().next().is_none() {
         return Vec::new();
     }

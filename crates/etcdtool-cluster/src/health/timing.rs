@@ -76,8 +76,8 @@ impl Timing {
         let has_stalled = reads.as_ref().is_err_and(|it| it.kind() != Kind::Refused);
         let [checks, reads, writes] = [checks, reads, writes].map(Result::unwrap_or_default);
         let fastest = reads.first().copied().unwrap_or_default();
-        let late = reads.iter().map(|it| it - fastest);
-        let late: Vec<_> = late.filter(|it| *it >= RETRANSMISSION).collect();
+        let late: Vec<_> =
+            reads.iter().map(|it| it - fastest).filter(|it| *it >= RETRANSMISSION).collect();
         let latency = Latency {
             slowest_check: checks.last().copied(),
             read: (!reads.is_empty()).then(|| reads.iter().sum::<f64>() / reads.len() as f64),

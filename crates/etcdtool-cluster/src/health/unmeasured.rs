@@ -22,8 +22,9 @@ const OF_SEVERAL_MEMBERS: [&str; 2] = ["network", "clock"];
 pub fn unmeasured(seen: &Observation, findings: &[Finding]) -> Vec<&'static str> {
     let members = seen.members.as_deref().unwrap_or_default();
     let of_several = OF_SEVERAL_MEMBERS.into_iter().filter(|_| members.len() > 1);
-    let checks = OF_EACH_CLUSTER.into_iter().chain(of_several);
-    checks
+    OF_EACH_CLUSTER
+        .into_iter()
+        .chain(of_several)
         .filter(|check| !seen.is_kine && findings.iter().all(|finding| finding.check != *check))
         .collect()
 }

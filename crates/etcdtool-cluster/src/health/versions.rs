@@ -66,9 +66,11 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = members_by_version(seen);
     let mut findings = Vec::new();
     if members.len() > 1 {
-        let versions = members.iter();
-        let versions = versions.map(|(version, names)| format!("{version} ({})", names.join(", ")));
-        let versions = versions.collect::<Vec<_>>().join(", ");
+        let versions = members
+            .iter()
+            .map(|(version, names)| format!("{version} ({})", names.join(", ")))
+            .collect::<Vec<_>>()
+            .join(", ");
         let message = format!("the members have different versions: {versions}");
         findings.push(Finding::new(Level::Warn, VERSIONS, message));
     }
@@ -87,13 +89,15 @@ pub fn risks_of_defragmenting<'a>(versions: impl IntoIterator<Item = &'a str>) -
         let [major, minor, _, ..] = version_numbers(version)[..] else {
             return None;
         };
-        let faults = FAULTS.iter().filter(|(.., it)| it.contains("defragment"));
-        let faults = faults.filter(|(fixes, ..)| !has_fix(version, fixes));
+        let faults = FAULTS
+            .iter()
+            .filter(|(.., it)| it.contains("defragment"))
+            .filter(|(fixes, ..)| !has_fix(version, fixes));
         let fixes = faults.clone().flat_map(|(fixes, ..)| fixes.iter());
         // Skip minor versions that have no fix, because they were not checked for these faults.
         let fixed = fixes.filter(|fix| fix.starts_with(&[major, minor])).max()?;
         let fixed = fixed.map(|number| number.to_string()).join(".");
-        let faults = Vec::from_iter(faults.map(|(.., fault)| *fault)).join(", and ");
+        let faults = faults.map(|(.., fault)| *fault).collect::<Vec<_>>().join(", and ");
         Some(format!("etcd {version} {faults}; {fixed} has the fix"))
     };
     let versions = BTreeSet::from_iter(versions);
@@ -109,8 +113,11 @@ fn fault(version: &str) -> Option<(Level, String)> {
         return Some((Level::Warn, format!("etcd {version} gets no fixes any more")));
     }
     let (_, level, fault) = FAULTS.iter().find(|(fixes, ..)| !has_fix(version, fixes))?;
-    let fixes = FAULTS.iter().flat_map(|(fixes, ..)| fixes.iter());
-    let fixed = fixes.filter(|fix| fix.starts_with(&[major, minor])).max()?;
+    let fixed = FAULTS
+        .iter()
+        .flat_map(|(fixes, ..)| fixes.iter())
+        .filter(|fix| fix.starts_with(&[major, minor]))
+        .max()?;
     let fixed = fixed.map(|number| number.to_string()).join(".");
     let message = format!(
         "etcd {version} {fault}; {fixed} has the fix, and no known fault as of {KNOWN_UNTIL}"

@@ -58,16 +58,22 @@ pub(super) fn of_readings(
     position: Position,
     readings: &[Option<Readings>],
 ) -> History {
-    let comparisons = tail.writes.iter().zip(readings);
-    let comparisons =
-        Vec::from_iter(comparisons.map(|(write, readings)| Comparison::new(write, *readings)));
+    let comparisons: Vec<_> = tail
+        .writes
+        .iter()
+        .zip(readings)
+        .map(|(write, readings)| Comparison::new(write, *readings))
+        .collect();
     if let Some(lost) = comparisons.iter().find(|own| own.is_lost()) {
         return History::Differs(format!("the cluster lacks {}", lost.subject()));
     }
     // Pair each unverified write with the writes that are newer.
-    let open = comparisons.iter().enumerate();
-    let open = open.filter(|(_, comparison)| comparison.outcome != Outcome::Present);
-    let open = Vec::from_iter(open.map(|(index, own)| (own, comparisons.split_at(index).0)));
+    let open: Vec<_> = comparisons
+        .iter()
+        .enumerate()
+        .filter(|(_, comparison)| comparison.outcome != Outcome::Present)
+        .map(|(index, own)| (own, comparisons.split_at(index).0))
+        .collect();
 
     let has_evidence = !tail.may_have_keys() || comparisons.iter().any(Comparison::is_present_put);
     let is_complete = open.is_empty() && has_evidence && !tail.has_unread_entries;

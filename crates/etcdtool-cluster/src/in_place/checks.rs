@@ -11,8 +11,8 @@ use super::plan::{Layout, STAGING};
 use super::swap::{exists, log_files};
 
 fn subdirectories(directory: &Path) -> Vec<PathBuf> {
-    let entries = directory.read_dir().into_iter().flatten().flatten();
-    let mut paths = Vec::from_iter(entries.map(|entry| entry.path()));
+    let mut paths: Vec<_> =
+        directory.read_dir().into_iter().flatten().flatten().map(|entry| entry.path()).collect();
     paths.sort();
     paths
 }
@@ -20,9 +20,11 @@ fn subdirectories(directory: &Path) -> Vec<PathBuf> {
 /// Lists the data directories inside `directory` for a message. Debian, for example, keeps the data
 /// in `default`.
 fn members_below(directory: &Path) -> Option<String> {
-    let found = subdirectories(directory).into_iter();
-    let found = found.filter(|path| path.join("member/snap").is_dir());
-    let found = Vec::from_iter(found.map(|path| path.display().to_string()));
+    let found: Vec<_> = subdirectories(directory)
+        .into_iter()
+        .filter(|path| path.join("member/snap").is_dir())
+        .map(|path| path.display().to_string())
+        .collect();
     (!found.is_empty()).then(|| found.join(" and "))
 }
 
@@ -110,9 +112,10 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
 /// databases are checked too, because etcd keeps using a file after it is renamed.
 pub(super) fn check_unused(layout: &Layout) -> io::Result<()> {
     check_stopped(&layout.snap_dir().join("db"))?;
-    let others = subdirectories(&layout.data_dir).into_iter();
-    let others = others.flat_map(|it| [it.join("snap/db"), it.join("member/snap/db")]);
-    let mut files = others.chain(log_files(&layout.wal_dir)?);
+    let mut files = subdirectories(&layout.data_dir)
+        .into_iter()
+        .flat_map(|it| [it.join("snap/db"), it.join("member/snap/db")])
+        .chain(log_files(&layout.wal_dir)?);
     if files.any(|file| File::open(file).is_ok_and(|file| is_locked(&file))) {
         return Err(io::ErrorKind::WouldBlock.into());
     }
@@ -138,8 +141,9 @@ pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
     if let Ok(wanted) = database.metadata() {
         use std::os::unix::fs::MetadataExt;
 
-        let processes = subdirectories(Path::new("/proc")).into_iter();
-        let mut descriptors = processes.flat_map(|process| subdirectories(&process.join("fd")));
+        let mut descriptors = subdirectories(Path::new("/proc"))
+            .into_iter()
+            .flat_map(|process| subdirectories(&process.join("fd")));
         // The link's permissions show how the file was opened. Compare the link's target name
         // first, because reading the file's metadata would block on a hung mount.
         let is_writer = |link: PathBuf| {

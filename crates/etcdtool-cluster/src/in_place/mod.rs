@@ -125,7 +125,7 @@ impl InPlace {
         let owners = places.iter().filter_map(|path| path.metadata().ok());
         let owner = owners.min_by_key(is_of_root);
         for directory in [data_dir.join("member"), self.layout.wal_dir.clone()] {
-            let missing = Vec::from_iter(directory.ancestors().take_while(|it| !exists(it)));
+            let missing: Vec<_> = directory.ancestors().take_while(|it| !exists(it)).collect();
             self.created.extend(missing.into_iter().rev().map(Path::to_owned));
             create_private(&directory).map_err(fail)?;
         }

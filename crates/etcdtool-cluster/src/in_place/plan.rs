@@ -157,7 +157,7 @@ fn undo(layout: &Layout, content: &Content, aside: &Path, logs: &Path) -> String
     if !content.log_files.is_empty() {
         old.push((format!("{}/*.wal", word(logs)), wal.clone()));
     }
-    let sources = Vec::from_iter(old.iter().map(|(from, _)| from.as_str()));
+    let sources: Vec<_> = old.iter().map(|(from, _)| from.as_str()).collect();
     let undone = word(&aside.join("undone"));
     let mut commands = vec![
         format!("ls {} >/dev/null", sources.join(" ")),

@@ -79,8 +79,8 @@ impl Facts<'_> {
         peer_urls::check_unused(self.urls, others)?;
         // The settings list only the members at the time of the first start, so also check the
         // later ones in the files.
-        let stored = self.files.iter().flat_map(|it| &it.members);
-        let stored = Vec::from_iter(stored.flat_map(|it| &it.peer_urls));
+        let stored: Vec<_> =
+            self.files.iter().flat_map(|it| &it.members).flat_map(|it| &it.peer_urls).collect();
         let mut configured =
             self.configured_urls.iter().filter(|url| !self.urls.contains(url)).peekable();
         let is_current = |url: &String| self.members.iter().any(|it| it.peer_ur_ls.contains(url));
@@ -190,8 +190,13 @@ impl Facts<'_> {
     /// Whether this cluster can be the successor of the cluster in the files: one of the old
     /// machines is a voter in it, and it has reached the files' revision.
     fn is_successor_of(&self, files: &MemberFiles) -> bool {
-        let known = files.members.iter().flat_map(|it| &it.peer_urls).chain(&self.configured_urls);
-        let known = BTreeSet::from_iter(known.filter(|url| !self.urls.contains(url)));
+        let known: BTreeSet<_> = files
+            .members
+            .iter()
+            .flat_map(|it| &it.peer_urls)
+            .chain(&self.configured_urls)
+            .filter(|url| !self.urls.contains(url))
+            .collect();
         let mut urls =
             self.members.iter().filter(|it| !it.is_learner).flat_map(|it| &it.peer_ur_ls);
         self.revision >= self.own_revision && urls.any(|url| known.contains(url))

@@ -87,8 +87,10 @@ fn without_comment(line: &str) -> &str {
 /// backslashes.
 fn first_word(text: &str) -> &str {
     let text = text.trim_start_matches(['"', '\'']);
-    let mut words = text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'');
-    words.next().unwrap_or_default().trim_end_matches([',', ']', '}', '\\'])
+    text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'')
+        .next()
+        .unwrap_or_default()
+        .trim_end_matches([',', ']', '}', '\\'])
 }
 
 impl Occurrence<'_> {
@@ -199,7 +201,7 @@ impl Settings {
     /// Returns the occurrences that keep the setting from having `value`, or `None` if the file
     /// never sets it.
     fn wrong_occurrences(&self, flag: &str, value: &str) -> Option<Vec<Occurrence<'_>>> {
-        let parts = |text: &'_ str| BTreeSet::from_iter(text.split(',').map(str::to_owned));
+        let parts = |text: &'_ str| text.split(',').map(str::to_owned).collect::<BTreeSet<_>>();
         let mut occurrences = self.occurrences(flag);
         // In an environment file only the last occurrence counts. In other files, any of them may
         // be the one that etcd gets.
@@ -272,8 +274,10 @@ impl Settings {
     }
 
     fn members(&self) -> impl Iterator<Item = (&str, &str)> {
-        let members = self.value(MEMBERS).unwrap_or_default().split(',');
-        members.filter_map(|member| member.split_once('='))
+        self.value(MEMBERS)
+            .unwrap_or_default()
+            .split(',')
+            .filter_map(|member| member.split_once('='))
     }
 
     /// The peer URLs of all members in the settings.
@@ -348,8 +352,12 @@ impl Settings {
             .into_iter()
             .filter(|flag| !self.lines_that_set(flag).is_empty())
             .map(|flag| (flag, None));
-        let set = wanted.into_iter().map(|(flag, value)| (flag, Some(value)));
-        set.chain(removed).map(|(flag, value)| Change { flag, value }).collect()
+        wanted
+            .into_iter()
+            .map(|(flag, value)| (flag, Some(value)))
+            .chain(removed)
+            .map(|(flag, value)| Change { flag, value })
+            .collect()
     }
 
     /// The text of an editable file after the changes.
@@ -408,8 +416,9 @@ impl Settings {
                 "replace the whole setting that begins in line {line} with {export}{setting}"
             );
         }
-        let model = model.filter(|occurrence| occurrence.syntax == Syntax::Variable);
-        let model = model.and_then(|occurrence| self.lines.get(occurrence.line));
+        let model = model
+            .filter(|occurrence| occurrence.syntax == Syntax::Variable)
+            .and_then(|occurrence| self.lines.get(occurrence.line));
         let is_before_variable = |words: &&str| {
             let forms = ["", "\"", "'"].map(|quote| format!("{words}{quote}ETCD_"));
             model.is_some_and(|line| forms.iter().any(|form| line.contains(form)))

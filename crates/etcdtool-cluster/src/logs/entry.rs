@@ -306,9 +306,10 @@ impl<'a> Entry<'a> {
 
     /// Returns the words in the message that look like member or cluster IDs.
     pub(super) fn ids(&self) -> impl Iterator<Item = String> {
-        let words = self.message.split(|c: char| !c.is_ascii_alphanumeric());
-        let ids = words.filter(|word| word.len() >= 10 && u64::from_str_radix(word, 16).is_ok());
-        ids.map(str::to_owned)
+        self.message
+            .split(|c: char| !c.is_ascii_alphanumeric())
+            .filter(|word| word.len() >= 10 && u64::from_str_radix(word, 16).is_ok())
+            .map(str::to_owned)
     }
 
     /// The ID of the other member that the line is about.

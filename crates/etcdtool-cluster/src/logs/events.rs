@@ -400,8 +400,7 @@ impl LogEvent {
         static ALL: LazyLock<Option<Regex>> = LazyLock::new(|| any_of(phrases()));
         let found = ALL.as_ref()?.find_iter(message.as_bytes());
         let mut events = found.filter_map(|found| {
-            let mut rows = PHRASES.iter();
-            Some(rows.find(|row| row.0.as_bytes() == found.as_bytes())?.1)
+            Some(PHRASES.iter().find(|row| row.0.as_bytes() == found.as_bytes())?.1)
         });
         let step = || Some(STEPS.iter().find(|it| message.contains(it.0))?.1);
         match events.next() {

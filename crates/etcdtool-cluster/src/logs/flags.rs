@@ -27,16 +27,21 @@ impl Flags {
         if self.initial_state.as_deref() == Some("existing") {
             return Some(true);
         }
-        let pairs = self.initial_cluster.as_ref()?.split(',');
-        let mut names = pairs.filter_map(|it| it.split_once('=').map(|(name, _)| name));
+        let mut names = self
+            .initial_cluster
+            .as_ref()?
+            .split(',')
+            .filter_map(|it| it.split_once('=').map(|(name, _)| name));
         let first = names.next()?;
         Some(names.any(|it| it != first))
     }
 
     /// Whether its `--initial-cluster` has a member with this name.
     pub(crate) fn lists(&self, name: &str) -> bool {
-        let mut pairs = self.initial_cluster.iter().flat_map(|it| it.split(','));
-        pairs.any(|pair| pair.split_once('=').is_some_and(|(own, _)| own == name))
+        self.initial_cluster
+            .iter()
+            .flat_map(|it| it.split(','))
+            .any(|pair| pair.split_once('=').is_some_and(|(own, _)| own == name))
     }
 
     /// Reads the command line, which etcd logs since 3.5. Other arguments can be secrets, and are
@@ -46,8 +51,7 @@ impl Flags {
             return;
         };
         let value = |flag: &str| {
-            let mut words = arguments.iter().enumerate().rev();
-            words.find_map(|(position, word)| {
+            arguments.iter().enumerate().rev().find_map(|(position, word)| {
                 let rest = word.strip_prefix('-')?.trim_start_matches('-');
                 match rest.strip_prefix(flag)? {
                     "" => arguments.get(position + 1).cloned(),

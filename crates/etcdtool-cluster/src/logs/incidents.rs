@@ -134,9 +134,15 @@ impl LogOutput {
     /// already judged it.
     fn still_has(&self, event: LogEvent, series: &Tally) -> bool {
         let of_peers = self.peers.values().filter_map(|peer| peer.events.get(&event));
-        let refusals = self.refusals.iter().map(|(_, tally, _)| tally);
-        let refusals = refusals.filter(|_| event == LogEvent::Handshake);
-        let mut current = self.get(event).into_iter().chain(of_peers).chain(refusals);
-        current.any(|it| it.time == series.time && it.largest >= series.largest)
+        let refusals = self
+            .refusals
+            .iter()
+            .map(|(_, tally, _)| tally)
+            .filter(|_| event == LogEvent::Handshake);
+        self.get(event)
+            .into_iter()
+            .chain(of_peers)
+            .chain(refusals)
+            .any(|it| it.time == series.time && it.largest >= series.largest)
     }
 }

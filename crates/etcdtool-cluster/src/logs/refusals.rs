@@ -87,8 +87,7 @@ impl Refusals {
 
     /// Each kind with its host, the most specific first.
     pub fn iter(&self) -> impl Iterator<Item = (Refusal, &Tally, Option<&str>)> {
-        let all = self.all.iter();
-        all.map(|(refusal, (tally, host))| (*refusal, tally, host.as_deref()))
+        self.all.iter().map(|(refusal, (tally, host))| (*refusal, tally, host.as_deref()))
     }
 
     pub(super) fn retain(&mut self, is_kept: impl Fn(Refusal, &Tally) -> bool) {

@@ -71,7 +71,7 @@ impl Requests {
 /// starts after the first page's key.
 fn begins_list(lists: &mut BTreeMap<String, Tally>, request: &str, time: Option<i64>) -> bool {
     let key = quoted(request, "key:\"").unwrap_or_default();
-    let key = String::from_iter(key.chars().take(MAX_PREFIX));
+    let key: String = key.chars().take(MAX_PREFIX).collect();
     let list = group(lists, prefix(request));
     let is_open = list.count > 0 && !list.is_older(MAX_LIST_TIME, time);
     let is_page = is_open && request.contains(" limit:") && key > list.text;
@@ -88,7 +88,7 @@ fn quoted<'a>(request: &'a str, name: &str) -> Option<&'a str> {
 /// The group with this key. If there are too many, the smaller half is dropped.
 fn group<K: Ord>(groups: &mut BTreeMap<K, Tally>, key: K) -> &mut Tally {
     if groups.len() >= MAX_GROUPS {
-        let mut counts = Vec::from_iter(groups.values().map(|it| it.count));
+        let mut counts: Vec<_> = groups.values().map(|it| it.count).collect();
         let median = *counts.select_nth_unstable(MAX_GROUPS / 2).1;
         groups.retain(|_, it| it.count > median);
     }

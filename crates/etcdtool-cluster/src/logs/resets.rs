@@ -29,8 +29,7 @@ impl Resets {
         }
         let is_new = log.has(LogEvent::NoData);
         // Forget the earlier starts if the member joined with new data.
-        let earlier = Some(log.resets.clone()).filter(|_| !is_new);
-        let earlier = earlier.unwrap_or_default();
+        let earlier = Some(log.resets.clone()).filter(|_| !is_new).unwrap_or_default();
         let has_data =
             log.has(LogEvent::Ready) || ((log.id.is_some() || log.has(LogEvent::Stop)) && !is_new);
         let new = log.get(LogEvent::NoData).map(|line| NewStart {

@@ -48,8 +48,7 @@ pub(super) fn is_harmless(message: &str) -> bool {
 
 /// Truncates a message where a secret or a value could follow.
 pub(super) fn without_secrets(message: &str) -> String {
-    let ends = BEFORE_SECRETS.iter();
-    let end = ends.filter_map(|word| Some(message.find(word)? + word.len())).min();
+    let end = BEFORE_SECRETS.iter().filter_map(|word| Some(message.find(word)? + word.len())).min();
     let shown = end.and_then(|end| message.get(..end)).unwrap_or(message);
     shown.chars().take(MAX_TEXT).collect()
 }
@@ -57,8 +56,7 @@ pub(super) fn without_secrets(message: &str) -> String {
 /// Returns the key that groups similar messages. Words with digits are left out, because IDs,
 /// addresses and durations vary.
 pub(super) fn kind_of(message: &str) -> String {
-    let words = message.split(' ');
-    let words = words.filter(|word| !word.contains(|it: char| it.is_ascii_digit()));
+    let words = message.split(' ').filter(|word| !word.contains(|it: char| it.is_ascii_digit()));
     words.flat_map(str::chars).take(KIND).collect()
 }
 
@@ -93,14 +91,13 @@ impl Unexplained {
 
     /// Adds the first line of a crash as an error.
     pub(super) fn add_crash(&mut self, message: &str, time: Option<i64>) {
-        let text = String::from_iter(message.chars().take(MAX_TEXT));
+        let text: String = message.chars().take(MAX_TEXT).collect();
         let tally = self.all.entry((false, CRASH.to_owned())).or_default();
         tally.add(time, 0.0, &text);
     }
 
     /// Each kind of message, and whether it is an error.
     pub fn iter(&self) -> impl Iterator<Item = (&Tally, bool)> {
-        let all = self.all.iter();
-        all.map(|((is_warning, _), tally)| (tally, !is_warning))
+        self.all.iter().map(|((is_warning, _), tally)| (tally, !is_warning))
     }
 }

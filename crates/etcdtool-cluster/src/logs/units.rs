@@ -21,7 +21,7 @@ impl LogOutput {
         let Some(unit) = unit_of(&report.message) else {
             return true;
         };
-        let words = Vec::from_iter(unit.split(['-', '_', '.', '@']));
+        let words: Vec<_> = unit.split(['-', '_', '.', '@']).collect();
         let last = words.last().copied().unwrap_or_default();
         if last == "etcd" || unit.starts_with("etcd@") || self.program.as_deref() == Some(unit) {
             // Record the failure here, because its reason may match no event, as with a timeout.

@@ -72,8 +72,7 @@ impl Plan {
     }
 
     pub fn replace(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
-        let mut members = survey.members.iter();
-        let responds = members.any(|it| {
+        let responds = survey.members.iter().any(|it| {
             it.member.id == member.id && (it.status().is_some() || it.presence != Presence::Down)
         });
         let urls = Some(peer_urls.to_vec());

@@ -29,8 +29,13 @@ impl Plan {
             PlannedChange::AddVoter | PlannedChange::AddLearner => &self.member.peer_ur_ls,
             _ => self.new_urls.as_ref()?,
         };
-        let members = self.survey.members.iter().map(|it| &it.member);
-        let others = Vec::from_iter(members.filter(|it| it.id != self.member.id));
+        let others: Vec<_> = self
+            .survey
+            .members
+            .iter()
+            .map(|it| &it.member)
+            .filter(|it| it.id != self.member.id)
+            .collect();
         let (url, owner) = peer_urls::find_client_url(urls, &others)?;
         let url = printable(url.as_bytes());
         let owner = naming::name(owner);
@@ -72,8 +77,13 @@ impl Plan {
                 self.survey.forgets_learners().unwrap_or_default()
             ),
             Refusal::PeerUnreachable(id) => {
-                let mut members = self.survey.members.iter().map(|it| &it.member);
-                let name = members.find(|it| it.id == id).map(naming::name);
+                let name = self
+                    .survey
+                    .members
+                    .iter()
+                    .map(|it| &it.member)
+                    .find(|it| it.id == id)
+                    .map(naming::name);
                 format!(
                     "the quorum would need {}, which cannot be reached at its peer URLs",
                     name.unwrap_or_default()
@@ -99,8 +109,12 @@ impl Plan {
 
     /// The hint for a refusal.
     pub fn advice(&self) -> Message {
-        let problems = self.survey.members.iter().filter(|it| !it.is_healthy());
-        let mut problems = problems.filter_map(|it| it.answer.as_ref().err());
+        let mut problems = self
+            .survey
+            .members
+            .iter()
+            .filter(|it| !it.is_healthy())
+            .filter_map(|it| it.answer.as_ref().err());
         // If the settings kept a member from being contacted, it may be healthy, so show that
         // error's hint instead.
         if let Some(hint) = problems.find(|it| it.is_untried()).and_then(Error::hint_message) {
@@ -163,13 +177,16 @@ impl Plan {
     }
 
     fn voters_down(&self) -> impl Iterator<Item = &PbMember> {
-        let down = self.survey.members.iter().filter(|it| !it.is_healthy());
-        down.map(|it| &it.member).filter(|it| !it.is_learner)
+        self.survey
+            .members
+            .iter()
+            .filter(|it| !it.is_healthy())
+            .map(|it| &it.member)
+            .filter(|it| !it.is_learner)
     }
 
     pub(super) fn has_unknown_members(&self) -> bool {
-        let mut members = self.survey.members.iter();
-        members.any(|it| it.presence == Presence::Unknown)
+        self.survey.members.iter().any(|it| it.presence == Presence::Unknown)
     }
 
     /// The text of the confirmation prompt.

@@ -85,8 +85,8 @@ impl Cluster {
         let (folder, ports) = Folder::open(spec)?;
         let root = folder.root();
         let scheme = if spec.tls { "https" } else { "http" };
-        let members = (1..).zip(&ports);
-        let members = members.map(|(number, ports)| Member::new(number, *ports, scheme, root));
+        let members =
+            (1..).zip(&ports).map(|(number, ports)| Member::new(number, *ports, scheme, root));
         let mut cluster = Self {
             members: members.collect(),
             tls: spec.tls.then(|| TlsFiles::provide(root)).transpose()?,
@@ -158,8 +158,7 @@ impl Cluster {
     }
 
     pub fn endpoints(&self) -> Vec<String> {
-        let urls = self.members.iter().map(|member| member.client_url.clone());
-        urls.collect()
+        self.members.iter().map(|member| member.client_url.clone()).collect()
     }
 
     pub fn members(&self) -> &[Member] {

@@ -59,8 +59,7 @@ pub(super) fn variables(
         settings.push(("PASSWORD", password.expose_secret().to_owned()));
     }
     let prefixed = |prefix| {
-        let settings = settings.iter();
-        settings.map(move |(name, value)| (format!("{prefix}{name}"), value.clone()))
+        settings.iter().map(move |(name, value)| (format!("{prefix}{name}"), value.clone()))
     };
     PREFIXES.into_iter().flat_map(prefixed).collect()
 }

@@ -44,8 +44,11 @@ impl Member {
                 command.env_remove(&name);
             }
         }
-        let cluster = members.iter().map(|it| format!("{}={}", it.name, it.peer_url));
-        let cluster = cluster.collect::<Vec<_>>().join(",");
+        let cluster = members
+            .iter()
+            .map(|it| format!("{}={}", it.name, it.peer_url))
+            .collect::<Vec<_>>()
+            .join(",");
         command.arg("--data-dir").arg(&self.data_dir).args([
             "--name",
             &self.name,

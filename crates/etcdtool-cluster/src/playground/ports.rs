@@ -42,8 +42,11 @@ pub(super) fn choose(spec: &Spec) -> Result<Vec<Ports>> {
 
 /// Two consecutive ports per member.
 fn from(base: u16, size: usize) -> Result<Vec<Ports>> {
-    let clients = (base..u16::MAX).step_by(2).take(size);
-    let ports: Vec<_> = clients.map(|client| Ports { client, peer: client + 1 }).collect();
+    let ports: Vec<_> = (base..u16::MAX)
+        .step_by(2)
+        .take(size)
+        .map(|client| Ports { client, peer: client + 1 })
+        .collect();
     if base == 0 || ports.len() < size {
         let last = usize::from(u16::MAX) + 1 - 2 * size;
         let message = format!("--base-port for {size} members has to be 1 to {last}, not {base}");

@@ -39,8 +39,7 @@ impl Processes {
         if self.0.is_empty() {
             return Ok(None);
         }
-        let children = self.0.iter_mut();
-        let waits = children.map(|(index, child)| {
+        let waits = self.0.iter_mut().map(|(index, child)| {
             Box::pin(async { child.wait().await.map(|status| (*index, status)) })
         });
         let (index, status) = future::select_all(waits).await.0?;

@@ -204,8 +204,13 @@ fn has_received_database(data_dir: &Path, applied: u64) -> bool {
         let index = path.file_name()?.to_str()?.strip_suffix(".snap.db")?;
         u64::from_str_radix(index, 16).ok()
     };
-    let mut entries = data_dir.join("member/snap").read_dir().into_iter().flatten().flatten();
-    entries.any(|entry| index_of(entry.path()) > Some(applied))
+    data_dir
+        .join("member/snap")
+        .read_dir()
+        .into_iter()
+        .flatten()
+        .flatten()
+        .any(|entry| index_of(entry.path()) > Some(applied))
 }
 
 /// Computes [`Survivor::checksums`].

@@ -51,8 +51,8 @@ fn endpoints_of(member: &Member, connector: &Connector) -> Vec<Endpoint> {
 }
 
 async fn ask_peer_port(member: &Member, connector: &Connector) -> Option<Sighting> {
-    let urls = member.peer_urls.iter();
-    let urls = Vec::from_iter(urls.flat_map(|url| Endpoint::parse(url, false)));
+    let urls: Vec<_> =
+        member.peer_urls.iter().flat_map(|url| Endpoint::parse(url, false)).collect();
     let deadline = Deadline::after(connector.command_timeout());
     let probe = async |connection: Connection| connection.peer_port().await;
     let mut silent = None;

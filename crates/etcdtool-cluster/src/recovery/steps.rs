@@ -65,8 +65,10 @@ impl Site<'_> {
     fn on_new(&self, words: &'static str) -> Suggestion {
         let new = self.new.0;
         let known = Vec::from_iter(self.old.0.cloned());
-        let urls = client_urls(new, &[], &known).into_iter();
-        let mut urls = Vec::from_iter(urls.map(|url| with_known_host(&url, &new.peer_urls)));
+        let mut urls: Vec<_> = client_urls(new, &[], &known)
+            .into_iter()
+            .map(|url| with_known_host(&url, &new.peer_urls))
+            .collect();
         if !urls.iter().all(|url| is_loopback(url)) {
             urls.retain(|url| !is_loopback(url));
         }
@@ -190,8 +192,9 @@ impl Site<'_> {
 }
 
 fn with_directories(command: Suggestion, data_dir: &Path, wal_dir: Option<&Path>) -> Suggestion {
-    let flags = [("--data-dir", Some(data_dir)), ("--wal-dir", wal_dir)].into_iter();
-    let given = flags.filter_map(|(flag, path)| Some((flag, path?)));
+    let given = [("--data-dir", Some(data_dir)), ("--wal-dir", wal_dir)]
+        .into_iter()
+        .filter_map(|(flag, path)| Some((flag, path?)));
     given.fold(command, |command, (flag, path)| {
         command.words(flag).bytes(path.as_os_str().as_encoded_bytes())
     })
@@ -210,12 +213,11 @@ fn with_known_host(url: &str, peer_urls: &[String]) -> String {
 }
 
 fn line(words: &[String]) -> String {
-    Vec::from_iter(words.iter().map(|word| shell_bytes(word.as_bytes()))).join(" ")
+    words.iter().map(|word| shell_bytes(word.as_bytes())).collect::<Vec<_>>().join(" ")
 }
 
 fn peer_urls(member: &Member) -> Vec<String> {
-    let urls = member.peer_urls.iter();
-    urls.map(|url| format!("{}={url}", member.name)).collect()
+    member.peer_urls.iter().map(|url| format!("{}={url}", member.name)).collect()
 }
 
 /// Adapts the survivor's path for another member, by replacing the name in each `NAME` or

@@ -91,16 +91,16 @@ impl Survivor {
 
     /// Whether the files of any survivor show that etcd has found wrong data in this member.
     pub fn is_corrupt(&self, all: &[Self]) -> bool {
-        let mut alarms = all.iter().flat_map(|survivor| &survivor.alarms);
-        alarms.any(|it| it.member_id == self.id && it.alarm == "CORRUPT")
+        all.iter()
+            .flat_map(|survivor| &survivor.alarms)
+            .any(|it| it.member_id == self.id && it.alarm == "CORRUPT")
     }
 
     /// Whether the log has each entry that `other` has recorded as committed.
     fn has_commits_of(&self, other: &Self) -> bool {
         let index = other.commit_index;
         let term_at = |survivor: &Self| {
-            let mut terms = survivor.terms.iter().rev();
-            terms.find(|start| start.index <= index).map(|it| it.term)
+            survivor.terms.iter().rev().find(|start| start.index <= index).map(|it| it.term)
         };
         index <= self.commit_index || index <= self.last_index && term_at(self) == term_at(other)
     }
@@ -143,8 +143,10 @@ impl Survivor {
 
 /// Whether several survivors need no recovery, because they can elect a leader.
 pub fn are_quorum(survivors: &[Survivor]) -> bool {
-    let can_vote = survivors.iter().filter(|it| !it.is_learner && it.damage.is_none());
-    let count = BTreeSet::from_iter(can_vote.map(|it| &it.id)).len();
+    let count = BTreeSet::from_iter(
+        survivors.iter().filter(|it| !it.is_learner && it.damage.is_none()).map(|it| &it.id),
+    )
+    .len();
     count > 1 && survivors.iter().all(|it| count > it.voters / 2)
 }
 

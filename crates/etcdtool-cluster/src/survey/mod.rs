@@ -180,8 +180,7 @@ impl Survey {
     ) -> Self {
         let places = places::Places::new(&listed, answers, connector);
         let behind_proxy = cluster::is_of_proxy(&listed).then(|| places.behind_proxy(lister));
-        let members = listed.members.iter().map(|it| places.status_of(it));
-        let members = members.collect();
+        let members = listed.members.iter().map(|it| places.status_of(it)).collect();
         let shared = places.shared(lister);
         let status = behind_proxy.as_ref().and_then(MemberStatus::status);
         Self {
@@ -243,12 +242,17 @@ impl Survey {
         // Leaves time for the change itself if a firewall drops the packets.
         let time = connector.deadline().left().unwrap_or(connector.command_timeout()) / 4;
         let deadline = Deadline::after(time.min(MAX_PEER_DIAL));
-        let voters = self.members.iter();
-        let voters =
-            voters.filter(|it| it.status().is_some() && it.is_healthy() && !it.member.is_learner);
+        let voters = self
+            .members
+            .iter()
+            .filter(|it| it.status().is_some() && it.is_healthy() && !it.member.is_learner);
         let unreachable = join_all(voters.map(async |voter| {
-            let urls = voter.member.peer_ur_ls.iter();
-            let urls: Vec<_> = urls.flat_map(|url| Endpoint::parse(url, false)).collect();
+            let urls: Vec<_> = voter
+                .member
+                .peer_ur_ls
+                .iter()
+                .flat_map(|url| Endpoint::parse(url, false))
+                .collect();
             let dial = async |connection: Connection| connection.is_listening().await;
             let answers = connector.ask_each_within(deadline, &urls, dial).await;
             let is_open = answers.iter().any(|(_, is_open)| *is_open);
@@ -287,8 +291,7 @@ impl Survey {
     }
 
     pub fn has_unstarted_learner(&self) -> bool {
-        let mut members = self.members.iter();
-        members.any(|it| it.member.is_learner && it.member.name.is_empty())
+        self.members.iter().any(|it| it.member.is_learner && it.member.name.is_empty())
     }
 
     /// The version of a member that lists learners as voters after an update, if there is one.
@@ -304,8 +307,7 @@ impl Survey {
     }
 
     fn versions(&self) -> impl Iterator<Item = &str> {
-        let statuses = self.members.iter().filter_map(MemberStatus::status);
-        statuses.map(|status| status.version.as_str())
+        self.members.iter().filter_map(MemberStatus::status).map(|status| status.version.as_str())
     }
 
     pub fn into_list(self) -> PbMemberListResponse {
@@ -315,8 +317,10 @@ impl Survey {
 
     /// The members that respond: their endpoints and statuses.
     pub fn answers(&self) -> impl Iterator<Item = (&Endpoint, &PbStatusResponse)> {
-        let answers = self.members.iter().filter_map(|it| it.answer.as_ref().ok());
-        answers.map(|(endpoint, status)| (endpoint, status))
+        self.members
+            .iter()
+            .filter_map(|it| it.answer.as_ref().ok())
+            .map(|(endpoint, status)| (endpoint, status))
     }
 
     /// All alarms that the cluster stores, including those of members that are down.
@@ -332,11 +336,12 @@ impl Survey {
 
     /// The endpoints of the healthy voters other than `id`; learners refuse most calls.
     pub fn others(&self, id: u64) -> Vec<Endpoint> {
-        let members = self.members.iter();
-        let others = members
+        self.members
+            .iter()
             .filter(|it| it.member.id != id && !it.member.is_learner && it.is_healthy())
-            .filter_map(|it| it.answer.as_ref().ok());
-        others.map(|(endpoint, _)| endpoint.clone()).collect()
+            .filter_map(|it| it.answer.as_ref().ok())
+            .map(|(endpoint, _)| endpoint.clone())
+            .collect()
     }
 
     /// The leader, as reported in the latest term.
@@ -344,8 +349,7 @@ impl Survey {
         let statuses = self.members.iter().filter_map(MemberStatus::status);
         let latest =
             statuses.filter(|status| status.leader != 0).max_by_key(|status| status.raft_term)?;
-        let mut members = self.members.iter();
-        members.find(|it| it.member.id == latest.leader)
+        self.members.iter().find(|it| it.member.id == latest.leader)
     }
 
     /// Returns the members for the quorum check before changing member `changed`. If the quorum
@@ -362,10 +366,12 @@ impl Survey {
         let mut peers: Vec<_> = self.members.iter().map(peer).collect();
         let quorum = Quorum::of(&peers);
         if self.has_unseen_quorum {
-            let unknown = peers.iter_mut().zip(&self.members);
-            let unknown =
-                unknown.filter(|(peer, it)| peer.votes && it.presence == Presence::Unknown);
-            let mut unknown: Vec<_> = unknown.map(|(peer, _)| peer).collect();
+            let mut unknown: Vec<_> = peers
+                .iter_mut()
+                .zip(&self.members)
+                .filter(|(peer, it)| peer.votes && it.presence == Presence::Unknown)
+                .map(|(peer, _)| peer)
+                .collect();
             unknown.sort_by_key(|peer| peer.id != changed);
             let unseen = quorum.needed().saturating_sub(quorum.healthy);
             unknown.into_iter().take(unseen).for_each(|peer| peer.healthy = true);

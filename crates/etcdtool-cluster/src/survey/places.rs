@@ -78,8 +78,7 @@ impl<'a> Places<'a> {
     /// Any member that has answered through the gRPC proxy at `lister`. The next request may reach
     /// another one.
     pub(super) fn behind_proxy(&self, lister: Option<&str>) -> MemberStatus {
-        let mut answers = self.answers.iter();
-        let answer = answers.find(|(at, _)| lister.is_none_or(|it| it == at.as_str()));
+        let answer = self.answers.iter().find(|(at, _)| lister.is_none_or(|it| it == at.as_str()));
         let Some((endpoint, answer)) = answer else {
             return MemberStatus::new(PbMember::default(), Err(Error::failed(HIDDEN)));
         };
@@ -127,8 +126,7 @@ impl<'a> Places<'a> {
 
     /// Whether this member advertises the address, and no other one does.
     fn is_own(&self, endpoint: &Endpoint, member: &PbMember) -> bool {
-        let mut members = self.list.members.iter();
-        members.all(|it| self.advertises(it, endpoint) == (it.id == member.id))
+        self.list.members.iter().all(|it| self.advertises(it, endpoint) == (it.id == member.id))
     }
 }
 
@@ -152,8 +150,7 @@ pub fn endpoints<'a>(
 /// The client URLs of a member as they are reached from here.
 pub fn client_urls(member: &PbMember, connector: &Connector) -> impl Iterator<Item = Endpoint> {
     let map = &connector.settings().endpoint_map;
-    let urls = member.client_ur_ls.iter();
-    urls.filter_map(|url| map.reach(url).ok())
+    member.client_ur_ls.iter().filter_map(|url| map.reach(url).ok())
 }
 
 /// Returns the client URLs of all listed members, each pinned to its member. A member that
@@ -177,8 +174,10 @@ pub async fn endpoints_of_members(
     let map = &connector.settings().endpoint_map;
     let mut endpoints = Vec::new();
     for member in &list.members {
-        let mut surveyed = survey.iter().flat_map(|survey| &survey.members);
-        let found = surveyed.find(|it| it.member.id == member.id && has_none(member));
+        let found = survey
+            .iter()
+            .flat_map(|survey| &survey.members)
+            .find(|it| it.member.id == member.id && has_none(member));
         match found.and_then(|it| it.endpoint().ok()) {
             Some(at) if !places.advertises(member, at) => endpoints.push(Ok(at.clone())),
             _ => endpoints.extend(map.client_urls(list, member)),

@@ -71,8 +71,8 @@ pub fn removed_flags(sources: &[EtcdSettings], to: Minor) -> Vec<Finding> {
         found.dedup_by_key(|(it, ..)| (it.written.clone(), it.form));
         for (setting, removed, advice) in found {
             let ((level, effect), written) = (setting.effect(removed), &setting.written);
-            let value = removed.split_once('=').map(|(_, value)| format!(" {value}"));
-            let value = value.unwrap_or_default();
+            let value =
+                removed.split_once('=').map(|(_, value)| format!(" {value}")).unwrap_or_default();
             let message =
                 format!("{source} sets {written}{value}, which etcd {to} {effect}; {advice}");
             findings.push(Finding::new(level, FLAGS, message));

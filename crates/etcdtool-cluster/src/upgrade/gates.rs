@@ -64,8 +64,11 @@ impl Upgrade {
 
 /// The members that have returned their status.
 pub(super) fn members(seen: &Observation) -> impl Iterator<Item = (&Member, &Status)> {
-    let members = seen.members.as_deref().unwrap_or_default().iter();
-    members.filter_map(|member| Some((member, member.status.as_ref().ok()?)))
+    seen.members
+        .as_deref()
+        .unwrap_or_default()
+        .iter()
+        .filter_map(|member| Some((member, member.status.as_ref().ok()?)))
 }
 
 /// Returns the findings that block the upgrade (level `critical`) or need attention.
@@ -143,8 +146,10 @@ fn downgrade(seen: &Observation) -> Option<Finding> {
     let target = members(seen).find_map(|(_, status)| status.downgrade_target.as_deref())?;
     let target: Minor = target.parse().ok()?;
     let is_left = |status: &Status| status.version.parse().is_ok_and(|it: Minor| it > target);
-    let left = members(seen).filter(|(_, status)| is_left(status));
-    let left: Vec<_> = left.map(|(member, _)| member.shown_name()).collect();
+    let left: Vec<_> = members(seen)
+        .filter(|(_, status)| is_left(status))
+        .map(|(member, _)| member.shown_name())
+        .collect();
     let finding = |message| Finding::new(Level::Critical, VERSIONS, message);
     if left.is_empty() {
         return Some(finding(format!("a downgrade to {target} ends in a few seconds")));

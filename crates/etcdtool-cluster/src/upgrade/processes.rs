@@ -65,7 +65,7 @@ fn settings(process: &Path) -> Option<EtcdSettings> {
         return None;
     }
     let environment = read("environ");
-    let environment = Vec::from_iter(environment.split_terminator('\0'));
+    let environment: Vec<_> = environment.split_terminator('\0').collect();
     let mut settings = EtcdSettings::of_process(&Vec::from_iter(arguments), &environment);
     if let Some(file) = settings.value("config-file")
         && let Ok(saved) = SavedFile::open(&seen_by(process, file))
@@ -78,6 +78,9 @@ fn settings(process: &Path) -> Option<EtcdSettings> {
 
 /// Whether the settings have a client URL of the member.
 fn is_of(member: &Member, settings: &EtcdSettings) -> bool {
-    let mut urls = settings.all.iter().flat_map(|it| it.value.split(','));
-    urls.any(|url| member.client_urls.iter().any(|own| own == url.trim()))
+    settings
+        .all
+        .iter()
+        .flat_map(|it| it.value.split(','))
+        .any(|url| member.client_urls.iter().any(|own| own == url.trim()))
 }

@@ -28,8 +28,7 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<Step> {
         Some(_) => format!("etcd {target} or later"),
         None => format!("the newest etcd {to}"),
     };
-    let left = members(seen).filter(|(_, status)| upgrade.is_pending(status));
-    let mut left: Vec<_> = left.collect();
+    let mut left: Vec<_> = members(seen).filter(|(_, status)| upgrade.is_pending(status)).collect();
     left.sort_by_key(|(member, status)| status.leader.as_ref() == Some(&member.id));
     let mut steps = Vec::new();
     if left.len() == members(seen).count() {

@@ -203,8 +203,7 @@ impl Revert {
             let simulation = &self.simulation;
             let decide = |undoable: &Undoable, current: Option<Pair<'_>>| {
                 let has = |state: &Option<KeyState>| {
-                    let simulated = simulation.as_ref();
-                    let simulated = simulated.and_then(|it| it.has(&undoable.key, state));
+                    let simulated = simulation.as_ref().and_then(|it| it.has(&undoable.key, state));
                     simulated.unwrap_or_else(|| is_same(state.as_ref(), current))
                 };
                 if has(&undoable.old) {

@@ -217,9 +217,9 @@ impl UndoFile {
         let mut line = Vec::new();
         reader.read_until(b'\n', &mut line).map_err(failed)?;
         let header = serde_json::from_slice(&line).ok();
-        let header = header.filter(|header: &Header| header.format == UNDO_FORMAT);
-        let header =
-            header.ok_or_else(|| cannot_read(path, "it exists, but is not an undo file"))?;
+        let header = header
+            .filter(|header: &Header| header.format == UNDO_FORMAT)
+            .ok_or_else(|| cannot_read(path, "it exists, but is not an undo file"))?;
         if header.format_version != FORMAT_VERSION {
             let version = header.format_version;
             return Err(cannot_read(path, format!("version {version} is not supported")));

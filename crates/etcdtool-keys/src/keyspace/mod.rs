@@ -30,8 +30,7 @@ impl Levels {
     pub fn below<'k>(&self, key: &'k [u8], known: usize) -> Option<&'k [u8]> {
         let rest = key.get(known..)?;
         let length = self.separator.len().max(1);
-        let mut windows = rest.windows(length);
-        let offset = windows.position(|window| window == self.separator)?;
+        let offset = rest.windows(length).position(|window| window == self.separator)?;
         key.get(..known + offset + length)
     }
 }

@@ -67,8 +67,7 @@ impl Usage {
 
     /// Adds a key, and returns the directories that are complete now, the innermost first.
     pub fn add(&mut self, pair: &Pair<'_>) -> Vec<Used> {
-        let both = self.path.iter().zip(pair.key);
-        let shared = both.take_while(|(ours, its)| ours == its).count();
+        let shared = self.path.iter().zip(pair.key).take_while(|(ours, its)| ours == its).count();
         let mut complete = Vec::new();
         while self.open.last().is_some_and(|last| last.length > shared) {
             complete.extend(self.close());
@@ -165,13 +164,14 @@ impl Top {
     }
 
     fn into_used(self, by: UsedBy) -> impl Iterator<Item = Used> {
-        let sorted = self.heap.into_sorted_vec().into_iter();
-        sorted.map(move |Reverse((_, Reverse(name), bytes, revisions))| Used {
-            by,
-            name,
-            keys: 1,
-            bytes,
-            revisions,
-        })
+        self.heap.into_sorted_vec().into_iter().map(
+            move |Reverse((_, Reverse(name), bytes, revisions))| Used {
+                by,
+                name,
+                keys: 1,
+                bytes,
+                revisions,
+            },
+        )
     }
 }

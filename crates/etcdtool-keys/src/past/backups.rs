@@ -185,17 +185,20 @@ impl AllBackups {
     /// first.
     pub fn choices(&self, is_offered: impl Fn(u64) -> bool) -> Option<String> {
         let spans = self.spans.iter().rev().filter(|it| is_offered(it.cluster));
-        let choices = Vec::from_iter(spans.take(MAX_NAMED).map(|it| {
-            let [first, last] = [it.first, it.last].map(time::date_and_time);
-            let cluster = it.cluster;
-            format!("--cluster-id {cluster:x} selects the backups from {first} to {last}")
-        }));
+        let choices: Vec<_> = spans
+            .take(MAX_NAMED)
+            .map(|it| {
+                let [first, last] = [it.first, it.last].map(time::date_and_time);
+                let cluster = it.cluster;
+                format!("--cluster-id {cluster:x} selects the backups from {first} to {last}")
+            })
+            .collect();
         (!choices.is_empty()).then(|| choices.join("; "))
     }
 
     pub(crate) fn warn_of_others(&self, chosen: u64, reporter: &Reporter) {
-        let backups = self.catalog.backups().iter();
-        let others = backups.filter(|it| it.has_record && it.name.cluster != chosen);
+        let others =
+            self.catalog.backups().iter().filter(|it| it.has_record && it.name.cluster != chosen);
         let choices = self.choices(|cluster| cluster != chosen);
         let choices = choices.map(|it| format!(": {it}")).unwrap_or_default();
         warn_of_left_out(others.count(), &format!("of other clusters{choices}"), reporter);
@@ -260,8 +263,9 @@ impl OwnBackups {
         let Some(choice) = choice else {
             let time = time::date_and_time(at);
             let oldest = self.timeline.times().first();
-            let oldest = oldest.map(|it| format!(": the oldest one is of {}", describe(it)));
-            let oldest = oldest.unwrap_or_default();
+            let oldest = oldest
+                .map(|it| format!(": the oldest one is of {}", describe(it)))
+                .unwrap_or_default();
             let message = format!("no backup of this cluster is from before {time}{oldest}");
             return Err(self.mention_last(Error::new(Kind::NotFound, message), at));
         };

@@ -68,8 +68,11 @@ pub(crate) async fn ended_leases(
     differences: impl Iterator<Item = &KeyDifference>,
     cluster: &Connection,
 ) -> Result<HashSet<i64>> {
-    let old = differences.filter_map(|it| it.old.as_ref());
-    let leases: HashSet<_> = old.map(|kv| kv.lease).filter(|it| *it != 0).collect();
+    let leases: HashSet<_> = differences
+        .filter_map(|it| it.old.as_ref())
+        .map(|kv| kv.lease)
+        .filter(|it| *it != 0)
+        .collect();
     let lookups = stream::iter(leases).map(async |lease| {
         let found = lease::time_to_live(&cluster.with_command_timeout(), lease, false).await?;
         Ok::<_, Error>((found.ttl < 0).then_some(lease))

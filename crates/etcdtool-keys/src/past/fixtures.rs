@@ -20,7 +20,7 @@ pub(super) fn kv(key: &str, state: &str) -> Option<PbKeyValue> {
 /// Each line is `KEY OLD NEW`, with the states of [`kv`].
 pub(super) fn differences(lines: &[&str]) -> Vec<KeyDifference> {
     let parse = |line: &&str| {
-        let words = Vec::from_iter(line.split(' '));
+        let words: Vec<_> = line.split(' ').collect();
         let old = kv(words[0], words[1]);
         let new = kv(words[0], words[2]);
         KeyDifference { old, new }

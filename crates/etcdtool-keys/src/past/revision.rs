@@ -111,8 +111,11 @@ impl Request<'_> {
         let own = all.of(current.id);
         let position = Position::ask(&connector.endless_connection()).await.ok();
         let file = own.changes.earlier_file_with(self.revision, position.as_ref());
-        let mut snapshots = own.timeline.reaching(self.revision).into_iter();
-        let snapshot = snapshots.rfind(|it| own.check_history(it, &current).is_err());
+        let snapshot = own
+            .timeline
+            .reaching(self.revision)
+            .into_iter()
+            .rfind(|it| own.check_history(it, &current).is_err());
         let file = file.map(|it| it.choice());
         self.warn_of_other(file.or_else(|| Self::snapshot_choice(snapshot?)));
         Ok(())
@@ -127,12 +130,15 @@ impl Request<'_> {
         };
         let id = current.as_ref().ok().map(|it| it.id);
         let clusters = all.spans.iter().map(|it| all.of(it.cluster));
-        let candidates = Vec::from_iter(clusters.filter(|it| self.may_have(it)));
+        let candidates: Vec<_> = clusters.filter(|it| self.may_have(it)).collect();
         // Prefer clusters whose change files have the revision, because their names prove it. A
         // later snapshot only might have it.
-        let with_changes = candidates.iter().filter(|it| it.changes.has_revision(self.revision));
-        let with_changes = Vec::from_iter(with_changes.map(|it| it.cluster));
-        let clusters = Vec::from_iter(candidates.iter().map(|it| it.cluster));
+        let with_changes: Vec<_> = candidates
+            .iter()
+            .filter(|it| it.changes.has_revision(self.revision))
+            .map(|it| it.cluster)
+            .collect();
+        let clusters: Vec<_> = candidates.iter().map(|it| it.cluster).collect();
         let is_shown = self.purpose != Purpose::Restore;
         let cluster = match (all.obvious_cluster()?, &*with_changes, &*clusters) {
             (Some(cluster), ..) => Some(cluster),
@@ -192,8 +198,7 @@ impl Request<'_> {
                     .hint(ended.map(|it| it.choice()).unwrap_or_default())
             }
             Ok(Some(route)) => {
-                let mut times = own.timeline.times().iter();
-                let base = times.rfind(|it| it.name <= route.base.name);
+                let base = own.timeline.times().iter().rfind(|it| it.name <= route.base.name);
                 return Ok((route.open(u64::MAX, Damage::Report, storage)?, base));
             }
             Ok(None) => Error::new(Kind::NotFound, format!("no backup has revision {revision}")),
@@ -204,11 +209,12 @@ impl Request<'_> {
         // newest first, because an older one may predate a restore that the revision numbers do not
         // reveal.
         let after = ended.map(|it| it.until / 1000);
-        let snapshots = own.timeline.times().iter();
-        let mut snapshots = Vec::from_iter(
-            snapshots
-                .filter(|it| it.revision >= revision && Some(it.name.time.as_second()) > after),
-        );
+        let mut snapshots: Vec<_> = own
+            .timeline
+            .times()
+            .iter()
+            .filter(|it| it.revision >= revision && Some(it.name.time.as_second()) > after)
+            .collect();
         while let Some(known) = snapshots.pop() {
             let Some(address) = &known.snapshot else {
                 continue;
@@ -221,8 +227,11 @@ impl Request<'_> {
                 storage
                     .reporter()
                     .status(&format!("revision {revision} in the snapshot of {time}"));
-                let mut others = own.timeline.reaching(revision).into_iter();
-                let other = others.rfind(|it| own.timeline.end_of(it) < own.timeline.end_of(known));
+                let other = own
+                    .timeline
+                    .reaching(revision)
+                    .into_iter()
+                    .rfind(|it| own.timeline.end_of(it) < own.timeline.end_of(known));
                 let file = ended.map(|it| it.choice());
                 self.warn_of_other(file.or_else(|| Self::snapshot_choice(other?)));
                 return Ok((snapshot, Some(known)));

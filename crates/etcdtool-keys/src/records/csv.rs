@@ -126,8 +126,7 @@ impl<R: BufRead + Send> Reader for Csv<R> {
 impl Columns {
     /// Finds the columns by the first row. Other columns are an error unless `names` are given.
     fn find(first: &Row, names: Option<&ColumnNames>) -> Result<Self, String> {
-        let titles = first.cells.iter().map(|cell| printable(cell.trim_ascii()));
-        let titles: Vec<_> = titles.collect();
+        let titles: Vec<_> = first.cells.iter().map(|cell| printable(cell.trim_ascii())).collect();
         let ColumnNames(expected) = names.cloned().unwrap_or_default();
         let [key, value, lease] = expected.each_ref().map(|name| {
             let is_name = |title: &str| title.to_lowercase() == name.to_lowercase();
@@ -295,8 +294,7 @@ fn misplaced_quote(line: u64) -> RecordError {
 /// Returns the delimiter, and the length of the `sep=` line if the file starts with one. Otherwise
 /// the delimiter is the first unquoted comma, semicolon or tab.
 fn delimiter(start: &[u8]) -> (u8, usize) {
-    let mut lines = start.split(|byte| matches!(byte, b'\r' | b'\n'));
-    let first = lines.next().unwrap_or_default();
+    let first = start.split(|byte| matches!(byte, b'\r' | b'\n')).next().unwrap_or_default();
     let unquoted = first.strip_prefix(b"\"").and_then(|rest| rest.strip_suffix(b"\""));
     if let [b's' | b'S', b'e' | b'E', b'p' | b'P', b'=', delimiter] = unquoted.unwrap_or(first) {
         return (*delimiter, first.len());

@@ -265,10 +265,10 @@ fn is_other_list(sample: &Sample<'_>) -> bool {
 
 fn has_key_and_value_columns(sample: &Sample<'_>) -> bool {
     let row = String::from_utf8_lossy(sample.first_line()).to_lowercase();
-    let names = row
+    let names: Vec<_> = row
         .split([',', ';', '\t'])
-        .map(|name| name.trim_matches(|c: char| c == '"' || c.is_whitespace()));
-    let names: Vec<_> = names.collect();
+        .map(|name| name.trim_matches(|c: char| c == '"' || c.is_whitespace()))
+        .collect();
     row.starts_with("sep=") || names.contains(&"key") && names.contains(&"value")
 }
 
@@ -305,8 +305,10 @@ fn is_properties(sample: &Sample<'_>) -> bool {
 }
 
 fn has_name_before(line: &[u8], separator: &[u8]) -> bool {
-    let name = memchr::memmem::find(line, separator).and_then(|end| line.get(..end));
-    let name = name.unwrap_or_default().trim_ascii_end();
+    let name = memchr::memmem::find(line, separator)
+        .and_then(|end| line.get(..end))
+        .unwrap_or_default()
+        .trim_ascii_end();
     let is_special = |byte: &u8| *byte <= b' ' || b"\":{[".contains(byte);
     !name.is_empty() && !name.iter().any(is_special)
 }
@@ -328,9 +330,10 @@ fn may_be_pairs(sample: &Sample<'_>) -> bool {
     let is_property = |line: &[u8]| {
         is_ignored(line) || has_name_before(line, b"=") || has_name_before(line, b": ")
     };
-    let mut following = lines.iter().zip(lines.iter().skip(1));
-    let has_other_line =
-        following.any(|(before, line)| !before.ends_with(b"\\") && !is_property(line));
+    let has_other_line = lines
+        .iter()
+        .zip(lines.iter().skip(1))
+        .any(|(before, line)| !before.ends_with(b"\\") && !is_property(line));
     let alternates = folder(first).is_some_and(|folder| {
         let is_pair = |pair: &[&[u8]]| matches!(pair, [key, value] if key.starts_with(folder) && !value.starts_with(folder));
         let has_value = lines.iter().skip(1).step_by(2).any(|line| !is_ignored(line));
@@ -386,8 +389,10 @@ impl<'a> Sample<'a> {
 
     /// Lines that are neither blank nor comments.
     fn lines(&self) -> impl Iterator<Item = &'a [u8]> + use<'a> {
-        let lines = self.text.split(|byte| *byte == b'\n');
-        lines.map(<[u8]>::trim_ascii).filter(|line| !matches!(line.first(), None | Some(b'#')))
+        self.text
+            .split(|byte| *byte == b'\n')
+            .map(<[u8]>::trim_ascii)
+            .filter(|line| !matches!(line.first(), None | Some(b'#')))
     }
 
     /// The first line that is neither blank nor a comment; empty if there is none.

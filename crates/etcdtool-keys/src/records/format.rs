@@ -79,7 +79,6 @@ pub(crate) fn is_snapshot_name(path: &Path) -> bool {
 /// The file extension in lower case, ignoring a trailing suffix from `compressions`.
 pub(super) fn extension(path: &Path, compressions: &[&str]) -> Option<String> {
     let name = path.file_name()?.to_string_lossy().to_lowercase();
-    let mut suffixes = compressions.iter();
-    let name = suffixes.find_map(|suffix| name.strip_suffix(suffix)).unwrap_or(&name);
+    let name = compressions.iter().find_map(|suffix| name.strip_suffix(suffix)).unwrap_or(&name);
     Some(name.rsplit_once('.')?.1.to_owned())
 }

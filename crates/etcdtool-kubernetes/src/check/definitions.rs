@@ -26,8 +26,7 @@ const REMOVED: &[(&str, &str)] = &[
 
 /// Whether the item belongs to a removed resource, which the API server never reads.
 pub(super) fn is_leftover(item: &Item<'_>, facts: &Facts) -> bool {
-    let mut removed = REMOVED.iter();
-    removed.any(|(name, version)| *name == item.resource.name && !facts.is_served(version))
+    REMOVED.iter().any(|(name, version)| *name == item.resource.name && !facts.is_served(version))
 }
 
 pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {

@@ -92,8 +92,8 @@ fn check_size(item: &Item<'_>, findings: &mut Findings) {
 /// Why a namespace is stuck. The namespace controller writes its blockers into the conditions, and
 /// removes only its own finalizer `kubernetes`.
 fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
-    let finalizers = list(item.json(), "/spec/finalizers").iter();
-    let finalizers: Vec<_> = finalizers.filter_map(Value::as_str).collect();
+    let finalizers: Vec<_> =
+        list(item.json(), "/spec/finalizers").iter().filter_map(Value::as_str).collect();
     if finalizers.is_empty() {
         return None;
     }
@@ -108,8 +108,8 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
             message!("# if the controller is gone for good: {command}"),
         ));
     }
-    let conditions = list(item.json(), "/status/conditions").iter();
-    let conditions = conditions.filter(|it| text(it, "/status") == "True");
+    let conditions =
+        list(item.json(), "/status/conditions").iter().filter(|it| text(it, "/status") == "True");
     let messages: Vec<_> = conditions.clone().map(|it| text(it, "/message")).collect();
     let mut types = conditions.map(|it| text(it, "/type"));
     let command = if types.any(|it| it == "NamespaceDeletionDiscoveryFailure") {
@@ -177,8 +177,8 @@ fn describe(kind: &str, namespace: &str, name: &str) -> Message {
 fn of_finalizers(item: &Item<'_>, object: &str, facts: &Facts) -> Cause {
     let safely =
         |command: String| Message::from(after_retain(facts.volumes_at_risk(item), &command));
-    let finalizers = list(item.json(), "/metadata/finalizers").iter();
-    let finalizers: Vec<_> = finalizers.filter_map(Value::as_str).collect();
+    let finalizers: Vec<_> =
+        list(item.json(), "/metadata/finalizers").iter().filter_map(Value::as_str).collect();
     if let Some((name, awaited)) = PROTECTIONS.iter().find(|it| finalizers.contains(&it.0)) {
         let reason = format!("its finalizer {name} waits for {awaited}");
         return (reason, message!("kubectl describe {object}"));

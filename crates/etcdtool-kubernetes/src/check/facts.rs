@@ -109,9 +109,11 @@ impl Facts {
             "pods" if self.deleted_namespaces.contains_key(namespace) => Fact::Namespace(namespace),
             _ => Fact::Uid(text(item.json(), "/metadata/uid")),
         };
-        let claims = self.with_dependents(start).into_iter();
-        let mut volumes =
-            BTreeSet::from_iter(claims.filter_map(|hash| Some(&**self.volumes.get(&hash)?)));
+        let mut volumes: BTreeSet<_> = self
+            .with_dependents(start)
+            .into_iter()
+            .filter_map(|hash| Some(&**self.volumes.get(&hash)?))
+            .collect();
         volumes.extend((item.plural() == "persistentvolumes").then_some(name));
         volumes.retain(|it| self.has(Fact::Destructive(it)));
         volumes

@@ -177,7 +177,7 @@ impl Plan {
 /// Sorts the objects into creation order. An object precedes its owner, whose controller would
 /// otherwise recreate it.
 fn in_order(objects: BTreeMap<String, Planned>) -> Vec<Planned> {
-    let mut objects = Vec::from_iter(objects.into_values());
+    let mut objects: Vec<_> = objects.into_values().collect();
     objects.sort_by_cached_key(|object| (object.manifest.rank(), object.owners.is_empty()));
     objects
 }

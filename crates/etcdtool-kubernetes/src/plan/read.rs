@@ -167,7 +167,7 @@ impl Plan {
     }
 
     async fn read_volumes(&mut self, earlier: &ObjectReader) -> Result<()> {
-        let used = BTreeSet::from_iter(self.objects.iter().filter_map(|it| it.manifest.volume()));
+        let used: BTreeSet<_> = self.objects.iter().filter_map(|it| it.manifest.volume()).collect();
         if used.is_empty() {
             return Ok(());
         }

@@ -46,9 +46,7 @@ let retain = policy_command(&name.name, "Retain");
             let warning = match self.danger(volume) {
                 Some(reason) => format!("the disk of {object} is in danger: {reason}; to keep the disk: {retain}"),
                 None => {
-                    let unread = [key].into_iter().chain(volume.partner.iter().map(|claim| &claim.key));
-                    let mut unread = unread.filter_map(|key| self.0.get_key_value(key));
-                    let (unread, value) = unread.find(|(_, value)| value.name.is_none())?;
+                    let (unread, value) = [key].into_iter().chain(volume.partner.iter().map(|claim| &claim.key)).filter_map(|key| self.0.get_key_value(key)).find(|(_, value)| value.name.is_none())?;
                     let is_safe = volume.name.is_some() && volume.destructive_policy.is_none();
                     let unread = arguments(&self.name(unread));
 let problem = value.problem.as_ref().filter(|_| !is_safe)?;
@@ -66,8 +64,8 @@ let problem = value.problem.as_ref().filter(|_| !is_safe)?;
         let pods = self.contents(namespace);
         let pods = pods.filter(|(key, pod)| key.starts_with("/pods/") && pod.is_deleting);
         let lost = pods.filter_map(|(key, pod)| {
-            let mut owners = pod.owners.iter();
-            let job = owners.find(|owner| self.find(owner).is_some_and(|it| it.has_no_retry));
+            let job =
+                pod.owners.iter().find(|owner| self.find(owner).is_some_and(|it| it.has_no_retry));
             let is_lost = job.is_some() || pod.owners.is_empty() && !pod.is_derived;
             is_lost.then(|| (key.as_str(), job.map(|job| job.key.as_str())))
         });

@@ -218,8 +218,12 @@ impl Facts {
     /// its pods one by one, and keeps the claim of a pod that is gone already.
     pub(super) fn scaled_down_by(&self, key: &str) -> Option<&str> {
         let (set, pod) = self.surplus_pod(key)?;
-        let mut owners = self.0.get(&pod)?.owners.iter();
-        owners.any(|owner| owner.key == set && !self.is_gone(owner)).then_some(set)
+        self.0
+            .get(&pod)?
+            .owners
+            .iter()
+            .any(|owner| owner.key == set && !self.is_gone(owner))
+            .then_some(set)
     }
 
     /// Why a controller will delete this object even if it has no `deletionTimestamp` itself, and
@@ -261,7 +265,7 @@ impl Facts {
     /// The references to the owners of an object, to their owners, and so on. A chain ends at an
     /// owner that is gone.
     pub(super) fn ancestors(&self, key: &str) -> Vec<&Reference> {
-        let mut waiting = Vec::from_iter(self.0.get(key).into_iter().flat_map(|it| &it.owners));
+        let mut waiting: Vec<_> = self.0.get(key).into_iter().flat_map(|it| &it.owners).collect();
         let mut found = Vec::new();
         while let Some(owner) = waiting.pop() {
             if !found.contains(&owner) {
@@ -275,10 +279,15 @@ impl Facts {
     /// Why it is unknown whether the object will survive. Reading it again cannot settle that,
     /// because the garbage collector can act much later.
     pub(super) fn doubt(&self, key: &str) -> Option<String> {
-        let owners = self.ancestors(key).into_iter().map(|it| it.key.as_str());
-        let objects = owners.chain([key]).filter_map(|it| self.0.get_key_value(it));
-        let mut related = objects.flat_map(|(key, object)| object.parents.iter().chain([key]));
-        let unread = related.find(|key| self.0.get(*key).is_some_and(|it| it.name.is_none()))?;
+        let objects = self
+            .ancestors(key)
+            .into_iter()
+            .map(|it| it.key.as_str())
+            .chain([key])
+            .filter_map(|it| self.0.get_key_value(it));
+        let unread = objects
+            .flat_map(|(key, object)| object.parents.iter().chain([key]))
+            .find(|key| self.0.get(*key).is_some_and(|it| it.name.is_none()))?;
         let name = arguments(&self.name(unread));
         let problem = self.0.get(unread)?.problem.as_ref()?;
         Some(format!("it may be deleted with {name}, which cannot be read: {problem}"))
@@ -318,8 +327,7 @@ impl Facts {
         &'a self,
         parent: &str,
     ) -> impl Iterator<Item = (&'a String, &'a Object)> {
-        let all = self.0.iter();
-        all.filter(move |(_, object)| object.parents.iter().any(|it| it == parent))
+        self.0.iter().filter(move |(_, object)| object.parents.iter().any(|it| it == parent))
     }
 }
 

@@ -62,9 +62,9 @@ impl Outlook {
         }
         let existing = objects.iter().filter(|it| it.exists && is_claim(&it.key));
         restored.existing_claims = existing.map(|it| it.key.clone()).collect();
-        let volumes = earlier_volumes.iter();
-        let volumes =
-            volumes.map(|(claim, name)| (claim.clone(), format!("/persistentvolumes/{name}")));
+        let volumes = earlier_volumes
+            .iter()
+            .map(|(claim, name)| (claim.clone(), format!("/persistentvolumes/{name}")));
         restored.earlier_volumes = volumes.collect();
         let scope =
             Scope::around(restored.sets.keys().chain(&claims).chain(earlier_volumes.keys()));

@@ -112,7 +112,7 @@ impl Plan {
         plan.steps.sort_by_key(|step| step.change != Change::Retain);
         let is_planned =
             |key: &&str| plan.entries.get(*key).is_some_and(|it| it.state == State::Planned);
-        let mut waiting = Vec::from_iter(selected.iter().copied().filter(is_planned));
+        let mut waiting: Vec<_> = selected.iter().copied().filter(is_planned).collect();
         // Cancel claims first, because a claim protects its volume. Apart from that, each object
         // waits for the parents and owners that would delete it again.
         waiting.sort_by_key(|key| (is_volume(key), !is_claim(key)));
@@ -285,7 +285,7 @@ impl Plan {
 /// Selects the named objects, their terminating contents and their claims, plus the volume or claim
 /// bound to each.
 fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTreeSet<&'a str> {
-    let mut selected = BTreeSet::from_iter(named.iter().map(String::as_str));
+    let mut selected: BTreeSet<_> = named.iter().map(String::as_str).collect();
     selected.extend(claims);
     for parent in named {
         let is_deleting = facts.0.get(parent).is_some_and(|it| it.is_deleting);
@@ -304,7 +304,7 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
             selected.insert(key);
         }
     }
-    let partners = Vec::from_iter(selected.iter().filter_map(|key| facts.partner(key)));
+    let partners: Vec<_> = selected.iter().filter_map(|key| facts.partner(key)).collect();
     selected.extend(partners);
     selected
 }
@@ -323,8 +323,13 @@ fn lost_finalizers(old: &Object, new: &Object) -> Option<String> {
     let is_retained = old.destructive_policy.is_some() && new.destructive_policy.is_none();
     let is_expected =
         |name: &str| name == DEFINITION_CLEANUP || is_retained && DISK_FINALIZERS.contains(&name);
-    let lost = old.finalizers.iter().filter(|it| !new.finalizers.contains(it) && !is_expected(it));
-    let lost = Vec::from_iter(lost.map(String::as_str)).join(", ");
+    let lost = old
+        .finalizers
+        .iter()
+        .filter(|it| !new.finalizers.contains(it) && !is_expected(it))
+        .map(String::as_str)
+        .collect::<Vec<_>>()
+        .join(", ");
     (old.is_deleting && !lost.is_empty()).then(|| {
         format!("it has lost the finalizer {lost}: check what its controller has cleaned up")
     })

@@ -60,8 +60,7 @@ pub(crate) async fn ending_claims(
     let mut reading = Reading::start(reader).await?;
     reading.follow(reader, &scope, Vec::new()).await?;
     let OwnedClaims { certain, possible } = OwnedClaims::of(&reading.facts, roots);
-    let claims = certain.into_iter().chain(possible);
-    let ending = claims.filter(|it| reading.facts.is_ending(it));
+    let ending = certain.into_iter().chain(possible).filter(|it| reading.facts.is_ending(it));
     Ok(ending.map(str::to_owned).collect())
 }
 
@@ -135,7 +134,7 @@ impl Reading {
         }
         reading.contents = contents;
         // For a named volume, use the namespace of its claim.
-        let mut touched = Vec::from_iter(named.iter().filter(|key| !is_volume(key)).cloned());
+        let mut touched: Vec<_> = named.iter().filter(|key| !is_volume(key)).cloned().collect();
         for key in named.iter().filter(|key| is_volume(key)) {
             let volume = reader.get(key).await?.and_then(|volume| volume.content.ok());
             touched.extend(volume.and_then(|json| Some(partner(key, &json)?.key)));

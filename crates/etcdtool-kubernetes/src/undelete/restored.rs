@@ -61,8 +61,7 @@ impl Facts {
             key.starts_with("/pods/") && pod.owners.iter().all(|owner| after.is_gone(owner))
         });
         let adopted = orphans.filter_map(|(key, pod)| {
-            let mut sets = restored.sets.keys().map(String::as_str);
-            let own = sets.find(|set| {
+            let own = restored.sets.keys().map(String::as_str).find(|set| {
                 pod.owners.is_empty() && after.is_named_after_set(key, |it| it == *set)
             });
             let set = own.or_else(|| Some(after.surplus_pod(key)?.0))?;
@@ -102,9 +101,11 @@ impl Facts {
 
     /// A warning for each claim of the restored objects that does not get its earlier disk back.
     pub(super) fn new_disks_of(&self, restored: &Restored) -> Vec<String> {
-        let earlier = restored.earlier_volumes.iter();
-        let mut old =
-            BTreeMap::from_iter(earlier.map(|(claim, volume)| (&**claim, vec![&**volume])));
+        let mut old: BTreeMap<_, _> = restored
+            .earlier_volumes
+            .iter()
+            .map(|(claim, volume)| (&**claim, vec![&**volume]))
+            .collect();
         // The claim can be missing from the restore source, such as a write-ahead log, so also look
         // for its old volume among the cluster's released volumes.
         for (claim, volumes) in self.released_volumes() {
@@ -137,9 +138,10 @@ impl Facts {
 
     /// The claims that a restored StatefulSet needs, and that are about to be deleted.
     pub(super) fn ending_claims_of(&self, restored: &Restored) -> Vec<ObjectName> {
-        let claims = restored.earlier_volumes.keys();
-        let needed =
-            claims.filter(|it| self.0.contains_key(*it) && self.set_that_needs(it).is_some());
+        let needed = restored
+            .earlier_volumes
+            .keys()
+            .filter(|it| self.0.contains_key(*it) && self.set_that_needs(it).is_some());
         let ending = needed.filter(|claim| self.is_ending(claim));
         ending.map(|claim| self.name(claim)).collect()
     }

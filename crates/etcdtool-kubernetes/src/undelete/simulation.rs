@@ -215,7 +215,7 @@ impl Cluster {
 
     /// Ends every hold, and lets the controllers finish.
     fn settle(&mut self) {
-        let keys = Vec::from_iter(self.facts.0.keys().cloned());
+        let keys: Vec<_> = self.facts.0.keys().cloned().collect();
         for key in keys.iter().cycle().take(12 * keys.len()) {
             self.reconcile(key, true);
         }
@@ -271,7 +271,7 @@ fn plan_keeps_its_objects_and_their_disks_and_names_all_other_dangers() {
         let plan = Plan::new(&before.facts, &named);
         assert!(plan.steps.is_sorted_by_key(|it| it.change != Change::Retain));
         let is_cancel = |step: &&Step| step.change != Change::Retain;
-        let cancelled = Vec::from_iter(plan.steps.iter().filter(is_cancel).map(|it| &it.key));
+        let cancelled: Vec<_> = plan.steps.iter().filter(is_cancel).map(|it| &it.key).collect();
         assert!(cancelled.is_sorted_by_key(|key| is_volume(key)), "{cancelled:?}");
         cluster.write_all(&plan.steps);
         let written = cluster.facts.clone();

@@ -40,7 +40,7 @@ impl Writer<'_> {
     /// would resume the deletions, with the policy Delete.
     pub fn save(reading: &Reading, steps: &[Step], file: &Path) -> Result<()> {
         let mut draft = Draft::beside(file)?.without_replacing();
-        let keys = BTreeSet::from_iter(steps.iter().map(|it| &it.key));
+        let keys: BTreeSet<_> = steps.iter().map(|it| &it.key).collect();
         for old in keys.into_iter().filter_map(|key| reading.values.get(key)) {
             let line = json!({
                 "key": String::from_utf8_lossy(&old.key),
@@ -141,8 +141,10 @@ impl Writer<'_> {
             return edit(&old.value).map_err(|error| error.to_string());
         };
         let keys = self.reader.key_ring().keys();
-        let value = keys.decrypt(&old.key, envelope).and_then(|it| edit(&it));
-        let value = value.map_err(|error| error.to_string())?;
+        let value = keys
+            .decrypt(&old.key, envelope)
+            .and_then(|it| edit(&it))
+            .map_err(|error| error.to_string())?;
         let mut random = [0; 24];
         getrandom::fill(&mut random).map_err(|error| error.to_string())?;
         let encrypted = keys.encrypt_like(&old.key, envelope, &value, &random);

@@ -97,7 +97,7 @@ impl Syntax {
         match (self, container) {
             (Self::Json, Container::List) => Ok([&b"["[..], &parts.join(&b','), b"]"].concat()),
             (Self::Json, Container::Map) => {
-                let fields = Vec::from_iter(parts.chunks(2).map(|field| field.join(&b':')));
+                let fields: Vec<_> = parts.chunks(2).map(|field| field.join(&b':')).collect();
                 Ok([&b"{"[..], &fields.join(&b','), b"}"].concat())
             }
             (Self::Cbor, _) => {

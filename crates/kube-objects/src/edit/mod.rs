@@ -74,8 +74,7 @@ pub fn cancel_deletion(value: &[u8], owners: &[String]) -> Result<Vec<u8>, Error
         }
         _ => {}
     }
-    let mut edits = edits.into_iter();
-    edits.try_fold(value.to_vec(), |value, (path, edit)| apply(&value, &path, edit))
+    edits.into_iter().try_fold(value.to_vec(), |value, (path, edit)| apply(&value, &path, edit))
 }
 
 /// Sets the reclaim policy in the plain value of a volume to `Retain`.

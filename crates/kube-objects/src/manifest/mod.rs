@@ -109,8 +109,8 @@ impl Manifest {
         let Some(parent) = self.json.as_object_mut().and_then(|it| map(it, path)) else {
             return;
         };
-        let removed = names.iter().filter(|name| parent.remove(**name).is_some());
-        let removed: Vec<_> = removed.copied().collect();
+        let removed: Vec<_> =
+            names.iter().filter(|name| parent.remove(**name).is_some()).copied().collect();
         let path = path.join(".");
         match removed.as_slice() {
             [] => {}
@@ -269,10 +269,13 @@ pub fn addresses(object: &Value) -> Vec<String> {
         return Vec::new();
     }
     let list = |path| object.pointer(path).and_then(Value::as_array).into_iter().flatten();
-    let addresses = list("/spec/clusterIPs").filter_map(Value::as_str);
-    let addresses = addresses.filter(|address| *address != "None").map(str::to_owned);
-    let ports = list("/spec/ports").filter_map(|port| port.get("nodePort"));
-    let ports = ports.chain(object.pointer("/spec/healthCheckNodePort"));
+    let addresses = list("/spec/clusterIPs")
+        .filter_map(Value::as_str)
+        .filter(|address| *address != "None")
+        .map(str::to_owned);
+    let ports = list("/spec/ports")
+        .filter_map(|port| port.get("nodePort"))
+        .chain(object.pointer("/spec/healthCheckNodePort"));
     // TCP and UDP can share a port.
     let ports: BTreeSet<_> = ports.filter_map(node_port).collect();
     addresses.chain(ports).collect()
@@ -290,8 +293,7 @@ fn built_in(kind: &str) -> Option<&'static Resource> {
 /// Whether the author of a pod has chosen its node. The binding by a scheduler leaves no entry in
 /// `managedFields`.
 fn is_pinned(pod: &Value) -> bool {
-    let mut fields = managers(pod).into_iter().flat_map(|it| it.fields);
-    fields.any(|field| field == "spec.nodeName")
+    managers(pod).into_iter().flat_map(|it| it.fields).any(|field| field == "spec.nodeName")
 }
 
 /// The map at this path.

@@ -64,8 +64,10 @@ async fn permissions(role: &str, mut auth: AuthClient) -> Result<Vec<(i32, KeyRa
         return Ok(vec![(PermissionType::Readwrite.into(), KeyRange::prefix(""))]);
     }
     let found = if_found(auth.role_get(role).await)?;
-    let granted = found.into_iter().flat_map(|role| role.0.perm);
-    let granted = granted.map(|it| (it.perm_type, KeyRange::between(it.key, it.range_end)));
+    let granted = found
+        .into_iter()
+        .flat_map(|role| role.0.perm)
+        .map(|it| (it.perm_type, KeyRange::between(it.key, it.range_end)));
     // Older servers store permissions that match no key.
     let has_keys = |range: &KeyRange| !range.key().is_empty() && range.contains(range.key());
     Ok(granted.filter(|(_, range)| has_keys(range)).collect())

@@ -149,7 +149,7 @@ pub(super) async fn who_can(args: &WhoCanArgs, cx: &Context) -> Result<WhoCanOut
         cx.reporter().warn(&warning);
     }
     if !found.partial_users.is_empty() {
-        let users = Vec::from_iter(found.partial_users.iter().map(|it| it.user.as_str()));
+        let users: Vec<_> = found.partial_users.iter().map(|it| it.user.as_str()).collect();
         let warning = format!("also allowed for some of these keys: {}", users.join(", "));
         cx.reporter().warn(&warning);
     }

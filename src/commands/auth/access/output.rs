@@ -69,8 +69,7 @@ impl Output for WhoCanOutput {
     const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut users = self.users.iter();
-        users.try_for_each(|it| writeln!(out, "{}", it.user))
+        self.users.iter().try_for_each(|it| writeln!(out, "{}", it.user))
     }
 
     fn table(&self) -> Table {

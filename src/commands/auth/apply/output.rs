@@ -82,7 +82,7 @@ impl fmt::Display for AuthChange {
             self.permission.as_ref().map(ToString::to_string),
             (self.sign == '~').then(|| "password".to_owned()),
         ];
-        let parts = Vec::from_iter(parts.into_iter().flatten());
+        let parts: Vec<_> = parts.into_iter().flatten().collect();
         write!(f, "{} {}", self.sign, parts.join(": "))
     }
 }

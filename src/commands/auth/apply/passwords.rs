@@ -164,8 +164,12 @@ fn no_source() -> Error {
 async fn check_hashes_are_supported(cx: &Context) -> Result<()> {
     let connector = cx.connector();
     let survey = Survey::before_change(connector, connector.fresh_deadline()).await?;
-    let statuses = survey.visible().iter().filter_map(|member| member.status());
-    let versions = Vec::from_iter(statuses.map(|status| status.version.as_str()));
+    let versions: Vec<_> = survey
+        .visible()
+        .iter()
+        .filter_map(|member| member.status())
+        .map(|status| status.version.as_str())
+        .collect();
     let has_all = survey.behind_proxy.is_none() && versions.len() == survey.members.len();
     let reason = match versions.iter().find(|version| !is_at_least(version, 5)) {
         Some(old) => format!("a member has etcd {}", printable(old.as_bytes())),

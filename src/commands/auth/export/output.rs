@@ -159,8 +159,10 @@ impl Output for AuthExportOutput {
             let permissions = lists.values().flatten().map(|it| it.description.clone());
             ("role", name, Vec::from_iter(permissions))
         });
-        let users = self.users.iter();
-        let users = users.map(|(name, it)| ("user", name, it.roles.iter().map(shown).collect()));
+        let users = self
+            .users
+            .iter()
+            .map(|(name, it)| ("user", name, it.roles.iter().map(shown).collect()));
         table!(roles.chain(users), |(kind, name, granted)| {
             "KIND" => kind,
             "NAME" => shown(name),

@@ -173,8 +173,11 @@ async fn read_details(roles: &[String], auth: &mut AuthClient) -> Result<Vec<Rol
     let users = with_roles(&auth.user_list().await?.0.users, auth).await?;
     let mut details = Vec::new();
     for role in read_roles(roles, auth).await? {
-        let holders = users.iter().filter(|(_, held)| held.iter().any(|it| it == role.name()));
-        let users = holders.map(|(user, _)| user.clone()).collect();
+        let users = users
+            .iter()
+            .filter(|(_, held)| held.iter().any(|it| it == role.name()))
+            .map(|(user, _)| user.clone())
+            .collect();
         details.push(RoleDetails { role, users });
     }
     Ok(details)

@@ -84,8 +84,9 @@ impl RoleGetOutput {
         let permissions = if is_root(role, &response) {
             vec![Permission::new(PermissionType::Readwrite.into(), b"", b"\0")]
         } else {
-            let permissions = response.perm.iter();
-            permissions
+            response
+                .perm
+                .iter()
                 .map(|perm| Permission::new(perm.perm_type, &perm.key, &perm.range_end))
                 .collect()
         };
@@ -98,8 +99,7 @@ impl RoleGetOutput {
 
     /// The permissions with the name of the role.
     pub(crate) fn permissions(&self) -> impl Iterator<Item = (&str, &Permission)> {
-        let permissions = self.permissions.iter();
-        permissions.map(|permission| (self.role.as_str(), permission))
+        self.permissions.iter().map(|permission| (self.role.as_str(), permission))
     }
 }
 
@@ -218,8 +218,7 @@ pub(super) struct RoleDetails {
 
 impl RoleDetails {
     fn permissions(&self) -> String {
-        let permissions = self.role.permissions.iter();
-        let lines: Vec<String> = permissions.map(Permission::to_string).collect();
+        let lines: Vec<String> = self.role.permissions.iter().map(Permission::to_string).collect();
         if lines.is_empty() { NO_PERMISSIONS.to_owned() } else { lines.join("\n") }
     }
 }
@@ -235,8 +234,7 @@ impl Output for RoleListOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut roles = self.roles.iter();
-        roles.try_for_each(|role| writeln!(out, "{role}"))
+        self.roles.iter().try_for_each(|role| writeln!(out, "{role}"))
     }
 
     fn table(&self) -> Table {

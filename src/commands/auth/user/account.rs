@@ -174,8 +174,7 @@ impl Account {
     }
 
     fn role_outputs(&self) -> Vec<RoleGetOutput> {
-        let roles = self.roles.iter();
-        roles.map(|(name, role)| RoleGetOutput::new(name, role.clone())).collect()
+        self.roles.iter().map(|(name, role)| RoleGetOutput::new(name, role.clone())).collect()
     }
 
     /// The user as `user get --detail` will show it.
@@ -209,7 +208,7 @@ impl Account {
     pub(super) async fn grant_roles(&self, auth: &mut AuthClient) -> Result<DoneOutput> {
         let user = self.user.as_str();
         let mut header = None;
-        let roles = Vec::from_iter(self.roles.keys().map(String::as_str));
+        let roles: Vec<_> = self.roles.keys().map(String::as_str).collect();
         for role in &roles {
             let granted = auth.user_grant_role(user, *role).await.map_err(|error| {
                 Error::from(error).hint(message!(

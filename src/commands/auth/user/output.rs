@@ -52,11 +52,10 @@ impl UserGetOutput {
 
 impl UserDetailOutput {
     pub fn new(mut user: UserGetOutput, roles: Vec<RoleGetOutput>) -> Self {
-        let permissions = roles.iter().flat_map(RoleGetOutput::permissions);
-        let permissions = permissions.map(|(role, permission)| RolePermission {
-            role: role.to_owned(),
-            permission: permission.clone(),
-        });
+        let permissions =
+            roles.iter().flat_map(RoleGetOutput::permissions).map(|(role, permission)| {
+                RolePermission { role: role.to_owned(), permission: permission.clone() }
+            });
         user.permissions = Some(permissions.collect());
         Self { user, roles }
     }
@@ -143,8 +142,7 @@ impl Output for UserListOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut users = self.users.iter();
-        users.try_for_each(|user| writeln!(out, "{user}"))
+        self.users.iter().try_for_each(|user| writeln!(out, "{user}"))
     }
 
     fn table(&self) -> Table {

@@ -181,8 +181,12 @@ fn refuse_without_conversion(survey: &Survey) -> Result<()> {
 /// Fails if a member does not respond, because members convert their data only once all of them
 /// have agreed.
 fn refuse_missing_members(survey: &Survey) -> Result<()> {
-    let missing = survey.members.iter().filter(|it| it.status().is_none());
-    let missing: Vec<_> = missing.map(|it| naming::name(&it.member)).collect();
+    let missing: Vec<_> = survey
+        .members
+        .iter()
+        .filter(|it| it.status().is_none())
+        .map(|it| naming::name(&it.member))
+        .collect();
     if missing.is_empty() {
         return Ok(());
     }
@@ -205,9 +209,12 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
         let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await;
         let problem = match survey {
             Ok(survey) => {
-                let members = survey.members.iter();
-                let left = members.filter(|it| !has_converted(it, target));
-                let left: Vec<_> = left.map(|it| naming::name(&it.member)).collect();
+                let left: Vec<_> = survey
+                    .members
+                    .iter()
+                    .filter(|it| !has_converted(it, target))
+                    .map(|it| naming::name(&it.member))
+                    .collect();
                 if left.is_empty() {
                     return Ok(());
                 }

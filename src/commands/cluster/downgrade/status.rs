@@ -78,7 +78,7 @@ impl Output for DowngradeStatusOutput {
     }
 
     fn table(&self) -> Table {
-        let members = Vec::from_iter(self.members.iter().map(ToString::to_string));
+        let members: Vec<_> = self.members.iter().map(ToString::to_string).collect();
         table!("STATE" => self.headline(), "MEMBERS" => members.join("\n"), "NEXT" => &self.next_step)
     }
 

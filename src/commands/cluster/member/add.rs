@@ -83,7 +83,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     {
         return Err(has_other_urls(&namesake.member, args));
     }
-    let before = Vec::from_iter(survey.members.iter().map(|it| it.member.id));
+    let before: Vec<_> = survey.members.iter().map(|it| it.member.id).collect();
     let plan = Plan::add(survey, &args.name, &urls, args.learner);
     let Some(deadline) = args.change.confirm(&plan, cx, printer)? else {
         return Ok(Outcome::DONE);
@@ -250,8 +250,7 @@ impl MemberAddOutput {
         let urls = members.flat_map(|member| {
             let is_new = Some(member.id) == new;
             let name = if is_new { name } else { &member.name };
-            let urls = member.peer_ur_ls.iter();
-            urls.map(move |url| format!("{name}={url}"))
+            member.peer_ur_ls.iter().map(move |url| format!("{name}={url}"))
         });
         let environment = Environment {
             etcd_name: name.to_owned(),
@@ -304,15 +303,15 @@ impl Output for MemberAddOutput {
 
     /// Writes only the variables, so that a shell can read the output.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut variables = self.variables().into_iter();
-        variables.try_for_each(|(name, value)| writeln!(out, "{name}={}", unix_word(value)))
+        self.variables()
+            .into_iter()
+            .try_for_each(|(name, value)| writeln!(out, "{name}={}", unix_word(value)))
     }
 
     fn table(&self) -> Table {
         let member = self.member.iter();
         let member = member.map(|member| ("MEMBER ID", member.id.to_string()));
-        let variables = self.variables().into_iter();
-        let variables = variables.map(|(name, value)| (name, value.to_owned()));
+        let variables = self.variables().into_iter().map(|(name, value)| (name, value.to_owned()));
         table!(member.chain(variables), |(name, value)| { "NAME" => name, "VALUE" => value })
     }
 
@@ -321,8 +320,9 @@ impl Output for MemberAddOutput {
             let ((id, learner), cluster) =
                 (self.new_member(" as learner"), self.header.cluster_id.0);
             writeln!(out, "Member {id:16x} added{learner} to cluster {cluster:16x}\n")?;
-            let mut variables = self.variables().into_iter();
-            return variables
+            return self
+                .variables()
+                .into_iter()
                 .try_for_each(|(name, value)| writeln!(out, "{name}={}", quote(value.as_bytes())));
         }
         let response = PbMemberAddResponse {

@@ -84,10 +84,8 @@ pub(super) async fn run_after(
         return Ok(Outcome::DONE);
     }
     let (answer, connection) = promote_when_ready(id, &plan.survey, &mut waiting, cx).await;
-    let is_voter = |members: &[PbMember]| {
-        let mut members = members.iter();
-        members.any(|member| member.id == id && !member.is_learner)
-    };
+    let is_voter =
+        |members: &[PbMember]| members.iter().any(|member| member.id == id && !member.is_learner);
     finish(MemberChange::Promoted, id, answer, is_voter, &connection, cx, printer).await
 }
 

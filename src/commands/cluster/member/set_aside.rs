@@ -178,8 +178,7 @@ pub(super) fn shown(path: &Path) -> String {
 impl Output for SetAsideOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let verb = if self.dry_run { "would move" } else { "moved" };
-        let mut moved = self.moved.iter();
-        moved.try_for_each(|Moved { from, to }| writeln!(out, "{verb} {from} to {to}"))
+        self.moved.iter().try_for_each(|Moved { from, to }| writeln!(out, "{verb} {from} to {to}"))
     }
 
     fn table(&self) -> Table {

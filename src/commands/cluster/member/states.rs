@@ -22,9 +22,12 @@ pub(super) fn surveyed(survey: &Survey) -> Table {
 
 /// A note on the members that could not be reached, which does not mean that they are down.
 pub(super) fn note(survey: &Survey) -> Option<Message> {
-    let members = survey.members.iter();
-    let silent = members.filter(|it| it.endpoint().is_err() && !it.member.name.is_empty());
-    let mut silent: Vec<_> = silent.map(|it| &it.member).collect();
+    let mut silent: Vec<_> = survey
+        .members
+        .iter()
+        .filter(|it| it.endpoint().is_err() && !it.member.name.is_empty())
+        .map(|it| &it.member)
+        .collect();
     silent.sort_by_key(|&it| name_order(&it.name));
     let names: Vec<_> = silent.into_iter().map(naming::short_name).collect();
     (!names.is_empty()).then(|| {

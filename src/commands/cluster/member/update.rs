@@ -53,8 +53,7 @@ pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) 
     let answer = answer
         .map(|answer| PbMemberListResponse { header: answer.0.header, members: answer.0.members });
     let is_updated = |members: &[PbMember]| {
-        let mut members = members.iter();
-        members.any(|member| member.id == id && lost_response::is_at(member, &urls))
+        members.iter().any(|member| member.id == id && lost_response::is_at(member, &urls))
     };
     finish(MemberChange::Updated, id, answer, is_updated, &connection, cx, printer).await
 }

@@ -24,7 +24,8 @@ impl Saved {
         let chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
         let own = &chosen.backups;
         let reporter = cx.reporter();
-        let mut snapshots = Vec::from_iter(chosen.own_times().filter_map(|it| it.snapshot.clone()));
+        let mut snapshots: Vec<_> =
+            chosen.own_times().filter_map(|it| it.snapshot.clone()).collect();
         if backups.has_end() {
             return Ok(Self { chosen, snapshots });
         }
@@ -80,11 +81,10 @@ impl Saved {
         let base = self.chosen.base().filter(|_| !is_whole).map(|it| it.name);
         let is_complete = base.is_some() && !has_damage && self.chosen.is_complete(0);
         let times = self.chosen.own_times();
-        let unneeded =
-            times.filter(|it| Some(it.name) < base || is_complete && Some(it.name) > base);
-        let unneeded = unneeded.filter_map(|it| Some(it.snapshot.as_ref()?.to_string()));
+        let unneeded = times
+            .filter(|it| Some(it.name) < base || is_complete && Some(it.name) > base)
+            .filter_map(|it| Some(it.snapshot.as_ref()?.to_string()));
         let unneeded = HashSet::<String>::from_iter(unneeded);
-        let snapshots = self.snapshots.iter();
-        snapshots.filter(|it| !unneeded.contains(&it.to_string())).collect()
+        self.snapshots.iter().filter(|it| !unneeded.contains(&it.to_string())).collect()
     }
 }

@@ -94,8 +94,8 @@ pub(super) async fn run(
         when => earlier(args, &when, &selection, cx).await?,
     };
     let revision = reader.revision();
-    let parts = selected.into_iter().map(|selected| Part { selected, revision });
-    let mut parts: Vec<_> = parts.collect();
+    let mut parts: Vec<_> =
+        selected.into_iter().map(|selected| Part { selected, revision }).collect();
     if !is_log {
         deletion::go_before(&mut reader, &mut parts).await?;
         report::name_revisions(&parts, revision, cx.reporter());

@@ -13,8 +13,12 @@ use etcdtool_kubernetes::wording::{APPLY, naming, shown};
 /// Prints the revisions that differ from the requested one.
 pub(super) fn name_revisions(parts: &[Part], asked: i64, reporter: &Reporter) {
     for Part { selected, revision } in parts.iter().filter(|part| part.revision != asked) {
-        let named = selected.named.as_ref().filter(|_| parts.len() > 1);
-        let named = named.map(|name| format!(" of the {name}")).unwrap_or_default();
+        let named = selected
+            .named
+            .as_ref()
+            .filter(|_| parts.len() > 1)
+            .map(|name| format!(" of the {name}"))
+            .unwrap_or_default();
         let message = format!("reading revision {revision}, before the deletion{named}");
         reporter.status(&printable(message.as_bytes()));
     }
@@ -168,7 +172,7 @@ impl Report<'_> {
         print_first();
         if !plan.new_definitions.is_empty() {
             self.status("kubectl finds a custom kind only once its CRD exists: the first attempt reports errors");
-            let names = Vec::from_iter(plan.new_definitions.iter().map(|name| shell_word(name)));
+            let names: Vec<_> = plan.new_definitions.iter().map(|name| shell_word(name)).collect();
             let wait = format!("kubectl wait --for condition=established crd {}", names.join(" "));
             self.labelled("first", &format!("{} || {wait}", command(Verb::Apply)));
         }

@@ -163,7 +163,7 @@ async fn write(
         "written, but not verified yet: reading the objects again in {time}; a deletion that takes longer is not detected"
     ));
     tokio::time::sleep(args.verify_after).await;
-    let reported = Vec::from_iter(plan.entries.keys().cloned());
+    let reported: Vec<_> = plan.entries.keys().cloned().collect();
     let read = async { Reading::read(&mut open(args, cx).await?, named, &reported).await };
     let after = Box::pin(read).await.map_err(|error| {
         let message = "the writes were made, but it is unknown whether the objects still exist";
@@ -205,8 +205,10 @@ fn show_steps(plan: &Plan, cx: &Context) {
             continue;
         };
         let name = arguments(&entry.name);
-        let owners = entry.dropped_owners.iter();
-        let owners = owners.map(|it| format!(", and drop the owner {it}, which is gone"));
+        let owners = entry
+            .dropped_owners
+            .iter()
+            .map(|it| format!(", and drop the owner {it}, which is gone"));
         line(match step.change {
             Change::Retain => format!("{name}: set the reclaim policy to Retain"),
             Change::AddFinalizer => format!("{name}: add the finalizer kubernetes"),

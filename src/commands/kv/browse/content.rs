@@ -109,8 +109,7 @@ pub(super) fn number_of_keys(count: u64) -> String {
 
 /// The lines of a text, which is shortened to a size that a terminal can show.
 pub(super) fn lines(text: &str, styled: fn(&str) -> Line<'static>) -> Vec<Line<'static>> {
-    let mut ends = (0..=text.len().min(MAX_TEXT)).rev();
-    let end = ends.find(|end| text.is_char_boundary(*end));
+    let end = (0..=text.len().min(MAX_TEXT)).rev().find(|end| text.is_char_boundary(*end));
     let (shown, rest) = text.split_at(end.unwrap_or_default());
     let shown = without_controls(shown.as_bytes());
     let mut lines: Vec<_> = shown.lines().map(|line| styled(&line.replace('\t', TAB))).collect();
@@ -146,7 +145,7 @@ pub(super) fn preview(kv: &PbKeyValue) -> String {
         return format!("binary, {size}");
     };
     let start: String = text.chars().take(MAX_PREVIEW).collect();
-    let line = Vec::from_iter(start.split_whitespace()).join(" ");
+    let line = start.split_whitespace().collect::<Vec<_>>().join(" ");
     without_controls(line.as_bytes()).into_owned()
 }
 

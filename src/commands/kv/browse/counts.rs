@@ -44,8 +44,8 @@ impl Counts {
     /// count, each only once.
     pub(super) fn take_missing(&mut self, visible: &[&[u8]]) -> Vec<Vec<u8>> {
         self.0.retain(|it, _| visible.contains(&it.as_slice()));
-        let missing = visible.iter().filter(|it| !self.0.contains_key(**it));
-        let missing = Vec::from_iter(missing.map(|it| it.to_vec()));
+        let missing: Vec<_> =
+            visible.iter().filter(|it| !self.0.contains_key(**it)).map(|it| it.to_vec()).collect();
         for prefix in &missing {
             self.0.insert(prefix.clone(), Count::Requested(Vec::new()));
         }

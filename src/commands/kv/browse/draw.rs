@@ -104,8 +104,8 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
     }
     let position = state.pane.position().filter(|_| !state.areas.pane.is_empty());
     let position = position.map(|position| format!("{position}%"));
-    let numbers = counts(state).into_iter().chain(position);
-    let mut numbers: String = numbers.map(|it| format!("  {it}")).collect();
+    let mut numbers: String =
+        counts(state).into_iter().chain(position).map(|it| format!("  {it}")).collect();
     let mut room = usize::from(state.areas.top.width).saturating_sub(line.width());
     // Drop the numbers if they do not fit, because a truncated number would be misleading.
     if numbers.len() > room {

@@ -236,8 +236,8 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
         return Err(too_many().hint(written.undelete_hint()));
     }
     let after = read(connection, ranges, written.revision).await?;
-    let keys = BTreeSet::from_iter(before.keys().chain(after.keys()).cloned());
-    let singles = Vec::from_iter(keys.iter().map(|key| KeyRange::single(&**key)));
+    let keys: BTreeSet<_> = before.keys().chain(after.keys()).cloned().collect();
+    let singles: Vec<_> = keys.iter().map(|key| KeyRange::single(&**key)).collect();
     let mut now = read(connection, &singles, 0).await?;
     let mut changes = Vec::new();
     for key in keys {

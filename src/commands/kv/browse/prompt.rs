@@ -81,8 +81,7 @@ impl Prompt {
         let mut after = after.chars();
         let cursor = Span::styled(after.next().unwrap_or(' ').to_string(), Modifier::REVERSED);
         let answer = Line::from(vec![before.into(), cursor, after.as_str().into()]);
-        let question = question.into_iter().map(Line::from);
-        question.chain(wrap(&answer, width)).collect()
+        question.into_iter().map(Line::from).chain(wrap(&answer, width)).collect()
     }
 
     /// Inserts the text without the line breaks at its end. Terminals send a line break as a

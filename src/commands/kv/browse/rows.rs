@@ -109,8 +109,8 @@ fn name_line(state: &State, row: &Row, indent: String, width: usize) -> Line<'st
     };
     let indent = Span::styled(indent, Modifier::DIM);
     let name = without_middle(name, width.saturating_sub(indent.width() + 2));
-    let found = state.filter.iter().flat_map(|it| it.find_in(name.as_bytes()));
-    let found = found.map(|bytes| (bytes, MATCH));
+    let found =
+        state.filter.iter().flat_map(|it| it.find_in(name.as_bytes())).map(|bytes| (bytes, MATCH));
     let mut line = Line::from(vec![indent, Span::styled(sign, style)]);
     line.extend(highlighted(&[Span::styled(&*name, style)], 0, found));
     line

@@ -77,12 +77,12 @@ impl Search {
     /// The matches in a line, with their styles.
     pub(super) fn matches_in(&self, line: usize) -> impl Iterator<Item = (Range<usize>, Style)> {
         let first = self.matches.partition_point(|it| it.0 < line);
-        let matches = self.matches.iter().enumerate().skip(first);
-        let matches = matches.take_while(move |(_, it)| it.0 == line);
-        matches.map(|(number, (_, bytes))| {
-            let is_current = number == self.current;
-            (bytes.clone(), if is_current { CURRENT } else { MATCH })
-        })
+        self.matches.iter().enumerate().skip(first).take_while(move |(_, it)| it.0 == line).map(
+            |(number, (_, bytes))| {
+                let is_current = number == self.current;
+                (bytes.clone(), if is_current { CURRENT } else { MATCH })
+            },
+        )
     }
 }
 

@@ -25,8 +25,7 @@ pub(super) fn split_at_prefixes(range: &KeyRange, key: &[u8]) -> Vec<KeyRange> {
 pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
     let mut ends = vec![range.key().to_vec(), range.end().unwrap_or_default().to_vec()];
     for _ in 0..HALVINGS {
-        let pairs = ends.iter().zip(ends.iter().skip(1));
-        let halves = pairs.flat_map(|(low, high)| {
+        let halves = ends.iter().zip(ends.iter().skip(1)).flat_map(|(low, high)| {
             let middle = middle(low, high);
             let is_between = high == b"\0" || middle < *high;
             let middle = is_between.then_some(middle);
@@ -34,8 +33,10 @@ pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
         });
         ends = ends.iter().take(1).cloned().chain(halves).collect();
     }
-    let pairs = ends.iter().zip(ends.iter().skip(1));
-    pairs.map(|(low, high)| KeyRange::between(&**low, &**high)).collect()
+    ends.iter()
+        .zip(ends.iter().skip(1))
+        .map(|(low, high)| KeyRange::between(&**low, &**high))
+        .collect()
 }
 
 /// A short key halfway between `low` and `high`, which are read as base-256 fractions. A `high` of

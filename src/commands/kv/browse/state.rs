@@ -195,15 +195,20 @@ impl State {
     pub(super) fn take_missing_previews(&mut self) -> Vec<Vec<u8>> {
         let count = if self.is_wide() { self.height() } else { 0 };
         let rows = self.tree.rows().iter().skip(self.first_row()).take(count);
-        let keys = rows.filter(|row| row.kind == Kind::Key);
-        let keys = Vec::from_iter(keys.map(|row| row.name.as_slice()));
+        let keys: Vec<_> =
+            rows.filter(|row| row.kind == Kind::Key).map(|row| row.name.as_slice()).collect();
         self.previews.take_missing(&keys)
     }
 
     /// The prefixes whose keys must be counted for the screen.
     pub(super) fn take_missing_counts(&mut self) -> Vec<Vec<u8>> {
-        let rows = self.tree.rows().iter().skip(self.first_row());
-        let rows = rows.take(self.height()).filter(|row| row.is_directory());
+        let rows = self
+            .tree
+            .rows()
+            .iter()
+            .skip(self.first_row())
+            .take(self.height())
+            .filter(|row| row.is_directory());
         let prefixes = [ALL].into_iter().chain(rows.map(|row| row.name.as_slice()));
         self.counts.take_missing(&Vec::from_iter(prefixes))
     }

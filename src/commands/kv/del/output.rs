@@ -76,13 +76,11 @@ pub(crate) fn write_text(response: &PbDeleteResponse, out: &mut Text<'_>) -> io:
     } else {
         writeln!(out, "{}", response.deleted)?;
     }
-    let mut deleted = response.prev_kvs.iter();
-    deleted.try_for_each(|kv| write_key_value(out, kv, false))
+    response.prev_kvs.iter().try_for_each(|kv| write_key_value(out, kv, false))
 }
 
 pub(crate) fn write_fields(response: &PbDeleteResponse, out: &mut Text<'_>) -> io::Result<()> {
     fields::header(out, response.header)?;
     fields::bare(out, "Deleted", response.deleted)?;
-    let mut deleted = response.prev_kvs.iter();
-    deleted.try_for_each(|kv| fields::key_value(out, "Prev", kv))
+    response.prev_kvs.iter().try_for_each(|kv| fields::key_value(out, "Prev", kv))
 }

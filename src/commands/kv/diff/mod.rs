@@ -209,8 +209,7 @@ fn mention_format(args: &DiffArgs, error: Error) -> Error {
 
 async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
     let prefix = bytes_of(&args.prefix);
-    let new_prefix = args.new_prefix.as_ref().map(bytes_of);
-    let new_prefix = new_prefix.unwrap_or_else(|| prefix.clone());
+    let new_prefix = args.new_prefix.as_ref().map(bytes_of).unwrap_or_else(|| prefix.clone());
     let [old, new] = args.sources();
     let may_be_members = old.is_endpoint() && new.is_endpoint();
     let is_address = |side: &Compared| matches!(side, Compared::Endpoints(_));

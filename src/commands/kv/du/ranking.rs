@@ -82,11 +82,12 @@ impl<R: Ranked> Ranking<R> {
     fn rest(&self, directories: &[R]) -> Option<[i128; 3]> {
         let mut rest = self.last.first()?.numbers();
         for row in directories {
-            let others = directories.iter().map(R::name);
             let is_covered =
-                others.filter(|other| *other != row.name()).any(|other| match self.levels {
-                    Some(_) => other.starts_with(row.name()),
-                    None => row.name().starts_with(other),
+                directories.iter().map(R::name).filter(|other| *other != row.name()).any(|other| {
+                    match self.levels {
+                        Some(_) => other.starts_with(row.name()),
+                        None => row.name().starts_with(other),
+                    }
                 });
             if !is_covered {
                 iter::zip(&mut rest, row.numbers()).for_each(|(rest, number)| *rest -= number);

@@ -27,8 +27,10 @@ impl Editor {
     /// Finds the user's editor. `extension` is the file extension, from which the editor chooses
     /// its syntax highlighting.
     pub(super) fn new(extension: &str) -> Result<Self> {
-        let variables = ["VISUAL", "EDITOR"].into_iter().filter_map(env::var_os);
-        let mut variables = variables.filter(|command| !command.is_empty());
+        let mut variables = ["VISUAL", "EDITOR"]
+            .into_iter()
+            .filter_map(env::var_os)
+            .filter(|command| !command.is_empty());
         let line = variables.next().unwrap_or_else(|| DEFAULT.into());
         let command = process::split_command(&line);
         process::check_command(&command)

@@ -99,14 +99,12 @@ impl Output for GetOutput {
 }
 
 pub(crate) fn write_text(response: &PbRangeResponse, out: &mut Text<'_>) -> io::Result<()> {
-    let mut kvs = response.kvs.iter();
-    kvs.try_for_each(|kv| write_key_value(out, kv, false))
+    response.kvs.iter().try_for_each(|kv| write_key_value(out, kv, false))
 }
 
 pub(crate) fn write_fields(response: &PbRangeResponse, out: &mut Text<'_>) -> io::Result<()> {
     fields::header(out, response.header)?;
-    let mut kvs = response.kvs.iter();
-    kvs.try_for_each(|kv| fields::key_value(out, "", kv))?;
+    response.kvs.iter().try_for_each(|kv| fields::key_value(out, "", kv))?;
     fields::bare(out, "More", response.more)?;
     fields::bare(out, "Count", response.count)
 }

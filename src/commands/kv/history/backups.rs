@@ -64,8 +64,8 @@ pub(super) async fn show(
         (Some(at), None) => chosen.backups.before(at, reporter)?.revision + 1,
         (None, _) => args.rev,
     };
-    let times = chosen.backups.timeline.times().iter();
-    let times = times.map(|time| (time.revision, time.name.timestamp()));
+    let times =
+        chosen.backups.timeline.times().iter().map(|time| (time.revision, time.name.timestamp()));
     let mut list = HistoryOutput::new(header, args.diff, times.collect());
     list.compact_revision = compacted;
     list.receipts = events.receipts;

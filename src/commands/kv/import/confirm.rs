@@ -62,8 +62,8 @@ pub(super) async fn confirm(
     let now = watch::now(&cx.endless_connection().with_command_timeout(), &key).await?;
     let overwritten = counted(changed, "key", "keys");
     let list = |sign: &[u8], keys: &[KeyDifference], total: usize| {
-        let keys = keys.iter().take(MAX_LISTED_KEYS);
-        let lines: Vec<_> = keys.map(|it| [sign, it.key()].concat()).collect();
+        let lines: Vec<_> =
+            keys.iter().take(MAX_LISTED_KEYS).map(|it| [sign, it.key()].concat()).collect();
         cx.reporter().some_keys(lines.iter().map(Vec::as_slice), total);
     };
     let total = usize::try_from(changed).unwrap_or(usize::MAX);

@@ -237,8 +237,7 @@ impl Output for ImportDryRunOutput<'_> {
         if !preview.first_changes.is_empty() {
             writeln!(out, "first changes:")?;
         }
-        let mut changes = preview.first_changes.iter();
-        changes.try_for_each(|change| write_difference(change, true, out))
+        preview.first_changes.iter().try_for_each(|change| write_difference(change, true, out))
     }
 
     fn table(&self) -> Table {

@@ -10,13 +10,11 @@ use crate::settings::context::Context;
 
 /// The headers of the files that have one.
 pub(super) fn headers(inspected: &[Inspected]) -> Vec<Header> {
-    let headers = inspected.iter().filter_map(|file| file.header.clone());
-    headers.collect()
+    inspected.iter().filter_map(|file| file.header.clone()).collect()
 }
 
 fn parts(headers: &[Header]) -> impl Iterator<Item = (&Header, FilePart)> {
-    let headers = headers.iter();
-    headers.filter_map(|header| Some((header, header.part?)))
+    headers.iter().filter_map(|header| Some((header, header.part?)))
 }
 
 /// Fails if the files belong to different exports, or a part is given twice. A shell pattern can

@@ -29,8 +29,7 @@ pub(in crate::commands::kv) fn report_notices<'a>(
 /// Reports the lines that were not written, also with `--quiet`.
 pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {
     for LineProblem { file, line, key, reason, .. } in tally.problems() {
-        let file = file.as_ref().map(|file| format!("{file}: "));
-        let file = file.unwrap_or_default();
+        let file = file.as_ref().map(|file| format!("{file}: ")).unwrap_or_default();
         let location = match (line, key.as_slice()) {
             (0, key) => printable(key).into_owned(),
             (line, []) => format!("line {line}"),

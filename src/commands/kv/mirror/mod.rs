@@ -101,8 +101,7 @@ pub struct MirrorArgs {
 impl MirrorArgs {
     fn plan(&self) -> Result<MirrorOptions> {
         let prefix = bytes_of(&self.prefix);
-        let to = self.dest_prefix.as_ref().map(bytes_of);
-        let to = to.unwrap_or_else(|| prefix.clone());
+        let to = self.dest_prefix.as_ref().map(bytes_of).unwrap_or_else(|| prefix.clone());
         let checkpoint_key = self.checkpoint_key.as_ref().map(bytes_of);
         let checkpoint = match (&checkpoint_key, &self.checkpoint_file) {
             // A dry run writes no checkpoint, so do not open the checkpoint file.

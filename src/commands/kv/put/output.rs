@@ -110,12 +110,10 @@ impl Output for PutOutput {
 
 pub(crate) fn write_text(response: &PbPutResponse, out: &mut Text<'_>) -> io::Result<()> {
     out.write_all(b"OK\n")?;
-    let mut previous = response.prev_kv.iter();
-    previous.try_for_each(|kv| write_key_value(out, kv, false))
+    response.prev_kv.iter().try_for_each(|kv| write_key_value(out, kv, false))
 }
 
 pub(crate) fn write_fields(response: &PbPutResponse, out: &mut Text<'_>) -> io::Result<()> {
     fields::header(out, response.header)?;
-    let mut previous = response.prev_kv.iter();
-    previous.try_for_each(|kv| fields::key_value(out, "Prev", kv))
+    response.prev_kv.iter().try_for_each(|kv| fields::key_value(out, "Prev", kv))
 }

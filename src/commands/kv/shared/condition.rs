@@ -31,8 +31,7 @@ impl ConditionOptions {
         let revision = self.if_mod_rev.map(CompareTarget::ModRevision);
         let value = self.if_value.as_ref().map(bytes_of);
         let targets = [revision, value.map(CompareTarget::Value)];
-        let targets = targets.into_iter().flatten();
-        targets.map(|target| equal(key, target)).collect()
+        targets.into_iter().flatten().map(|target| equal(key, target)).collect()
     }
 
     /// Fails as the write would if a condition does not hold. `done` is the verb for the error

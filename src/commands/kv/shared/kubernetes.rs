@@ -28,8 +28,8 @@ pub(crate) async fn connect_to_put<'a>(
     cx: &Context,
 ) -> Result<Connection> {
     let connection = cx.connection();
-    let writes = puts.filter(|put| !put.ignore_value);
-    let writes = writes.map(|put| (put.key.as_slice(), put.value.as_slice()));
+    let writes =
+        puts.filter(|put| !put.ignore_value).map(|put| (put.key.as_slice(), put.value.as_slice()));
     let broken = BrokenObjects::find(&connection, cx.command_timeout(), writes).await?;
     warn(&broken, cx);
     if broken.count() == 0 || !cx.can_ask() {

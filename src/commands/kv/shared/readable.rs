@@ -25,8 +25,11 @@ pub(crate) async fn readable(request: &GetRequest, cx: &Context) -> Result<Vec<G
     let Some(parts) = permitted_ranges(&user, &connection).await? else {
         return Ok(vec![request.clone()]);
     };
-    let parts = parts.iter().filter_map(|part| part.common(&request.range));
-    let requests: Vec<_> = parts.map(|range| GetRequest { range, ..request.clone() }).collect();
+    let requests: Vec<_> = parts
+        .iter()
+        .filter_map(|part| part.common(&request.range))
+        .map(|range| GetRequest { range, ..request.clone() })
+        .collect();
     if requests.is_empty() {
         let user = printable(user.as_bytes());
         let message = format!("the user '{user}' may not read any of these keys");

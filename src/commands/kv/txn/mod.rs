@@ -110,11 +110,11 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     if request.compares.is_empty() && request.success.is_empty() {
         cx.reporter().warn("the transaction is empty");
     }
-    let operations = request.success.iter().chain(&request.failure);
-    let puts = operations.filter_map(|operation| match operation {
-        Operation::Put(put) => Some(put),
-        _ => None,
-    });
+    let puts =
+        request.success.iter().chain(&request.failure).filter_map(|operation| match operation {
+            Operation::Put(put) => Some(put),
+            _ => None,
+        });
     let connection = connect_to_put(puts, cx).await?;
     let sent = exact_reads::widened(&request, printer.shows_fields());
     let mut response = args.fence.run_request(&connection, &sent).await?;
@@ -134,8 +134,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
 }
 
 fn deletes_everything(request: &TxnRequest) -> bool {
-    let mut operations = request.success.iter().chain(&request.failure);
-    operations.any(|operation| match operation {
+    request.success.iter().chain(&request.failure).any(|operation| match operation {
         Operation::Delete(delete) => delete.range.is_whole_keyspace(),
         _ => false,
     })
@@ -208,10 +207,8 @@ fn push(reader: &mut Reader, line: Vec<u8>) -> Result<()> {
 
 /// Parses the script's requests. `limit` is the maximum size of a file that a request names.
 fn requests(script: &Script, limit: u64) -> Result<TxnRequest> {
-    let operations = |lines: &[Line]| {
-        let operations = lines.iter().map(|line| operation(line, limit));
-        operations.collect::<Result<_>>()
-    };
+    let operations =
+        |lines: &[Line]| lines.iter().map(|line| operation(line, limit)).collect::<Result<_>>();
     Ok(TxnRequest {
         compares: script.compares.clone(),
         success: operations(&script.success)?,
@@ -240,8 +237,8 @@ impl Request {
         line: &Line,
         mode: Mode,
     ) -> std::result::Result<Self, (Vec<OsString>, clap::Error)> {
-        let words = line.words.iter();
-        let mut words = Vec::from_iter(words.map(|word| os_string(word).unwrap_or_default()));
+        let mut words: Vec<_> =
+            line.words.iter().map(|word| os_string(word).unwrap_or_default()).collect();
         match line::read_line::<RequestLine>(&mut words, mode) {
             Ok(parsed) => Ok(parsed.request),
             Err(error) => Err((words, error)),

@@ -44,8 +44,8 @@ pub(super) async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput
         let warning = format!("only the first {MAX_SHOWN} of {} keys are shown", found.count);
         cx.reporter().warn(&warning);
     }
-    let keys = found.kvs.into_iter().enumerate();
-    let requests = keys.map(|(index, kv)| contender(index == 0, kv, &connection));
+    let requests =
+        found.kvs.into_iter().enumerate().map(|(index, kv)| contender(index == 0, kv, &connection));
     let queue = stream::iter(requests).buffered(CONCURRENT);
     Ok(LockStatusOutput { header: found.header.into(), queue: queue.try_collect().await? })
 }

@@ -16,8 +16,7 @@ const LIKE_SUBCOMMANDS: &[&str] = &[
 ];
 
 fn like_subcommand(name: &[u8]) -> Option<&'static str> {
-    let mut words = LIKE_SUBCOMMANDS.iter().copied();
-    words.find(|word| word.as_bytes() == name)
+    LIKE_SUBCOMMANDS.iter().copied().find(|word| word.as_bytes() == name)
 }
 
 /// Warns, and asks on a terminal, if the lock's name looks like a subcommand. Skipped if `command`

@@ -39,8 +39,7 @@ pub fn run(args: &ImportEnvArgs, cx: &Context, printer: &mut Printer) -> Result<
     let name = args.name.as_str();
     edit(&path, |before, editor| {
         refuse_existing(before, name)?;
-        let mut found = found.iter();
-        found.try_for_each(|(setting, value)| editor.set(name, setting, value))
+        found.iter().try_for_each(|(setting, value)| editor.set(name, setting, value))
     })?;
     let has_password = |user: String| user.contains(':');
     if value(cx, "password").is_some() || value(cx, "user").is_some_and(has_password) {

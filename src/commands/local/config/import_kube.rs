@@ -179,8 +179,8 @@ async fn settings_on_host(
     cx: &Context,
 ) -> Result<Vec<(&'static str, String)>> {
     let keys = access.encryption_config.as_deref().map(|path| ("encryption-config", path));
-    let files = Vec::from_iter(tls_files(access).chain(keys));
-    let paths = Vec::from_iter(files.iter().filter_map(|(_, path)| path.to_str()));
+    let files: Vec<_> = tls_files(access).chain(keys).collect();
+    let paths: Vec<_> = files.iter().filter_map(|(_, path)| path.to_str()).collect();
     let mut settings = vec![("via", tunnel.via().to_string())];
     for ((name, file), path) in files.iter().zip(&paths) {
         if !path.starts_with('/') {

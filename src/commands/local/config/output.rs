@@ -70,7 +70,7 @@ impl ContextSummary {
     fn addresses(&self) -> String {
         let endpoints = self.endpoints.clone().or(self.discovery_srv.clone());
         let via = self.via.as_ref().map(|via| format!("via {via}"));
-        one_per_line(Some(Vec::from_iter(endpoints.into_iter().chain(via)).join(",")))
+        one_per_line(Some(endpoints.into_iter().chain(via).collect::<Vec<_>>().join(",")))
     }
 }
 
@@ -100,8 +100,7 @@ impl Output for ConfigContextsOutput {
     const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut contexts = self.contexts.iter();
-        contexts.try_for_each(|context| writeln!(out, "{}", context.name))
+        self.contexts.iter().try_for_each(|context| writeln!(out, "{}", context.name))
     }
 
     fn table(&self) -> Table {
@@ -202,10 +201,8 @@ impl Output for ConfigViewOutput {
 
     fn table(&self) -> Table {
         let contexts = self.contexts.iter();
-        let settings = contexts.flat_map(|context| {
-            let settings = context.settings.iter();
-            settings.map(|setting| (&context.name, setting))
-        });
+        let settings = contexts
+            .flat_map(|context| context.settings.iter().map(|setting| (&context.name, setting)));
         let table = table!(settings, |(context, setting)| {
             "CONTEXT" => context,
             "KEY" => setting.key,

@@ -38,8 +38,7 @@ pub struct SetArgs {
 pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ConfigChangeOutput>()?;
     config::check_name(&args.name).map_err(Error::usage)?;
-    let settings = args.settings.iter().map(|setting| pair(setting));
-    let settings = settings.collect::<Result<Vec<_>>>()?;
+    let settings = args.settings.iter().map(|setting| pair(setting)).collect::<Result<Vec<_>>>()?;
     let path = file(cx)?;
     let name = args.name.as_str();
     let record = kube_record(name, &settings, cx).await?;
@@ -47,9 +46,8 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
         draft.context(name)?;
         let recorded = record
             .iter()
-            .flat_map(|(context, server)| [("kube-context", context), ("kube-server", server)]);
-        let recorded =
-            recorded.filter_map(|(key, value)| Some((setting_named(key)?, value.as_str())));
+            .flat_map(|(context, server)| [("kube-context", context), ("kube-server", server)])
+            .filter_map(|(key, value)| Some((setting_named(key)?, value.as_str())));
         // Remove follow-kubectl when recording a kubectl context, because the two settings
         // contradict each other.
         let follow = setting_named("follow-kubectl")

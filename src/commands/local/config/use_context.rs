@@ -42,8 +42,9 @@ pub fn run(args: &UseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcom
     } else {
         format!("the current context is {name}")
     };
-    let settings = ["context", "endpoints", "via"].into_iter();
-    let mut variables = settings.filter_map(|name| Some(setting_named(name)?.variable()));
+    let mut variables = ["context", "endpoints", "via"]
+        .into_iter()
+        .filter_map(|name| Some(setting_named(name)?.variable()));
     let environment = cx.environment();
     if let Some(variable) = variables.find_map(|it| environment.for_other_commands(it)) {
         cx.reporter().warn(&format!(

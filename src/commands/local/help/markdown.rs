@@ -78,8 +78,8 @@ impl Text {
         if !line.starts_with("|--") {
             // Hide escaped bars while splitting, because they belong to their cell.
             let line = line.replace("\\|", "\0");
-            let cells = line.trim_matches('|').split('|');
-            let cells = cells.map(|it| inline(&it.trim().replace('\0', "|")));
+            let cells =
+                line.trim_matches('|').split('|').map(|it| inline(&it.trim().replace('\0', "|")));
             self.table.push(cells.collect());
         }
     }
@@ -113,11 +113,15 @@ impl Text {
 /// Removes bold markup, and replaces links to manual pages with the command that shows them.
 fn inline(text: &str) -> String {
     // Every second part is inline code, where stars are patterns and must stay.
-    let parts = text.split('`').enumerate().map(|(index, part)| match index % 2 {
-        0 => part.replace("**", ""),
-        _ => part.to_owned(),
-    });
-    let text = parts.collect::<Vec<_>>().join("`");
+    let text = text
+        .split('`')
+        .enumerate()
+        .map(|(index, part)| match index % 2 {
+            0 => part.replace("**", ""),
+            _ => part.to_owned(),
+        })
+        .collect::<Vec<_>>()
+        .join("`");
     let mut plain = String::new();
     let mut rest = text.as_str();
     while let Some((before, after)) = rest.split_once("](")

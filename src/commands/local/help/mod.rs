@@ -47,7 +47,7 @@ pub async fn run(
     let width = printer.columns().unwrap_or(WIDTH);
     let topic = topics::text(&args.command.join("-")).filter(|_| has_topics);
     let topic = topic.map(|topic| markdown::render(&topic, width, color));
-    let parts = Vec::from_iter(help_of(&args.command, color).into_iter().chain(topic));
+    let parts: Vec<_> = help_of(&args.command, color).into_iter().chain(topic).collect();
     if parts.is_empty() {
         return Err(unknown(&args.command));
     }

@@ -16,19 +16,20 @@ pub(super) fn lines(rows: &[Vec<String>], width: usize, style: &Style) -> Vec<St
         return Vec::new();
     };
     let width_of = |column| {
-        let cells = rows.iter().filter_map(|row| row.get(column));
-        cells.map(|it: &String| it.chars().count()).max().unwrap_or(0)
+        rows.iter()
+            .filter_map(|row| row.get(column))
+            .map(|it: &String| it.chars().count())
+            .max()
+            .unwrap_or(0)
     };
-    let mut widths = Vec::from_iter((0..heading.len()).map(width_of));
+    let mut widths: Vec<_> = (0..heading.len()).map(width_of).collect();
     let last = widths.pop().unwrap_or(0);
     let indent = GAP + widths.iter().map(|it| it + GAP).sum::<usize>();
     let mut lines = if indent + last.min(MIN_WRAPPED) <= width {
-        let rows = rows.iter();
-        Vec::from_iter(rows.flat_map(|row| in_columns(row, &widths, width)))
+        rows.iter().flat_map(|row| in_columns(row, &widths, width)).collect::<Vec<_>>()
     } else {
         let title = heading.first().map(|name| format!("  {name}"));
-        let rows = rows.iter().skip(1);
-        let rows = rows.flat_map(|row| stacked(heading, row, width));
+        let rows = rows.iter().skip(1).flat_map(|row| stacked(heading, row, width));
         title.into_iter().chain(rows).collect()
     };
     if let Some(first) = lines.first_mut() {
@@ -48,13 +49,13 @@ fn in_columns(row: &[String], widths: &[usize], width: usize) -> Vec<String> {
 }
 
 fn stacked(heading: &[String], row: &[String], width: usize) -> Vec<String> {
-    let cells = heading.iter().zip(row).enumerate();
-    let cells = cells.filter(|(_, (_, cell))| !cell.is_empty());
-    let lines = cells.flat_map(|(index, (name, cell))| match index {
-        0 => hanging("  - ", 4, cell, width),
-        _ => hanging("      ", 8, &format!("{name}: {cell}"), width),
-    });
-    lines.collect()
+    let cells = heading.iter().zip(row).enumerate().filter(|(_, (_, cell))| !cell.is_empty());
+    cells
+        .flat_map(|(index, (name, cell))| match index {
+            0 => hanging("  - ", 4, cell, width),
+            _ => hanging("      ", 8, &format!("{name}: {cell}"), width),
+        })
+        .collect()
 }
 
 /// Wraps a text that follows `start`, and indents its further lines.

@@ -94,8 +94,7 @@ const PARTS: &[(&str, &str, &[&str])] = &[
 ];
 
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
-    let pages = PAGES.iter().map(|page| page.name);
-    pages.chain(PARTS.iter().map(|(name, ..)| *name))
+    PAGES.iter().map(|page| page.name).chain(PARTS.iter().map(|(name, ..)| *name))
 }
 
 /// The text of a topic, in Markdown.

@@ -139,8 +139,10 @@ impl DisarmArgs {
         if let Some(name) = &self.member {
             // A removed member is no longer listed but can still have an alarm, so make its ID
             // selectable too.
-            let removed = alarms.iter().map(|alarm| alarm.member_id);
-            let removed = removed.filter(|id| members.iter().all(|member| member.id != *id));
+            let removed = alarms
+                .iter()
+                .map(|alarm| alarm.member_id)
+                .filter(|id| members.iter().all(|member| member.id != *id));
             let mut known = members.to_vec();
             known.extend(removed.map(|id| PbMember { id, ..PbMember::default() }));
             known.sort_by_key(|member| member.id);

@@ -146,7 +146,7 @@ async fn check_location(
     }
     for (cluster, catalog) in whole.iter().flat_map(|it| it.clusters().into_iter().zip(repeat(it)))
     {
-        let own = Vec::from_iter(backups.iter().filter(|it| it.name.cluster == cluster).cloned());
+        let own: Vec<_> = backups.iter().filter(|it| it.name.cluster == cluster).cloned().collect();
         // Skip the changes if the newest snapshot could not be checked: they would fail for the
         // same reason, such as a missing key.
         let newest = own.last().map(|it| it.name);

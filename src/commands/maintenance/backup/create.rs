@@ -159,8 +159,7 @@ pub(super) async fn save_backup(
         Some(_) => Encoding::default(),
         None => args.encoding.encoding(cx.environment())?,
     };
-    let location = args.location.as_ref().map(|it| open(it, cx));
-    let location = location.transpose()?;
+    let location = args.location.as_ref().map(|it| open(it, cx)).transpose()?;
     let mut conflicts = 0;
     let (name, record) = loop {
         match Box::pin(back_up(args, location.as_ref(), &encoding, cx)).await {

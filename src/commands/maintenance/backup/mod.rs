@@ -127,8 +127,8 @@ fn mention_foreign(catalog: &Catalog, cx: &Context) {
         return;
     }
     let count = counted(foreign.len(), "snapshot", "snapshots");
-    let named = foreign.iter().take(MAX_NAMED);
-    let mut named = Vec::from_iter(named.map(|file| printable(file.as_bytes())));
+    let mut named: Vec<_> =
+        foreign.iter().take(MAX_NAMED).map(|file| printable(file.as_bytes())).collect();
     named.extend((foreign.len() > MAX_NAMED).then(|| "…".into()));
     cx.reporter().status(&message!(
         "note: ignoring {count} without a JSON file: {}; `{}` and `{}` can read them",

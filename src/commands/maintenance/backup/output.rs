@@ -95,7 +95,7 @@ impl ListedBackup {
             self.encrypted.then_some("encrypted"),
             self.problem.as_deref(),
         ];
-        Vec::from_iter(notes.into_iter().flatten()).join(", ")
+        notes.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
 }
 

@@ -179,7 +179,10 @@ pub(super) fn remove(plan: &PrunePlan, location: &Location) -> Result<()> {
         })?;
     }
     let failure = ChangeFolder::of(location).remove(&plan.changes).err();
-    let errors = plan.removed().filter_map(|backup| location.remove(backup).err());
-    let errors = Vec::from_iter(errors.take(MAX_FAILED_REMOVALS));
+    let errors: Vec<_> = plan
+        .removed()
+        .filter_map(|backup| location.remove(backup).err())
+        .take(MAX_FAILED_REMOVALS)
+        .collect();
     errors.into_iter().next().or(failure).map_or(Ok(()), Err)
 }

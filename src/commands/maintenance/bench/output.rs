@@ -149,8 +149,7 @@ fn latencies(measured: &Measured) -> impl Iterator<Item = (&'static str, String)
             ("max", measured.slowest()),
         ]
     });
-    let latencies = latencies.into_iter().flatten();
-    latencies.map(|(name, seconds)| (name, milliseconds(seconds)))
+    latencies.into_iter().flatten().map(|(name, seconds)| (name, milliseconds(seconds)))
 }
 
 impl View for BenchOutput {

@@ -156,8 +156,10 @@ pub(super) async fn txn(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> 
     }
     let session = Session::start("txn", &args.load, Some(&keys), cx, printer).await?;
     run(session, &keys, false, async |mut kv| {
-        let puts = keys.next_distinct(args.txn_ops).into_iter();
-        let puts = puts.map(|key| TxnOp::put(key, keys.value(), None));
+        let puts = keys
+            .next_distinct(args.txn_ops)
+            .into_iter()
+            .map(|key| TxnOp::put(key, keys.value(), None));
         kv.txn(Txn::new().and_then(puts.collect::<Vec<_>>())).await?;
         Ok(())
     })

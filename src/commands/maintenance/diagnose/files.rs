@@ -41,8 +41,7 @@ impl FileOptions {
     /// Whether to use only the files and no cluster. The files may come from any cluster, so the
     /// default endpoint is not used with them.
     pub(super) fn are_alone(&self, cx: &Context) -> bool {
-        let mut settings = cx.settings().explained.iter();
-        let has_cluster = settings.any(|it| {
+        let has_cluster = cx.settings().explained.iter().any(|it| {
             matches!(it.setting, "endpoints" | "discovery-srv" | "via")
                 && it.origin != Origin::Default
         });
@@ -65,8 +64,7 @@ impl FileOptions {
         }
         let read = |data_dir| MemberFiles::read(data_dir, self.wal_dir.as_deref());
         let member = directories.first().map(|it| read(it.as_path())).transpose()?;
-        let logs = logs.iter().map(|path| read_log(path, cx));
-        let mut logs = logs.collect::<Result<Vec<_>>>()?;
+        let mut logs = logs.iter().map(|path| read_log(path, cx)).collect::<Result<Vec<_>>>()?;
         LogOutput::connect(&mut logs);
         Ok(Files { logs, member })
     }

@@ -98,7 +98,8 @@ fn report_notes(output: &DiagnoseOutput, cx: &Context) {
     let mut messages =
         Vec::from_iter(notes().filter(|(_, it)| it.kind == NoteKind::RepeatedMessage));
     messages.sort_by_key(|(_, it)| Reverse(it.count));
-    let omitted = BTreeSet::from_iter(messages.iter().skip(MAX_MESSAGES).map(|(index, _)| *index));
+    let omitted: BTreeSet<_> =
+        messages.iter().skip(MAX_MESSAGES).map(|(index, _)| *index).collect();
     for (_, note) in notes().filter(|(index, _)| !omitted.contains(index)) {
         cx.reporter().status(&format!("note: {}", note.line()));
     }
@@ -119,8 +120,7 @@ async fn observe(args: &DiagnoseArgs, cx: &Context) -> Result<Observation> {
         ..Scope::default()
     };
     let seen = health::collect(&scope, cx.connector()).await?;
-    let copies = seen.copies.iter();
-    let copies = copies.map(|[first, other]| describe_copy(first, other));
+    let copies = seen.copies.iter().map(|[first, other]| describe_copy(first, other));
     for warning in copies.chain(seen.unanswered.iter().cloned()) {
         cx.reporter().warn(&warning);
     }

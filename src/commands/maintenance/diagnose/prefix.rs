@@ -18,8 +18,7 @@ const LEVELS: usize = 2;
 /// Adds the busiest prefix as evidence. Watches all keys only briefly, and only if a cause needs
 /// it, because the watch adds load.
 pub(super) async fn add(diagnosis: &mut Diagnosis, cx: &Context) {
-    let mut causes = diagnosis.causes.iter_mut();
-    let Some(cause) = causes.find(|it| OF_WRITES.contains(&it.id)) else {
+    let Some(cause) = diagnosis.causes.iter_mut().find(|it| OF_WRITES.contains(&it.id)) else {
         return;
     };
     let writes = sample(cx, SAMPLE, LEVELS).await;

@@ -167,8 +167,10 @@ impl HealthArgs {
 
     /// Reports what `--wait` is waiting for.
     fn report_waiting(&self, findings: &[Finding], cx: &Context) {
-        let limit = self.wait.flatten();
-        let limit = limit.map_or_else(String::new, |it| format!(" up to {}", go_duration(it)));
+        let limit = self
+            .wait
+            .flatten()
+            .map_or_else(String::new, |it| format!(" up to {}", go_duration(it)));
         if let Some(worst) = health::not_excluded(findings).next() {
             let worst = &worst.message;
             cx.reporter().status(&format!("waiting{limit} for a healthy cluster: {worst}"));
@@ -221,8 +223,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
 }
 
 async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
-    let backups = args.backups.as_ref();
-    let backups = backups.map(|it| Location::new(it, &cx.storage()));
+    let backups = args.backups.as_ref().map(|it| Location::new(it, &cx.storage()));
     let scope = Scope {
         sample: args.sample,
         metrics: args.metrics.endpoints()?,
@@ -251,8 +252,11 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         }
         // Compare checks and levels rather than messages, because messages contain measured values
         // that differ every time.
-        let problems = health::not_excluded(&findings).filter(|it| it.level >= Level::Unknown);
-        let problems = Some(Vec::from_iter(problems.map(|it| (it.check, it.level))));
+        let problems = Some(Vec::from_iter(
+            health::not_excluded(&findings)
+                .filter(|it| it.level >= Level::Unknown)
+                .map(|it| (it.check, it.level)),
+        ));
         if problems != reported {
             args.report_waiting(&findings, cx);
             reported = problems;

@@ -73,8 +73,7 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
     };
     let mut show = printer.stream::<PingOutput>()?;
     let endpoints = endpoint::endpoints(args.cluster, cx).await?;
-    let times = endpoints.iter().map(|_| Times::new());
-    let mut times = times.collect::<Result<Vec<_>>>()?;
+    let mut times = endpoints.iter().map(|_| Times::new()).collect::<Result<Vec<_>>>()?;
     let mut failures = Vec::new();
     for round in 0..count {
         if round > 0 {
@@ -104,8 +103,7 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
 }
 
 fn warn(pinged: &PingOutput, cx: &Context) {
-    let endpoints = pinged.endpoints.iter();
-    let warnings = endpoints.flat_map(|(endpoint, probed)| probed.warnings(endpoint));
+    let warnings = pinged.endpoints.iter().flat_map(|(endpoint, probed)| probed.warnings(endpoint));
     endpoint::warn(warnings, cx);
 }
 
@@ -113,8 +111,7 @@ async fn ping(endpoints: &[Endpoint], args: &PingArgs, cx: &Context) -> Result<P
     let ping = async |connection: Connection| maintenance::ping(&connection, args.gateway).await;
     let pinged =
         cx.connector().ask_each_within(cx.connector().fresh_deadline(), endpoints, ping).await;
-    let pinged = pinged.into_iter();
-    let pinged = pinged.map(|(endpoint, probed)| Ok((endpoint, probed?)));
+    let pinged = pinged.into_iter().map(|(endpoint, probed)| Ok((endpoint, probed?)));
     Ok(PingOutput {
         endpoints: pinged.collect::<Result<_>>()?,
         members: None,
@@ -129,8 +126,9 @@ async fn listed_members(
     pinged: &PingOutput,
     cx: &Context,
 ) -> Vec<PbMember> {
-    let mut reports = endpoints.iter().zip(&pinged.endpoints);
-    let Some((good, _)) = reports.find(|(_, (_, probed))| probed.failure().is_none()) else {
+    let Some((good, _)) =
+        endpoints.iter().zip(&pinged.endpoints).find(|(_, (_, probed))| probed.failure().is_none())
+    else {
         return Vec::new();
     };
     let deadline = cx.connector().fresh_deadline();
@@ -154,8 +152,10 @@ impl Times {
 
     fn add(&mut self, probed: &PingReport) {
         let time = |of_read: bool| {
-            let steps = probed.steps.iter();
-            let steps = steps.filter(|taken| (taken.step == Step::LinearizableRead) == of_read);
+            let steps = probed
+                .steps
+                .iter()
+                .filter(|taken| (taken.step == Step::LinearizableRead) == of_read);
             steps.filter_map(|taken| taken.took).sum()
         };
         let result = || match probed.failure() {

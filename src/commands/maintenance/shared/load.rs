@@ -65,8 +65,7 @@ impl Failures {
         for failed in measured.failed() {
             *counts.entry(failed.error.reason()).or_default() += failed.count;
         }
-        let counts = counts.into_iter();
-        counts.map(|(reason, count)| Self { reason, count }).collect()
+        counts.into_iter().map(|(reason, count)| Self { reason, count }).collect()
     }
 }
 

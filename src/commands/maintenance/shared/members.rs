@@ -42,8 +42,7 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
     // Search all lists, because a responding member's list also names the members that are down.
     let members = answers.iter().flat_map(|(_, (_, listed))| &listed.members);
     let names = endpoints.iter().zip(&answers).map(|(endpoint, (_, (_, listed)))| {
-        let id = endpoint.member().map(|it| it.member);
-        let id = id.or(listed.header.map(|it| it.member_id));
+        let id = endpoint.member().map(|it| it.member).or(listed.header.map(|it| it.member_id));
         let is_meant = |member: &&PbMember| match id {
             Some(id) => member.id == id,
             None => etcdtool_cluster::client_urls(member, cx.connector())

@@ -22,10 +22,8 @@ pub(crate) fn expendable<'a>(
     names: impl IntoIterator<Item = Option<&'a str>>,
 ) -> Vec<&'static str> {
     let mut seen = HashSet::new();
-    let mut names = names.into_iter();
-    let are_distinct = names.all(|name| name.is_some_and(|name| seen.insert(name)));
-    let columns = columns.iter().copied();
-    columns.filter(|column| are_distinct || *column != "ENDPOINT").collect()
+    let are_distinct = names.into_iter().all(|name| name.is_some_and(|name| seen.insert(name)));
+    columns.iter().copied().filter(|column| are_distinct || *column != "ENDPOINT").collect()
 }
 
 #[cfg(test)]

@@ -73,12 +73,11 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
     let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
     let quotas = Quotas::read(survey.answers(), &addresses, cx.connector()).await;
     let alarms = survey.alarms();
-    let databases = survey.members.iter();
-    let databases: Vec<_> = databases.map(|it| database(it, &alarms, &quotas)).collect();
+    let databases: Vec<_> =
+        survey.members.iter().map(|it| database(it, &alarms, &quotas)).collect();
     let has_errors = databases.iter().any(|database| database.sizes.is_err());
     let keys = if args.keys { Some(read_keys(cx).await?) } else { None };
-    let strays = alarms.into_iter();
-    let strays = strays.filter(|alarm| !survey.has_member(alarm.member));
+    let strays = alarms.into_iter().filter(|alarm| !survey.has_member(alarm.member));
     let output = SpaceOutput { databases, stray_alarms: strays.collect(), keys };
     printer.print(&output)?;
     // Report errors on stderr, because the table on a terminal has no column for them.
@@ -96,8 +95,7 @@ async fn read_keys(cx: &Context) -> Result<KeySpace> {
 }
 
 fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Database {
-    let alarms = alarms.iter();
-    let alarms = alarms.filter(|alarm| alarm.member == member.member.id);
+    let alarms = alarms.iter().filter(|alarm| alarm.member == member.member.id);
     let (endpoint, sizes) = match &member.answer {
         Ok((endpoint, status)) => {
             let alarms = alarms.map(|alarm| alarm.name.clone()).collect();

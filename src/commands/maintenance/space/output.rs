@@ -210,8 +210,8 @@ impl SpaceOutput {
         for Database { name, sizes, .. } in &self.databases {
             match sizes {
                 Ok(sizes) => {
-                    let quota = sizes.quota.map(|quota| quota_used(quota, sizes.size));
-                    let quota = quota.unwrap_or_default();
+                    let quota =
+                        sizes.quota.map(|quota| quota_used(quota, sizes.size)).unwrap_or_default();
                     let alarms = sizes.alarms.join(" ");
                     let [size, in_use, free] =
                         [sizes.size, sizes.in_use, sizes.free()].map(readable_size);
@@ -312,8 +312,9 @@ impl Output for SpaceOutput {
             },
         });
         for Alarm { member, name } in &self.stray_alarms {
-            let row = [format!("{member:x} (not a member)")].into_iter();
-            let row = row.chain(std::iter::repeat_n(String::new(), 5));
+            let row = [format!("{member:x} (not a member)")]
+                .into_iter()
+                .chain(std::iter::repeat_n(String::new(), 5));
             let alarm = Cell::new(name, Tone::Bad);
             table.row(row.map(Cell::from).chain([alarm]));
         }

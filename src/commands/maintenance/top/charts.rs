@@ -79,8 +79,8 @@ impl<'a> Charts<'a> {
         let columns = Layout::horizontal([self.name_width].into_iter().chain(widths));
         let columns = columns.spacing(SPACE);
         for band in bands.split(area).iter() {
-            let columns = columns.split(*band);
-            let Some((names, columns)) = columns.split_first() else {
+            let areas = columns.split(*band);
+            let Some((names, columns)) = areas.split_first() else {
                 return;
             };
             for (member, row) in self.members.iter().zip(self.rows(*names)) {
@@ -88,8 +88,7 @@ impl<'a> Charts<'a> {
                 frame.render_widget(Line::from(name), row);
             }
             for (column, (number, metric)) in columns.iter().zip(&mut metrics) {
-                let members = self.members.iter();
-                let bars = members.map(|it| history.bars(&it.id, number, self.bars()));
+                let bars = self.members.iter().map(|it| history.bars(&it.id, number, self.bars()));
                 let color = if has_colors { metric.color } else { Color::Reset };
                 self.draw_metric(frame, *column, metric, &Vec::from_iter(bars), color);
                 self.draw_times(frame, *column, history.bar_time(self.bars()));
@@ -105,8 +104,9 @@ impl<'a> Charts<'a> {
     /// The areas of the members, below the heading.
     fn rows(&self, column: Rect) -> impl Iterator<Item = Rect> {
         let height = self.height;
-        let starts = (column.y + 1..column.bottom()).step_by(height.into());
-        starts.map(move |y| Rect { y, height, ..column }.intersection(column))
+        (column.y + 1..column.bottom())
+            .step_by(height.into())
+            .map(move |y| Rect { y, height, ..column }.intersection(column))
     }
 
     fn draw_metric(
@@ -162,6 +162,9 @@ impl<'a> Charts<'a> {
 /// Rounds up to 1, 2, 5, 10, 20 and so on, so that the scale rarely changes.
 fn round_up(value: f64) -> f64 {
     let power = 10_f64.powf(value.log10().floor());
-    let mut steps = [1.0, 2.0, 5.0].into_iter().map(|step| step * power);
-    steps.find(|step| *step >= value).unwrap_or(10.0 * power)
+    [1.0, 2.0, 5.0]
+        .into_iter()
+        .map(|step| step * power)
+        .find(|step| *step >= value)
+        .unwrap_or(10.0 * power)
 }

@@ -90,9 +90,15 @@ impl<'c> Collector<'c> {
     /// Counts elections by the growth of the raft term, and drops elections that are no longer
     /// recent.
     fn count_elections(&mut self, now: Instant) {
-        let members = self.members.survey().members.iter();
-        let terms = members.filter_map(MemberStatus::status);
-        let Some(term) = terms.map(|status| status.raft_term).max() else {
+        let Some(term) = self
+            .members
+            .survey()
+            .members
+            .iter()
+            .filter_map(MemberStatus::status)
+            .map(|status| status.raft_term)
+            .max()
+        else {
             return;
         };
         let last = self.term.replace(term).unwrap_or(term);

@@ -111,8 +111,13 @@ pub(super) fn draw(
 fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
     let healthy = load.healthy_voters;
     let voters = load.voters;
-    let findings = load.findings.iter().filter(|it| it.check == QUORUM);
-    let level = findings.map(|it| it.level).max().unwrap_or(Level::Ok);
+    let level = load
+        .findings
+        .iter()
+        .filter(|it| it.check == QUORUM)
+        .map(|it| it.level)
+        .max()
+        .unwrap_or(Level::Ok);
     // Without a quorum, leave out the number of voters, because a finding shows it.
     let quorum = if load.has_quorum {
         let left = load.fault_tolerance;
@@ -179,9 +184,11 @@ fn alignment(column: &Column) -> Alignment {
 /// sort column is never hidden.
 fn fitting(members: &[&MemberLoad], sort: &Column, width: usize) -> Vec<(&'static Column, u16)> {
     let widest = |column: &Column| {
-        let cells = members.iter().map(|member| (column.cell)(member).text);
-        let cells = cells.map(|text| Span::raw(text).width());
-        cells.fold(column.heading.len(), usize::max)
+        members
+            .iter()
+            .map(|member| (column.cell)(member).text)
+            .map(|text| Span::raw(text).width())
+            .fold(column.heading.len(), usize::max)
     };
     let mut columns: Vec<_> = COLUMNS.iter().map(|it| (it, widest(it))).collect();
     let taken = |columns: &[(&Column, usize)]| {

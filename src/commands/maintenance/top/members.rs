@@ -78,9 +78,11 @@ impl<'c> Members<'c> {
     /// Measures all members at once, each for at most `timeout` per step. `interval` is the time
     /// since the last call.
     pub(super) async fn observe(&mut self, interval: Duration, timeout: Duration) -> Observation {
-        let endpoints = self.endpoints().into_iter();
-        let requests: Vec<_> =
-            endpoints.map(|endpoint| ask(self.connection(&endpoint), endpoint, timeout)).collect();
+        let requests: Vec<_> = self
+            .endpoints()
+            .into_iter()
+            .map(|endpoint| ask(self.connection(&endpoint), endpoint, timeout))
+            .collect();
         let responses = join_all(requests).await;
         let listed = self.newest_list(&responses);
         let answers = responses.into_iter().map(|it| (it.endpoint, it.status));
@@ -94,8 +96,8 @@ impl<'c> Members<'c> {
         self.survey = survey.clone();
 
         let targets: Vec<_> = survey.visible().iter().map(Target).collect();
-        let connections = targets.iter().map(|it| Ok(self.connection(it.reached()?)));
-        let connections: Vec<Reading<_>> = connections.collect();
+        let connections: Vec<Reading<_>> =
+            targets.iter().map(|it| Ok(self.connection(it.reached()?))).collect();
         let steps = targets.iter().zip(connections);
         let measured = join_all(steps.map(async |(target, connection)| match connection {
             Ok(connection) => measure(target, &connection, timeout).await,
@@ -103,8 +105,7 @@ impl<'c> Members<'c> {
         }));
         let measured = measured.await;
         let mut earlier = std::mem::take(&mut self.samples);
-        let members = targets.iter().zip(measured);
-        let members = members.map(|(target, (read, sample))| {
+        let members = targets.iter().zip(measured).map(|(target, (read, sample))| {
             let id = target.0.member.id;
             let metrics = sample.map(|sample| self.metrics(id, sample, earlier.remove(&id)));
             target.member(&survey, read, metrics)
@@ -134,8 +135,8 @@ impl<'c> Members<'c> {
     /// is unresponsive or has a copy.
     fn endpoints(&self) -> Vec<Endpoint> {
         let members = self.survey.members.iter();
-        let working = members.clone().filter_map(|it| it.endpoint().ok());
-        let mut endpoints: Vec<_> = working.cloned().collect();
+        let mut endpoints: Vec<_> =
+            members.clone().filter_map(|it| it.endpoint().ok()).cloned().collect();
         if endpoints.len() < members.len().max(1) || self.survey.copies().next().is_some() {
             let mut others =
                 etcdtool_cluster::endpoints(members.map(|it| &it.member), self.cx.connector());

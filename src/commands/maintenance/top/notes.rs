@@ -39,8 +39,8 @@ pub(super) fn warnings(load: &TopOutput) -> Vec<String> {
         it.level == Level::Critical || it.level == Level::Unknown && it.member.is_some()
     };
     // Include the quorum finding if no member is known, as happens when a tunnel is not open.
-    let findings = load.findings.iter();
-    findings
+    load.findings
+        .iter()
         .filter(|it| {
             it.check == MEMBERS && is_uncovered(it) || it.check == QUORUM && load.members.is_empty()
         })

@@ -141,12 +141,14 @@ impl TopOutput {
         let voters = || members.iter().filter(|member| !member.is_learner);
         let all = voters().count();
         let healthy = voters().filter(|it| has_leader(it)).count();
-        let alarms = members.iter().flat_map(|member| &member.alarms);
-        let alarms = alarms.chain(seen.stray_alarms.iter().map(|alarm| &alarm.name));
+        let alarms = members
+            .iter()
+            .flat_map(|member| &member.alarms)
+            .chain(seen.stray_alarms.iter().map(|alarm| &alarm.name));
         Self {
             time: time::date_and_time(seen.taken),
             cluster_id: seen.cluster_id.clone(),
-            alarms: Vec::from_iter(BTreeSet::from_iter(alarms.cloned())),
+            alarms: Vec::from_iter(alarms.cloned().collect::<BTreeSet<_>>()),
             voters: all,
             healthy_voters: healthy,
             has_quorum: has_quorum(members),

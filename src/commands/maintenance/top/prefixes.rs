@@ -51,13 +51,15 @@ impl PrefixCounts {
     pub(super) fn most(&self, number: usize, seconds: f64) -> Vec<PrefixWrites> {
         let mut counts: Vec<_> = self.0.iter().collect();
         counts.sort_by(|(a, one), (b, other)| other.writes.cmp(&one.writes).then(a.cmp(b)));
-        let most = counts.into_iter().take(number);
-        let rates = most.map(|(prefix, count)| PrefixWrites {
-            prefix: prefix.clone(),
-            writes_per_second: count.writes as f64 / seconds,
-            bytes_per_second: count.bytes as f64 / seconds,
-        });
-        rates.collect()
+        counts
+            .into_iter()
+            .take(number)
+            .map(|(prefix, count)| PrefixWrites {
+                prefix: prefix.clone(),
+                writes_per_second: count.writes as f64 / seconds,
+                bytes_per_second: count.bytes as f64 / seconds,
+            })
+            .collect()
     }
 }
 
@@ -65,8 +67,11 @@ impl PrefixCounts {
 /// count as a level.
 fn directory(key: &[u8], levels: usize) -> &[u8] {
     let ends = key.iter().enumerate().skip(1).filter(|(_, byte)| **byte == b'/');
-    let end = ends.take(levels).last().map(|(index, _)| index + 1);
-    let end = end.unwrap_or_else(|| usize::from(key.starts_with(b"/")));
+    let end = ends
+        .take(levels)
+        .last()
+        .map(|(index, _)| index + 1)
+        .unwrap_or_else(|| usize::from(key.starts_with(b"/")));
     key.get(..end).unwrap_or(key)
 }
 

@@ -63,13 +63,20 @@ impl State {
 }
 
 fn longer(interval: Duration) -> Duration {
-    let mut all = INTERVALS.map(Duration::from_secs).into_iter();
-    all.find(|other| *other > interval).unwrap_or(interval)
+    INTERVALS
+        .map(Duration::from_secs)
+        .into_iter()
+        .find(|other| *other > interval)
+        .unwrap_or(interval)
 }
 
 fn shorter(interval: Duration) -> Duration {
-    let mut all = INTERVALS.map(Duration::from_secs).into_iter().rev();
-    all.find(|other| *other < interval).unwrap_or(interval)
+    INTERVALS
+        .map(Duration::from_secs)
+        .into_iter()
+        .rev()
+        .find(|other| *other < interval)
+        .unwrap_or(interval)
 }
 
 #[cfg(test)]

@@ -117,8 +117,7 @@ impl<'c> WriteCounter<'c> {
     }
 
     fn refused(&mut self, message: &Message) {
-        let reason = message.failure.as_ref();
-        let reason = reason.unwrap_or(&message.response.cancel_reason);
+        let reason = message.failure.as_ref().unwrap_or(&message.response.cancel_reason);
         let failed = "the watch of all keys ended";
         self.is_refused = identify(reason) == Some(ServerError::PermissionDenied);
         let error = if self.is_refused {

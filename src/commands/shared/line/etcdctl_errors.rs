@@ -58,10 +58,11 @@ pub(super) fn message(error: &Error, words: &[String]) -> Option<String> {
         ErrorKind::MissingRequiredArgument => too_few_arguments(&command).map(str::to_owned),
         ErrorKind::ArgumentConflict => {
             let rendered = error.to_string();
-            let message = rendered.lines().take_while(|line| !line.is_empty());
-            let message = message.collect::<Vec<_>>().join(" ");
-            let mut rows = EXCLUSIVE.iter();
-            rows.find_map(|(name, text)| message.contains(name).then(|| (*text).to_owned()))
+            let message =
+                rendered.lines().take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ");
+            EXCLUSIVE
+                .iter()
+                .find_map(|(name, text)| message.contains(name).then(|| (*text).to_owned()))
         }
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
             invalid_value(error, &argument?, words)
@@ -188,8 +189,7 @@ pub(super) fn lacks_value(error: &Error, words: &[String]) -> bool {
 
 /// The command that the error is about, taken from the error's usage line.
 pub(super) fn command(error: &Error) -> String {
-    let usage = error.get(ContextKind::Usage).map(ToString::to_string);
-    let usage = usage.unwrap_or_default();
+    let usage = error.get(ContextKind::Usage).map(ToString::to_string).unwrap_or_default();
     let words = usage
         .split_whitespace()
         .skip_while(|word| ["Usage:", "etcdctl", "etcdutl", "etcdtool"].contains(word));

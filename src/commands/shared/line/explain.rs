@@ -22,8 +22,9 @@ pub fn explain(error: &clap::Error, words: &[OsString]) -> Error {
     // For an unknown flag, point to --help instead, because the usage line does not list the flags.
     let is_flag = text(error, ContextKind::InvalidArg).is_some_and(|it| it.starts_with('-'));
     let usage = error.get(ContextKind::Usage);
-    let usage = usage.filter(|_| error.kind() != ErrorKind::UnknownArgument || !is_flag);
-    let usage = usage.map(ToString::to_string);
+    let usage = usage
+        .filter(|_| error.kind() != ErrorKind::UnknownArgument || !is_flag)
+        .map(ToString::to_string);
     let usage = usage.map(|usage| one_line(&usage).replace("[=<BOOL>]", ""));
     let usage = usage.and_then(|usage| Some(format!("usage: {}", usage.strip_prefix("Usage: ")?)));
     let switch = switch_with_value(error);
@@ -96,8 +97,8 @@ fn invalid_value(error: &clap::Error, argument: &str) -> String {
     let known = match error.get(ContextKind::ValidValue) {
         Some(ContextValue::Strings(known)) if !known.is_empty() => {
             // Leave out the empty value, which some of etcdctl's flags accept.
-            let known = known.iter().filter(|it| !it.is_empty());
-            let known: Vec<_> = known.map(String::as_str).collect();
+            let known: Vec<_> =
+                known.iter().filter(|it| !it.is_empty()).map(String::as_str).collect();
             Some(format!("expected {}", known.join(", ")))
         }
         _ => None,

@@ -248,8 +248,7 @@ impl<'a> Watches<'a> {
             return self.end_burst().map(|()| None);
         }
         let needs_save = self.trackers.iter().any(Tracker::needs_save);
-        let mut watches = self.watches.iter();
-        let can_read = watches.all(|watch| !watch.waiting.is_full());
+        let can_read = self.watches.iter().all(|watch| !watch.waiting.is_full());
         tokio::select! {
             biased;
             () = &mut self.reader_gone => Err(Error::already_reported(Kind::ClosedPipe)),
@@ -384,7 +383,7 @@ impl<'a> Watches<'a> {
         let command = watch.command.clone();
         let stop = self.stopper.subscribe();
         self.commands.push(Box::pin(async move {
-            let outputs = Vec::from_iter(messages.iter().map(|shown| &shown.output));
+            let outputs: Vec<_> = messages.iter().map(|shown| &shown.output).collect();
             let failed = exec::run(&command, &outputs, delivery, stop, reporter).await?;
             Ok(Finished { queue, messages, failed })
         }));

@@ -56,8 +56,8 @@ impl Columns {
             }
         }
         hidden.sort_unstable();
-        let indexes = shown.iter().map(|column| column.index);
-        let numeric = indexes.filter(|it| is_numeric(table, *it)).collect();
+        let numeric =
+            shown.iter().map(|column| column.index).filter(|it| is_numeric(table, *it)).collect();
         Self { shown, hidden, numeric }
     }
 }
@@ -128,8 +128,7 @@ fn fit(table: &Table, all: &[Column], more: MoreRows, width: usize) -> Vec<Colum
     let all = without_details(table, all, more, width);
     let all = all.as_slice();
     let without = |hidden: &[usize]| -> Vec<Column> {
-        let shown = all.iter().filter(|it| !hidden.contains(&it.index));
-        shown.copied().collect()
+        all.iter().filter(|it| !hidden.contains(&it.index)).copied().collect()
     };
     let mut hidden = Vec::new();
     for index in hiding_order(table, all) {

@@ -51,11 +51,14 @@ impl TerminalTable {
         sort_members(table);
         let mut drawn = Self::new(table, more, style);
         if table.len() > 0 {
-            let headings = drawn.header.iter().map(|heading| match *heading {
-                "" => Cell::blank(),
-                heading => Cell::new(heading, Tone::Heading),
-            });
-            let headings: Vec<Cell> = headings.collect();
+            let headings: Vec<Cell> = drawn
+                .header
+                .iter()
+                .map(|heading| match *heading {
+                    "" => Cell::blank(),
+                    heading => Cell::new(heading, Tone::Heading),
+                })
+                .collect();
             out.drawn(&drawn.lines(&headings).join("\n"))?;
         } else if !table.if_empty.is_empty() {
             out.drawn(table.if_empty)?;
@@ -141,9 +144,13 @@ impl TerminalTable {
 
     /// The text that identifies a row in its errors: its first visible cell that is not empty.
     fn label<'a>(&self, row: &'a [Cell]) -> &'a str {
-        let cells = self.columns.shown.iter().filter_map(|it| row.get(it.index));
-        let mut texts = cells.map(Cell::shown);
-        texts.find(|text| !text.is_empty()).unwrap_or_default()
+        self.columns
+            .shown
+            .iter()
+            .filter_map(|it| row.get(it.index))
+            .map(Cell::shown)
+            .find(|text| !text.is_empty())
+            .unwrap_or_default()
     }
 
     /// The lines of a row's visible cells. A cell that is wider than its column moves the rest of

@@ -61,13 +61,16 @@ impl RetentionPolicy {
             let reasons = backup.problem.iter().cloned().collect();
             (series, Kept { backup, reasons })
         };
-        let mut all = Vec::from_iter(backups.into_iter().map(kept));
+        let mut all: Vec<_> = backups.into_iter().map(kept).collect();
         all.sort_by_key(|(series, it)| (*series, it.backup.name));
         for series in all.chunk_by_mut(|(a, _), (b, _)| a == b) {
-            let mut series = Vec::from_iter(series.iter_mut().rev().map(|(_, it)| it));
+            let mut series: Vec<_> = series.iter_mut().rev().map(|(_, it)| it).collect();
             keep_before_possible_rollback(&mut series);
-            let good = series.iter_mut().filter(|it| it.backup.problem.is_none());
-            let mut good = Vec::from_iter(good.map(|it| &mut **it));
+            let mut good: Vec<_> = series
+                .iter_mut()
+                .filter(|it| it.backup.problem.is_none())
+                .map(|it| &mut **it)
+                .collect();
             self.explain(&mut good);
             keep_highest_revision(&mut good);
             keep_before_unchecked(good);
@@ -99,7 +102,7 @@ impl RetentionPolicy {
         self.explain(&mut rivals);
         keep_highest_revision(&mut rivals);
         trial.retain(|it| it.reasons.is_empty() && it.backup.remnant == Some(kind));
-        let unwanted = BTreeSet::from_iter(trial.iter().map(|it| it.backup.name));
+        let unwanted: BTreeSet<_> = trial.iter().map(|it| it.backup.name).collect();
         // Wait before removing a snapshot without a JSON file, because its job may be about to
         // write that file.
         let wait = if kind == Remnant::Snapshot { ABANDONED } else { Duration::ZERO };

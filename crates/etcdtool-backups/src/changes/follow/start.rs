@@ -50,8 +50,7 @@ impl FollowState {
     /// the file.
     pub(super) fn may_be_rolled_back(&self, tip: &ChangeFile, position: &Position) -> bool {
         let before = Position { revision: tip.last, ..tip.start() };
-        let mut ends = self.abandoned.iter();
-        ends.any(|end| before.has_left(end) && !position.has_left(end))
+        self.abandoned.iter().any(|end| before.has_left(end) && !position.has_left(end))
     }
 
     /// Whether a watch from the [`FollowState::resume_revision`] with this first revision has the

@@ -188,9 +188,12 @@ impl Checks<'_> {
     /// Without a warning, the state is not older than the newest file that has changes or can be
     /// restored.
     fn check_latest(&self, latest: &Restored) {
-        let confirmed =
-            self.store.files.iter().filter_map(|file| Some((file.confirmed?.0, file.name)));
-        let confirmed = confirmed.filter(|(_, file)| file.cluster == self.cluster);
+        let confirmed = self
+            .store
+            .files
+            .iter()
+            .filter_map(|file| Some((file.confirmed?.0, file.name)))
+            .filter(|(_, file)| file.cluster == self.cluster);
         let Some((moment, file)) = confirmed.max_by_key(|(moment, _)| *moment) else {
             return;
         };
@@ -208,8 +211,10 @@ impl Checks<'_> {
             Ok(latest) => latest,
             Err(error) => return assert_eq!(error.kind(), Kind::Unhealthy, "{error}"),
         };
-        let limits = [now - MAX_LAG - 1, now, now + MAX_LAG + 1].into_iter();
-        let oldest = limits.flat_map(|second| self.truth.clock.moments(second * 1000)).min();
+        let oldest = [now - MAX_LAG - 1, now, now + MAX_LAG + 1]
+            .into_iter()
+            .flat_map(|second| self.truth.clock.moments(second * 1000))
+            .min();
         let is_recent = self.truth.had(latest.state, oldest.unwrap() - SECOND, i64::MAX);
         assert!(
             is_recent || !latest.warnings.is_empty(),

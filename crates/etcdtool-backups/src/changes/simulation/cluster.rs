@@ -176,8 +176,7 @@ impl Cluster {
     /// What a member has applied.
     pub(super) fn seen_by(&self, member: usize) -> Confirmed {
         let time = self.clock.real - self.lags[member];
-        let present = self.record.iter().rev();
-        let mut present = present.take_while(|seen| seen.era == self.now().era);
+        let mut present = self.record.iter().rev().take_while(|seen| seen.era == self.now().era);
         let first = present.clone().last();
         *present.find(|seen| seen.time <= time).or(first).unwrap()
     }
@@ -222,8 +221,7 @@ impl Cluster {
 
     /// The writes that a snapshot has. A compaction keeps the last write of each key.
     pub(super) fn stored_writes(&self) -> impl Iterator<Item = Record<'_>> {
-        let pairs = self.data.past.iter();
-        let pairs = pairs.filter_map(|(_, event)| event.as_ref()?.kv.as_ref());
+        let pairs = self.data.past.iter().filter_map(|(_, event)| event.as_ref()?.kv.as_ref());
         let all = pairs.clone();
         let kept = pairs.filter(move |pair| {
             let compacted = pair.mod_revision + 1..=self.data.compacted;
@@ -323,8 +321,7 @@ impl Cluster {
     /// What clients could see between two true times.
     pub(super) fn between(&self, from: i64, to: i64) -> impl Iterator<Item = &Confirmed> {
         let first = self.record.partition_point(|seen| seen.time < from);
-        let later = self.record[first.saturating_sub(1)..].iter();
-        later.take_while(move |seen| seen.time <= to)
+        self.record[first.saturating_sub(1)..].iter().take_while(move |seen| seen.time <= to)
     }
 
     /// The data that was set aside at a true time, and has returned later.

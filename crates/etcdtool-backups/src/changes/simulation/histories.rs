@@ -41,8 +41,7 @@ impl World {
 
     /// Restores an earlier state. False if the restored cluster has another ID.
     fn restore(&mut self, rng: &mut Rng) -> bool {
-        let followers = self.followers.iter_mut().flatten();
-        followers.for_each(|follower| follower.disconnect(&self.cluster));
+        self.followers.iter_mut().flatten().for_each(|follower| follower.disconnect(&self.cluster));
         self.cluster.replace(Origin::Restore, rng);
         self.cluster.id() == 1
     }
@@ -183,8 +182,11 @@ fn files_after_a_rollback_do_not_continue_those_of_the_restored_cluster() {
         }
         world.run(MINUTE, &[], rng);
         world.inject(Fault::Replaced(Origin::WayBack), &mut Outcomes::default(), rng);
-        let abandoned = world.followers[0].iter().flat_map(|it| &it.outbox);
-        let abandoned = abandoned.chain(&world.store.files).map(|it| it.name.id);
+        let abandoned = world.followers[0]
+            .iter()
+            .flat_map(|it| &it.outbox)
+            .chain(&world.store.files)
+            .map(|it| it.name.id);
         let abandoned = BTreeSet::from_iter(abandoned);
         world.write(40);
         world.cluster.compact(world.cluster.state().revision);

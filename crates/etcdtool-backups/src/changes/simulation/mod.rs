@@ -156,8 +156,10 @@ impl World {
             Fault::Compaction if rng.bool() => cluster.compact(cluster.any_revision(rng)),
             Fault::Compaction => cluster.compact(cluster.state().revision),
             Fault::Replaced(origin) => {
-                let followers = self.followers.iter_mut().flatten();
-                followers.for_each(|follower| follower.disconnect(cluster));
+                self.followers
+                    .iter_mut()
+                    .flatten()
+                    .for_each(|follower| follower.disconnect(cluster));
                 cluster.replace(origin, rng);
                 self.paused_until[0] = pause;
                 // As the runbook advises.

@@ -46,8 +46,8 @@ impl Checks<'_> {
         // Within the limit for changes, or else from the first file that names a snapshot of the
         // policy in the last history on.
         let names = self.store.files.iter().map(|file| file.name);
-        let named = names.clone().filter(|file| kept.contains(&file.snapshot));
-        let named = named.map(|file| file.until);
+        let named =
+            names.clone().filter(|file| kept.contains(&file.snapshot)).map(|file| file.until);
         // The files of a second follower can begin some seconds later.
         let first = if self.is_one_chain { named.min() } else { named.max() };
         let newest = names.clone().map(|file| file.until).max().unwrap_or(0);
@@ -70,8 +70,7 @@ impl Checks<'_> {
         if let Some(state) = before.latest {
             let latest =
                 self.restore(Target::default()).expect("the prune has removed the latest state");
-            let mut record = self.truth.record.iter();
-            let since = record.find(|seen| seen.state == state).unwrap().time;
+            let since = self.truth.record.iter().find(|seen| seen.state == state).unwrap().time;
             assert!(
                 self.truth.had(latest.state, since + 1, i64::MAX),
                 "the prune has lost {state:?}"

@@ -76,15 +76,19 @@ impl Store {
     pub(super) fn view(&self, cluster: u64, now: i64) -> View<'_> {
         let location = Location::Directory("b".into());
         let time = now / 1000;
-        let backups = self.snapshots.values().map(|snapshot| &snapshot.backup);
-        let backups = backups.filter(|backup| backup.name.cluster == cluster);
-        let mut backups = Vec::from_iter(backups.cloned());
+        let mut backups: Vec<_> = self
+            .snapshots
+            .values()
+            .map(|snapshot| &snapshot.backup)
+            .filter(|backup| backup.name.cluster == cluster)
+            .cloned()
+            .collect();
         for backup in &mut backups {
             if backup.name.time.as_second() > time + FUTURE {
                 backup.problem = Some("its time is in the future".to_owned());
             }
         }
-        let mut files = Vec::from_iter(self.files.iter().map(|file| file.name));
+        let mut files: Vec<_> = self.files.iter().map(|file| file.name).collect();
         files.sort_by_key(|file| (file.until, file.id));
         let listing =
             ChangeListing { folder: ChangeFolder::of(&location), is_followed: true, files, time };

@@ -94,15 +94,13 @@ fn no_public_key(reason: &str) -> Error {
 /// recipients.
 fn words_without_comments(text: &str) -> Vec<String> {
     let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
-    let words = lines.flat_map(str::split_whitespace);
-    words.map(str::to_owned).collect()
+    lines.flat_map(str::split_whitespace).map(str::to_owned).collect()
 }
 
 /// Whether every shared secret with the key is zero, as with a placeholder of zeros. age panics on
 /// such a key.
 fn is_low_order(key: &str) -> bool {
-    let point = bech32::decode(key).ok();
-    let point = point.and_then(|(_, bytes)| bytes.try_into().ok());
+    let point = bech32::decode(key).ok().and_then(|(_, bytes)| bytes.try_into().ok());
     point.is_none_or(|point| x25519_dalek::x25519([1; 32], point) == [0; 32])
 }
 
@@ -126,7 +124,7 @@ impl Identities {
         }
         let text = saved.text().map_err(|_| unusable("it is not text"))?;
         // Trim each line, because a key copied from a YAML block is indented.
-        let text = Vec::from_iter(text.lines().map(str::trim)).join("\n");
+        let text = text.lines().map(str::trim).collect::<Vec<_>>().join("\n");
         let keys = IdentityFile::from_buffer(text.as_bytes());
         let keys = keys.map_err(|error| unusable(&error.to_string()))?;
         let keys = keys.into_identities();

@@ -67,8 +67,7 @@ impl SavedFile {
 
     /// Reads a file that the caller has tried to open.
     pub fn read(name: &str, file: io::Result<impl Read>, limit: u64) -> Result<Self> {
-        let bytes = file.and_then(|file| read_at_most(limit, file));
-        let bytes = bytes.map_err(|error| {
+        let bytes = file.and_then(|file| read_at_most(limit, file)).map_err(|error| {
             let message = format!("cannot read {name}");
             Error::usage(message).cause(Stage::Settings, None, system_reason(&error))
         })?;

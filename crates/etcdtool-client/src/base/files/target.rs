@@ -123,8 +123,8 @@ async fn open(target: &Path) -> io::Result<File> {
 #[cfg(target_os = "linux")]
 fn duplicate_inherited(number: &Path) -> io::Result<File> {
     use rustix::process::{PidfdFlags, PidfdGetfdFlags, getpid, pidfd_getfd, pidfd_open};
-    let number = number.to_str().and_then(|number| number.parse().ok());
-    let number = number.ok_or(ErrorKind::NotFound)?;
+    let number =
+        number.to_str().and_then(|number| number.parse().ok()).ok_or(ErrorKind::NotFound)?;
     let this = pidfd_open(getpid(), PidfdFlags::empty())?;
     Ok(pidfd_getfd(this, number, PidfdGetfdFlags::empty())?.into())
 }

@@ -174,8 +174,12 @@ fn large_size(mut extra: &[u8]) -> Option<u64> {
 
 /// A little-endian number.
 fn number(bytes: &[u8], start: usize, length: usize) -> u64 {
-    let bytes = bytes.iter().skip(start).take(length).rev();
-    bytes.fold(0, |number, byte| number << 8 | u64::from(*byte))
+    bytes
+        .iter()
+        .skip(start)
+        .take(length)
+        .rev()
+        .fold(0, |number, byte| number << 8 | u64::from(*byte))
 }
 
 fn array<const N: usize>(input: &mut impl Read) -> io::Result<[u8; N]> {

@@ -224,8 +224,7 @@ impl Log {
     /// The lines that have arrived after `since`, with their times.
     pub fn after(&self, since: Instant) -> Vec<(Instant, String)> {
         let lines = self.lock();
-        let recent = lines.iter().rev().filter(|(time, _)| *time > since);
-        recent.cloned().collect()
+        lines.iter().rev().filter(|(time, _)| *time > since).cloned().collect()
     }
 
     /// The latest line that has arrived after `since` and contains `text`.

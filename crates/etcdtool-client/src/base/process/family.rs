@@ -77,8 +77,7 @@ impl Family {
     /// come first.
     pub(super) fn descendants(&mut self) -> Vec<Process> {
         self.scan(true);
-        let others = self.processes.iter().filter(|it| Some(it.id) != self.child);
-        others.copied().collect()
+        self.processes.iter().filter(|it| Some(it.id) != self.child).copied().collect()
     }
 
     /// The descendants without the jobs of a nested etcdtool. The nested etcdtool must end its
@@ -167,13 +166,14 @@ pub(super) fn children_of(child: u32) -> Vec<u32> {
     let all = running();
     // Check the parent too, because `/proc` may belong to another PID namespace.
     let is_own = all.iter().any(|it| it.id == child && it.parent == std::process::id());
-    let children = all.iter().filter(|it| is_own && it.parent == child);
-    children.map(|it| it.id).collect()
+    all.iter().filter(|it| is_own && it.parent == child).map(|it| it.id).collect()
 }
 
 fn running() -> Vec<Process> {
-    let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
-    entries
+    fs::read_dir("/proc")
+        .into_iter()
+        .flatten()
+        .flatten()
         .filter_map(|entry| Process::read(entry.file_name().to_str()?.parse().ok()?))
         .filter(|process| !process.is_zombie)
         .collect()
@@ -216,8 +216,7 @@ impl Process {
     /// Whether the process has a variable whose `NAME=VALUE` begins with `prefix`.
     fn has_variable(&self, prefix: &str) -> bool {
         let environment = fs::read(format!("/proc/{}/environ", self.id)).unwrap_or_default();
-        let mut entries = environment.split(|byte| *byte == 0);
-        entries.any(|entry| entry.starts_with(prefix.as_bytes()))
+        environment.split(|byte| *byte == 0).any(|entry| entry.starts_with(prefix.as_bytes()))
     }
 
     pub(super) fn ignores(&self, signal: Signal) -> bool {

@@ -89,9 +89,11 @@ fn reads_terminal(shell: rustix::process::Pid) -> bool {
 #[cfg(unix)]
 fn has_only_options(line: &[u8]) -> bool {
     const WITH_VALUE: [&[u8]; 5] = [b"-o", b"-O", b"--rcfile", b"--init-file", b"--init-command"];
-    let words = Vec::from_iter(line.split(|byte| *byte == 0).filter(|it| !it.is_empty()));
-    let mut pairs = words.iter().zip(words.iter().skip(1));
-    pairs.all(|(before, word)| word.starts_with(b"-") || WITH_VALUE.contains(before))
+    let words: Vec<_> = line.split(|byte| *byte == 0).filter(|it| !it.is_empty()).collect();
+    words
+        .iter()
+        .zip(words.iter().skip(1))
+        .all(|(before, word)| word.starts_with(b"-") || WITH_VALUE.contains(before))
 }
 
 #[cfg(all(test, unix))]

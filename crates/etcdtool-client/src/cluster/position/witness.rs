@@ -47,10 +47,12 @@ impl Witness {
         whole: Option<&KeyRange>,
     ) {
         let known = newest.get_or_insert_default();
-        let events = message.response.events.iter();
-        let events = events.filter_map(|event| Some((event.r#type, event.kv.as_ref()?)));
-        let events =
-            events.filter(|(_, pair)| pair.mod_revision > known.until && pair.key.len() <= MAX_KEY);
+        let events = message
+            .response
+            .events
+            .iter()
+            .filter_map(|event| Some((event.r#type, event.kv.as_ref()?)))
+            .filter(|(_, pair)| pair.mod_revision > known.until && pair.key.len() <= MAX_KEY);
         let mut writes = Vec::new();
         let mut seen = Vec::new();
         let most = if whole.is_some() { KEYS } else { 1 };
@@ -84,9 +86,8 @@ impl Witness {
         let is_untouched = |write: &Write| {
             write.key().is_ok_and(|key| !events.clone().any(|(_, pair)| pair.key == key))
         };
-        let mut all = Vec::from_iter(
-            known.writes.iter().filter(|write| continues && is_untouched(write)).cloned(),
-        );
+        let mut all: Vec<_> =
+            known.writes.iter().filter(|write| continues && is_untouched(write)).cloned().collect();
         all.append(&mut writes);
         let writes = all.split_off(all.len().saturating_sub(most));
         *known = Self { writes, until };
@@ -199,8 +200,9 @@ impl Write {
 fn short_hash(pair: &Pair<'_>) -> u16 {
     let numbers = [pair.version, pair.lease, pair.value.len() as i64].map(i64::to_be_bytes);
     let value = pair.value.iter().take(COMPARED);
-    let bytes = numbers.as_flattened().iter().chain(value);
-    let hash = bytes
-        .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193));
+    let hash =
+        numbers.as_flattened().iter().chain(value).fold(0x811c_9dc5_u32, |hash, byte| {
+            (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193)
+        });
     (hash >> 16 ^ hash) as u16
 }

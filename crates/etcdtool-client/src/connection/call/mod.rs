@@ -190,8 +190,7 @@ impl Members for Call<'_> {
         }
         // Skip unreachable endpoints, because their errors were already logged while dialling.
         if !error.is_unreachable() {
-            let at = error.endpoint().map(|endpoint| format!(" at {endpoint}"));
-            let at = at.unwrap_or_default();
+            let at = error.endpoint().map(|endpoint| format!(" at {endpoint}")).unwrap_or_default();
             let reason = error.failure.reason();
             let line = format!("{}{at}: {reason}; {next}", self.rpc.doing);
             if self.connection.record_message(&line) {

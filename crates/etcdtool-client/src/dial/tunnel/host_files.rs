@@ -51,14 +51,14 @@ impl Tunnel {
         let Transport::Ssh(ssh) = &self.transport else {
             return error;
         };
-        let commands =
-            Vec::from_iter(paths.iter().map(|path| format!("/bin/cat {}", for_sudoers(path))));
+        let commands: Vec<_> =
+            paths.iter().map(|path| format!("/bin/cat {}", for_sudoers(path))).collect();
         let sudoers = format!(
             "this line for `visudo` allows exactly these files: `{} ALL=(root) NOPASSWD: {}`",
             ssh.user().unwrap_or("USER"),
             commands.join(", ")
         );
-        let sources = Vec::from_iter(paths.iter().map(|path| unix_word(path))).join(" ");
+        let sources = paths.iter().map(|path| unix_word(path)).collect::<Vec<_>>().join(" ");
         // The second command also cleans up if a file is missing.
         let stage = format!(
             r#"mkdir -m 700 etcd-files && {{ sudo install -o "$USER" -m 600 {sources} etcd-files; ls etcd-files | grep -q . || ! rmdir etcd-files; }}"#
@@ -73,8 +73,7 @@ impl Tunnel {
 
 /// Escapes a path for sudoers, so that it matches only itself.
 fn for_sudoers(path: &str) -> String {
-    let escaped = path
-        .chars()
-        .flat_map(|c| r"*?[]!^:\,= #".contains(c).then_some('\\').into_iter().chain([c]));
-    escaped.collect()
+    path.chars()
+        .flat_map(|c| r"*?[]!^:\,= #".contains(c).then_some('\\').into_iter().chain([c]))
+        .collect()
 }

@@ -62,7 +62,7 @@ impl Connection {
             let txn = Txn::new()
                 .when([Compare::mod_revision(key.key(), CompareOp::Equal, revision)])
                 .and_then([TxnOp::put(key.key(), &*put.value, Some(options))])
-                .or_else(Vec::from_iter(current.iter().map(|_| TxnOp::get(key.key(), None))));
+                .or_else(current.iter().map(|_| TxnOp::get(key.key(), None)).collect::<Vec<_>>());
             let done: PbTxnResponse = self.ask_kine(rpc::TXN, PbTxnRequest::from(txn)).await?;
             if done.succeeded {
                 let prev_kv = current.filter(|_| put.prev_kv);

@@ -54,8 +54,8 @@ pub(in crate::causes) fn find(
         }
         gaps.extend(symptoms);
     }
-    let old = members.iter().filter_map(|it| stalls(it, seen.taken));
-    let old = old.filter(|(_, is_recent)| !is_recent);
+    let old =
+        members.iter().filter_map(|it| stalls(it, seen.taken)).filter(|(_, is_recent)| !is_recent);
     gaps.extend(old.map(|(stalls, _)| optional(format!("when {stalls}"), LOGS)));
     gaps
 }
@@ -102,13 +102,12 @@ fn symptoms(members: &[Member], findings: &[Finding]) -> Vec<Gap> {
     let is_symptom = |it: &&Finding| {
         it.level == Level::Critical || it.level == Level::Warn && SYMPTOMS.contains(&it.check)
     };
-    let found = findings.iter().filter(is_symptom).map(|it| it.message.clone());
-    let mut found: Vec<_> = found.collect();
+    let mut found: Vec<_> =
+        findings.iter().filter(is_symptom).map(|it| it.message.clone()).collect();
     if found.is_empty() {
         found.extend(members.iter().filter(|it| it.is_up()).filter_map(slow_requests));
     }
-    let gaps = found.iter().map(|it| essential(format!("the cause of this finding: {it}"), &needs));
-    gaps.collect()
+    found.iter().map(|it| essential(format!("the cause of this finding: {it}"), &needs)).collect()
 }
 
 fn slow_requests(member: &Member) -> Option<String> {
@@ -117,8 +116,9 @@ fn slow_requests(member: &Member) -> Option<String> {
     if is_stalled(member) {
         return Some(format!("{name} has not answered a read"));
     }
-    let times = [(latency.write, "write"), (latency.read, "read")].into_iter();
-    let mut times = times.filter_map(|(time, kind)| Some((time?, kind)));
+    let mut times = [(latency.write, "write"), (latency.read, "read")]
+        .into_iter()
+        .filter_map(|(time, kind)| Some((time?, kind)));
     let (time, kind) = times.find(|it| it.0 >= SLOW_REQUEST)?;
     Some(format!("{name} needs {} for a {kind}", readable(time)))
 }
@@ -126,8 +126,12 @@ fn slow_requests(member: &Member) -> Option<String> {
 /// Returns a gap if there were too few writes to judge the disks, because the timed writes were
 /// rejected or had no time to run.
 fn idle_disks(members: &[Member]) -> Option<Gap> {
-    let entries = members.iter().filter_map(Member::work).map(|it| it.committed_entries);
-    entries.reduce(f64::max).filter(|it| *it < MIN_ENTRIES)?;
+    members
+        .iter()
+        .filter_map(Member::work)
+        .map(|it| it.committed_entries)
+        .reduce(f64::max)
+        .filter(|it| *it < MIN_ENTRIES)?;
     let needs = "log in as a user with the role root, or measure longer with --sample 30s";
     Some(essential("the disks: there were too few writes", needs))
 }

@@ -60,8 +60,9 @@ pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
 /// The members whose CPU or disk can delay a read through this member.
 fn involved<'a>(it: &'a Subject<'_>) -> impl Iterator<Item = &'a Member> {
     let is_leader = |member: &Member| it.leader.is_some_and(|it| it.id == member.id);
-    let members = it.members.iter();
-    members.filter(move |member| it.leads() || member.id == it.member.id || is_leader(member))
+    it.members
+        .iter()
+        .filter(move |member| it.leads() || member.id == it.member.id || is_leader(member))
 }
 
 /// How long reads typically wait for the majority: the leader's mean read time minus its fastest
@@ -100,8 +101,10 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let late_by = affected.clone().filter_map(|it| it.latency.late_by).reduce(f64::min)?;
     // Count the leader's pause twice, because a late read may have missed one confirmation and
     // waited for the next.
-    let mut pauses = involved(it).map(longest_pause).chain([2.0 * majority_pause(it)]);
-    let is_explained = pauses.any(|pause| late_by < pause * MIN_RATIO);
+    let is_explained = involved(it)
+        .map(longest_pause)
+        .chain([2.0 * majority_pause(it)])
+        .any(|pause| late_by < pause * MIN_RATIO);
     if !is_blamed || late_reads < MIN_LATE_READS || is_explained {
         return None;
     }
@@ -134,6 +137,5 @@ fn typical_pause(member: &Member) -> f64 {
 /// request, its p99 WAL sync time and `typical_pause`.
 fn longest_pause(member: &Member) -> f64 {
     let sync = member.metrics.as_ref().ok().and_then(|it| it.activity.wal_fsync_p99);
-    let pauses = [member.latency.slowest_check, sync].into_iter().flatten();
-    pauses.fold(typical_pause(member), f64::max)
+    [member.latency.slowest_check, sync].into_iter().flatten().fold(typical_pause(member), f64::max)
 }

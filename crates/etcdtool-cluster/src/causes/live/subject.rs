@@ -50,8 +50,7 @@ impl<'a> Subject<'a> {
 
     /// The other voters.
     pub(super) fn others(&self) -> impl Iterator<Item = &Member> + Clone {
-        let members = self.members.iter();
-        members.filter(|it| it.id != self.member.id && !it.is_learner)
+        self.members.iter().filter(|it| it.id != self.member.id && !it.is_learner)
     }
 
     /// The leader, unless it is this member.

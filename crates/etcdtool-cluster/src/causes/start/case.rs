@@ -39,8 +39,7 @@ impl<'a> Sources<'a> {
     /// A case for each member with a log or files.
     pub(super) fn cases(self) -> Vec<Case<'a>> {
         let is_replaced = |(position, log): &(usize, &LogOutput)| {
-            let mut others = self.logs.iter().enumerate();
-            others.any(|(at, other)| {
+            self.logs.iter().enumerate().any(|(at, other)| {
                 is_same_member(log, other) && (other.end, at) > (log.end, *position)
             })
         };
@@ -67,10 +66,19 @@ impl<'a> Sources<'a> {
     pub(super) fn name_of(self, id: &str) -> String {
         let listed = self.listed(id).map(|it| &it.name);
         let logs = self.logs.iter().filter(|it| it.id.as_deref() == Some(id));
-        let stored = self.files.iter().flat_map(|it| &it.members);
-        let stored = stored.filter(|it| format!("{:x}", it.id) == id).map(|it| &it.name);
-        let mut names = listed.into_iter().chain(logs.flat_map(|it| &it.flags.name)).chain(stored);
-        names.find(|name| !name.is_empty()).map_or(id, String::as_str).to_owned()
+        let stored = self
+            .files
+            .iter()
+            .flat_map(|it| &it.members)
+            .filter(|it| format!("{:x}", it.id) == id)
+            .map(|it| &it.name);
+        listed
+            .into_iter()
+            .chain(logs.flat_map(|it| &it.flags.name))
+            .chain(stored)
+            .find(|name| !name.is_empty())
+            .map_or(id, String::as_str)
+            .to_owned()
     }
 }
 

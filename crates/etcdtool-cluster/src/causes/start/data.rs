@@ -37,10 +37,12 @@ pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
-    let ids = case.cluster_id.as_ref().zip(case.sources.seen.and_then(|it| it.cluster_id.as_ref()));
-    let ids = ids.filter(|(own, seen)| own != seen && case.listed.is_some());
-    let ids =
-        ids.map(|(own, seen)| format!("its cluster ID is {own}, that of the others is {seen}"));
+    let ids = case
+        .cluster_id
+        .as_ref()
+        .zip(case.sources.seen.and_then(|it| it.cluster_id.as_ref()))
+        .filter(|(own, seen)| own != seen && case.listed.is_some())
+        .map(|(own, seen)| format!("its cluster ID is {own}, that of the others is {seen}"));
     // Both sides log the mismatch, so blame the member that has no active peer in its own cluster.
     let log = case.log.filter(|log| {
         let foreign = log.others().filter(|(_, it)| it.events.contains_key(&LogEvent::PeerForeign));

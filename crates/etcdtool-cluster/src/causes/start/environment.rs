@@ -59,8 +59,12 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
             // users' files. The trailing slash follows a symlink.
             let member = files.data_dir.join("member/");
             let wal = files.wal_dir.iter().filter(|_| files.stray_path.is_none());
-            let paths = [&member].into_iter().chain(wal);
-            let paths = Vec::from_iter(paths.map(|it| shell_path(it))).join(" ");
+            let paths = [&member]
+                .into_iter()
+                .chain(wal)
+                .map(|it| shell_path(it))
+                .collect::<Vec<_>>()
+                .join(" ");
             Step::Shell(format!("chown -R {user}:{group} {paths}"))
         }
         None => Step::advice("give the user of etcd access to that path"),

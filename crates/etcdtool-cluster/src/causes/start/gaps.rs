@@ -74,7 +74,7 @@ pub(super) fn of_loss(case: &Case<'_>) -> Option<Gap> {
 
 /// The open questions about a member whose sources show no cause.
 pub(super) fn of_case(case: &Case<'_>) -> Vec<Gap> {
-    let mut gaps = Vec::from_iter(of_files(case).into_iter().chain(of_log(case)));
+    let mut gaps: Vec<_> = of_files(case).into_iter().chain(of_log(case)).collect();
     let is_reached = case.sources.seen.is_some_and(|it| it.members.is_ok());
     if is_reached && case.members.is_empty() {
         let subject = format!("the cluster of {}: the endpoints belong to another one", case.who());

@@ -83,8 +83,10 @@ pub(super) fn of_start(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     let is_joining = case.has(LogEvent::JoinUnanswered);
     let probes = log.others();
-    let probes = probes.filter_map(|(_, it)| it.events.get(&LogEvent::PeerUnreachable));
-    let closed = Vec::from_iter(probes.map(|it| it.text.contains("dial tcp")));
+    let closed: Vec<_> = probes
+        .filter_map(|(_, it)| it.events.get(&LogEvent::PeerUnreachable))
+        .map(|it| it.text.contains("dial tcp"))
+        .collect();
     let are_down = !closed.is_empty() && !closed.contains(&false);
     if !is_joining && (are_down || !case.has(LogEvent::Waits)) {
         return None;

@@ -128,8 +128,7 @@ pub(super) fn unresolved(case: &Case<'_>) -> Option<Cause> {
 /// Detects fatal errors that a running member also logs as mere warnings.
 pub(super) fn other_failure(case: &Case<'_>) -> Option<Cause> {
     case.event(LogEvent::Fatal).or(case.event(LogEvent::JoinUnanswered))?;
-    let mut rows = [INCOMPATIBLE, JOIN, NO_DESCRIPTORS].into_iter();
-    rows.find_map(|row| cause(case, &row))
+    [INCOMPATIBLE, JOIN, NO_DESCRIPTORS].into_iter().find_map(|row| cause(case, &row))
 }
 
 pub(super) fn blocker(case: &Case<'_>) -> Option<Cause> {

@@ -78,10 +78,11 @@ impl Diagnosis {
             }
         }
         found.sort_by_key(|(rank, _)| *rank);
-        let mut causes = Vec::from_iter(found.into_iter().map(|(_, cause)| cause));
+        let mut causes: Vec<_> = found.into_iter().map(|(_, cause)| cause).collect();
         // Use only the logs of members without a cause, because a broken member's errors about its
         // peers are symptoms.
-        let mut of_others = Vec::from_iter(unexplained.iter().flat_map(|it| peers::of_others(it)));
+        let mut of_others: Vec<_> =
+            unexplained.iter().flat_map(|it| peers::of_others(it)).collect();
         of_others.sort_by_key(|it| it.id == peers::UNREACHABLE);
         for cause in of_others {
             let is_about = |it: &Cause| it.member == cause.member;
@@ -150,7 +151,7 @@ impl Diagnosis {
             causes.retain(|it| it.id != separate::ID);
         }
         let transfers = causes.iter().filter(|it| it.id == transfers::ID);
-        let lines = Vec::from_iter(transfers.flat_map(|it| &it.evidence));
+        let lines: Vec<_> = transfers.flat_map(|it| &it.evidence).collect();
         (self.gaps).retain(|gap| !lines.iter().any(|line| gap.subject.ends_with(*line)));
     }
 

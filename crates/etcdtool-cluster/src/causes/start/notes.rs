@@ -26,8 +26,10 @@ pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
     let is_news = |tally| !log.has_failed() && !is_quoted(tally);
     let incidents = incidents.filter(|it| it.name.is_some() || is_news(it.tally));
     let mut notes = Vec::from_iter(incidents.map(|it| of_incident(log, &it)));
-    let request = log.failed_request.as_ref();
-    let request = request.filter(|it| !log.has(LogEvent::Ready) && !case.works() && !is_quoted(it));
+    let request = log
+        .failed_request
+        .as_ref()
+        .filter(|it| !log.has(LogEvent::Ready) && !case.works() && !is_quoted(it));
     notes.extend(request.map(|tally| {
         let summary = "a request to a peer failed during the last start".to_owned();
         note(NoteKind::FailedRequest, summary, log, tally)

@@ -78,9 +78,10 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
         needs: measure.into(),
         is_essential: false,
     });
-    let refusals = log.refusals.iter();
-    let refusals =
-        refusals.filter(|(it, tally, _)| it.side != Side::Dialed && is_shown(tally.count));
+    let refusals = log
+        .refusals
+        .iter()
+        .filter(|(it, tally, _)| it.side != Side::Dialed && is_shown(tally.count));
     let refusals = refusals.map(|(_, tally, host)| Gap {
         subject: format!(
             "{}, the last from {}, in {}",
@@ -91,8 +92,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
         needs: "unless that is a scanner, correct the TLS settings there".into(),
         is_essential: false,
     });
-    let gaps = timeouts.into_iter().chain(floods(log));
-    gaps.chain(delays).chain(refusals).collect()
+    timeouts.into_iter().chain(floods(log)).chain(delays).chain(refusals).collect()
 }
 
 /// Returns gaps for refused tokens and slow requests, if the log is full of them.
@@ -130,9 +130,11 @@ fn floods(log: &LogOutput) -> Vec<Gap> {
 
 /// Returns gaps for messages that no rule explains: errors first, then the most frequent warnings.
 fn messages(log: &LogOutput) -> impl Iterator<Item = Gap> {
-    let all = log.unexplained.iter();
-    let mut all =
-        Vec::from_iter(all.filter(|(it, is_error)| *is_error || it.count >= MIN_WARNINGS));
+    let mut all: Vec<_> = log
+        .unexplained
+        .iter()
+        .filter(|(it, is_error)| *is_error || it.count >= MIN_WARNINGS)
+        .collect();
     all.sort_by_key(|(it, is_error)| Reverse((*is_error, it.count)));
     // Show nothing after a failed start, because the earlier errors only repeat the fatal one.
     all.truncate(if log.has_failed() { 0 } else { MAX_MESSAGES });

@@ -166,8 +166,11 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
 
 pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
-    let failed = log.others().filter_map(|(id, peer)| Some((id, failed_probes(case, peer)?)));
-    let failed = Vec::from_iter(failed.filter(|(_, it)| certificate_fault(it).is_none()));
+    let failed: Vec<_> = log
+        .others()
+        .filter_map(|(id, peer)| Some((id, failed_probes(case, peer)?)))
+        .filter(|(_, it)| certificate_fault(it).is_none())
+        .collect();
     // A log without its start does not show the member count, and a single peer may be a learner,
     // so require more evidence.
     let is_certain = case.has(LogEvent::Waits) || (log.has(LogEvent::Start) && failed.len() > 1);
@@ -177,8 +180,8 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     if !is_certain || failed.len() < majority(peers.count()) {
         return None;
     }
-    let names = Vec::from_iter(failed.iter().map(|(id, _)| case.sources.name_of(id)));
-    let names = listing(&Vec::from_iter(names.iter().map(String::as_str)));
+    let names: Vec<_> = failed.iter().map(|(id, _)| case.sources.name_of(id)).collect();
+    let names = listing(&names.iter().map(String::as_str).collect::<Vec<_>>());
     let who = case.who();
     let evidence = failed.iter().map(|(_, probes)| Some(quote(log, probes)));
     let cause = case.cause(

@@ -102,8 +102,9 @@ impl Case<'_> {
     /// that data.
     fn check_data(&self) -> Result<(Step, &str), Blocker> {
         let flags = self.log.map(|it| &it.flags);
-        let logged = flags.and_then(|it| it.data_dir.as_deref().map(real_data_dir));
-        let logged = logged.filter(|it| it.is_absolute());
+        let logged = flags
+            .and_then(|it| it.data_dir.as_deref().map(real_data_dir))
+            .filter(|it| it.is_absolute());
         let elsewhere = |reason: String| {
             let mut sources = "--data-dir".to_owned();
             sources.extend(logged.map(|it| format!(" {}", shell_path(it))));

@@ -104,5 +104,5 @@ pub(super) fn earlier(case: &Case<'_>) -> Vec<Gap> {
     let empty = log.resets.empty.iter().filter(|_| !log.has_failed());
     let forced = (log.resets.forced.iter()).filter(|_| log.forced_start().is_none());
     let empty = empty.map(|it| gap(it, "without its data"));
-    Vec::from_iter(empty.chain(forced.map(|it| gap(it, "with --force-new-cluster"))))
+    empty.chain(forced.map(|it| gap(it, "with --force-new-cluster"))).collect()
 }

@@ -72,8 +72,10 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
 /// Returns causes for alarms in the log or the database. Skipped if the cluster responds, because
 /// its status has the current alarms.
 fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
-    let rows = ALARMS.iter().zip(ALARM_TYPES);
-    let rows = rows.filter(|_| case.members.is_empty() && !case.has(LogEvent::Inconsistent));
+    let rows = ALARMS
+        .iter()
+        .zip(ALARM_TYPES)
+        .filter(|_| case.members.is_empty() && !case.has(LogEvent::Inconsistent));
     rows.filter_map(|(&(event, id, summary, remedy), kind)| {
         let files = case.files.filter(|it| it.alarms.contains(&kind));
         let stored = files.map(|it| format!("{} has the alarm", it.data_dir.display()));

@@ -111,7 +111,7 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let drifts =
         log.others().filter_map(|(id, peer)| Some((id, peer.events.get(&LogEvent::PeerClock)?)));
     let is_drift = |it: &Tally| it.count > 2 || it.largest > MAX_PROBE_DELAY || log.is_excerpt();
-    let drifts = Vec::from_iter(drifts.filter(|(_, it)| is_drift(it)));
+    let drifts: Vec<_> = drifts.filter(|(_, it)| is_drift(it)).collect();
     let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
     let causes = drifts.into_iter().map(|(id, drift)| {
         let who = case.who();

@@ -6,18 +6,18 @@ use super::{Bytes, Files, Store, name, put};
 use crate::member_files::History;
 
 fn puts(keys: &[Bytes], value: Bytes) -> Vec<Action<'static>> {
-    Vec::from_iter(keys.iter().map(|key| Action::Write(put(key, value))))
+    keys.iter().map(|key| Action::Write(put(key, value))).collect()
 }
 
 fn numbered_keys(count: usize) -> Vec<Bytes> {
-    Vec::from_iter((0..count).map(|number| format!("n{number}").leak().as_bytes()))
+    (0..count).map(|number| format!("n{number}").leak().as_bytes()).collect()
 }
 
 #[test]
 fn heartbeats_do_not_push_a_lost_write_out_of_the_tail() {
     let heartbeats = || std::iter::repeat_n(Action::Write(put(b"a", b"1")), 9000);
     let own = [Action::Write(put(b"b", b"1"))].into_iter().chain(heartbeats());
-    let cluster = Store::after(&Vec::from_iter(heartbeats().chain(heartbeats().take(1))));
+    let cluster = Store::after(&heartbeats().chain(heartbeats().take(1)).collect::<Vec<_>>());
     let mut files = Files::intact(own.collect());
     for applied in [files.applied, None] {
         files.applied = applied;

@@ -44,8 +44,12 @@ impl Store {
     }
 
     fn get(&self, key: &[u8], revision: i64) -> Option<Record<'static>> {
-        let mut changes = self.changes.iter().rev().map(|(_, record)| *record);
-        let last = changes.find(|record| record.key == key && record.revision.main <= revision);
+        let last = self
+            .changes
+            .iter()
+            .rev()
+            .map(|(_, record)| *record)
+            .find(|record| record.key == key && record.revision.main <= revision);
         last.filter(|record| !record.is_deletion)
     }
 
@@ -114,8 +118,7 @@ impl Store {
 
     fn read(&self, write: &Write, revision: i64) -> Reading {
         let others = KEYS.into_iter().filter(|key| write.keys.contains(key));
-        let mut keys = others.chain([write.keys.key()]);
-        let found = keys.find_map(|key| self.get(key, revision));
+        let found = others.chain([write.keys.key()]).find_map(|key| self.get(key, revision));
         let found = found.map(|record| KeyState {
             value: hash(record.value),
             create_revision: record.create_revision,
@@ -226,9 +229,12 @@ fn lost_changes(
     purged: usize,
     cluster: &Store,
 ) -> Vec<Record<'static>> {
-    let changes = member.changes.iter();
-    let own = changes.filter(|(index, _)| *index > fork.index.max(purged as u64));
-    let last = BTreeMap::from_iter(own.map(|(_, record)| (record.key, *record)));
+    let last: BTreeMap<_, _> = member
+        .changes
+        .iter()
+        .filter(|(index, _)| *index > fork.index.max(purged as u64))
+        .map(|(_, record)| (record.key, *record))
+        .collect();
     let lost = last.into_values().filter(|record| {
         let written = (!record.is_deletion).then_some(record.value);
         let mut revisions = fork.revision..=cluster.revision;
@@ -252,7 +258,7 @@ fn name(history: &History) -> &'static str {
 fn no_write_is_called_present_unless_the_cluster_has_it() {
     let mut counts = BTreeMap::<_, u32>::new();
     for_each_seed(4000, |rng| {
-        let mut entries = Vec::from_iter((0..rng.usize(..25)).map(|_| random_entry(rng)));
+        let mut entries: Vec<_> = (0..rng.usize(..25)).map(|_| random_entry(rng)).collect();
         let fork = Store::after(&entries);
         let is_behind = rng.u8(..3) == 0;
         let own = if is_behind { 0 } else { rng.usize(1..6) };

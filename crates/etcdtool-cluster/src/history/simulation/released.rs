@@ -19,13 +19,18 @@ pub(super) fn refuses(files: &Files, cluster: &Store) -> bool {
     let applied = files.applied.unwrap_or(0);
     let database = Store::after(&files.entries[..applied]);
     let mut keys = HashSet::new();
-    let records = database.changes.iter().rev().map(|(_, record)| record);
-    let last = records.filter(|record| keys.insert(record.key) && !record.is_deletion);
-    let stored = Vec::from_iter(last.map(|record| Put {
-        key: record.key,
-        value: record.value,
-        revision: Some(record.revision.main),
-    }));
+    let stored: Vec<_> = database
+        .changes
+        .iter()
+        .rev()
+        .map(|(_, record)| record)
+        .filter(|record| keys.insert(record.key) && !record.is_deletion)
+        .map(|record| Put {
+            key: record.key,
+            value: record.value,
+            revision: Some(record.revision.main),
+        })
+        .collect();
     let mut logged = Vec::new();
     let committed = files.entries[..files.committed.min(files.readable)].iter();
     for entry in committed.skip(applied.max(files.purged)) {

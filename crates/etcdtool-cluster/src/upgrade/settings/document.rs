@@ -57,7 +57,7 @@ impl EtcdSettings {
             Value::Array(list) => {
                 // Scan the items together, because a flag's value can be the next item.
                 let (lines, others): (Vec<_>, Vec<_>) = list.iter().partition(|it| is_line(it));
-                self.add_script(&Vec::from_iter(lines.into_iter().map(text_of)).join("\n"));
+                self.add_script(&lines.into_iter().map(text_of).collect::<Vec<_>>().join("\n"));
                 others.into_iter().for_each(|it| self.add_value(it, below));
             }
             // Ignore an unknown format, because a string can hold any text.
@@ -108,7 +108,7 @@ impl EtcdSettings {
         for map in list.iter().filter_map(Value::as_object) {
             let pairs = match named_value(map).filter(|_| flags.is_array()) {
                 Some(pair) => vec![pair],
-                None => Vec::from_iter(map.iter().map(|(key, it)| (key.as_str(), text_of(it)))),
+                None => map.iter().map(|(key, it)| (key.as_str(), text_of(it))).collect::<Vec<_>>(),
             };
             for (written, value) in pairs {
                 self.add(written, written.trim_start_matches('-'), &value, Form::Flag);

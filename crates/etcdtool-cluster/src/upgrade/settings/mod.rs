@@ -84,8 +84,7 @@ impl EtcdSettings {
 
     /// The other files from which etcd gets settings.
     pub fn included_files(&self) -> impl Iterator<Item = &str> {
-        let files = self.environment_files.iter().map(String::as_str);
-        files.chain(self.value("config-file"))
+        self.environment_files.iter().map(String::as_str).chain(self.value("config-file"))
     }
 
     /// The value that etcd uses for a flag.
@@ -95,8 +94,10 @@ impl EtcdSettings {
     }
 
     fn has_known_setting(&self) -> bool {
-        let mut names = self.all.iter().map(|setting| &setting.name);
-        names.any(|name| is_known(name) || name.starts_with("experimental-"))
+        self.all
+            .iter()
+            .map(|setting| &setting.name)
+            .any(|name| is_known(name) || name.starts_with("experimental-"))
     }
 
     /// Reads a text by the rules of its format. `depth` is the number of documents that contain the

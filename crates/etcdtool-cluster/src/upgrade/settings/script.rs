@@ -83,7 +83,7 @@ impl EtcdSettings {
     /// be a further setting.
     fn add_word(&mut self, word: &str, next: &str) {
         // In `NAME=$OTHER=VALUE`, the value is the default of another variable.
-        let parts = Vec::from_iter(word.split('=').filter(|part| !part.starts_with('$')));
+        let parts: Vec<_> = word.split('=').filter(|part| !part.starts_with('$')).collect();
         let values = parts.iter().skip(1).chain([&next]);
         for (&name, &value) in parts.iter().zip(values) {
             // A patch of Talos has the name in its path.

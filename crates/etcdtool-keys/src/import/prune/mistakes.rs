@@ -30,11 +30,11 @@ pub(super) fn find(
 
 /// The longest common prefix of the imported keys that ends with a slash.
 fn common_directory(files: &[Inspected]) -> &[u8] {
-    let names = files.iter().flat_map(|file| &file.names);
-    let common = names.map(Vec::as_slice).reduce(|common, name| {
-        let length = common.iter().zip(name).take_while(|(a, b)| a == b).count();
-        common.get(..length).unwrap_or_default()
-    });
+    let common =
+        files.iter().flat_map(|file| &file.names).map(Vec::as_slice).reduce(|common, name| {
+            let length = common.iter().zip(name).take_while(|(a, b)| a == b).count();
+            common.get(..length).unwrap_or_default()
+        });
     let common = common.unwrap_or_default();
     let end = memchr::memrchr(b'/', common).map_or(0, |slash| slash + 1);
     common.get(..end).unwrap_or_default()

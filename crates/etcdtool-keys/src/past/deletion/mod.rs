@@ -168,7 +168,7 @@ fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
         let is_above = |it: &&Deleted| it.keys.len() < 3 && parts.iter().all(|p| p.is_below(it));
         return (before.len() - before.iter().rev().take_while(is_above).count(), false);
     };
-    let mut parts = Vec::from_iter(recent.iter().skip(start));
+    let mut parts: Vec<_> = recent.iter().skip(start).collect();
     let has_marks = parts.iter().skip(1).all(|it| it.is_continuation());
     parts.retain(|it| it.is_beginning() || it.is_continuation());
     // Transactions after the first can be applied in any order, so sort them before comparing.
@@ -187,7 +187,7 @@ fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
 /// equally sized transactions.
 fn start_of_unmarked(recent: &[Deleted]) -> usize {
     let is_part = |it: &&Deleted| it.keys.len() > 1 && !it.is_beginning() && !it.is_continuation();
-    let earlier = Vec::from_iter(recent.iter().rev().skip(1).take_while(is_part));
+    let earlier: Vec<_> = recent.iter().rev().skip(1).take_while(is_part).collect();
     let is_divided = match &*earlier {
         [previous, ..] if recent.last().is_some_and(|last| last.repeats(previous)) => false,
         [previous, ..] if previous.is_full() || recent.last().is_some_and(Deleted::is_full) => true,

@@ -173,8 +173,7 @@ impl Period {
     /// The keys at `revision`. If that revision is compacted, only the keys that were unchanged
     /// until the compaction are known.
     fn keys_at(&self, revision: i64) -> BTreeMap<&Bytes, &KeyValue> {
-        let last = self.last_changes(revision).into_iter();
-        last.filter_map(|(key, kv)| Some((key, kv?))).collect()
+        self.last_changes(revision).into_iter().filter_map(|(key, kv)| Some((key, kv?))).collect()
     }
 
     /// Whether this source and `older` agree on the state at `older`'s revision.

@@ -42,10 +42,11 @@ pub fn check_is_last(
 ) -> Result<Option<Notice>> {
     let is_undecided = |key: &KeyDifference| doubts.undecided.contains_key(key.key());
     // Ignore leased keys, because they may simply have expired.
-    let lost = differences
+    let Some(lost) = differences
         .iter()
-        .filter(|key| key.new.is_none() && key.old.as_ref().is_some_and(|old| old.lease == 0));
-    let Some(lost) = lost.min_by_key(|key| is_undecided(key)) else {
+        .filter(|key| key.new.is_none() && key.old.as_ref().is_some_and(|old| old.lease == 0))
+        .min_by_key(|key| is_undecided(key))
+    else {
         return Ok(None);
     };
     let key = printable(lost.key());
@@ -98,8 +99,8 @@ pub fn plan<'a>(
         return Err(Error::new(Kind::NotFound, message).hint(LOG.elsewhere));
     }
     let differences = state.changes.differences;
-    let existing = differences.iter().filter(|key| key.old.is_none());
-    let existing = Vec::from_iter(existing.map(|key| key.key().to_vec()));
+    let existing: Vec<_> =
+        differences.iter().filter(|key| key.old.is_none()).map(|key| key.key().to_vec()).collect();
     let state_flag = format!("--until-index {index}");
     let mut plan = super::plan(selection, differences, deletion, &state_flag);
 
@@ -134,8 +135,7 @@ pub fn plan<'a>(
 
 /// Whether the filter accepts the key with one of its possible values.
 fn may_be_selected(selection: &Selection, key: &[u8], undecided: &Undecided) -> bool {
-    let candidates = undecided.candidates.iter();
-    let values = candidates.filter_map(|candidate| candidate.value.as_deref());
+    let values = undecided.candidates.iter().filter_map(|candidate| candidate.value.as_deref());
     values
         .chain([&[][..]])
         .any(|value| selection.filter.accepts(&Pair { key, value, ..Pair::default() }))
@@ -153,8 +153,7 @@ fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> V
         (&[Chosen::Lacking], "the write-ahead log has no value of"),
         (&[Chosen::Absent], "assuming the absence of"),
     ] {
-        let keys = undecided.iter();
-        let keys = keys.filter(|(_, undecided)| chosen.contains(&undecided.chosen));
+        let keys = undecided.iter().filter(|(_, undecided)| chosen.contains(&undecided.chosen));
         let count = keys.clone().count();
         if count == 0 {
             continue;

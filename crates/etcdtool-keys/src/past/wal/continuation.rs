@@ -131,8 +131,11 @@ impl WriteAheadLog {
         let is_member = backup.members.contains(&log.member)
             || found.has_joined && (found.has_common_member || !is_whole);
         let terms = log.term_of(index).zip(backup.term);
-        let grown = self.member.as_ref().filter(|it| it.index >= index);
-        let grown = grown.map_or(0, |it| it.revision.saturating_sub(revision).max(0));
+        let grown = self
+            .member
+            .as_ref()
+            .filter(|it| it.index >= index)
+            .map_or(0, |it| it.revision.saturating_sub(revision).max(0));
         // A complete log must contain the backup's last put. But if the log starts with a restore
         // and every write since then failed, that put is older than the log. So after a restore,
         // require the put only if an entry up to the backup's index may have written, and there is

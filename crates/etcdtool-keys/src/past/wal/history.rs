@@ -59,8 +59,7 @@ impl LoggedHistory {
         // conditions cannot be trusted.
         let mut trusts_clients = log.content.restore_index().is_none();
         let mut is_new = log.is_of_new_cluster();
-        let backup = backup.map(|it| log.open_backup(it, checkpoint.as_ref()));
-        let backup = backup.transpose()?;
+        let backup = backup.map(|it| log.open_backup(it, checkpoint.as_ref())).transpose()?;
         let mut history = Self { log, first: Model::of_new_cluster(true), backup };
         // Each retry drops one assumption that the previous pass disproved.
         loop {
@@ -185,7 +184,7 @@ impl LoggedHistory {
                 user,
                 key: write.key,
                 change: write.change,
-                keys: &Vec::from_iter(keys.filter(|key| range.contains(key))),
+                keys: &keys.filter(|key| range.contains(key)).collect::<Vec<_>>(),
                 verdict: write.verdict,
                 revision: write.revision,
                 before,

@@ -238,8 +238,7 @@ fn check_best(survivors: &[Survivor]) -> Result<()> {
 /// because a recovery would create a second cluster. URLs in --ignore-endpoints, and servers whose
 /// state is unclear, only cause a warning.
 async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Result<()> {
-    let mut explained = cx.settings().explained.iter();
-    let is_given = explained.any(|it| {
+    let is_given = cx.settings().explained.iter().any(|it| {
         ["endpoints", "discovery-srv"].contains(&it.setting)
             && !matches!(it.origin, Origin::Default)
     });

@@ -43,7 +43,7 @@ pub(super) async fn run(
     let wal_dir = check_directories(data_dir, args.wal_dir.as_deref(), &file)?;
     let mut files = read_files(data_dir, wal_dir.as_deref())?;
     let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
-    let members = Vec::from_iter(survey.members.iter().map(|it| it.member.clone()));
+    let members: Vec<_> = survey.members.iter().map(|it| it.member.clone()).collect();
     let urls = peer_urls(name, given_urls.or(file.settings.peer_urls()), &survey, files.as_ref())?;
     if args.settings.is_some() {
         file.settings.check_member(name, &urls)?;
@@ -72,7 +72,7 @@ pub(super) async fn run(
     let is_other = |it: &PbMember| {
         ![&old, &new].iter().any(|own| own.as_ref().is_some_and(|own| own.id == it.id))
     };
-    let others = Vec::from_iter(members.into_iter().filter(is_other));
+    let others: Vec<_> = members.into_iter().filter(is_other).collect();
     let changes = file.settings.changes(name, &urls, &initial_cluster(&others, name, &urls));
     if old.is_none() && new.is_none() && !args.change.is_forced() {
         check_no_learner(&others)?;
@@ -88,9 +88,11 @@ pub(super) async fn run(
         None => None,
     };
     file.check_changed(&changes, cx)?;
-    let moves = aside.iter().flat_map(|plan| &plan.moves);
-    let mut steps =
-        Vec::from_iter(moves.map(|it| format!("move {} to {}", shown(&it.from), shown(&it.to))));
+    let mut steps: Vec<_> = aside
+        .iter()
+        .flat_map(|plan| &plan.moves)
+        .map(|it| format!("move {} to {}", shown(&it.from), shown(&it.to)))
+        .collect();
     steps.extend(file.describe(&changes));
 
     let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);

@@ -295,8 +295,7 @@ fn successor(
     given_name: &str,
     urls: &[String],
 ) -> JoiningMember {
-    let members = old.into_iter().chain(others);
-    let model = members.flat_map(|it| &it.client_ur_ls).next();
+    let model = old.into_iter().chain(others).flat_map(|it| &it.client_ur_ls).next();
     let name = old.map_or("", |old| &old.name);
     let name = if name.is_empty() { given_name } else { name };
     let mut new = JoiningMember::like(model.map_or("", String::as_str), name, urls);

@@ -45,7 +45,7 @@ impl SettingsFile {
     /// A line for the plan, if the file is going to be written.
     pub(super) fn describe(&self, changes: &[Change]) -> Option<String> {
         let path = self.path.as_ref().filter(|_| self.is_editable() && !changes.is_empty())?;
-        let names = Vec::from_iter(changes.iter().map(Change::variable));
+        let names: Vec<_> = changes.iter().map(Change::variable).collect();
         Some(format!("change {} in {}", names.join(", "), shown(path)))
     }
 

@@ -137,8 +137,8 @@ fn is_default_port_taken() -> bool {
 
 /// The best result among the member's peer URLs.
 async fn peer_port(member: &PbMember, cx: &Context) -> PeerPort {
-    let urls = member.peer_ur_ls.iter();
-    let urls = Vec::from_iter(urls.flat_map(|url| Endpoint::parse(url, false)));
+    let urls: Vec<_> =
+        member.peer_ur_ls.iter().flat_map(|url| Endpoint::parse(url, false)).collect();
     let connector = cx.connector();
     let probe = async |it: Connection| it.peer_port().await;
     let results = connector.ask_each_within(connector.fresh_deadline(), &urls, probe);

@@ -53,9 +53,14 @@ impl Browser<'_> {
         draft.is_draft = true;
         let filter = self.loads.reader.filter.replace(draft);
         let selection = self.selection();
-        let rows = self.state.tree.rows().iter();
-        let open = rows.filter(|row| row.kind == Kind::Directory { is_open: true });
-        let open = open.map(|row| row.name.clone()).collect();
+        let open = self
+            .state
+            .tree
+            .rows()
+            .iter()
+            .filter(|row| row.kind == Kind::Directory { is_open: true })
+            .map(|row| row.name.clone())
+            .collect();
         self.replaced.get_or_insert(Replaced { filter, selection, open });
         self.state.go_to_tree();
         self.restart();

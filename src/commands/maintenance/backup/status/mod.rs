@@ -62,8 +62,8 @@ fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     let mut backups = catalog.backups().to_vec();
     // `NewestBackup::new` expects the newest backup first.
     backups.reverse();
-    let clusters = backups.iter().map(|backup| backup.name.cluster);
-    let clusters = BTreeSet::from_iter(clusters.chain(args.selection.cluster));
+    let clusters: BTreeSet<_> =
+        backups.iter().map(|backup| backup.name.cluster).chain(args.selection.cluster).collect();
     let listing = ChangeListing::of(&catalog)?;
     let newest = |cluster| {
         let backups = backups.iter().filter(|it| it.name.cluster == cluster);
@@ -84,8 +84,10 @@ fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     let failure = (!status.ok).then_some(Kind::Unhealthy);
     let shown = printer.print(&status);
     // Print the notes on stderr, because scripts compare the lines on stdout.
-    let notes = status.notes().chain(status.checks(catalog.location()));
-    notes.for_each(|line| cx.reporter().status(&line));
+    status
+        .notes()
+        .chain(status.checks(catalog.location()))
+        .for_each(|line| cx.reporter().status(&line));
     if let Some(problems) = catalog.problems() {
         cx.reporter().warn(&problems);
     }

@@ -78,7 +78,7 @@ impl NewestBackup {
         max_age: Duration,
         changes: Option<SavedChanges>,
     ) -> Self {
-        let problems = Vec::from_iter(backups.iter().filter_map(|it| it.problem.as_ref()));
+        let problems: Vec<_> = backups.iter().filter_map(|it| it.problem.as_ref()).collect();
         let backup = backups.iter().copied().find(|it| it.problem.is_none());
         let age = backup.as_ref().map(|backup| backup.name.age());
         let ok = age.is_some_and(|age| age <= max_age);
@@ -114,8 +114,10 @@ impl NewestBackup {
     /// The output lines, each with its cluster and whether it reports success.
     fn lines(&self) -> impl Iterator<Item = (Id, String, bool)> {
         let changes = self.changes.iter().flat_map(SavedChanges::lines);
-        let lines = [(self.verdict.clone(), self.ok)].into_iter().chain(changes);
-        lines.map(|(line, ok)| (self.cluster_id, line, ok))
+        [(self.verdict.clone(), self.ok)]
+            .into_iter()
+            .chain(changes)
+            .map(|(line, ok)| (self.cluster_id, line, ok))
     }
 }
 
@@ -134,8 +136,11 @@ impl BackupStatusOutput {
     /// The lines about the times that cannot be restored exactly.
     pub fn notes(&self) -> impl Iterator<Item = Message> {
         self.clusters.iter().flat_map(|cluster| {
-            let notes = cluster.changes.iter().flat_map(SavedChanges::notes);
-            notes.map(|note| format!("{}: {note}", cluster.cluster_id).into())
+            cluster
+                .changes
+                .iter()
+                .flat_map(SavedChanges::notes)
+                .map(|note| format!("{}: {note}", cluster.cluster_id).into())
         })
     }
 
@@ -161,8 +166,10 @@ impl Output for BackupStatusOutput {
         if self.clusters.is_empty() {
             return out.sentence("no backup");
         }
-        let mut lines = self.clusters.iter().flat_map(NewestBackup::lines);
-        lines.try_for_each(|(cluster, line, _)| out.sentence(&format!("{cluster}: {line}")))
+        self.clusters
+            .iter()
+            .flat_map(NewestBackup::lines)
+            .try_for_each(|(cluster, line, _)| out.sentence(&format!("{cluster}: {line}")))
     }
 
     fn metrics(&self, out: &mut Text<'_>) -> io::Result<()> {
@@ -182,7 +189,7 @@ impl Output for BackupStatusOutput {
     }
 
     fn table(&self) -> Table {
-        let lines = Vec::from_iter(self.clusters.iter().flat_map(NewestBackup::lines));
+        let lines: Vec<_> = self.clusters.iter().flat_map(NewestBackup::lines).collect();
         table!(&lines, |it| {
             "CLUSTER" => it.0,
             "STATUS" => Cell::verdict(&it.1, it.2).with_durations(),

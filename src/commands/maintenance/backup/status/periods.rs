@@ -128,7 +128,10 @@ impl SavedChanges {
         } else if !self.ok && self.ahead.is_none() {
             line += ": newer changes cannot be restored";
         }
-        let earlier = earlier.iter().map(|it| (format!("{}, then a gap", describe(it)), true));
-        earlier.chain([(line, self.ok)]).collect()
+        earlier
+            .iter()
+            .map(|it| (format!("{}, then a gap", describe(it)), true))
+            .chain([(line, self.ok)])
+            .collect()
     }
 }

@@ -110,8 +110,8 @@ async fn compare(
     let kind = endpoint::common_failure(&hashes.endpoints).unwrap_or(Kind::Unhealthy);
     let found = match hashes.different() {
         Some((members, revision)) => {
-            let members = members.iter().filter_map(|index| endpoints.get(*index));
-            let members = members.cloned().collect();
+            let members =
+                members.iter().filter_map(|index| endpoints.get(*index)).cloned().collect();
             find_different_keys(members, revision, cx).await
         }
         None => None,

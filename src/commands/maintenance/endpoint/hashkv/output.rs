@@ -197,11 +197,12 @@ impl Output for HashkvOutput<'_> {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut views = views(self.0).into_iter();
-        views.try_for_each(|HashView { endpoint, hash, error, .. }| match hash {
-            Some(hash) => writeln!(out, "{endpoint}, {}, {}", hash.hash, hash.hash_revision),
-            None => writeln!(out, "{endpoint}, no hash, {}", error.unwrap_or_default()),
-        })
+        views(self.0).into_iter().try_for_each(
+            |HashView { endpoint, hash, error, .. }| match hash {
+                Some(hash) => writeln!(out, "{endpoint}, {}, {}", hash.hash, hash.hash_revision),
+                None => writeln!(out, "{endpoint}, no hash, {}", error.unwrap_or_default()),
+            },
+        )
     }
 
     fn table(&self) -> Table {

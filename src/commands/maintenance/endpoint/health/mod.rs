@@ -64,8 +64,8 @@ pub(super) async fn run(
             cx.reporter().warn_always(&line);
         }
     }
-    let problems = health.endpoints.iter().map(|one| one.problem.as_ref());
-    let errors = problems.map(|problem| problem?.error());
+    let errors =
+        health.endpoints.iter().map(|one| one.problem.as_ref()).map(|problem| problem?.error());
     Err(endpoint::verdict(Kind::Unhealthy, errors))
 }
 

@@ -66,7 +66,7 @@ impl Problem {
         match self {
             Self::Call(error) => error.reason(),
             Self::Alarms(alarms) => {
-                let distinct = BTreeSet::from_iter(alarms.iter().copied());
+                let distinct: BTreeSet<_> = alarms.iter().copied().collect();
                 format!("alarm raised: {}", Vec::from_iter(distinct).join(", "))
             }
             Self::AlarmsUnknown(error) => format!("cannot list the alarms: {}", error.reason()),

@@ -53,9 +53,10 @@ pub(super) async fn run(
 
 /// Fills in the quotas from the metrics, because the status does not include them before etcd 3.6.
 async fn add_quotas(statuses: &mut EndpointStatusOutput, endpoints: &[Endpoint], cx: &Context) {
-    let rows = endpoints.iter().zip(&statuses.endpoints);
-    let answered =
-        rows.filter_map(|(endpoint, (_, status))| Some((endpoint, status.as_ref().ok()?)));
+    let answered = endpoints
+        .iter()
+        .zip(&statuses.endpoints)
+        .filter_map(|(endpoint, (_, status))| Some((endpoint, status.as_ref().ok()?)));
     let quotas = Quotas::read(answered, &[], cx.connector()).await;
     for (_, status) in &mut statuses.endpoints {
         if let Ok(status) = status

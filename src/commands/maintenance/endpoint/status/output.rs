@@ -26,8 +26,9 @@ pub struct EndpointStatusOutput {
 impl EndpointStatusOutput {
     /// The endpoints that responded.
     fn answered(&self) -> impl Iterator<Item = (&str, &PbStatusResponse)> {
-        let endpoints = self.endpoints.iter();
-        endpoints.filter_map(|(endpoint, status)| Some((endpoint.as_str(), status.as_ref().ok()?)))
+        self.endpoints
+            .iter()
+            .filter_map(|(endpoint, status)| Some((endpoint.as_str(), status.as_ref().ok()?)))
     }
 
     /// The status of the cluster's leader. If two members claim to lead, the one with the later
@@ -115,8 +116,8 @@ impl<'a> MemberStatus<'a> {
         let header = status.header.unwrap_or_default();
         let downgrade = status.downgrade_info.as_ref().filter(|info| info.enabled);
         let leader = all.leader_of(header.cluster_id);
-        let own_alarms = alarms(&status.errors).into_iter();
-        let own_alarms = own_alarms.filter(|alarm| alarm.member == header.member_id);
+        let own_alarms =
+            alarms(&status.errors).into_iter().filter(|alarm| alarm.member == header.member_id);
         Self {
             cluster_id: Id(header.cluster_id).to_string(),
             member_id: Id(header.member_id).to_string(),
@@ -254,8 +255,7 @@ impl Output for EndpointStatusOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let mut endpoints = self.endpoints.iter();
-        endpoints.try_for_each(|(endpoint, status)| match status {
+        self.endpoints.iter().try_for_each(|(endpoint, status)| match status {
             Ok(status) => writeln!(out, "{}", etcdctl_row(endpoint, status).join(", ")),
             Err(error) => writeln!(out, "{endpoint}, unreachable, {}", error.reason()),
         })
@@ -276,9 +276,11 @@ impl Output for EndpointStatusOutput {
             expendable.retain(|column| *column != "QUOTA");
             expendable.push("ROLE");
         }
-        let members = self.answered().map(|(_, status)| status.header);
-        let members = members.map(|header| header.unwrap_or_default().member_id);
-        let members: Vec<_> = members.collect();
+        let members: Vec<_> = self
+            .answered()
+            .map(|(_, status)| status.header)
+            .map(|header| header.unwrap_or_default().member_id)
+            .collect();
         let rows = self.endpoints.iter().zip(&endpoints);
         let table = table!(rows, |((_, response), view)| {
             "ENDPOINT" => view.endpoint,
@@ -347,13 +349,12 @@ impl StatusView<'_> {
         let Some(status) = &self.status else {
             return self.error.clone().unwrap_or_default();
         };
-        let errors = status.errors.iter().map(String::as_str);
-        let errors = errors.filter(|error| !is_alarm(error));
-        let others = alarms(status.errors).into_iter();
-        let others = others.filter(|alarm| !members.contains(&alarm.member));
-        let others = others.map(|Alarm { member, name }| format!("alarm {name} of {member:x}"));
-        let errors = errors.map(str::to_owned).chain(others);
-        errors.collect::<Vec<_>>().join("\n")
+        let errors = status.errors.iter().map(String::as_str).filter(|error| !is_alarm(error));
+        let others = alarms(status.errors)
+            .into_iter()
+            .filter(|alarm| !members.contains(&alarm.member))
+            .map(|Alarm { member, name }| format!("alarm {name} of {member:x}"));
+        errors.map(str::to_owned).chain(others).collect::<Vec<_>>().join("\n")
     }
 }
 

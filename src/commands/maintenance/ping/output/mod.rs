@@ -74,9 +74,9 @@ impl PingOutput {
         let mut remarks = Vec::new();
         if clusters.len() > 1 {
             let clusters = clusters.iter();
-            let each =
-                clusters.map(|(it, endpoints)| format!("{} is {}", Id(*it), endpoints.join(", ")));
-            let each: Vec<_> = each.collect();
+            let each: Vec<_> = clusters
+                .map(|(it, endpoints)| format!("{} is {}", Id(*it), endpoints.join(", ")))
+                .collect();
             remarks.push(format!(
                 "the endpoints belong to {} clusters: {}",
                 each.len(),
@@ -184,9 +184,11 @@ impl<'a> EndpointPing<'a> {
     fn new((endpoint, probed): &'a (String, PingReport), flags: &ConnectionFlags) -> Self {
         let member = probed.status.as_ref().map(PingedMember::new);
         let sentence = member.as_ref().map(PingedMember::sentence);
-        let steps = probed.steps.iter();
-        let steps: Vec<_> =
-            steps.map(|taken| StepView::new(taken, sentence.as_deref(), flags)).collect();
+        let steps: Vec<_> = probed
+            .steps
+            .iter()
+            .map(|taken| StepView::new(taken, sentence.as_deref(), flags))
+            .collect();
         Self {
             endpoint,
             ok: probed.failure().is_none(),
@@ -304,10 +306,8 @@ impl Output for PingOutput {
     /// spaces.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let view = self.view();
-        let mut endpoints = view.endpoints.iter();
-        endpoints.try_for_each(|endpoint| endpoint.plain(out))?;
-        let mut remarks = view.remarks.iter();
-        remarks.try_for_each(|remark| out.sentence(&format!("note: {remark}")))
+        view.endpoints.iter().try_for_each(|endpoint| endpoint.plain(out))?;
+        view.remarks.iter().try_for_each(|remark| out.sentence(&format!("note: {remark}")))
     }
 
     fn table(&self) -> Table {

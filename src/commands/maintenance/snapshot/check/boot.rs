@@ -33,8 +33,11 @@ pub(crate) async fn boot(
 ) -> Result<Booted> {
     let spec = Spec::single(etcd.to_owned(), START_TIMEOUT);
     spec.check()?;
-    let needed = Backend::parse(file).and_then(|backend| backend.storage_version());
-    let needed = needed.ok().flatten().and_then(|it| it.parse().ok());
+    let needed = Backend::parse(file)
+        .and_then(|backend| backend.storage_version())
+        .ok()
+        .flatten()
+        .and_then(|it| it.parse().ok());
     check_version(etcd, needed).await?;
     let folder = tempfile::tempdir().map_err(anyhow::Error::from)?;
     let copy = folder.path().join("data");
@@ -68,8 +71,8 @@ pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<
     let output = process::command(etcd.as_os_str(), &["--version".into()]).output();
     let output = output.await.map_err(anyhow::Error::from)?;
     let output = String::from_utf8_lossy(&output.stdout);
-    let mut lines = output.lines();
-    let version = lines.find_map(|line| line.strip_prefix("etcd Version: ")?.parse::<Minor>().ok());
+    let version =
+        output.lines().find_map(|line| line.strip_prefix("etcd Version: ")?.parse::<Minor>().ok());
     let version = version.ok_or_else(|| Error::usage(format!("{name} is not etcd")))?;
     match needed {
         Some(needed) if needed > version => {

@@ -127,7 +127,7 @@ impl SnapshotCheckOutput {
             Some("all pages, the order of the keys, the encoding of each entry"),
             self.log.as_ref().map(|_| "the write-ahead log"),
         ];
-        Vec::from_iter(parts.into_iter().flatten()).join(", ")
+        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
 
     /// The result in a few words.

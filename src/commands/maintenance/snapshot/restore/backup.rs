@@ -154,8 +154,7 @@ pub(super) fn notes(
             members.len()
         ).into());
     }
-    let old = backup.members.iter().filter(|member| !member.is_learner);
-    let old = old.count();
+    let old = backup.members.iter().filter(|member| !member.is_learner).count();
     let count = members.len();
     if count < old {
         notes.push(message!(

@@ -74,8 +74,10 @@ const TOKEN_START: &str = "restored-";
 /// Running that command on every machine would create separate clusters, and running it on one
 /// would create a second cluster next to the old one.
 fn one_of_several(members: &[Member]) -> Error {
-    let urls = members.iter().filter(|it| !it.name.is_empty());
-    let urls = urls.flat_map(|it| it.peer_urls.iter().map(|url| format!("{}={url}", it.name)));
+    let urls = members
+        .iter()
+        .filter(|it| !it.name.is_empty())
+        .flat_map(|it| it.peer_urls.iter().map(|url| format!("{}={url}", it.name)));
     let mut urls = Vec::from_iter(urls);
     urls.sort();
     let message = format!("the old cluster has {} members; nothing was changed", members.len());
@@ -155,8 +157,11 @@ impl RestoreOptions {
         if self.name.is_empty() {
             return Err(Error::usage("--name is empty"));
         }
-        let own = self.initial_advertise_peer_urls.iter();
-        let own: Vec<_> = own.map(|url| format!("{}={url}", self.name)).collect();
+        let own: Vec<_> = self
+            .initial_advertise_peer_urls
+            .iter()
+            .map(|url| format!("{}={url}", self.name))
+            .collect();
         let own = if own.is_empty() {
             None
         } else {
@@ -231,10 +236,10 @@ impl RestoreOptions {
             .bump_revision
             .or(Some(bump.revisions))
             .filter(|bump| self.bump_revision.is_some() || *bump > 0);
-        let urls = cluster.members().iter().flat_map(|member| {
-            let urls = member.peer_urls.iter();
-            urls.map(|url| format!("{}={url}", member.name))
-        });
+        let urls = cluster
+            .members()
+            .iter()
+            .flat_map(|member| member.peer_urls.iter().map(|url| format!("{}={url}", member.name)));
         let urls = urls.collect::<Vec<_>>().join(",");
         let path = |path: &Path| path.display().to_string();
         let flags = [

@@ -82,8 +82,10 @@ impl Job {
         if !exists {
             return publish(draft.path(), into);
         }
-        let mut names = self.members.iter().map(|it| &it.member.name);
-        names.try_for_each(|name| publish(&draft.path().join(name), &into.join(name)))
+        self.members
+            .iter()
+            .map(|it| &it.member.name)
+            .try_for_each(|name| publish(&draft.path().join(name), &into.join(name)))
     }
 
     fn write(

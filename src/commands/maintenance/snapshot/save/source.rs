@@ -27,9 +27,10 @@ impl Source {
         let ask = async |connection: Connection| maintenance::status(&connection).await;
         let answers = connector.ask_each_within(connector.fresh_deadline(), endpoints, ask).await;
         etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;
-        let statuses = answers.iter().zip(endpoints);
-        let mut statuses =
-            statuses.filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
+        let mut statuses = answers
+            .iter()
+            .zip(endpoints)
+            .filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
         let Some((endpoint, status)) = save::choose(statuses.clone().map(|it| (it, it.1))) else {
             let errors = answers.into_iter().filter_map(|(_, answer)| answer.err());
             let error = errors.reduce(|error, other| error.because(&other));

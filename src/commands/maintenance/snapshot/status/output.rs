@@ -150,8 +150,7 @@ pub(crate) fn writer(is_in_use: bool) -> &'static str {
 
 impl SnapshotStatusOutput {
     fn name_of(&self, member: u64) -> Option<&str> {
-        let mut members = self.contents.members.iter();
-        let member = members.find(|it| it.id == member)?;
+        let member = self.contents.members.iter().find(|it| it.id == member)?;
         (!member.name.is_empty()).then_some(&member.name)
     }
 
@@ -168,12 +167,15 @@ impl SnapshotStatusOutput {
     }
 
     fn members(&self) -> String {
-        let members = self.contents.members.iter();
-        let names = members.map(|member| match member.name.as_str() {
-            "" => Id(member.id).to_string(),
-            name => printable(name.as_bytes()).into_owned(),
-        });
-        names.collect::<Vec<_>>().join(", ")
+        self.contents
+            .members
+            .iter()
+            .map(|member| match member.name.as_str() {
+                "" => Id(member.id).to_string(),
+                name => printable(name.as_bytes()).into_owned(),
+            })
+            .collect::<Vec<_>>()
+            .join(", ")
     }
 
     fn alarms(&self) -> String {
@@ -273,8 +275,7 @@ impl Output for SnapshotStatusOutput {
             return prefixes::write_table(out, &self.contents.prefixes, total, false);
         }
         writeln!(out, "{}", prefixes::heading(None))?;
-        let mut prefixes = self.contents.prefixes.iter();
-        prefixes.try_for_each(|Prefix { name, sizes }| {
+        self.contents.prefixes.iter().try_for_each(|Prefix { name, sizes }| {
             let size = readable_size(sizes.bytes);
             let name = printable(name);
             let keys = sizes.keys;

@@ -77,7 +77,7 @@ pub async fn api_server(context: &str) -> ApiServer {
         ["//127.0.0.1", "//localhost", "//[::1]", "//0.0.0.0"].iter().any(|host| url.contains(host))
     };
     let address = text("server").filter(|url| authority.is_none() || !is_local(url));
-    let parts = Vec::from_iter(authority.as_deref().into_iter().chain(address));
+    let parts: Vec<_> = authority.as_deref().into_iter().chain(address).collect();
     if parts.is_empty() {
         return ApiServer::Unknown;
     }

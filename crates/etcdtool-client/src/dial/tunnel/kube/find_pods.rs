@@ -66,8 +66,10 @@ impl Kube {
                 .hint(&format!("name the port for clients: kube://{namespace}/{name}:PORT"))
         })?;
         let list = self.get("pods", &format!("--selector={selector}"), reporter).await?;
-        let pods = pods::items(&list, "/items").iter();
-        let pods: Vec<_> = pods.filter_map(|pod| Pod::parse(pod, Some(&target), object)).collect();
+        let pods: Vec<_> = pods::items(&list, "/items")
+            .iter()
+            .filter_map(|pod| Pod::parse(pod, Some(&target), object))
+            .collect();
         match pods.len() {
             0 => Err(failed("has no pods")),
             1..=MAX_PODS => Ok(pods),

@@ -51,8 +51,11 @@ fn number(value: &Value) -> Option<u16> {
 
 /// The label selector of a service; `None` if it has none.
 pub(super) fn selector(service: &Value) -> Option<String> {
-    let labels = service.pointer("/spec/selector")?.as_object()?.iter();
-    let labels = labels.map(|(label, value)| Some(format!("{label}={}", value.as_str()?)));
+    let labels = service
+        .pointer("/spec/selector")?
+        .as_object()?
+        .iter()
+        .map(|(label, value)| Some(format!("{label}={}", value.as_str()?)));
     Some(labels.collect::<Option<Vec<_>>>()?.join(",")).filter(|all| !all.is_empty())
 }
 
@@ -88,8 +91,10 @@ impl Pod {
         if matches!(text(pod, "/status/phase"), Some("Succeeded" | "Failed")) {
             return None;
         }
-        let containers = items(pod, "/spec/containers").iter();
-        let ports: Vec<_> = containers.flat_map(|container| items(container, "/ports")).collect();
+        let ports: Vec<_> = items(pod, "/spec/containers")
+            .iter()
+            .flat_map(|container| items(container, "/ports"))
+            .collect();
         let of_container = |port: &Value| number(port.get("containerPort")?);
         let port = match target {
             Some(Value::String(name)) => {

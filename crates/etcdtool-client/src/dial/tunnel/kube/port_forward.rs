@@ -61,7 +61,7 @@ fn is_loss(line: &str) -> bool {
 }
 
 pub(super) fn shell_words(flags: &[String]) -> String {
-    Vec::from_iter(flags.iter().map(|flag| shell_word(flag))).join(" ")
+    flags.iter().map(|flag| shell_word(flag)).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]

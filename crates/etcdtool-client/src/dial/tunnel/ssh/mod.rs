@@ -247,10 +247,10 @@ impl Ssh {
                     UNREACHED.to_owned()
                 };
                 // Look in the master's log, because only the master prints the host's reason.
-                let reason = master.and_then(|(_, log)| log.find(since, "open failed: "));
-                let reason = reason.and_then(|line| {
-                    Some(program::failure(SSH, [line.split_once("open failed: ")?.1]))
-                });
+                let reason =
+                    master.and_then(|(_, log)| log.find(since, "open failed: ")).and_then(|line| {
+                        Some(program::failure(SSH, [line.split_once("open failed: ")?.1]))
+                    });
                 Err(reason.unwrap_or(error).hint(&hint))
             }
         }

@@ -158,8 +158,12 @@ impl ChosenHistory {
         let is_restored = |newest: &&KnownTime| {
             end.is_none() && own.timeline.is_before_restore(newest, connected.position())
         };
-        let before_restore = own.timeline.times().last().filter(is_restored);
-        let before_restore = before_restore.map(|newest| newest.name.time.as_second());
+        let before_restore = own
+            .timeline
+            .times()
+            .last()
+            .filter(is_restored)
+            .map(|newest| newest.name.time.as_second());
         let mut chosen = Self {
             is_live: connected.current.is_some() && end.is_none(),
             after: 0,

@@ -359,21 +359,6 @@ fn job_of_a_nested_lock_gets_one_signal() {
 }
 
 #[test]
-#[ignore = "slow: waits for half of the grace period"]
-fn job_that_only_reloads_after_a_hangup_gets_sigterm() {
-    let folder = folder_with(
-        "trap 'echo reloaded >>log' HUP; trap 'echo ended >>log; exit' TERM; echo started >>log
-        while :; do sleep 0.02; done",
-    );
-    let folder = folder.path();
-    let job = with_job(SERVERS.newest(), "lock reload --", "exec sh step", folder);
-    let running = Running::start(job);
-    wait_for_log(folder, "started");
-    running.signal(Signal::HUP);
-    assert_eq!(log(folder), "started\nreloaded\nended\n");
-}
-
-#[test]
 fn cursor_stays_if_a_second_signal_to_the_group_has_ended_a_step() {
     let server = SERVERS.newest();
     let first = put(server, "twice/a", "1");
@@ -390,4 +375,50 @@ fn cursor_stays_if_a_second_signal_to_the_group_has_ended_a_step() {
     put(server, "twice/b", "1");
     let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
     assert_eq!([again.line(), again.line()], ["PUT", "twice/a"]);
+}
+
+#[test]
+#[ignore = "slow: outlasts half of the grace period"]
+fn step_of_a_nested_lock_gets_one_signal_after_its_script_has_died() {
+    let folder = folder_with(
+        "trap 'echo signal >>log; end=$(($(date +%s) + 7))' TERM; echo started >>log; end=9999999999
+        while [ $(date +%s) -lt $end ]; do sleep 0.1; done",
+    );
+    let folder = folder.path();
+    let inner = with_job(SERVERS.newest(), "lock orphaned-inner --", WRAPPER, folder);
+    let tool = crate::support::binary();
+    let outer = [tool.to_str().unwrap(), "lock", "orphaned-outer", "--"];
+    let running = Running::start(inner.started_by(&outer));
+    wait_for_log(folder, "started");
+    running.signal(Signal::TERM);
+    assert_eq!(log(folder), "started\nsignal\n");
+}
+
+#[test]
+fn unknown_orphan_is_named_after_a_signal_to_the_process() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    // The step has no variable, and its parent ends before a scan can see it.
+    let script = "exec >/dev/null 2>&1; sleep 1; (env -i PATH=$PATH sh step &); exec sleep 600";
+    let (running, pid, step) = start_with_step("unknown", script, folder.path());
+    Target::Process.send(pid, Signal::TERM);
+    let (_, _, stderr) = running.end();
+    // A scan that has seen the parent after all makes the step a known one, which is ended.
+    let is_named = stderr.contains(&format!("belong to the command: {}", step.as_raw_nonzero()));
+    assert_eq!(is_named, is_running(step), "{stderr}");
+    let _ = kill_process(step, Signal::KILL);
+}
+
+#[test]
+fn daemon_from_before_a_reload_outlives_its_service() {
+    let folder = folder_with("echo $$ >pid; echo daemon >>log; exec sleep 600");
+    let folder = folder.path();
+    let script = "exec >/dev/null 2>&1; trap 'exit 0' HUP; setsid sh step & while :; do :; done";
+    let line = "put with-daemon up --ttl 60s --keep-alive --";
+    let running = Running::start(with_job(SERVERS.newest(), line, script, folder));
+    wait_for_log(folder, "daemon");
+    assert_eq!(running.signal(Signal::HUP).0, 0);
+    let daemon = fs::read_to_string(folder.join("pid")).unwrap();
+    let daemon = Pid::from_raw(daemon.trim().parse().unwrap()).unwrap();
+    assert!(is_running(daemon));
+    kill_process(daemon, Signal::KILL).unwrap();
 }

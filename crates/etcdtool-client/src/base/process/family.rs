@@ -13,6 +13,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use super::signals::{Request, Signal};
 
+/// The beginning of each family's variable. The ID of the process that owns the family follows.
+const VARIABLE_PREFIX: &str = "_ETCDTOOL_JOB_";
+
 pub(super) struct Family {
     child: Option<u32>,
     /// The name of the variable that the descendants inherit.
@@ -41,13 +44,8 @@ pub(super) fn new_variable() -> String {
     static COUNT: AtomicU64 = AtomicU64::new(0);
     let time = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let count = COUNT.fetch_add(1, Ordering::Relaxed);
-    let prefix = variable_prefix(std::process::id());
-    format!("{prefix}{:x}_{count}", time.as_nanos())
-}
-
-/// The beginning of the variables of all families that the process `owner` has started.
-fn variable_prefix(owner: u32) -> String {
-    format!("_ETCDTOOL_JOB_{owner}_")
+    let owner = std::process::id();
+    format!("{VARIABLE_PREFIX}{owner}_{:x}_{count}", time.as_nanos())
 }
 
 impl Family {
@@ -85,22 +83,28 @@ impl Family {
     /// of a pipeline see the end of an incomplete input.
     pub(super) fn own_descendants(&mut self) -> Vec<Process> {
         let all = self.descendants();
+        // The nested etcdtools, and then also their descendants.
         let mut nested = HashSet::new();
         for process in &all {
-            let is_job = process.has_variable(&variable_prefix(process.parent));
-            if is_job && process.parent != std::process::id() {
-                nested.insert(process.parent);
-            }
+            nested.extend(self.nested_owners(process));
         }
         let mut own = Vec::new();
         for process in all {
-            if nested.contains(&process.parent) {
+            // Check the variables too, because a step loses its parent when its script dies.
+            if nested.contains(&process.parent) || !self.nested_owners(&process).is_empty() {
                 nested.insert(process.id);
             } else {
                 own.push(process);
             }
         }
         own
+    }
+
+    /// The running etcdtools of this family to whose jobs the process belongs.
+    fn nested_owners(&self, process: &Process) -> Vec<u32> {
+        let mut owners = process.job_owners();
+        owners.retain(|owner| self.processes.iter().any(|it| it.id == *owner));
+        owners
     }
 
     /// The orphans in our process group that are younger than the child, but not known to be its
@@ -129,12 +133,12 @@ impl Family {
             return;
         };
         let known: HashSet<_> = self.processes.iter().map(Process::identity).collect();
-        let variable = format!("{}=", self.variable);
         let mut candidates = running();
         candidates.retain(|it| it.start >= start);
         candidates.sort_by_key(|it| (it.start, it.id));
         let (mut found, mut others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| {
-            known.contains(&it.identity()) || finds_orphans && it.has_variable(&variable)
+            known.contains(&it.identity())
+                || finds_orphans && it.variables().contains(&self.variable)
         });
         loop {
             let parents: HashSet<u32> = found.iter().map(|it| it.id).collect();
@@ -213,10 +217,26 @@ impl Process {
         Self::read(self.id).is_some_and(|now| now.start == self.start && !now.is_zombie)
     }
 
-    /// Whether the process has a variable whose `NAME=VALUE` begins with `prefix`.
-    fn has_variable(&self, prefix: &str) -> bool {
+    /// The names of the process's variables; empty for another user's process.
+    fn variables(&self) -> Vec<String> {
         let environment = fs::read(format!("/proc/{}/environ", self.id)).unwrap_or_default();
-        environment.split(|byte| *byte == 0).any(|entry| entry.starts_with(prefix.as_bytes()))
+        let environment = String::from_utf8_lossy(&environment);
+        let entries = environment.split('\0').filter_map(|entry| entry.split_once('='));
+        entries.map(|(name, _)| name.to_owned()).collect()
+    }
+
+    /// The IDs of the etcdtools to whose jobs the process belongs.
+    fn job_owners(&self) -> Vec<u32> {
+        let mut owners = Vec::new();
+        for name in self.variables() {
+            if let Some(rest) = name.strip_prefix(VARIABLE_PREFIX)
+                && let Some((owner, _)) = rest.split_once('_')
+                && let Ok(owner) = owner.parse()
+            {
+                owners.push(owner);
+            }
+        }
+        owners
     }
 
     pub(super) fn ignores(&self, signal: Signal) -> bool {

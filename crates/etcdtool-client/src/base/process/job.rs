@@ -116,7 +116,7 @@ impl Job {
         on_hangup: OnHangup,
     ) -> io::Result<u8> {
         let mut passed_on = self.passed_on.take().map_or_else(JobSignals::listen, Ok)?;
-        // The descendants at the time of the last SIGHUP that was only passed on.
+        // The steps at the time of the last SIGHUP that was only passed on. A daemon is no step.
         let mut steps_at_hangup: Option<Vec<Process>> = None;
         // Which processes Ctrl-C has reached, once it was pressed.
         let mut interrupted = None;
@@ -133,7 +133,9 @@ impl Job {
                     interrupted = Some(self.pass_on(Request::End(Signal::Interrupt)).await);
                 }
                 (Event::Signal(Signal::Hangup), _) if on_hangup == OnHangup::Forward => {
-                    steps_at_hangup = Some(self.family.descendants());
+                    let mut steps = self.family.descendants();
+                    steps.retain(|step| family::is_in_our_group(step.id));
+                    steps_at_hangup = Some(steps);
                     self.busy_since = Instant::now();
                     self.pass_on(Request::End(Signal::Hangup)).await;
                 }
@@ -289,11 +291,9 @@ impl Job {
     /// Ends the job after this process has received a signal.
     async fn stop(&mut self, signal: Signal) -> io::Result<ExitStatus> {
         let reached = self.reached_by(Request::End(signal)).await;
-        let deadline = Instant::now() + GRACE_PERIOD;
         let status = self.end(signal, reached, GRACE_PERIOD).await?;
         if reached == Reached::OurGroup {
             self.is_cut_short = true;
-            self.wait_for_unknown_orphans(deadline).await;
         } else if status.success()
             && let Some(sentinel) = &mut self.sentinel
         {
@@ -304,8 +304,8 @@ impl Job {
         Ok(status)
     }
 
-    /// Waits for the processes that may belong to the job. They are never signalled, because they
-    /// may also belong to someone else.
+    /// Waits for the processes that may belong to the job, and warns of those that are left at
+    /// `deadline`. They are never signalled, because they may also belong to someone else.
     async fn wait_for_unknown_orphans(&mut self, deadline: Instant) {
         let mut orphans = self.family.unknown_orphans();
         while !orphans.is_empty() && Instant::now() < deadline {
@@ -350,12 +350,14 @@ impl Job {
         if signal == Signal::Hangup
             && time::timeout_at(start + timeout / 2, self.all_ended()).await.is_err()
         {
-            self.send_to_child(Request::End(Signal::Terminate));
             self.send_to_running(&steps, Signal::Terminate, Reached::NoProcess);
         }
         if time::timeout_at(start + timeout, self.all_ended()).await.is_err() {
             self.kill_remaining(timeout).await;
         }
+        // Waiting for an unknown orphan helps only if the signal has reached it.
+        let deadline = if reached == Reached::OurGroup { start + timeout } else { start };
+        self.wait_for_unknown_orphans(deadline).await;
         self.child.wait().await
     }
 

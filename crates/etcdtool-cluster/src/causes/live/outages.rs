@@ -25,7 +25,7 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
         (
             "has never started in this cluster",
             message!(
-                "if the cluster was restored from a snapshot, restore the same snapshot on that member; otherwise start it with --initial-cluster-state existing, or use `{}`",
+                "start it with --initial-cluster-state existing, or use `{}`",
                 Suggestion::on_cluster("member remove")
             ),
         )

@@ -85,6 +85,15 @@ impl<'a> Database<'a> {
         self.meta.transaction
     }
 
+    /// Whether a transaction has changed this file. Both meta pages of a snapshot have the same
+    /// root, until etcd runs on it.
+    pub fn is_changed_since_snapshot(&self) -> bool {
+        match Meta::both(self.bytes) {
+            [Some(first), Some(second)] => first.root != second.root,
+            _ => false,
+        }
+    }
+
     /// Size in bytes, without a checksum or reserved space at the end of the file.
     pub fn size(&self) -> u64 {
         self.bytes.len() as u64

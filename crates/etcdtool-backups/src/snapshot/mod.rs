@@ -192,7 +192,7 @@ impl Snapshot {
     fn opened(&self) -> Result<Opened> {
         let open = || -> Result<Opened> {
             let mut opened = open::open(&self.address, self.size, &self.storage)?;
-            if has_run_in_member(self.path()) {
+            if self.path().ends_with("snap/db") {
                 opened.drop_outdated_checksum();
             }
             Ok(opened)
@@ -287,11 +287,6 @@ impl Snapshot {
             Suggestion::on_cluster("snapshot save")
         )))
     }
-}
-
-/// Whether the file is the database of a data directory in which etcd has written a log.
-fn has_run_in_member(database: &Path) -> bool {
-    database.ends_with("snap/db") && database.with_file_name("../wal").is_dir()
 }
 
 /// Separates damage from the failure of a temporary file.

@@ -7,7 +7,7 @@ use std::io::{self, BufRead, BufReader, IsTerminal, Read, Seek, Write};
 use std::path::Path;
 use std::sync::Arc;
 
-use etcd_files::{Checksum, MappedFile};
+use etcd_files::{Checksum, Database, MappedFile};
 use etcdtool_client::base::Unit;
 use etcdtool_client::base::error::{Error, Kind, Result, Stage, system_reason};
 use etcdtool_client::base::files::{
@@ -48,9 +48,12 @@ impl Opened {
         Self { file: Arc::new(file), transfer }
     }
 
-    /// Hides a checksum that does not match. A member that runs on a plain copy of a snapshot
-    /// changes the pages, but not the checksum after them.
+    /// Hides a checksum that no longer matches because etcd has written to the file. A member that
+    /// runs on a plain copy of a snapshot changes the pages, but not the checksum after them.
     pub(super) fn drop_outdated_checksum(&mut self) {
+        if !Database::parse(&self.file).is_ok_and(|it| it.is_changed_since_snapshot()) {
+            return;
+        }
         self.transfer.hidden_checksum = None;
         if let Some(file) = Arc::get_mut(&mut self.file)
             && Checksum::verify(file) == Checksum::Wrong

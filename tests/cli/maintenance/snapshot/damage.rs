@@ -346,6 +346,10 @@ fn outdated_checksum_in_a_member_is_no_damage() {
     assert_eq!(counted.stdout_text().trim(), "2");
     assert_eq!(counted.stderr_text(), "");
 
-    fs::remove_dir_all(scene.path("data/member/wal")).unwrap();
+    // etcd has not yet run on this copy, so its checksum still counts.
+    let mut damaged = snapshot;
+    let key = memchr::memmem::find(&damaged, b"early").unwrap();
+    damaged[key] = b'E';
+    fs::write(scene.path("data/member/snap/db"), damaged).unwrap();
     assert_reports(&scene.run("count --from data").expect(6), "checksum");
 }

@@ -14,8 +14,9 @@ use etcdtool::internal::commands::{
     UserGetOutput, UserListOutput, WatchOutput,
 };
 use etcdtool::internal::output::Id;
+use etcdtool_client::Error;
 use etcdtool_client::auth::AuthStatusResponse;
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::base::error::Kind;
 use etcdtool_cluster::comparison::{Hashes, Verdict};
 use etcdtool_cluster::naming::Names;
 use prost::Message;

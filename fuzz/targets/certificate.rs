@@ -1,6 +1,6 @@
 //! A server's certificate, trusted or not.
 
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::{CallError, Failure, rpc};
 use tokio_rustls::rustls::pki_types::CertificateDer;
 

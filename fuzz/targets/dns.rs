@@ -1,7 +1,7 @@
 //! A name server's answer, and the endpoints in its records.
 
-use etcdtool_client::Endpoint;
-use etcdtool_client::base::error::{Error, Stage};
+use etcdtool_client::base::error::Stage;
+use etcdtool_client::{Endpoint, Error};
 
 use super::support::is_reported;
 

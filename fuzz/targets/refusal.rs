@@ -1,6 +1,6 @@
 //! A refusal: a byte for its code, and its message.
 
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::{CallError, Failure, rpc};
 use tonic::{Code, Status};
 

@@ -5,9 +5,10 @@ use std::sync::{Arc, Mutex};
 
 use etcdtool::internal::output::{Output, Printer, Style, report};
 use etcdtool::internal::settings::{Context, Format, OutputChoice, Settings, Terminals, WriteOut};
+use etcdtool_client::Error;
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_keys::txn::SyntaxError;
 

@@ -4,7 +4,7 @@
 use std::ffi::OsString;
 
 use clap::{ArgMatches, Command as Grammar};
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 use crate::commands::shared::likely_mistake;
 use crate::settings::context::Context;

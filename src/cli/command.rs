@@ -4,8 +4,8 @@ use std::future::ready;
 use std::pin::Pin;
 
 use clap::Subcommand;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use super::command;
 use super::help::{completed, examples, help_of, options_of_all};

@@ -4,7 +4,8 @@ mod synonyms;
 mod wrong_line;
 
 pub(super) use self::wrong_line::for_wrong_line;
-use etcdtool_client::base::error::{Error, Kind, ServerError};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::{Kind, ServerError};
 
 use super::{Cli, Command};
 use crate::commands::auth::user::UserCommand;

@@ -4,11 +4,11 @@
 use std::path::Path;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::runtime::block_on;
 use etcdtool_client::base::{Message, Suggestion, message, printable, shell_word};
 use etcdtool_client::maintenance::status;
-use etcdtool_client::{Deadline, Endpoint, Tunnel, path_on_host};
+use etcdtool_client::{Deadline, Endpoint, Error, Tunnel, path_on_host};
 use etcdtool_cluster::join::Settings;
 use etcdtool_kubernetes::etcd_access::settings_of_etcd;
 

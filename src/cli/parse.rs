@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use clap::error::{ContextKind, ErrorKind};
 use clap::{Arg, Command as Grammar, FromArgMatches};
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::mode::Mode;
 
 use super::abbreviation::Abbreviation;

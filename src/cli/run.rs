@@ -4,10 +4,11 @@ use std::io::Write;
 use std::time::Duration;
 
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::runtime::block_on;
 use etcdtool_client::base::{Outcome, Reporter, exit};
+use etcdtool_client::{Error, Result};
 
 use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;

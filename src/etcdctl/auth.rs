@@ -1,7 +1,8 @@
 //! `auth enable`, and the passwords and permissions that etcdctl accepts.
 
 use etcd_client::{AuthClient, AuthEnableResponse};
-use etcdtool_client::base::error::{Error, ServerError};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::ServerError;
 use secrecy::{ExposeSecret, SecretString};
 
 use super::{Failure, Result};

@@ -1,7 +1,7 @@
 //! `check` as in etcdctl: the load keeps waiting for an unresponsive cluster, and a failed cleanup
 //! does not fail the check.
 
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::process::Signal;
 use etcdtool_client::base::{Outcome, exit};

@@ -128,7 +128,7 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
 /// Prints a line for each endpoint that failed, and returns the last failure. A failed login aborts
 /// at once instead.
 fn report_failures<T>(
-    asked: &[(String, etcdtool_client::base::error::Result<T>)],
+    asked: &[(String, etcdtool_client::Result<T>)],
     subject: &str,
     cx: &Context,
 ) -> Result<Option<Failure>> {

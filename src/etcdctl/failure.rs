@@ -1,6 +1,6 @@
 //! Failures with etcdctl's messages and exit codes.
 
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::{Outcome, Reporter, exit};
 
 pub type Result<T = Outcome> = std::result::Result<T, Failure>;

@@ -1,6 +1,7 @@
 //! The commands for leases.
 
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, exit};
 use etcdtool_client::lease;
 

@@ -5,7 +5,8 @@ use std::ffi::{OsStr, OsString};
 use std::pin::pin;
 use std::process::Stdio;
 
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::ended;
 use etcdtool_client::base::process::{self, Signal, Signals};
 use etcdtool_client::base::{Outcome, env};

@@ -2,7 +2,7 @@
 //! by ID.
 
 use etcd_client::{ClusterClient, MemberAddOptions};
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_cluster::peer_urls;
 
 use super::{Failure, Result};

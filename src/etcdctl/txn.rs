@@ -20,7 +20,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result 
     let commit = async {
         let mut kv = cx.connection().kv().await?;
         let response = kv.txn((&request).into()).await;
-        let response = response.map_err(etcdtool_client::base::error::Error::from)?.0;
+        let response = response.map_err(etcdtool_client::Error::from)?.0;
         Ok::<_, Failure>(TxnOutput { response })
     };
     printer.run(commit).await

@@ -3,10 +3,10 @@
 use std::path::Path;
 use std::time::Instant;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::runtime::block_on;
 use etcdtool_client::base::{Outcome, go_duration};
+use etcdtool_client::{Error, Result};
 use serde_json::{Value, json};
 
 use super::check_exists;

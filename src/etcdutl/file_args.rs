@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use etcdtool_backups::snapshot::Transfer;
 use etcdtool_backups::snapshot::error::damaged;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FileArgs {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::Args;
 use etcd_files::{MigrateError, StorageVersion};
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use serde_json::json;
 
 use super::check_exists;

@@ -20,10 +20,11 @@ use clap::error::ContextKind;
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Subcommand, ValueEnum};
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_backups::{Address, Storage, database_path};
-use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::exit::etcdctl;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::{Outcome, Reporter};
+use etcdtool_client::{Error, Result};
 
 use self::grammar::{Command, SnapshotCommand};
 use self::log::Log;

@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use clap::ValueEnum;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::exit;
 use etcdtool_client::base::golang::list;
 use etcdtool_client::token_cache::TokenCache;
 use etcdtool_client::{
-    ConnectionSettings, Discovery, Endpoint, Identity, KubeRecord, Proxy, Tls, TlsSettings, Tunnel,
+    ConnectionSettings, Discovery, Endpoint, Error, Identity, KubeRecord, Proxy, Result, Tls,
+    TlsSettings, Tunnel,
 };
 
 use super::merge::Values;

@@ -18,10 +18,12 @@ use std::time::Duration;
 
 use etcdtool_backups::Storage;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::{Pipeline, is_foreground_job};
 use etcdtool_client::base::{ConnectionFlags, Reporter, files, prompt};
-use etcdtool_client::{Connection, ConnectionSettings, Connector, Deadline, Identity, Password};
+use etcdtool_client::{
+    Connection, ConnectionSettings, Connector, Deadline, Error, Identity, Password, Result,
+};
 use etcdtool_keys::past::Access;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::mpsc;

@@ -4,12 +4,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::exit;
 use etcdtool_client::base::files::shown_name;
 use etcdtool_client::base::golang::list;
 use etcdtool_client::base::mode::Mode;
-use etcdtool_client::{Endpoint, ProtectedContexts, Protection, Via};
+use etcdtool_client::{Endpoint, Error, ProtectedContexts, Protection, Result, Via};
 
 use super::chosen::{Chosen, implied_endpoint, own_via};
 use super::config::{self, ConfigFile, NamedContext};

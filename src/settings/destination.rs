@@ -3,11 +3,10 @@
 
 use std::sync::Arc;
 
-use etcdtool_client::ConnectionSettings;
 use etcdtool_client::base::env::{DEST_PASSWORD, DEST_USER, Environment, VIA};
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::files::shown_name;
 use etcdtool_client::base::{ConnectionFlags, Reporter};
+use etcdtool_client::{ConnectionSettings, Result};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::Settings;

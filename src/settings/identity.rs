@@ -2,10 +2,9 @@
 
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::shown_password_file;
 use etcdtool_client::base::prompt;
-use etcdtool_client::{Identity, Passphrase, Password, Secret};
+use etcdtool_client::{Error, Identity, Passphrase, Password, Result, Secret};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::merge::{Values, readable};

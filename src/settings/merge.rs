@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::exit;
 use etcdtool_client::base::files::shown_name;
 use etcdtool_client::base::golang::boolean;
 use etcdtool_client::base::mode::Mode;
-use etcdtool_client::{Via, path_on_host};
+use etcdtool_client::{Error, Result, Via, path_on_host};
 
 use super::chosen::Chosen;
 use super::options::GlobalOptions;

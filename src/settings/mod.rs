@@ -27,10 +27,11 @@ pub use self::origin::{Explained, Origin, Rank};
 use etcdtool_backups::StorageSettings;
 use etcdtool_backups::store::StoreSettings;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::prompt;
-use etcdtool_client::{ConnectionSettings, Endpoint, Identity, ProtectedContexts, Protection};
+use etcdtool_client::{
+    ConnectionSettings, Endpoint, Error, Identity, ProtectedContexts, Protection, Result,
+};
 
 use crate::settings::options::{ColorChoice, GlobalOptions, OutputChoice, WriteOut};
 

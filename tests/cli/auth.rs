@@ -241,7 +241,7 @@ async fn invalid_token_is_renewed_on_the_same_connection() {
         let change = tool(&cluster, words("user passwd root --new-password-stdin"));
         change.stdin("another").run().expect(0);
         let denied = kv.put("renewed", "4", None).await.unwrap_err();
-        let denied = etcdtool_client::base::error::Error::from(denied);
+        let denied = etcdtool_client::Error::from(denied);
         assert_eq!(denied.kind().code(), 7, "{denied}");
     }
 }

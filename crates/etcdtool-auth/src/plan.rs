@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
+use etcdtool_client::{Error, Result};
 
 use crate::change::{Change, Password};
 use crate::order::Order;

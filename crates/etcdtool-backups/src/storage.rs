@@ -4,9 +4,9 @@ use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Identities;
 use etcdtool_client::base::prompt::exposure;
+use etcdtool_client::{Error, Result};
 
 use crate::Address;
 use crate::store::{Bucket, StoreSettings, settings_warning};

@@ -30,6 +30,7 @@ pub mod maintenance;
 mod tls;
 pub mod watch;
 
+pub use base::error::{Error, Result};
 pub use connection::call::call_error::{CallError, Failure};
 pub use connection::call::classify::{denied_keys, refusal};
 pub(crate) use connection::cluster_id::ExpectedCluster;

@@ -8,9 +8,9 @@
 use std::time::Duration;
 
 use etcd_client::proto::PbHashKvResponse;
-use etcdtool_client::base::error::{Error, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::kv::HEALTH_KEY;
-use etcdtool_client::{Connection, Connector, Endpoint};
+use etcdtool_client::{Connection, Connector, Endpoint, Error};
 use schemars::JsonSchema;
 use serde::Serialize;
 

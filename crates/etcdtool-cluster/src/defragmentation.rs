@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use etcd_client::GetOptions;
 use etcd_client::proto::PbStatusResponse;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::cluster;
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Connector, Endpoint, MemberId};
+use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
 use tokio::time::{Instant, sleep};
 
 use crate::{Survey, Twins, naming};

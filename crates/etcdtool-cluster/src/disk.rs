@@ -5,8 +5,9 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::process::TemporaryFolder;
+use etcdtool_client::{Error, Result};
 
 use crate::load::Measured;
 use crate::thresholds::RECOMMENDED_WAL_FSYNC;

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::unix_word;
 

@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use etcd_files::{
     Backend, DataDir, Database, FileError, Log, LogContent, LogRecord, MappedFile, Member, Mismatch,
 };
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
 use etcdtool_client::cluster::Minor;
+use etcdtool_client::{Error, Result};
 use prost::Message;
 
 /// The files of one member.

@@ -2,8 +2,7 @@
 
 use std::time::Instant;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::{Connection, Result};
 
 /// All metrics of a member at one moment, in Prometheus's text format.
 #[derive(Clone, Debug)]

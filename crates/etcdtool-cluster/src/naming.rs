@@ -1,9 +1,10 @@
 //! Finds members by ID in hex, by peer URL, or by name if it is unique.
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::integer::{hex_digits, hex_form};
 use etcdtool_client::base::printable;
+use etcdtool_client::{Error, Result};
 
 /// The names of the members behind a list of endpoints, in its order. Several members can have the
 /// same endpoint.

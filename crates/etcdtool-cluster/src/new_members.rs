@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use etcd_files::Member;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 
 use crate::member_url::MemberUrl;
 use crate::peer_urls;

@@ -1,9 +1,9 @@
 //! Validates peer URLs as etcdctl does.
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::{Suggestion, exit, message};
+use etcdtool_client::{Error, Result};
 
 use crate::naming;
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use etcd_client::proto::{PbKeyValue, PbResponseHeader};
+use etcdtool_client::Result;
 use etcdtool_client::base::Progress;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use schemars::JsonSchema;
 use serde::Serialize;

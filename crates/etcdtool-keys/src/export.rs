@@ -3,10 +3,10 @@
 use std::io::{self, Write};
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::compressor;
 use etcdtool_client::base::{Progress, Reporter, counted, to_hex};
 use etcdtool_client::kv::Chunk;
+use etcdtool_client::{Error, Result};
 use ring::digest::{SHA256, digest};
 use tokio::sync::mpsc;
 

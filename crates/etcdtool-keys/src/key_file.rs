@@ -14,8 +14,9 @@ use etcd_files::{Backend, Index, Loss, MappedFile, Record, Salvage};
 use etcdtool_backups::snapshot::error::{cannot_read, damaged, in_use};
 use etcdtool_backups::snapshot::{Snapshot, Verify, check_complete};
 use etcdtool_backups::{Address, Storage};
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
 use etcdtool_client::kv::{Chunk, GetRequest, KeyRange, RangeSummary};
+use etcdtool_client::{Error, Result};
 use prost::Message;
 
 /// The size of a [`Chunk`] in bytes.

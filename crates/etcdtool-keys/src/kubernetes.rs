@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, Result};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 

@@ -6,9 +6,9 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{GetRequest, KeyRange, OPERATIONS, Pair};
+use etcdtool_client::{Connection, Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use tokio::time::Instant;
 

@@ -6,7 +6,8 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use bytes::Bytes;
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
+use etcdtool_client::{Error, Result};
 use http::header::CONTENT_TYPE;
 use http::{Method, Request, Response, StatusCode};
 use http_body_util::Full;

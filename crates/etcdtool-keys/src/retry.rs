@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::watch::RetryPolicy;
+use etcdtool_client::{Connection, Error, Result};
 use tokio::time::{Instant, sleep};
 
 pub(super) const RETRY_DELAY: Duration = Duration::from_millis(100);

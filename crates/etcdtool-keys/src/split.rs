@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange};
 
 use crate::scan::{KeyCount, KeySource, count_keys};

@@ -1,9 +1,9 @@
 //! Reads the history and leases needed to undo the changes of some revisions.
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Progress, Unit};
 use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, Error, Result};
 
 use crate::past::Access;
 use crate::past::backups::Backups;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::shell_word;
 use kube_objects::{LeftOut, Manifest, ObjectName, addresses, kept_fields};
 use serde_json::Value;

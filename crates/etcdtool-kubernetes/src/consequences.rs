@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 use crate::ObjectReader;
 use crate::conflicts::{Conflicts, Planned, arguments};

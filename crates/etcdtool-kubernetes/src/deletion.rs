@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use kube_objects::{LeftOut, ObjectName};
 use serde_json::Value;
 

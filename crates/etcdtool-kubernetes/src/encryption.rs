@@ -3,10 +3,10 @@
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{Reporter, yaml};
-use etcdtool_client::{Endpoint, Tunnel, path_on_host};
+use etcdtool_client::{Endpoint, Error, Result, Tunnel, path_on_host};
 use kube_objects::EncryptionKeys;
 
 use crate::api_server::ApiServer;

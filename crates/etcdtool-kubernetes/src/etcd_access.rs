@@ -2,9 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use etcdtool_client::Tunnel;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::unix_word;
+use etcdtool_client::{Result, Tunnel};
 
 use crate::api_server::{ApiServer, DEFAULT_PREFIX, PROGRAM};
 use crate::installations::{INSTALLATIONS, Installation, existing};

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, HashMap, VecDeque};
 use etcdtool_backups::Storage;
 use etcdtool_backups::changes::{Lineage, Receipt};
 use etcdtool_client::base::Unit;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::{KeyValue, Pair};
 use etcdtool_client::watch::{DELETE, Event};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
 use serde_json::Value;
 

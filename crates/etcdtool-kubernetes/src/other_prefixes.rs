@@ -1,7 +1,7 @@
 //! Objects outside the API server's prefix. `OpenShift` has its own kinds, such as routes, below
 //! `/openshift.io`.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::kv::KeyRange;
 
 use crate::ObjectReader;

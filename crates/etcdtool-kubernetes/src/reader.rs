@@ -4,8 +4,8 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use etcdtool_client::Result;
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_keys::{KeySource, ReadMode, Scan, ScanOptions, count_keys, read_keys};
 use kube_objects::{Envelope, ObjectName};

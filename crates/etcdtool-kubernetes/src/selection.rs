@@ -1,7 +1,8 @@
 //! Objects as a user names them: `cm/settings`, `deploy web`, `pods,services`.
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{Error, Result};
 use kube_objects::{LabelSelector, Resource};
 
 use crate::{ObjectRange, ObjectReader};

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use kube_objects::{Manifest, ObjectName};
 use serde_json::Value;
 

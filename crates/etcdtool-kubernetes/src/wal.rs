@@ -4,9 +4,10 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use etcd_files::model::Change;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Message, Reporter, Suggestion, message, time};
 use etcdtool_client::kv::{KeyRange, Pair};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::wal::{Chosen, KeyRules, LoggedHistory, Undecided};
 use kube_objects::{LeftOut, ObjectName};
 use serde_json::{Value, json};

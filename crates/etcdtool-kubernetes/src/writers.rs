@@ -3,7 +3,7 @@
 
 use std::collections::HashMap;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use kube_objects::{author, changes, managers};
 
 use crate::history::{ObjectWrite, each_change};

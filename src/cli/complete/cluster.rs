@@ -5,11 +5,10 @@ use std::collections::BTreeSet;
 use clap_complete::engine::CompletionCandidate;
 use etcd_client::GetResponse;
 use etcd_client::proto::PbMember;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::cluster::list_members;
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::lease::list_leases;
+use etcdtool_client::{Connection, Result};
 use etcdtool_keys::keyspace::Levels;
 
 use crate::settings::context::Context;

@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use clap::Command as Grammar;
 use clap_complete::engine::CompletionCandidate;
 use etcdtool_backups::Address;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_kubernetes::{KeyRing, ObjectReader, Selection};
 use kube_objects::Resource;
 

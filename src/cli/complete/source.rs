@@ -9,9 +9,10 @@ use clap::{Command as Grammar, FromArgMatches};
 use clap_complete::engine::CompletionCandidate;
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::runtime::block_on;
+use etcdtool_client::{Error, Result};
 
 use super::cluster::names;
 use super::kube::ObjectLine;

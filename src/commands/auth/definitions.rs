@@ -2,7 +2,7 @@
 
 use etcd_client::AuthClient;
 use etcdtool_auth::{Definitions, Permissions, User, effective_permissions};
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use super::{CONCURRENT, if_found, with_roles};

@@ -1,8 +1,8 @@
 //! `auth disable`
 
 use clap::Args;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use super::status::{AuthStatusOutput, status};
 use crate::output::{DoneOutput, DoneTextOutput, Printer};

@@ -3,8 +3,9 @@
 use clap::Args;
 use etcd_client::AuthClient;
 use etcdtool_client::auth;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{Error, Result};
 
 use super::user::add::create;
 use super::user::new_password::ask;

@@ -4,9 +4,9 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::token_cache::{TokenCache, Unusable};
+use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -17,9 +17,9 @@ use clap::Subcommand;
 use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
 use etcdtool_auth::ROOT;
-use etcdtool_client::Deadline;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::{Deadline, Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use crate::output::Printer;

@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use etcdtool_client::Result;
 use etcdtool_client::auth::{self, AuthStatusResponse};
-use etcdtool_client::base::error::Result;
 use schemars::JsonSchema;
 use serde::Serialize;
 

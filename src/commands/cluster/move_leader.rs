@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbMoveLeaderResponse;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Endpoint, majority_hint};
+use etcdtool_client::{Connection, Endpoint, Error, Result, majority_hint};
 use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
 use schemars::JsonSchema;
 use serde::Serialize;

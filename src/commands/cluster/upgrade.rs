@@ -7,11 +7,11 @@ use std::time::Duration;
 use clap::{Args, Subcommand};
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::Location;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{ConnectionFlags, Outcome};
 use etcdtool_client::cluster::{Minor, Release};
-use etcdtool_client::{auth, kv};
+use etcdtool_client::{Result, auth, kv};
 use etcdtool_cluster::health::{
     Finding, Level, Member, Observation, Scope, collect, describe_checks,
 };

@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::diff::{DiffOptions, DiffSource, KeyDiff, KeyDifference};
 use etcdtool_kubernetes::{ObjectRange, ObjectReader, StoredObject};
 use kube_objects::{LeftOut, changes};

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use std::io::{self, Write};
 
 use clap::{Args, ValueEnum};
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_kubernetes::writers::Writers;
 use etcdtool_kubernetes::{ObjectRange, StoredObject};
 use kube_objects::managers;

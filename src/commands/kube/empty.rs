@@ -1,6 +1,7 @@
 //! The messages for a selection without objects.
 
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::Kind;
 use etcdtool_kubernetes::Selected;
 
 use crate::settings::context::Context;

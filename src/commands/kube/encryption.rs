@@ -4,9 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, counted, message, printable};
 use etcdtool_client::kv::Pair;
+use etcdtool_client::{Error, Result};
 use etcdtool_kubernetes::wording::{Sample, rewrite_command};
 use etcdtool_kubernetes::{KeyResource, ObjectRange};
 use kube_objects::{EncryptionKeys, Envelope, ObjectName};

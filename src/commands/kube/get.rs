@@ -1,8 +1,8 @@
 //! `kube get`: shows objects.
 
 use clap::Args;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::Purpose;
 use etcdtool_kubernetes::StoredObject;

@@ -1,7 +1,8 @@
 //! Parts that `kube check` and `kube encryption` share.
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{Error, Result};
 use etcdtool_kubernetes::ObjectReader;
 use kube_objects::EncryptionKeys;
 

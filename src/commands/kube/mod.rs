@@ -19,8 +19,8 @@ mod restore;
 pub mod undelete;
 
 use clap::Subcommand;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use crate::output::Printer;
 use crate::settings::context::Context;

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{shell_word, time};
 use kube_objects::{ObjectName, metadata_time, to_yaml};
 use schemars::JsonSchema;

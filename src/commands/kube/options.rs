@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use etcdtool_client::Result;
 use etcdtool_client::base::Suggestion;
-use etcdtool_client::base::error::Result;
 use etcdtool_keys::KeySource;
 use etcdtool_kubernetes::{KeyRing, ObjectReader, Selected, Selection};
 use kube_objects::LabelSelector;

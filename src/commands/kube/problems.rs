@@ -1,8 +1,8 @@
 //! Collects the objects that cannot be decoded, so that a command can still show the others and
 //! fail at the end.
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Reporter, counted, printable};
+use etcdtool_client::{Error, Result};
 use etcdtool_kubernetes::StoredObject;
 use kube_objects::Error as DecodeError;
 

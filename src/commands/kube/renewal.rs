@@ -3,11 +3,11 @@
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Progress, counted};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::{DELETE, RetryPolicy, WatchRequest, Watcher};
-use etcdtool_client::{Deadline, refusal};
+use etcdtool_client::{Deadline, Error, Result, refusal};
 use etcdtool_keys::{Scan, ScanOptions};
 use etcdtool_kubernetes::ObjectReader;
 

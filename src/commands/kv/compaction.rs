@@ -5,10 +5,10 @@ use std::num::{IntErrorKind, ParseIntError};
 
 use clap::Args;
 use etcd_client::{CompactionOptions, GetOptions};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Outcome, exit};
 use etcdtool_client::kv::CompactRequest;
+use etcdtool_client::{Connection, Error, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -5,8 +5,8 @@ use std::io::{self, Write};
 
 use clap::Args;
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::{Purpose, ReadMode, Scan, ScanOptions};
 use schemars::JsonSchema;

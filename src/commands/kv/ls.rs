@@ -3,9 +3,9 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::lease;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::keyspace::{Cursor, Entry, Levels, Listed, Store, list};
 use etcdtool_keys::{Scan, ScanOptions};
 use etcdtool_kubernetes::KeyNames;

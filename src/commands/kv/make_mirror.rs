@@ -4,9 +4,9 @@ use std::ffi::OsString;
 
 use clap::Args;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::integer;
 use etcdtool_client::watch::RetryPolicy;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::mirror::{MakeMirror, MakeMirrorOptions, SharedStats};
 

@@ -3,8 +3,9 @@
 use std::ffi::OsString;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, Unit, counted, printable};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_keys::keyspace::{Cursor, Node, Store, draw};
 use etcdtool_kubernetes::KeyNames;

@@ -2,10 +2,9 @@
 
 use clap::Args;
 use etcd_client::proto::PbLeaseGrantResponse;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::lease;
 use etcdtool_client::lease::{lease_id, new_id};
+use etcdtool_client::{Connection, Result};
 
 use super::output::LeaseGrantOutput;
 use crate::commands::shared::lost_response;

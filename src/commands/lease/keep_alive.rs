@@ -4,9 +4,10 @@ use std::convert::Infallible;
 
 use clap::Args;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::lease::{self, Keeper, lease_id};
+use etcdtool_client::{Error, Result};
 
 use super::output::LeaseKeepAliveOutput;
 use crate::output::{Printer, Show, reader_gone};

@@ -4,11 +4,11 @@ use std::pin::pin;
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::{Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Outcome, Unit, counted, exit};
 use etcdtool_client::kv;
 use etcdtool_client::lease;
-use etcdtool_client::{Connection, Deadline};
+use etcdtool_client::{Connection, Deadline, Result};
 use futures_util::{StreamExt, stream};
 
 use super::output::{Lease, LeaseListOutput};

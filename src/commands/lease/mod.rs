@@ -11,8 +11,8 @@ pub mod revoke_many;
 pub mod timetolive;
 
 use clap::Subcommand;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use crate::output::Printer;
 use crate::settings::context::Context;

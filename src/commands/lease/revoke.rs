@@ -1,11 +1,10 @@
 //! `lease revoke`: revokes leases.
 
 use clap::Args;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::lease;
 use etcdtool_client::lease::{hex_id, no_such_lease};
+use etcdtool_client::{Connection, Result};
 
 use super::output::{LeaseRevokeOutput, LeaseTimetoliveOutput};
 use super::revoke_many::{self, revoke_lease};

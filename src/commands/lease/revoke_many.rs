@@ -6,12 +6,12 @@ use std::future::ready;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbLeaseRevokeResponse;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::files::{LARGE, SavedFile};
 use etcdtool_client::base::{Outcome, Unit, counted};
 use etcdtool_client::lease;
 use etcdtool_client::lease::lease_id;
+use etcdtool_client::{Connection, Error, Result};
 use futures_util::{StreamExt, stream};
 use schemars::JsonSchema;
 use serde::Serialize;

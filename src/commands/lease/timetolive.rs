@@ -3,12 +3,12 @@
 use std::ffi::OsString;
 
 use clap::Args;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::integer::hex_form;
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::lease;
 use etcdtool_client::lease::{hex_id, lease_id, no_such_lease};
+use etcdtool_client::{Connection, Error, Result};
 
 use super::output::LeaseTimetoliveOutput;
 use crate::settings::context::Context;

@@ -6,7 +6,7 @@ use std::io;
 
 use clap::Args;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 
 /// Run a program that ends with the process that started it
 #[derive(Args, Clone, Debug)]

@@ -2,8 +2,8 @@
 
 use clap::{Args, Command, ValueEnum};
 use clap_complete_nushell::Nushell;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::mode::Mode;
 
 use crate::output::Printer;

@@ -7,7 +7,8 @@ use clap::{Args, Command};
 use clap_mangen::Man;
 use clap_mangen::roff::{Roff, bold, roman};
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
+use etcdtool_client::{Error, Result};
 
 use crate::output::Printer;
 

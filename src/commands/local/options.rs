@@ -1,8 +1,8 @@
 //! `options`: shows the global flags.
 
 use clap::Args;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use crate::output::Printer;
 

@@ -8,11 +8,10 @@ use std::sync::Arc;
 
 use clap::{Args, ValueHint};
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::process::{self, Signals};
 use etcdtool_client::base::{Outcome, Reporter, shell_word};
-use etcdtool_client::{Connection, Deadline};
+use etcdtool_client::{Connection, Deadline, Error, Result};
 use etcdtool_cluster::playground::{self, Cluster, Member, Spec};
 use schemars::JsonSchema;
 use serde::Serialize;

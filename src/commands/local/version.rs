@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::maintenance;
 use schemars::JsonSchema;
 use serde::Serialize;

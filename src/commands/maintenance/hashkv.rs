@@ -6,8 +6,8 @@ use clap::Args;
 use etcd_files::Backend;
 use etcdtool_backups::Storage;
 use etcdtool_backups::snapshot::{FileHash, Snapshot, Verify};
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use schemars::JsonSchema;
 use serde::Serialize;
 

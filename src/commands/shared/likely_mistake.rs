@@ -1,6 +1,6 @@
 //! The guard for a command line that is valid, but probably not what was meant.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;

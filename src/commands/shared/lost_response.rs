@@ -7,9 +7,9 @@
 use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberAddResponse, PbMemberListResponse};
-use etcdtool_client::base::error::{Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::cluster::list_members;
-use etcdtool_client::{Connection, maintenance};
+use etcdtool_client::{Connection, Result, maintenance};
 
 use crate::settings::context::Context;
 

@@ -6,9 +6,10 @@ use clap::Args;
 use etcdtool_backups::catalog::Location;
 use etcdtool_backups::store::{Bucket, Upload};
 use etcdtool_backups::{Address, database_path};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::{Draft, Target, exists, is_stream};
 use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::describe_file;
 
 use crate::output::readable_size;

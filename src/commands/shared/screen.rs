@@ -7,9 +7,9 @@ use crossterm::event::{
     DisableBracketedPaste, DisableMouseCapture, EnableBracketedPaste, EnableMouseCapture, Event,
     EventStream, KeyCode, KeyEvent, KeyEventKind, KeyModifiers, MouseEvent,
 };
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::process::{JobControl, Signal, Signals};
 use etcdtool_client::base::{Outcome, printable};
+use etcdtool_client::{Error, Result};
 use futures_util::StreamExt;
 use ratatui::backend::CrosstermBackend;
 use ratatui::crossterm::cursor::Show;

@@ -4,11 +4,11 @@ use std::ffi::OsString;
 use std::io;
 use std::process::{ExitStatus, Stdio};
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::process::{self, Job, Signal};
 use etcdtool_client::base::{Outcome, Reporter};
 use etcdtool_client::watch::Event;
+use etcdtool_client::{Error, Result};
 use tokio::io::AsyncWriteExt;
 use tokio::process::Command;
 use tokio::sync::watch;

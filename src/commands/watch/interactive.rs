@@ -2,8 +2,8 @@
 
 use std::ffi::OsString;
 
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::process::{Signal, Signals};
 
 use super::line::{self, Line};

@@ -3,10 +3,11 @@
 use std::ffi::OsString;
 
 use clap::Parser;
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::{env, process};
 use etcdtool_client::watch::WatchRequest;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::txn::words;
 
 use super::OneWatchArgs;

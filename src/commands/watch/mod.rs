@@ -14,12 +14,11 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::Deadline;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::{duration, integer};
 use etcdtool_client::base::{Outcome, process};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch::{EventKind, RetryPolicy, WatchRequest};
+use etcdtool_client::{Deadline, Error, Result};
 use etcdtool_keys::watch::{CursorFile, Tracker};
 
 use self::burst::Burst;

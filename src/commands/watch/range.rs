@@ -3,9 +3,9 @@
 use std::ffi::OsString;
 
 use etcdtool_client::base::env;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 
 use super::OneWatchArgs;
 use crate::settings::context::Context;

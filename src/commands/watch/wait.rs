@@ -6,14 +6,14 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbResponseHeader;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::pattern::Pattern;
 use etcdtool_client::base::{Outcome, counted, printable};
 use etcdtool_client::cluster::Position;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_client::watch::{DELETE, Event, RetryPolicy, WatchRequest, Watcher};
-use etcdtool_client::{Deadline, refusal};
+use etcdtool_client::{Deadline, Error, Result, refusal};
 use etcdtool_keys::{ReadMode, Scan, ScanOptions};
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -3,10 +3,10 @@
 use std::ffi::OsString;
 
 use clap::ValueEnum;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::is_printable;
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::to_hex;
+use etcdtool_client::{Error, Result};
 use sha2::{Digest, Sha256};
 
 use crate::settings::options::bytes_of;

@@ -14,8 +14,8 @@ use clap::Subcommand;
 use etcd_files::{Damage, Database, MappedFile};
 use etcdtool_backups::snapshot::error::{self, cannot_read, in_use};
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::integer;
+use etcdtool_client::{Error, Result};
 
 use self::bytes::{ByteFormat, KeyFormat};
 use super::LOCK_INTERVAL;

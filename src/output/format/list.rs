@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 use std::marker::PhantomData;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use serde::Serialize;
 
 use super::drawing::LongTable;

@@ -5,8 +5,9 @@ use std::io::{self, Write};
 use std::marker::PhantomData;
 
 use clap::ValueEnum as _;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Reporter, exit};
+use etcdtool_client::{Error, Result};
 use terminal_size::Width;
 
 use super::drawing::LongTable;

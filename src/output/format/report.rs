@@ -1,7 +1,7 @@
 //! Reports an error on stderr, as text or as a JSON object.
 
+use etcdtool_client::Error;
 use etcdtool_client::base::env::{self, Environment, Variable};
-use etcdtool_client::base::error::Error;
 use etcdtool_client::base::files::without_url_secrets;
 use etcdtool_client::base::{Reporter, exit, printable_lines};
 

@@ -3,8 +3,9 @@
 use std::fs::{self, File};
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{Draft, behind_links, open_private};
+use etcdtool_client::{Error, Result};
 use toml_edit::{DocumentMut, InlineTable, Item, TableLike, Value as TomlValue};
 
 use super::file::{ConfigFile, mistaken, text_of};

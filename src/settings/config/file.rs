@@ -5,9 +5,10 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{SavedFile, shown_name};
 use etcdtool_client::base::{Message, Suggestion, message, nearest};
+use etcdtool_client::{Error, Result};
 
 use super::parse::{Config, Mistake, NamedContext, parse};
 

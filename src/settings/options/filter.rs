@@ -2,10 +2,10 @@
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::pattern::{Glob, Pattern};
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeyFilter;
 
 /// Options that select keys of a range as they arrive.

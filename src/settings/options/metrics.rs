@@ -1,6 +1,5 @@
 use clap::Args;
-use etcdtool_client::Endpoint;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::{Endpoint, Result};
 
 /// Where the members serve their metrics.
 #[derive(Args, Clone, Debug)]

@@ -49,15 +49,15 @@ pub fn bytes_of(word: &OsString) -> Vec<u8> {
 
 /// Converts bytes to a command-line argument.
 #[cfg(unix)]
-pub fn os_string(bytes: &[u8]) -> etcdtool_client::base::error::Result<OsString> {
+pub fn os_string(bytes: &[u8]) -> etcdtool_client::Result<OsString> {
     use std::os::unix::ffi::OsStringExt;
     Ok(OsString::from_vec(bytes.to_vec()))
 }
 
 /// Converts bytes to a command-line argument, which must be Unicode on this system.
 #[cfg(not(unix))]
-pub fn os_string(bytes: &[u8]) -> etcdtool_client::base::error::Result<OsString> {
-    String::from_utf8(bytes.to_vec()).map(OsString::from).map_err(|_| {
-        etcdtool_client::base::error::Error::usage("arguments on this system must be Unicode")
-    })
+pub fn os_string(bytes: &[u8]) -> etcdtool_client::Result<OsString> {
+    String::from_utf8(bytes.to_vec())
+        .map(OsString::from)
+        .map_err(|_| etcdtool_client::Error::usage("arguments on this system must be Unicode"))
 }

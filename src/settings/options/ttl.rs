@@ -1,7 +1,7 @@
 use std::str::FromStr;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::{duration, integer};
+use etcdtool_client::{Error, Result};
 
 const SECOND: i64 = 1_000_000_000;
 

@@ -8,7 +8,7 @@ use clap::{ArgGroup, Args};
 use etcdtool_backups::catalog::BackupName;
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_backups::{Address, Storage};
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::golang::integer::hex_form;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_keys::past::When;

@@ -238,11 +238,11 @@ fn members_of_another_cluster_are_not_used() {
         assert_eq!(got.kvs()[0].value(), b"home");
         signal(home.pids[0], Signal::KILL);
         let got = kv.get("k", None).await.unwrap_err();
-        let got = etcdtool_client::base::error::Error::from(got);
+        let got = etcdtool_client::Error::from(got);
         assert_eq!(got.kind().code(), 3, "{got}");
         assert!(got.to_string().contains("a member of another cluster ("), "{got}");
         let put = kv.put("k", "lost", None).await.unwrap_err();
-        let put = etcdtool_client::base::error::Error::from(put);
+        let put = etcdtool_client::Error::from(put);
         assert_eq!(put.kind().code(), 3, "{put}");
         assert!(put.to_string().contains("a member of another cluster ("), "{put}");
     });

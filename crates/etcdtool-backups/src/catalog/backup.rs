@@ -5,10 +5,11 @@ use std::path::Path;
 use std::time::Duration;
 
 use etcd_files::{Backend, MappedFile};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::Form;
 use etcdtool_client::base::time;
 use etcdtool_client::cluster::Position;
+use etcdtool_client::{Error, Result};
 
 use super::last_writes::LastWrites;
 use super::location::{Files, Found, Location};

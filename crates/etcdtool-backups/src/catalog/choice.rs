@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
+use etcdtool_client::{Error, Result};
 
 use super::{Backup, BackupName, Catalog, Timeline};
 

@@ -6,9 +6,10 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
 use std::path::PathBuf;
 
-use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::files::{Draft, SMALL, Target, read_at_most};
 use etcdtool_client::base::to_hex;
+use etcdtool_client::{Error, Result};
 use ring::digest::{self, SHA256};
 
 use super::name::BackupName;

@@ -29,7 +29,7 @@ pub use self::record::{BackupRecord, Predecessor, RaftPosition};
 pub use self::retention::{Kept, RetentionPolicy};
 pub use self::timeline::{ClusterSpan, KnownTime, Timeline, cluster_at};
 pub use self::verification::Verdict;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 use crate::snapshot::open::Content;
 use crate::{Address, Storage};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Message, Suggestion, counted, message};
+use etcdtool_client::{Error, Result};
 
 use super::retention::{Kept, RetentionPolicy, UNCHECKED};
 use super::{Backup, BackupName, Catalog, Location, OVERLAP, number_histories_with};

@@ -3,7 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdtool_client::base::error::{Error, Kind, Stage};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::Form;
 use etcdtool_client::base::simulation::for_each_seed;
 use fastrand::Rng;

@@ -1,6 +1,7 @@
 //! The rules that choose a backup.
 
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::Kind;
 
 use super::*;
 

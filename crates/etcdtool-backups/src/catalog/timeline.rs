@@ -1,7 +1,7 @@
 //! The good backups of one cluster. etcd stores no timestamps, but each backup links a time to a
 //! revision.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::cluster::Position;
 
 use super::Catalog;

@@ -1,8 +1,9 @@
 //! Finds out whether a backup is still good, and records the result in its JSON file.
 
 use etcd_files::Backend;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Reporter, time};
+use etcdtool_client::{Error, Result};
 
 use super::backup::Backup;
 use super::location::Location;

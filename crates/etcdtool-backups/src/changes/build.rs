@@ -5,8 +5,9 @@ use std::ops::ControlFlow;
 use std::sync::Arc;
 
 use etcd_files::{Backend, Extension, MappedFile, Record, Revision};
-use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::watch::DELETE;
+use etcdtool_client::{Error, Result};
 
 use super::content::ReceivedRevision;
 use super::route::Route;

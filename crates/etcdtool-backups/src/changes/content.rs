@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::files::{Encoder, Encoding};
 use etcdtool_client::watch::Event;
 use prost::Message;

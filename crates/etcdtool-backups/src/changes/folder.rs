@@ -7,8 +7,9 @@ use std::ops::ControlFlow;
 use std::thread;
 
 use etcdtool_client::base::Unit;
-use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::files::Compression;
+use etcdtool_client::{Error, Result};
 
 use super::content::{Content, id_of};
 use super::damage::{files_with_damage, record_of};

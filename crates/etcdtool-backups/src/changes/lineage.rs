@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
+use etcdtool_client::Result;
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::time::date_and_time;
 use etcdtool_client::kv::{KeyRange, KeyValue, Pair};
 use etcdtool_client::watch::Event;

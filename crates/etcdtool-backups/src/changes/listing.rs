@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::time;
 use jiff::Timestamp;
 

@@ -5,7 +5,8 @@ use std::collections::HashSet;
 
 use etcd_files::Backend;
 use etcdtool_client::base::counted;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::{Error, Result};
 
 use super::{ChangeFile, ChangeListing, Changes, Node, Target};
 use crate::Storage;

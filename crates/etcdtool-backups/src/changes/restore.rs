@@ -1,6 +1,6 @@
 //! What `backup restore` uses for a target: a snapshot alone, or one with changes.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 use super::Changes;
 use super::route::{Route, Target};

@@ -1,8 +1,9 @@
 //! The state at a time or a revision: a snapshot with the changes that follow it.
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::time::date_and_time;
 use etcdtool_client::base::{Suggestion, counted, message};
+use etcdtool_client::{Error, Result};
 
 use super::content::ReceivedRevision;
 use super::{ChangeFile, ChangeFolder, Changes, Node, Period};

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Stage};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::cluster::Position;
 use jiff::Timestamp;
 

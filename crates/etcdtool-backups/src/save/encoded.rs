@@ -4,10 +4,10 @@ use std::io;
 
 use bytes::Bytes;
 use etcd_files::{Damage, StreamCheck};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::{Encoder, Encoding, Form, Target};
 use etcdtool_client::base::{Reporter, Suggestion, message};
-use etcdtool_client::{Connection, Endpoint};
+use etcdtool_client::{Connection, Endpoint, Error, Result};
 
 use super::checksum::Checksum;
 use super::writer::BATCH;

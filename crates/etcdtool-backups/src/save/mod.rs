@@ -12,11 +12,11 @@ use tonic::Streaming;
 use self::checksum::{Checksum, Damage};
 pub use self::encoded::{Check, Destination, Encoded, Stored, damaged_database, encode};
 pub use self::spool::{Spool, check_room, spooled};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Progress, Reporter, Unit};
 use etcdtool_client::maintenance::{self, SnapshotChunk};
+use etcdtool_client::{Connection, Error, Result};
 
 use self::writer::Writer;
 

@@ -9,7 +9,8 @@ use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
+use etcdtool_client::{Error, Result};
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 

@@ -5,8 +5,8 @@ use std::io::{self, Write};
 use std::thread::{self, JoinHandle};
 
 use bytes::Bytes;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Draft;
+use etcdtool_client::{Error, Result};
 use tokio::sync::mpsc;
 
 use super::checksum::Checksum;

@@ -3,7 +3,8 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use etcdtool_client::base::error::{Error, Kind, system_reason};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::{Suggestion, message, shell_word};
 
 pub fn cannot_read(path: &Path, error: &io::Error) -> Error {

@@ -1,7 +1,7 @@
 //! The hash of the keys in a database, as a server computes it.
 
 use etcd_files::Backend;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 
 /// The hash of the keys at a revision.
 #[derive(Debug)]

@@ -21,8 +21,9 @@ pub use self::hash::FileHash;
 pub use self::missing_writes::MissingWrites;
 use self::open::Opened;
 pub use self::transfer::Transfer;
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::{Reporter, Suggestion, Unit, message};
+use etcdtool_client::{Error, Result};
 
 use crate::{Address, Storage};
 

@@ -9,10 +9,11 @@ use std::sync::Arc;
 
 use etcd_files::{Checksum, Database, MappedFile};
 use etcdtool_client::base::Unit;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage, system_reason};
+use etcdtool_client::base::error::{Kind, Stage, system_reason};
 use etcdtool_client::base::files::{
     Compression, Form, Identities, Undecryptable, is_encrypted, is_unsupported, peek,
 };
+use etcdtool_client::{Error, Result};
 
 use super::error::{cannot_read, damaged};
 use super::kind::{can_be_database, container_of, is_database, kind_of};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{Error, Result};
 use object_store::aws::{AmazonS3Builder as Builder, AmazonS3ConfigKey as Setting};
 
 use super::http::Http;

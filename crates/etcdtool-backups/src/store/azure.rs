@@ -5,8 +5,9 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{Error, Result};
 use http::header::{CONTENT_LENGTH, IF_NONE_MATCH};
 use http::{Method, Request, StatusCode, request};
 use object_store::azure::{

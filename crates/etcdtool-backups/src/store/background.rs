@@ -4,7 +4,7 @@
 use std::sync::{OnceLock, mpsc};
 use std::thread;
 
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use tokio::runtime::{Builder, Handle};
 use tokio::task::JoinHandle;
 

@@ -3,7 +3,8 @@
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Stage};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::{Proxy, SocketError, Tls, open_http_socket, root_cause};
 use http::header::{HOST, USER_AGENT};
 use http::{HeaderValue, Response, StatusCode, Uri};

@@ -4,7 +4,7 @@ use std::io::{self, Read};
 use std::ops::Range;
 
 use bytes::{Buf, Bytes};
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
 use object_store::{GetOptions, GetResult, ObjectMeta};

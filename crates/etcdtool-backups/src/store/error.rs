@@ -3,7 +3,8 @@
 use std::error::Error as StdError;
 use std::iter::successors;
 
-use etcdtool_client::base::error::{Error, Stage};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::without_controls;
 use http::StatusCode;
 use http::response::Parts;

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use etcdtool_client::base::error::{Error, Kind, Stage};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::{Kind, Stage};
 use http::header::{CONTENT_RANGE, IF_NONE_MATCH};
 use http::{Extensions, HeaderValue, Method, StatusCode};
 use http_body_util::{BodyExt, Limited};

@@ -37,7 +37,8 @@ pub use self::error::is_archived;
 use self::provider::Provider;
 pub use self::settings::StoreSettings;
 pub use self::upload::Upload;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
+use etcdtool_client::{Error, Result};
 
 /// Whether the path is an object store URL.
 pub fn is_url(path: &Path) -> bool {

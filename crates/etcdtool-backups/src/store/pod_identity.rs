@@ -5,7 +5,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use http::Request;
 use http::header::AUTHORIZATION;
 use jiff::Timestamp;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::SavedFile;
+use etcdtool_client::{Error, Result};
 
 use super::StoreSettings;
 

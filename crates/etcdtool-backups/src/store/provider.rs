@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 use super::client::Client;
 use super::settings::StoreSettings;

@@ -7,9 +7,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::{boolean, duration};
-use etcdtool_client::{Proxy, Tls, TlsSettings};
+use etcdtool_client::{Error, Proxy, Result, Tls, TlsSettings};
 use secrecy::{ExposeSecret, SecretString};
 use url::{Host, Url};
 

@@ -4,8 +4,9 @@
 use std::fs::File;
 use std::path::PathBuf;
 
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{SMALL, SavedFile};
+use etcdtool_client::{Error, Result};
 
 use super::settings::StoreSettings;
 

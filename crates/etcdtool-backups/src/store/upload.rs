@@ -4,8 +4,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::to_hex;
+use etcdtool_client::{Error, Result};
 use object_store::multipart::PartId;
 use object_store::path::Path as Key;
 use object_store::{Attribute, GetOptions};

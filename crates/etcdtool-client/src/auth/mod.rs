@@ -10,7 +10,8 @@ use prost::Message;
 use secrecy::{ExposeSecret, SecretString};
 
 pub use self::denied::user_name;
-use crate::base::error::{Result, ServerError};
+use crate::Result;
+use crate::base::error::ServerError;
 use crate::connection::Connection;
 use crate::rpc;
 

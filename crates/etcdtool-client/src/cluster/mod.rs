@@ -11,7 +11,7 @@ use prost::Message;
 pub use self::minor::{Minor, Release};
 pub use self::position::{Break, Continuity, Position, Witness};
 pub use self::version::{has_fix, version_numbers};
-use crate::base::error::Result;
+use crate::Result;
 use crate::connection::Connection;
 use crate::rpc;
 

@@ -5,8 +5,8 @@ use std::convert::Infallible;
 use etcd_client::proto::{PbLeaderResponse, PbResponseHeader};
 use etcd_client::{LeaderKey, ProclaimOptions};
 
-use crate::Connection;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::Kind;
+use crate::{Connection, Error, Result};
 
 /// Returns the election's leader, or [`Kind::NotFound`] if there is none.
 pub async fn leader(connection: &Connection, name: &[u8]) -> Result<PbLeaderResponse> {

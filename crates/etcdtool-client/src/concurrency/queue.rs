@@ -7,13 +7,13 @@ use etcd_client::{SortOrder, SortTarget, Txn, TxnOp};
 use tokio::time;
 
 use super::session::Session;
-use crate::Connection;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Kind, Stage};
 use crate::kv::{
     Compare, CompareOperator, CompareTarget, GetRequest, KeyRange, Operation, PutRequest, Sort,
     TxnRequest,
 };
 use crate::watch::{DELETE, WatchRequest};
+use crate::{Connection, Error, Result};
 
 const PAUSE: Duration = Duration::from_millis(250);
 

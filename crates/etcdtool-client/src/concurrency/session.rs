@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use tokio::time::{self, Instant};
 
-use crate::Connection;
-use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::error::{Kind, ServerError};
 use crate::base::{Suggestion, message};
 use crate::lease::{self, Keeper, hex_id, new_id};
+use crate::{Connection, Error, Result};
 
 /// The TTL in seconds that etcd's clients use instead of an invalid one.
 pub const DEFAULT_TTL: i64 = 60;

@@ -11,7 +11,8 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
 
 use crate::base::Reporter;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::Stage;
+use crate::{Error, Result};
 
 const SEVERAL_CLUSTERS: &str = "the endpoints belong to different clusters";
 

@@ -11,7 +11,7 @@ use futures_util::stream::FuturesUnordered;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::time::{Instant, sleep};
 
-use crate::base::error::{Error, Result, ServerError, Stage};
+use crate::base::error::{ServerError, Stage};
 use crate::base::no_response_within;
 use crate::connection::Connection;
 use crate::connection::call::attempts::Endpoints;
@@ -26,6 +26,7 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::{DialError, MAX_CLOSED};
 use crate::dial::trace::Trace;
 use crate::rpc::{self, Access, Rpc};
+use crate::{Error, Result};
 
 /// The command timeout is divided by this to get the time after which a request is also sent to
 /// another member.

@@ -3,7 +3,7 @@
 use etcd_client::proto::PbMemberListResponse;
 use tokio::time::Instant;
 
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Kind, Stage};
 use crate::cluster::MemberListRequest;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
@@ -14,6 +14,7 @@ use crate::dial::dialer::Dialer;
 use crate::dial::endpoint::Endpoint;
 use crate::dial::error::DialError;
 use crate::rpc;
+use crate::{Error, Result};
 
 /// After this many responses in a row from the right member, assume that no load balancer picks a
 /// member per request.

@@ -21,7 +21,7 @@ use tonic::{Status, Streaming};
 use tonic_prost::ProstCodec;
 use tower::{Service, ServiceExt};
 
-use crate::base::error::Result;
+use crate::Result;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;

@@ -43,7 +43,7 @@ use tokio::sync::{Mutex, OnceCell};
 use tokio::time::Instant;
 use tower::util::BoxCloneSyncService;
 
-use crate::base::error::{Error, Result, ServerError};
+use crate::base::error::ServerError;
 use crate::base::{ConnectionFlags, Reporter};
 use crate::connection::call::attempts::Endpoints;
 use crate::connection::cluster_id::ExpectedCluster;
@@ -52,7 +52,7 @@ use crate::connection::login::Login;
 use crate::connection::open_session::OpenSession;
 use crate::dial::endpoint::Endpoint;
 use crate::tls::expiry_warnings;
-use crate::{Certificate, ConnectionSettings, Identity, MemberId, Protection, Via};
+use crate::{Certificate, ConnectionSettings, Error, Identity, MemberId, Protection, Result, Via};
 
 const REPEAT_AFTER: Duration = Duration::from_secs(30);
 

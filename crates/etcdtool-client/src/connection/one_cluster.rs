@@ -9,9 +9,8 @@ use futures_util::stream::FuturesUnordered;
 use tokio::time::Instant;
 
 use crate::base::Reporter;
-use crate::base::error::Result;
 use crate::connection::cluster_id::check_ids;
-use crate::{Connection, ConnectionSettings, Deadline, Endpoint, maintenance, watch};
+use crate::{Connection, ConnectionSettings, Deadline, Endpoint, Result, maintenance, watch};
 
 /// After the first response, the other endpoints get this long, plus twice the time that the first
 /// one took.

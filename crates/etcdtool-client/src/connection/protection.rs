@@ -6,8 +6,9 @@ use tokio::sync::Mutex;
 use tokio::time::Instant;
 
 use crate::base::Reporter;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Kind, Stage};
 use crate::base::prompt;
+use crate::{Error, Result};
 
 #[derive(Debug)]
 pub struct Protection {

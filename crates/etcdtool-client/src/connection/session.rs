@@ -20,7 +20,8 @@ use tonic::Status;
 use tonic::body::Body as TonicBody;
 use tower::Service;
 
-use crate::base::error::{Error, Stage};
+use crate::Error;
+use crate::base::error::Stage;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::cluster_id::ExpectedCluster;
 use crate::connection::deadline::Deadline;

@@ -3,13 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::base::error::Result;
 use crate::base::{ConnectionFlags, Reporter};
 use crate::connection::login::token_cache::TokenCache;
 use crate::connection::second_cluster::SecondCluster;
 use crate::{
-    Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Secret,
-    Tls, Tunnel,
+    Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Result,
+    Secret, Tls, Tunnel,
 };
 
 #[derive(Clone, Debug)]

@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use tokio::time::sleep;
 
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Kind, Stage};
 use crate::connection::Connection;
 use crate::maintenance;
+use crate::{Error, Result};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 

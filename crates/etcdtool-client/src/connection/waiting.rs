@@ -1,7 +1,8 @@
 //! Prints why a command waits for the cluster, each cause once.
 
+use crate::Error;
 use crate::base::Reporter;
-use crate::base::error::{Cause, Error, ServerError, Stage};
+use crate::base::error::{Cause, ServerError, Stage};
 use crate::connection::Connection;
 
 impl Connection {

@@ -6,9 +6,10 @@ use std::time::Duration;
 use simple_dns::Name;
 
 use super::dns::{self, Resolver};
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Kind, Stage};
 use crate::base::{Reporter, exit, no_response_within};
 use crate::dial::endpoint::Endpoint;
+use crate::{Error, Result};
 
 #[derive(Clone, Debug)]
 pub struct Discovery {

@@ -7,9 +7,10 @@ use std::path::PathBuf;
 use http::Uri;
 use http::uri::Authority;
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::Stage;
 use crate::base::exit;
 use crate::connection::member_id::MemberId;
+use crate::{Error, Result};
 
 const DEFAULT_PORT: u16 = 2379;
 

@@ -2,7 +2,7 @@
 
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 
-use crate::base::error::Result;
+use crate::Result;
 use crate::connection::member_id::MemberId;
 use crate::dial::endpoint::{Address, Endpoint};
 

@@ -6,12 +6,12 @@ use std::time::Duration;
 use http::Uri;
 use tokio_rustls::TlsConnector;
 
-use crate::base::error::{Error, Stage};
+use crate::base::error::Stage;
 use crate::dial::error::root_cause;
 use crate::dial::silence::SilenceLimit;
 use crate::dial::socket;
 use crate::dial::trace::Trace;
-use crate::{Deadline, Endpoint, Proxy, Stream, Tls, tls};
+use crate::{Deadline, Endpoint, Error, Proxy, Stream, Tls, tls};
 
 #[derive(Debug)]
 pub enum SocketError {

@@ -10,7 +10,8 @@ use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
 use prost::encoding::{WireType, encode_key, encode_varint, int64};
 
-use crate::base::error::{Error, ServerError};
+use crate::Error;
+use crate::base::error::ServerError;
 use crate::connection::Connection;
 use crate::connection::call::call_error::CallError;
 use crate::kv::{Compare, GetRequest, KeyRange};

@@ -24,7 +24,8 @@ pub use self::request::{
     CompactRequest, Compare, CompareOperator, CompareTarget, DeleteRequest, GetRequest, Operation,
     PutRequest, Sort, TxnRequest,
 };
-use crate::base::error::{Result, ServerError};
+use crate::Result;
+use crate::base::error::ServerError;
 use crate::connection::Connection;
 use crate::rpc;
 

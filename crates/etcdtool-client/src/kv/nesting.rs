@@ -5,9 +5,9 @@ use std::collections::HashSet;
 use etcd_client::proto::PbStatusResponse;
 use futures_util::future::join_all;
 
-use crate::base::error::{Kind, Result};
+use crate::base::error::Kind;
 use crate::cluster::{self, has_fix, version_numbers};
-use crate::{Connection, maintenance};
+use crate::{Connection, Result, maintenance};
 
 /// Patches with the fix of CVE-2026-33343. Before them, every user can read and write all keys in
 /// nested transactions. Older minor versions have no fix.

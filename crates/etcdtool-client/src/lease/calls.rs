@@ -12,7 +12,7 @@ use prost::Message;
 use tokio::sync::mpsc::Receiver;
 use tonic::Streaming;
 
-use crate::base::error::Result;
+use crate::Result;
 use crate::connection::Connection;
 use crate::rpc;
 

@@ -10,8 +10,8 @@ use tokio::time::{self, Instant};
 
 use super::hex_id;
 use super::renewals::{Renewals, renew, too_late};
-use crate::Connection;
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::Kind;
+use crate::{Connection, Error, Result};
 
 /// Maximum response time before another member is tried; less for a short TTL.
 const TIMEOUT: Duration = Duration::from_secs(5);

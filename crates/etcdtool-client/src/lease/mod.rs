@@ -9,8 +9,9 @@ pub(crate) use calls::{grant_lease_repeatedly, keep_leases, revoke_lease_repeate
 pub use keeper::Keeper;
 pub use renewals::{Renewals, renew};
 
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::Kind;
 use crate::base::golang::integer;
+use crate::{Error, Result};
 
 /// A random ID for a new lease. Choosing it on the client lets us find the lease even if the
 /// grant's response is lost.

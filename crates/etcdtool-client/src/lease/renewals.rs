@@ -8,9 +8,9 @@ use tokio::time;
 use tonic::Streaming;
 
 use super::hex_id;
-use crate::Connection;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Kind, Stage};
 use crate::base::no_response_within;
+use crate::{Connection, Error, Result};
 
 /// Renews the lease once, within the command timeout; [`Kind::NotFound`] if there is none.
 pub async fn renew(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {

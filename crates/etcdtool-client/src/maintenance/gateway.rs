@@ -11,12 +11,12 @@ use hyper_util::rt::TokioIo;
 use secrecy::{ExposeSecret, SecretString};
 use serde_json::{Value, json};
 
-use crate::Identity;
-use crate::base::error::{Error, Result, ServerError, Stage};
+use crate::base::error::{ServerError, Stage};
 use crate::base::{no_response_within, printable};
 use crate::connection::{Connection, refusals};
 use crate::dial::error::root_cause;
 use crate::kv::HEALTH_KEY;
+use crate::{Error, Identity, Result};
 
 const MAX_RESPONSE: usize = 4 << 20;
 const MAX_MESSAGE: usize = 400;

@@ -8,12 +8,13 @@ use http::header::{DATE, HOST};
 use http::{Method, Request, StatusCode, Uri};
 use http_body_util::{BodyExt, Empty, LengthLimitError, Limited};
 
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Kind, Stage};
 use crate::connection::Connection;
 use crate::connection::member_id::{MemberId, WrongMember, search};
 use crate::dial::endpoint::Endpoint;
 use crate::dial::error::{MAX_CLOSED, root_cause};
 use crate::http1;
+use crate::{Error, Result};
 
 /// Maximum size of the metrics in bytes. Even a large cluster's metrics are below 1 MiB.
 const MAX_SIZE: usize = 32 << 20;

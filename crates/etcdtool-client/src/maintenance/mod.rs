@@ -16,7 +16,7 @@ use tonic::Streaming;
 
 pub use self::peer_port::PeerPort;
 pub use self::ping::{PingReport, StepOutcome, StepReport, TlsReport, Trust, ping};
-use crate::base::error::Result;
+use crate::Result;
 use crate::connection::Connection;
 use crate::rpc::{self, Rpc};
 

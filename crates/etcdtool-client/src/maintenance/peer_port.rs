@@ -3,13 +3,13 @@
 
 use tokio_rustls::rustls::pki_types::ServerName;
 
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::Kind;
 use crate::base::no_response_within;
 use crate::dial::dialer::uses_tls;
 use crate::dial::socket;
 use crate::dial::stream::Stream;
 use crate::dial::trace::Trace;
-use crate::{Certificate, Connection, tls};
+use crate::{Certificate, Connection, Error, Result, tls};
 
 /// What a peer port shows about its member.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,7 +11,7 @@ use etcd_client::proto::{PbRangeResponse, PbStatusResponse};
 use tokio::time::Instant;
 
 use crate::auth::denied::DeniedUser;
-use crate::base::error::{Error, Kind, Result, ServerError, Stage};
+use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::{Reporter, counted, no_response_within};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
@@ -25,7 +25,7 @@ use crate::dial::error::DialError;
 use crate::dial::trace::{Step, TlsSession, Trace};
 use crate::kv::{HEALTH_KEY, RangeRequest};
 use crate::tls::{Handshake, Recorder, expiry_warnings};
-use crate::{ConnectionSettings, Identity, Via, rpc};
+use crate::{ConnectionSettings, Error, Identity, Result, Via, rpc};
 
 /// Maximum number of authorities in a description.
 const MAX_NAMES: usize = 4;

@@ -9,9 +9,9 @@ use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, pem};
 
 use super::unusable;
-use crate::base::error::{Error, Result};
 use crate::base::files::SavedFile;
 use crate::base::shell_word;
+use crate::{Error, Result};
 
 /// A PKCS#12 file has this after its length: version 3, and the start of a sequence.
 const PKCS12: &[u8] = b"\x02\x01\x03\x30";

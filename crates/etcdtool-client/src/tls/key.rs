@@ -14,7 +14,7 @@ use tokio_rustls::rustls::sign::SigningKey;
 use super::certificate::rsa_bits;
 use super::files::{self, unreadable};
 use super::p521;
-use crate::base::error::{Error, Result};
+use crate::{Error, Result};
 
 const SUPPORTED: &str = "RSA with 2048, 3072 or 4096 bits, P-256, P-384, P-521 or Ed25519";
 

@@ -34,11 +34,12 @@ pub use self::key::{PASSPHRASE_SOURCES, private_key_in};
 pub(super) use self::names::{is_substitute, server_name};
 use self::verify::Verifier;
 pub use self::verify::judge_certificate;
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::Stage;
 use crate::base::files::SavedFile;
 use crate::connection::login::password_command::PasswordCommand;
 use crate::connection::login::secret::Secret;
 use crate::dial::host_path::path_on_host;
+use crate::{Error, Result};
 
 #[derive(Clone, Debug, Default)]
 pub struct TlsSettings {

@@ -19,7 +19,7 @@ use self::splitter::MAX_FRAGMENT;
 use self::stream::WatchStream;
 pub use self::stream::{DELETE, Event, PUT, WatchResponse};
 pub use self::watcher::{Message, ProxyHandling, RetryPolicy, WatchNumber, Watcher, now};
-use crate::base::error::Result;
+use crate::Result;
 use crate::connection::Connection;
 use crate::kv::HEALTH_KEY;
 use crate::rpc;

@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{Draft, SavedFile};
+use etcdtool_client::{Error, Result};
 use serde::{Deserialize, Serialize};
 
 use super::observation::Observation;

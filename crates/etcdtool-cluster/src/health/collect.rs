@@ -4,10 +4,10 @@ use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::catalog::{Catalog, Location};
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv;
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Connector, Endpoint, MemberId};
+use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
 use futures_util::future::join_all;
 
 use super::expiry::{self, end_of};

@@ -3,9 +3,8 @@
 
 use std::time::{Duration, Instant};
 
-use etcdtool_client::Connector;
-use etcdtool_client::base::error::Error;
 use etcdtool_client::kv;
+use etcdtool_client::{Connector, Error};
 
 use super::findings::{DATA, Finding, Level, readable};
 use super::observation::{Data, Member, Observation, Problem};

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use etcdtool_client::Endpoint;
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::time;
+use etcdtool_client::{Endpoint, Error};
 use serde::{Deserialize, Serialize};
 
 use super::metrics::Metrics;

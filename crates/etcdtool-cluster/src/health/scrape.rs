@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::{Connector, Deadline, Endpoint};
+use etcdtool_client::{Error, Result};
 use futures_util::future::join_all;
 
 use super::metrics::Metrics;

@@ -2,10 +2,10 @@
 
 use std::time::{Duration, Instant};
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv;
 use etcdtool_client::maintenance;
+use etcdtool_client::{Connection, Result};
 use serde::{Deserialize, Serialize};
 
 /// The upper limit for a random pause between requests. A fixed pause would synchronize with the

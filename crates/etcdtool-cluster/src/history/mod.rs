@@ -12,9 +12,9 @@ mod suspicion;
 mod tail;
 mod verdict;
 
-use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::kv::{self, GetRequest};
-use etcdtool_client::{Connection, maintenance};
+use etcdtool_client::{Connection, Error, Result, maintenance};
 use futures_util::future::try_join_all;
 
 use self::comparison::{KeyState, Reading, Readings, earlier_revision};

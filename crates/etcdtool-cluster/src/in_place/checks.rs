@@ -5,7 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use etcd_files::is_member_dir;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 
 use super::plan::{Layout, STAGING};
 use super::swap::{exists, log_files};

@@ -18,7 +18,8 @@ pub use self::checks::{inside_data_dir, wrong_level};
 use self::plan::Layout;
 pub use self::plan::OldData;
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::error::{Kind, system_reason};
+use etcdtool_client::{Error, Result};
 
 use self::swap::exists;
 use crate::member_files::{read_ids, read_members};

@@ -13,8 +13,9 @@ use etcd_client::proto::PbMember;
 
 pub use self::listener::ClosedPeerPort;
 pub use self::settings::{Change, Settings};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable};
+use etcdtool_client::{Error, Result};
 
 use crate::member_files::{MemberFiles, State};
 use crate::{naming, peer_urls};

@@ -5,8 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{printable, unix_word, yaml};
+use etcdtool_client::{Error, Result};
 use regex::Regex;
 
 use crate::member_url::MemberUrl;

@@ -1,10 +1,10 @@
 //! Removes the keys and leases of a load.
 
 use etcd_client::CompactionOptions;
-use etcdtool_client::Connector;
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::{message, no_response_within};
 use etcdtool_client::maintenance;
+use etcdtool_client::{Connector, Error, Result};
 
 use super::Load;
 

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::time::Duration;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use tokio::time::{self, Instant};
 
 use super::{Measured, Part};

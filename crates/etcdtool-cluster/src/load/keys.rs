@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use clap::ValueEnum;
 use etcd_client::{DeleteOptions, GetOptions};
-use etcdtool_client::Connector;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{Connector, Error, Result};
 
 use super::clean_up::step;
 

@@ -3,10 +3,10 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::lease;
 use etcdtool_client::lease::new_id;
-use etcdtool_client::{Connection, Connector};
+use etcdtool_client::{Connection, Connector, Error, Result};
 use futures_util::{TryStreamExt, stream};
 
 use super::clean_up::step;

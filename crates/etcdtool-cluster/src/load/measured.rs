@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use hdrhistogram::Histogram;
 use tokio::time::Instant;
 

@@ -22,11 +22,11 @@ use std::pin::pin;
 use std::time::Duration;
 
 use etcd_client::{GetOptions, KvClient};
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::process::{Signal, Signals};
 use etcdtool_client::base::{Unit, counted};
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Connector};
+use etcdtool_client::{Connection, Connector, Error, Result};
 use futures_util::future::{LocalBoxFuture, join_all};
 use tokio::time::{self, Instant};
 

@@ -5,7 +5,7 @@ mod wording;
 use etcd_client::proto::PbMember;
 pub use wording::name_conflict;
 
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 
 use crate::quorum::{self, Assessment, PlannedChange, Refusal, Warning};
 use crate::{MemberStatus, Presence, Survey, peer_urls};

@@ -2,7 +2,7 @@
 //! prompt.
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
 use etcdtool_client::majority_hint;
 

@@ -5,7 +5,7 @@ use std::process::ExitStatus;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use secrecy::SecretString;
 use tokio::time::{self, Instant};
 

@@ -5,7 +5,7 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::files::private;
 use serde::{Deserialize, Serialize};
 use tempfile::TempDir;

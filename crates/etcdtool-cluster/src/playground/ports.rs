@@ -3,7 +3,7 @@
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use serde::{Deserialize, Serialize};
 
 use super::spec::Spec;

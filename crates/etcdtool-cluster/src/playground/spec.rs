@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::process::check_command;
+use etcdtool_client::{Error, Result};
 
 /// The maximum number of members. More voters would only slow etcd down.
 const MAX_SIZE: usize = 9;

@@ -8,9 +8,10 @@ use etcd_files::{
     Action, Alarm, Backend, FileError, LogContent, LogEntry, MappedFile, Member, Operation, Request,
 };
 use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Reporter, Suggestion, message, printable, to_hex};
 use etcdtool_client::cluster::Minor;
+use etcdtool_client::{Error, Result};
 use sha2::{Digest, Sha256};
 
 use super::survivor::{CHECKSUM_DIGITS, KnownAlarm, LoggedRequest, Survivor, TermStart};

@@ -3,10 +3,10 @@
 
 use etcd_client::proto::PbMember;
 use etcd_files::Member;
-use etcdtool_client::base::error::{Error, Kind, ServerError, Stage};
+use etcdtool_client::base::error::{Kind, ServerError, Stage};
 use etcdtool_client::kv::read_from_majority;
 use etcdtool_client::maintenance::PeerPort;
-use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
+use etcdtool_client::{Connection, Connector, Deadline, Endpoint, Error};
 use futures_util::future::join_all;
 
 use crate::client_urls;

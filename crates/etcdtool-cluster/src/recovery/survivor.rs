@@ -3,8 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, counted, message, printable};
+use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 

@@ -1,9 +1,9 @@
 //! A listed member, and where it responds.
 
 use etcd_client::proto::{PbMember, PbStatusResponse};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connector, Deadline, Endpoint, MemberId};
+use etcdtool_client::{Connector, Deadline, Endpoint, Error, MemberId, Result};
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
 use serde::{Deserialize, Serialize};

@@ -15,12 +15,12 @@ pub(crate) use self::places::OTHER_CLUSTER;
 pub use self::places::{client_urls, endpoints, endpoints_of_members};
 pub(crate) use self::twins::Twins;
 pub use self::twins::describe_copy;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::integer::hex_digits;
 use etcdtool_client::cluster;
 use etcdtool_client::kv;
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Connector, Deadline, Endpoint, MemberId};
+use etcdtool_client::{Connection, Connector, Deadline, Endpoint, Error, MemberId, Result};
 
 use crate::alarms::{Alarm, alarms};
 use crate::naming;

@@ -3,9 +3,9 @@
 //! unreachable from here.
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader, PbStatusResponse};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster;
-use etcdtool_client::{Connector, Endpoint, MemberId};
+use etcdtool_client::{Connector, Endpoint, Error, MemberId, Result};
 
 use super::{MemberStatus, Presence, Survey};
 

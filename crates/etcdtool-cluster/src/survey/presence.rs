@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::kv;
-use etcdtool_client::{Connection, Connector, Deadline};
+use etcdtool_client::{Connection, Connector, Deadline, Error, Result};
 use tokio::time::sleep;
 
 use super::{MemberStatus, Presence, client_urls};

@@ -4,9 +4,9 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::{Batch, BatchAnswer, OPERATIONS};
-use etcdtool_client::{CallError, Connection};
+use etcdtool_client::{CallError, Connection, Error, Result};
 use tokio::time::Instant;
 
 use super::{Stop, WriteResult};

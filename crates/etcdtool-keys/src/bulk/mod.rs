@@ -7,9 +7,9 @@ use std::hash::BuildHasher;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Batch, Compare, Write};
+use etcdtool_client::{Connection, Error, Result};
 use foldhash::fast::RandomState;
 use tokio::sync::watch;
 use tokio::task::{JoinError, JoinSet};

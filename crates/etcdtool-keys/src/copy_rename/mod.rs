@@ -9,10 +9,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 pub use self::rename::{RenamePreview, check_rename, preview_rename, rename_atomically};
-use etcdtool_client::Connection;
 use etcdtool_client::base::Progress;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Compare, GetRequest, KeyRange, Pair, Write};
+use etcdtool_client::{Connection, Error, Result};
 
 use crate::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
 use crate::kubernetes::BrokenObjects;

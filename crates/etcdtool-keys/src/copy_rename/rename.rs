@@ -1,9 +1,8 @@
 //! Renames all keys in one transaction.
 
 use etcdtool_client::base::Progress;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{Batch, BatchAnswer};
-use etcdtool_client::{CallError, Connection};
+use etcdtool_client::{CallError, Connection, Result};
 
 use super::{CopyRequest, CopyStats, KeyCopies, KeyCopy, TargetState};
 

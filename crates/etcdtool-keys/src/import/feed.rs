@@ -6,8 +6,9 @@ use std::path::PathBuf;
 use std::thread;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Result, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
+use etcdtool_client::{Error, Result};
 use tokio::sync::{mpsc, oneshot};
 
 use crate::bulk::Stop;

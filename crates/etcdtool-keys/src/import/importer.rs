@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use etcdtool_client::Connection;
 use etcdtool_client::base::Progress;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Pair, Write};
+use etcdtool_client::{Connection, Result};
 
 use super::feed::RecordChunk;
 use super::inspect::valid_records;

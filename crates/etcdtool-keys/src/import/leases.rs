@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Result, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::lease::{self, new_id};
+use etcdtool_client::{Connection, Result};
 
 use crate::retry::retry_repeatable;
 

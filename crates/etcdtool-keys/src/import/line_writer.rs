@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{self, Pair, Write};
 use etcdtool_client::watch::RetryPolicy;
-use etcdtool_client::{Connection, lease};
+use etcdtool_client::{Connection, Result, lease};
 use foldhash::HashSet;
 
 use super::stats::{ImportStats, LineProblem};

@@ -7,9 +7,8 @@ use std::time::Duration;
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::Progress;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{Pair, Write};
-use etcdtool_client::{Connection, lease};
+use etcdtool_client::{Connection, Result, lease};
 use foldhash::fast::RandomState;
 
 use super::line_writer::{Decision, LineChange, LineWriter};

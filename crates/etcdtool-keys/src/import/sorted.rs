@@ -7,8 +7,8 @@ use std::path::Path;
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_backups::snapshot::kind::can_be_database;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::Pair;
+use etcdtool_client::{Error, Result};
 use tokio::sync::{mpsc, watch};
 
 use super::feed::{Feed, Input};

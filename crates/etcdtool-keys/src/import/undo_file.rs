@@ -4,10 +4,10 @@ use std::fs::{File, TryLockError};
 use std::io::{self, BufRead, BufReader, BufWriter, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::{behind_links, open_private, sync_folder_of};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::lease::{hex_id, lease_id};
+use etcdtool_client::{Error, Result};
 use serde::ser::SerializeMap as _;
 use serde::{Deserialize, Serialize, Serializer};
 

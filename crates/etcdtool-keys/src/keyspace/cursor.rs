@@ -4,8 +4,8 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_client::Result;
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 
 use crate::KeyFilter;

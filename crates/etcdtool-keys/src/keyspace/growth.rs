@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcd_client::proto::PbResponseHeader;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::kv::GetRequest;
 
 use super::{Levels, Usage, Used, UsedBy};

@@ -14,7 +14,7 @@ pub use growth::{Directories, Growth, compare};
 pub use tree::{Node, draw};
 pub use usage::{Usage, Used, UsedBy};
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 #[derive(Clone, Debug)]
 pub struct Levels {

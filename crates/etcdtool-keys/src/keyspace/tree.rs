@@ -1,6 +1,6 @@
 //! Draws keys as a tree while they are read.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 use super::{Cursor, EntrySource, Levels};
 

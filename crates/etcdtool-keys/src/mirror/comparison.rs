@@ -3,11 +3,10 @@
 use std::sync::{Arc, Mutex};
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::Connection;
 use etcdtool_client::base::Progress;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{Compare, GetRequest, KeyRange, Pair, Write};
+use etcdtool_client::{Connection, Error, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 

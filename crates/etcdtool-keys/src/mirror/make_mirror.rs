@@ -2,11 +2,11 @@
 
 use std::convert::Infallible;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
+use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::base::{Reporter, Unit};
 use etcdtool_client::kv::{DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest};
 use etcdtool_client::watch::{DELETE, Event, Message, PUT, RetryPolicy, WatchRequest, Watcher};
+use etcdtool_client::{Connection, Error, Result};
 use futures_util::stream::{FuturesUnordered, StreamExt as _, TryStreamExt as _};
 
 use super::{SharedStats, source_error, write_error};

@@ -13,7 +13,7 @@ pub use self::comparison::Differences;
 pub use self::continuous::{ContinuousMirror, MirrorOptions};
 pub use self::make_mirror::{MakeMirror, MakeMirrorOptions};
 pub use self::stats::{Phase, SharedStats};
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 
 /// The prefix of the checkpoints' keys, which are not mirrored.
 pub const CHECKPOINT_PREFIX: &[u8] = b"__etcdtool/mirror/";

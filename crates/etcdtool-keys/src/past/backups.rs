@@ -4,11 +4,11 @@
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{BackupName, Catalog, ClusterSpan, KnownTime, Location, Timeline};
 use etcdtool_backups::changes::{ChangeListing, Changes, Selection};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Reporter, Suggestion, counted, message, shell_word, time};
 use etcdtool_client::cluster::{self, Position};
-use etcdtool_client::{Connection, maintenance};
+use etcdtool_client::{Connection, Error, Result, maintenance};
 
 use super::Access;
 

@@ -4,9 +4,8 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use etcdtool_client::base::Progress;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
-use etcdtool_client::{Connection, lease};
+use etcdtool_client::{Connection, Error, Result, lease};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use super::restoration::take_unleased;

@@ -1,7 +1,8 @@
 //! Facts for the tests of the rules.
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 
 use super::earlier::Changes;
 use crate::diff::KeyDifference;

@@ -42,10 +42,9 @@ use etcd_files::Backend;
 use etcdtool_backups::changes::{Damage, Route};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_backups::{Address, Storage};
-use etcdtool_client::Connector;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Connector, Result};
 
 use self::backups::Backups;
 use self::wal::{Doubts, KeyRules, LoggedHistory};

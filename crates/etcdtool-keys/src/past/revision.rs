@@ -6,11 +6,11 @@ use etcd_files::Backend;
 use etcdtool_backups::catalog::KnownTime;
 use etcdtool_backups::changes::{Damage, Selection, Target};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::shell_word;
 use etcdtool_client::cluster::Position;
 use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, Error, Result};
 
 use super::Access;
 use super::backups::{AllBackups, BEFORE_RESTORE, Backups, CurrentCluster, OwnBackups};

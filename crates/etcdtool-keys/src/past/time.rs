@@ -5,8 +5,7 @@ use std::time::Duration;
 
 use etcdtool_backups::catalog::cluster_at;
 use etcdtool_backups::changes::{Selection, Target};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::{Connection, Result};
 
 use super::backups::{AllBackups, Backups, CurrentCluster};
 use super::{Access, When};

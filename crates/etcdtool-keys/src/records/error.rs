@@ -3,7 +3,7 @@
 use std::{fmt, io};
 
 use encoding_rs::UTF_8;
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::files::NotText;
 use etcdtool_client::base::{Message, Suggestion, counted, message, shell_word};
 

@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::Pair;
+use etcdtool_client::{Error, Result};
 
 use super::tree::{MAX_TEXT, SEPARATOR};
 use super::{ReadOptions, RecordFormat, Records, yaml_scalar};

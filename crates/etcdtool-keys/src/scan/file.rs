@@ -1,6 +1,6 @@
 //! Reads a range from a file, in a thread of its own.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::kv::{GetRequest, RangeSummary};
 use tokio::runtime::Handle;
 

@@ -1,7 +1,7 @@
 //! Leaves out keys as they arrive.
 
+use etcdtool_client::Result;
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::pattern::{Glob, Pattern};
 use etcdtool_client::kv::{Chunk, Pair};
 

@@ -20,10 +20,9 @@ pub use self::filter::KeyFilter;
 use self::progress::SearchProgress;
 use self::reader::Reader;
 pub use self::source::KeySource;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::{Chunk, GetRequest, RangeSummary};
 use etcdtool_client::watch::RetryPolicy;
+use etcdtool_client::{Connection, Error, Result};
 
 /// The maximum number of bytes to read ahead. The connection may buffer the same amount again.
 const MAX_READ_AHEAD: usize = 4 << 20;

@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, ServerError, Stage};
+use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::kv::{Chunk, GetRequest, KeyRange, RangeCall, RangeSummary};
-use etcdtool_client::{CallError, Connection, Failure};
+use etcdtool_client::{CallError, Connection, Error, Failure};
 use tokio::time::{Instant, sleep};
 
 use super::{Part, ReadMode, ScanOptions, Sink};

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use etcd_client::GetOptions;
 use etcd_files::{Backend, Damage, Summary};
-use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::base::{Message, Reporter, Suggestion, Unit, message};
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
-use etcdtool_client::{Connection, maintenance};
+use etcdtool_client::{Connection, Error, Result, maintenance};
 
 use self::estimate::{Estimate, Misfit};
 use crate::prefixes::{KeySizes, Prefix, Prefixes};

@@ -4,12 +4,12 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{Draft, Locked};
 use etcdtool_client::cluster::{Break, Continuity, Position, Witness};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch::EventKind;
+use etcdtool_client::{Connection, Error, Result};
 use serde::{Deserialize, Serialize};
 
 const FORMAT: &str = "etcdtool watch cursor 1";

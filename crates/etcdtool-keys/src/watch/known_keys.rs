@@ -12,9 +12,9 @@ use std::path::PathBuf;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::watch::{DELETE, Event, PUT};
+use etcdtool_client::{Error, Result};
 
 /// The known keys. Each takes about 50 bytes of memory plus its own length.
 pub(super) type Keys = BTreeSet<Box<[u8]>>;

@@ -1,11 +1,11 @@
 //! Recovers from a compaction: reports the gap, then lists the keys and reports what changed as
 //! synthetic events.
 
-use etcdtool_client::Connector;
-use etcdtool_client::base::error::{Result, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::cluster::Witness;
 use etcdtool_client::kv::{GetRequest, KeyValue};
 use etcdtool_client::watch::{DELETE, Event, RetryPolicy, WatchResponse};
+use etcdtool_client::{Connector, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 

@@ -1,11 +1,11 @@
 //! Tracks the position of a watch with `--cursor` or `--resync`, and the keys that exist at that
 //! position.
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
+use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::{WatchRequest, WatchResponse, Watcher};
+use etcdtool_client::{Connection, Error, Result};
 
 use super::cursor::{Cursor, CursorFile};
 use super::known_keys::{self, Keys, KeysFile};

@@ -1,6 +1,6 @@
 //! An object as the checks receive it.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::kv::Pair;
 use kube_objects::{EncryptionKeys, Envelope, Error as DecodeError, ObjectName, Refusal, validate};
 use serde_json::Value;

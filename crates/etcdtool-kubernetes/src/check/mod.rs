@@ -18,7 +18,7 @@ use kube_objects::{EncryptionKeys, Error as DecodeError};
 use self::facts::Facts;
 use self::findings::Findings;
 pub use self::findings::{ObjectProblem, Problem, Report};
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{ConnectionFlags, time};
 
 use self::item::each_item;

@@ -4,8 +4,9 @@ mod read;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use etcdtool_client::Error;
 use etcdtool_client::base::counted;
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::base::error::Kind;
 use kube_objects::{LeftOut, Manifest, ObjectName, Resource, VersionProblem, owners};
 use serde_json::Value;
 

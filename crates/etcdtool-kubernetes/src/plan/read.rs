@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_client::{Error, Result};
 use kube_objects::{LeftOut, ObjectName};
 
 use super::{Owners, Plan, contents, in_order};

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Message, Suggestion, message};
 use kube_objects::LeftOut;
 use serde_json::Value;

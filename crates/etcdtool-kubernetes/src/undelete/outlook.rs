@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use kube_objects::ObjectName;
 
 use super::facts::{is_claim, is_volume};

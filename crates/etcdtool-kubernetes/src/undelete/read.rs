@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::kv::{KeyRange, KeyValue, Pair};
 use kube_objects::Resource;
 

@@ -4,10 +4,9 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use etcd_client::{Compare, CompareOp, PutOptions, Txn, TxnOp};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::kv::{KeyValue, Pair};
+use etcdtool_client::{Connection, Error, Result};
 use kube_objects::{Envelope, cancel_deletion, retain_volume};
 use serde_json::json;
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use etcd_client::{AuthClient, PermissionType};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use crate::commands::auth::{CONCURRENT, ROOT, if_found};

@@ -6,8 +6,8 @@ pub mod output;
 use clap::{Args, ValueEnum};
 use etcd_client::PermissionType;
 use etcdtool_client::auth;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 
 use self::grants::{Coverage, Grants};
 use self::output::{CanIOutput, UserAccess, WhoCanOutput};

@@ -11,10 +11,10 @@ use etcdtool_auth::change::Change;
 use etcdtool_auth::plan::{Caller, Options, Plan, plan};
 use etcdtool_auth::{AuthFile, Definitions};
 use etcdtool_client::auth;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::{SMALL, SavedFile};
 use etcdtool_client::base::{Outcome, Unit, counted, message};
-use etcdtool_client::{Connection, Identity};
+use etcdtool_client::{Connection, Error, Identity, Result};
 use etcdtool_keys::records::STDIN;
 
 use self::output::AuthApplyOutput;

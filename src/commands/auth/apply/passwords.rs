@@ -6,10 +6,10 @@ use std::path::Path;
 use etcdtool_auth::change::Password;
 use etcdtool_auth::passwords::{PasswordStep, password_step};
 use etcdtool_auth::{Definitions, PasswordSource, ROOT};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Suggestion, message, printable, prompt};
 use etcdtool_client::cluster::version_numbers;
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::Survey;
 use secrecy::{ExposeSecret, SecretString};
 

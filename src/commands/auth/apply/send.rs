@@ -4,9 +4,9 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcd_client::{Permission, RoleRevokePermissionOptions};
 use etcdtool_auth::change::{Change, Password, Request};
-use etcdtool_client::Connection;
 use etcdtool_client::auth;
-use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::base::error::ServerError;
+use etcdtool_client::{Connection, Error, Result};
 use secrecy::SecretString;
 
 use crate::commands::auth::definitions::read_permissions;

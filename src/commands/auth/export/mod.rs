@@ -8,9 +8,9 @@ use clap::Args;
 use etcdtool_auth::Definitions;
 use etcdtool_backups::Address;
 use etcdtool_backups::snapshot::{Snapshot, Verify};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::{is_stdout, is_stream};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
+use etcdtool_client::{Error, Result};
 
 use self::output::AuthExportOutput;
 use super::connect;

@@ -6,7 +6,7 @@ pub mod permission;
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, printable};
 use futures_util::{StreamExt, TryStreamExt, stream};
 

@@ -6,9 +6,10 @@ use clap::Args;
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 use etcd_client::{AuthClient, Permission, PermissionType, RoleRevokePermissionOptions};
 use etcdtool_auth::scope::{Scope, wide_prefix_warning};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Message, Suggestion, message, printable, shell_bytes};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 
 use super::output::key_range;
 use crate::commands::auth::{ROOT, connect};

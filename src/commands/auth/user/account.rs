@@ -6,9 +6,10 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserGetResponse};
 use etcd_client::{AuthClient, Permission, PermissionType};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable, shell_word};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 
 use super::output::{UserDetailOutput, UserGetOutput};
 use crate::commands::auth::role::output::RoleGetOutput;

@@ -3,8 +3,8 @@
 use clap::Args;
 use etcd_client::{AuthClient, UserAddOptions};
 use etcdtool_client::auth;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::{Error, Result};
 use secrecy::{ExposeSecret, SecretString};
 
 use super::account::{AccessOptions, Account};

@@ -7,9 +7,8 @@ pub mod output;
 
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Outcome, printable};
+use etcdtool_client::{Connection, Result};
 use secrecy::{ExposeSecret, SecretString};
 
 use self::new_password::NewPasswordOptions;

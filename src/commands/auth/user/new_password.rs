@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::base::golang::boolean;
 use etcdtool_client::base::{Suggestion, message, printable, prompt};
+use etcdtool_client::{Connection, Error, Result};
 use secrecy::{ExposeSecret, SecretString};
 
 use crate::commands::auth::ROOT;

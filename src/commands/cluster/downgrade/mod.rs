@@ -6,10 +6,10 @@ pub mod status;
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 use etcdtool_client::cluster::Minor;
-use etcdtool_client::{Connection, maintenance};
+use etcdtool_client::{Connection, Error, Result, maintenance};
 use etcdtool_cluster::downgrade::has_converted;
 use etcdtool_cluster::{MemberStatus, Survey, naming};
 use tokio::time::{Instant, sleep};

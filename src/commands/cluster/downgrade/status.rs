@@ -3,7 +3,8 @@
 use std::io;
 
 use clap::Args;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use etcdtool_cluster::Survey;
 use etcdtool_cluster::downgrade::{Phase, Progress};
 use schemars::JsonSchema;

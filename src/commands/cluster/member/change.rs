@@ -4,8 +4,9 @@
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Connection, Deadline, Endpoint};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::Survey;
 use etcdtool_cluster::plan::Plan;
 

@@ -4,11 +4,10 @@ use std::time::Instant;
 
 use clap::Args;
 use etcd_client::proto::PbMemberListResponse;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::cluster;
 use etcdtool_client::kv;
+use etcdtool_client::{Connection, Result};
 use etcdtool_cluster::Survey;
 
 use super::output::MemberListOutput;

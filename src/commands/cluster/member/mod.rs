@@ -15,8 +15,8 @@ pub mod update;
 mod waiting;
 
 use clap::Subcommand;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use crate::output::Printer;
 use crate::settings::context::Context;

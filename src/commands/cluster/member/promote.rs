@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::plan::Plan;
 use etcdtool_cluster::{Presence, Survey, naming};
 use tokio::time::Instant;

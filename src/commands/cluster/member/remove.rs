@@ -2,9 +2,8 @@
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
-use etcdtool_client::Connection;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::plan::Plan;
 
 use super::change::{ChangeOptions, Confirmed, applied};

@@ -7,9 +7,10 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_files::MappedFile;
-use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::golang::integer::hex_digits;
 use etcdtool_client::base::{Suggestion, message, printable, time};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::safety::{self, Blocker};
 use etcdtool_cluster::health::{self, Scope};
 use etcdtool_cluster::history;

@@ -3,7 +3,7 @@
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::plan::Plan;
 use etcdtool_cluster::{Survey, peer_urls};
 

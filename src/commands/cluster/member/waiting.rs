@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::plan::Plan;
 use tokio::time::{Instant, sleep};
 

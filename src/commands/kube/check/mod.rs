@@ -5,7 +5,7 @@ pub mod output;
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::golang::{boolean, duration};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 use etcdtool_kubernetes::check::{ObjectProblem, check};

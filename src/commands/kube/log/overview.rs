@@ -4,7 +4,7 @@
 use std::collections::HashSet;
 
 use etcdtool_backups::changes::{Lineage, Receipt};
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::Purpose;
 use etcdtool_kubernetes::history::{self, ObjectWrite};
 use etcdtool_kubernetes::{ObjectReader, Selected, StoredObject};

@@ -4,7 +4,8 @@ use std::collections::HashSet;
 
 use etcdtool_backups::Address;
 use etcdtool_backups::changes::{Damage, Target};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
 use etcdtool_keys::past::history::{ChosenHistory, Start};
 use etcdtool_keys::{KeyFile, KeySource, Purpose};

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, counted, message, printable};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::Purpose;
 use etcdtool_keys::past::When;
 use etcdtool_keys::past::wal::{Chosen, KeyRules, LoggedHistory, Undecided};

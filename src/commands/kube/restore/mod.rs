@@ -4,10 +4,10 @@ mod log;
 mod report;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::maintenance;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::When;
 use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::conflicts::{self, Conflicts};

@@ -6,8 +6,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, go_duration, printable, shell_word, time};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
 use etcdtool_kubernetes::ObjectReader;
 use etcdtool_kubernetes::undelete::{

@@ -7,9 +7,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::counted;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::{KeyRange, Pair};
 use etcdtool_client::watch::{DELETE, Event};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::{History, KeySource};
 use ratatui::style::{Color, Style};

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::printable;
+use etcdtool_client::{Error, Result};
 use regex::bytes::{Regex, RegexBuilder};
 
 #[derive(Clone, Debug)]

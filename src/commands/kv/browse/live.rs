@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch::{self, DELETE, Message, RetryPolicy, WatchRequest, Watcher};
+use etcdtool_client::{Connection, Result};
 use tokio::time::{Instant, sleep, timeout_at};
 
 use super::filter::Filter;

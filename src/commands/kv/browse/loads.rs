@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::KeyRange;
-use etcdtool_client::{Connection, lease};
+use etcdtool_client::{Connection, Error, Result, lease};
 use futures_util::{StreamExt, stream};
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};

@@ -22,8 +22,8 @@ mod state;
 mod tree;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
 
 use self::draw::{Heading, Status};

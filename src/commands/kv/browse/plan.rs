@@ -4,10 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
 use etcdtool_client::kv::{Batch, CompareTarget, GetRequest, KeyRange, OPERATIONS, Write};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::kubernetes::is_object;
 use etcdtool_keys::past::earlier::replace_ended_leases;

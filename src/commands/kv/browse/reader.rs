@@ -4,9 +4,8 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcd_client::proto::{PbKeyValue, PbRangeResponse};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, Result};
 use etcdtool_keys::keyspace::Levels;
 use etcdtool_keys::{KeySource, ReadMode, Scan, ScanOptions};
 use futures_util::future::join_all;

@@ -7,10 +7,10 @@ pub mod source;
 use std::ffi::OsString;
 
 use clap::Args;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, Unit, counted};
 use etcdtool_client::watch;
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};

@@ -2,7 +2,7 @@
 //! destination letter for letter, so `mv cfg/user archive/` writes a key named `archive/`, where a
 //! shell would keep the name `user`.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::copy_rename::CopyRequest;

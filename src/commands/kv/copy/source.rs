@@ -1,8 +1,9 @@
 //! Decides whether the source of `copy` and `rename` is one key or a prefix.
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{counted, printable};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::copy_rename::CopyRequest;
 

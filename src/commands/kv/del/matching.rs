@@ -1,10 +1,10 @@
 //! `del` with a filter: deletes the keys that it selects, unless they have changed since.
 
 use etcd_client::proto::{PbDeleteResponse, PbResponseHeader};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Unit, counted};
 use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget, GetRequest, Write};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
 use etcdtool_keys::past::deletion::arrange_for_deletion;
 use etcdtool_keys::{Revisions, Scan, ScanOptions, WriteChecksum};

@@ -6,10 +6,10 @@ pub mod output;
 use clap::Args;
 use etcd_client::proto::{PbDeleteResponse, PbRangeResponse, PbTxnOpResponse, PbTxnResponse};
 use etcd_client::{CompareOp, TxnOp};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{MAX_LISTED_KEYS, Outcome, counted};
 use etcdtool_client::kv::{Compare, CompareTarget, DeleteRequest, GetRequest, KeyRange};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::{Scan, ScanOptions};
 
 use self::output::DelOutput;

@@ -8,8 +8,9 @@ use std::sync::Arc;
 
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use clap::{Arg, Args};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, Unit, message, printable};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::diff::{
     DiffOptions, DiffSide, DiffStats, KeyDiff, align_members, is_same_behind_tunnel,
 };

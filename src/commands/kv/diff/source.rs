@@ -6,10 +6,9 @@ use std::path::Path;
 
 use etcdtool_backups::snapshot::open::is_snapshot;
 use etcdtool_backups::{Address, database_path};
-use etcdtool_client::ConnectionSettings;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files;
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{ConnectionSettings, Error, Result};
 use etcdtool_keys::diff::{DiffSide, DiffSource};
 use etcdtool_keys::import::{Input, is_text_file, read_sorted};
 use etcdtool_keys::past::{State, When};

@@ -4,9 +4,9 @@ use std::ffi::OsString;
 use std::io::Write;
 use std::{env, fs};
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::private;
 use etcdtool_client::base::process::{self, TemporaryFolder};
+use etcdtool_client::{Error, Result};
 
 /// The name prefix of temporary files and folders.
 const PREFIX: &str = "etcdtool-edit-";

@@ -8,8 +8,9 @@ use std::process::Stdio;
 use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, printable, process};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::syntax::Syntax;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 

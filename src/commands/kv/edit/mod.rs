@@ -10,7 +10,7 @@ use std::io;
 
 use clap::Args;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 
 use super::put::output::PutOutput;
 use crate::commands::shared::git_bash;

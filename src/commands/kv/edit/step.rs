@@ -2,10 +2,10 @@
 //! client has changed it.
 
 use etcd_client::proto::{PbKeyValue, PbResponseHeader};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::kv::{CompareTarget, PutRequest};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::kubernetes::is_object;
 use etcdtool_keys::syntax::Syntax;

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use clap::ValueEnum;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::records::{TreeSyntax, is_yaml_name};
 
 use crate::output::Printer;

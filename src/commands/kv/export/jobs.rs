@@ -3,9 +3,9 @@
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Progress, Unit};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::State;
 use etcdtool_keys::records::FilePart;
 use futures_util::future::try_join_all;

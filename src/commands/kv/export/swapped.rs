@@ -3,8 +3,8 @@
 
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::count_keys;
 use etcdtool_keys::past::State;
 

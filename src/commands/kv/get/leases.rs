@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::Chunk;
-use etcdtool_client::{Connection, Deadline, lease};
+use etcdtool_client::{Connection, Deadline, Result, lease};
 use etcdtool_keys::KeySource;
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;

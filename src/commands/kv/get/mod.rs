@@ -5,10 +5,11 @@ pub mod output;
 mod terminal;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::golang::{boolean, integer};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::{Purpose, ReadMode, Scan, ScanOptions};
 
 use self::leases::LeaseLookup;

@@ -5,9 +5,8 @@ use std::pin::pin;
 use std::time::Duration;
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::Deadline;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::Pair;
+use etcdtool_client::{Deadline, Result};
 use etcdtool_keys::Scan;
 
 use super::leases::LeaseLookup;

@@ -3,7 +3,8 @@
 use etcd_client::proto::PbResponseHeader;
 use etcdtool_backups::changes::SavedEvents;
 use etcdtool_backups::snapshot::Snapshot;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, time};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};

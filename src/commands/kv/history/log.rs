@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use etcd_files::model::Change;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::past::wal::{Doubt, LoggedHistory, LoggedWrite, WriteOutcome};

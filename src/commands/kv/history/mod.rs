@@ -8,7 +8,7 @@ use std::ffi::OsString;
 
 use clap::{ArgGroup, Args};
 use etcdtool_backups::Address;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Outcome, Unit};
 use etcdtool_client::kv::KeyRange;

@@ -1,8 +1,7 @@
 //! Checks that the keys and the cluster belong together.
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::cluster;
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::import::{ImportOptions, WriteIf};
 use etcdtool_keys::records::Header;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{MAX_LISTED_KEYS, counted};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch;

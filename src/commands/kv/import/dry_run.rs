@@ -1,7 +1,7 @@
 //! `import --dry-run`: compares the files with the cluster.
 
+use etcdtool_client::Result;
 use etcdtool_client::base::MAX_LISTED_KEYS;
-use etcdtool_client::base::error::Result;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::prune::plan::check_limit;
 use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer};

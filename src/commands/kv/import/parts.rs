@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::Inspected;
 use etcdtool_keys::records::{FilePart, Header};
 

@@ -1,7 +1,7 @@
 //! Turns the flags into the options for reading and writing keys.
 
 use clap::ValueEnum;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::{BulkOptions, Stop};
 use etcdtool_keys::import::prune::plan::pruned_prefix;

@@ -1,6 +1,6 @@
 //! `import --prune`: deletes the keys below a prefix that the files do not have.
 
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::prune::find_stale;
 use etcdtool_keys::import::prune::plan::{check_has_keys, plan};

@@ -1,7 +1,8 @@
 //! Problems of an import: the messages, and the error at the end.
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{counted, message, printable};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::Notice;
 use etcdtool_keys::import::{CountedKeys, ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
 use etcdtool_keys::records::{RecordError, RecordFormat};

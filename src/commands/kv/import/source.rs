@@ -6,9 +6,9 @@ use std::time::SystemTime;
 
 use etcdtool_backups::Address;
 use etcdtool_backups::snapshot::open::is_snapshot;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Progress, Unit, counted};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{
     Feed, ImportOptions, Input, Inspected, LeaseMode, OverriddenRecords, inspect,

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{Revert, UndoFile};
 use tokio::sync::watch;

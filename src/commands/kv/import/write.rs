@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::prune::plan::check_limit;

@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use etcd_client::proto::PbResponseHeader;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::KeyRange;
-use etcdtool_client::{Connection, ConnectionSettings, Deadline, Identity, Password};
+use etcdtool_client::{
+    Connection, ConnectionSettings, Deadline, Error, Identity, Password, Result,
+};
 use etcdtool_keys::PrefixRewrite;
 use secrecy::SecretString;
 

@@ -11,12 +11,12 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::{Outcome, counted, printable};
 use etcdtool_client::cluster::list_members;
 use etcdtool_client::watch::RetryPolicy;
-use etcdtool_client::{Connection, can_pass};
+use etcdtool_client::{Connection, Error, Result, can_pass};
 use etcdtool_keys::metrics_server::{Address, Server};
 use etcdtool_keys::mirror::{
     CHECKPOINT_PREFIX, CheckpointFile, CheckpointLocation, ContinuousMirror, Differences,

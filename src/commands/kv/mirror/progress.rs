@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_keys::mirror::{Phase, SharedStats};

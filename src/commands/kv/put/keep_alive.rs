@@ -7,11 +7,12 @@ use std::convert::Infallible;
 use std::io;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::concurrency::Session;
 use etcdtool_client::kv::{CompareTarget, PutRequest, missing_in_kine};
+use etcdtool_client::{Error, Result};
 use tokio::time::sleep;
 
 use super::output::PutOutput;

@@ -10,11 +10,11 @@ use std::path::PathBuf;
 use clap::Args;
 use etcd_client::TxnOp;
 use etcd_client::proto::{PbPutResponse, PbTxnOpResponse};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, files, printable, process};
 use etcdtool_client::kv::{self, CompareTarget, PutRequest};
 use etcdtool_client::lease::{self, lease_id};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::diff::KeyDifference;
 
 use self::output::PutOutput;

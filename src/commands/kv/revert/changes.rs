@@ -1,7 +1,8 @@
 //! `revert --changes`: undoes the writes of the given revisions, and keeps all others.
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Unit, counted, message};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::restoration::Restoration;
 use etcdtool_keys::past::revert::history_hint;
 use etcdtool_keys::undo::{find_saved_undo, find_undo};

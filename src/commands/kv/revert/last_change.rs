@@ -1,10 +1,10 @@
 //! Reads the earlier states of a key until its last change is found.
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Unit, printable};
 use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::past::deletion::{LastDeletion, last_deletion};
 use etcdtool_keys::past::revert::{LastChange, Search, check_has_last_change};
 

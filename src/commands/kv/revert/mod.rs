@@ -5,8 +5,8 @@ mod last_change;
 pub(crate) mod restore;
 
 use clap::Args;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::GetRequest;
 use etcdtool_keys::past::{When, revert};
 use etcdtool_keys::{Revisions, WriteChecksum};

@@ -5,10 +5,10 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbKeyValue, PbResponseHeader, PbTxnOpResponse};
 use etcd_client::{Compare, TxnOp};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::{self, CompareOperator, CompareTarget};
+use etcdtool_client::{Connection, Error, Result};
 
 use super::fence::FenceOptions;
 use crate::settings::context::Context;

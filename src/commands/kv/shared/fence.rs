@@ -8,11 +8,11 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbKeyValue, PbResponseOp, PbTxnOpResponse, PbTxnResponse};
 use etcd_client::{Compare, CompareOp, Txn, TxnOp};
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::concurrency::lease_of_key;
 use etcdtool_client::kv::{Operation, TxnRequest};
+use etcdtool_client::{Connection, Error, Result};
 
 use crate::settings::options::bytes_of;
 

@@ -1,10 +1,9 @@
 //! Protects Kubernetes objects, because one unreadable object keeps the API server from listing any
 //! object of that kind.
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::{counted, printable};
 use etcdtool_client::kv::PutRequest;
+use etcdtool_client::{Connection, Result};
 use etcdtool_keys::kubernetes::BrokenObjects;
 
 use crate::settings::context::Context;

@@ -3,8 +3,8 @@
 use std::ffi::OsString;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::keyspace::Levels;
 use etcdtool_keys::past::State;
 use etcdtool_keys::{KeySource, Purpose};

@@ -1,10 +1,10 @@
 //! `get --readable`: the keys that the user may read.
 
 use etcd_client::{Permission, PermissionType};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::{GetRequest, KeyRange};
-use etcdtool_client::{Connection, auth};
+use etcdtool_client::{Connection, Error, Result, auth};
 
 use crate::settings::context::Context;
 

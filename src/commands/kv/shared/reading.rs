@@ -1,6 +1,6 @@
 //! The progress of commands that read many keys.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Progress, Unit};
 use etcdtool_client::kv::GetRequest;
 use etcdtool_keys::{KeySource, count_keys};

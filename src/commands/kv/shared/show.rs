@@ -1,7 +1,7 @@
 //! Shows rows as they arrive.
 
 use etcd_client::proto::PbResponseHeader;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 
 use super::rows::{Row, Rows};
 use crate::output::{Printer, ShowList};

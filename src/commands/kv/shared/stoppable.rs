@@ -1,6 +1,6 @@
 //! Long writes that a signal stops.
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, grouped};
 use tokio::sync::watch;

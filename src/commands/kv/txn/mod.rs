@@ -8,11 +8,12 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Parser, Subcommand};
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{LARGE, SavedFile};
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::{Outcome, exit, printable};
 use etcdtool_client::kv::{Operation, TxnRequest};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::txn::script::{self, Line, Reader, Script, ScriptInput, Step};
 use etcdtool_keys::txn::{SyntaxError, duplicate_key, exact_reads, json};
 

@@ -4,8 +4,8 @@ use std::io::{self, Write};
 
 use etcd_client::proto::{PbKeyValue, PbRangeResponse, PbTxnOpResponse, PbTxnResponse};
 use etcdtool_auth::scope::Scope;
+use etcdtool_client::Result;
 use etcdtool_client::base::counted;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange, Operation, Pair, TxnRequest};
 use unicode_width::UnicodeWidthStr;
 

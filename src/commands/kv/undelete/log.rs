@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster;
 use etcdtool_client::maintenance;
 use etcdtool_keys::past::When;

@@ -3,9 +3,10 @@
 mod log;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Unit};
 use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::deletion::{Deletion, LastDeletion, last_deletion};
 use etcdtool_keys::past::undelete::{self, HISTORY, Selection};
 use etcdtool_keys::past::{State, When};

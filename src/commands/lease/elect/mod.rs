@@ -6,8 +6,8 @@ use std::ffi::OsString;
 
 use clap::{Args, ValueHint};
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::concurrency::DEFAULT_TTL;
+use etcdtool_client::{Error, Result};
 
 use super::lock::claim::{Claim, ClaimOptions};
 use super::lock::subcommand::confirm_election;

@@ -5,11 +5,12 @@ use std::time::{Duration, Instant};
 
 use etcd_client::LeaderKey;
 use etcd_client::proto::{PbLeaderResponse, PbPutResponse, PbRangeResponse};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, env};
 use etcdtool_client::concurrency;
 use etcdtool_client::lease::lease_id;
+use etcdtool_client::{Error, Result};
 use tokio::time;
 
 use crate::commands::kv::get::output::GetOutput;

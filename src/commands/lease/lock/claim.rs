@@ -7,11 +7,12 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError, Stage};
+use etcdtool_client::base::error::{Kind, ServerError, Stage};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
 use etcdtool_client::base::{Outcome, env, printable};
 use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueueEntry, Session};
+use etcdtool_client::{Error, Result};
 use tokio::time;
 
 use crate::commands::kv::get::output::GetOutput;

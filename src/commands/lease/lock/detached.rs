@@ -4,12 +4,12 @@
 
 use std::io::{self, Write};
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 use etcdtool_client::concurrency::{Session, lease_of_key};
 use etcdtool_client::kv::{GetRequest, KeyRange};
-use etcdtool_client::{Connection, lease};
+use etcdtool_client::{Connection, Error, Result, lease};
 use schemars::JsonSchema;
 use serde::Serialize;
 

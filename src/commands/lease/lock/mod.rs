@@ -8,8 +8,8 @@ pub(super) mod subcommand;
 use std::ffi::OsString;
 
 use clap::{Args, ValueHint};
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use self::claim::{Claim, ClaimOptions};
 use crate::commands::shared::git_bash;

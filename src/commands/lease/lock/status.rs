@@ -4,10 +4,10 @@ use std::io::{self, Write};
 
 use etcd_client::proto::PbKeyValue;
 use etcd_client::{SortOrder, SortTarget};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::{GetRequest, KeyRange, Sort};
-use etcdtool_client::{Connection, lease};
+use etcdtool_client::{Connection, Error, Result, lease};
 use etcdtool_keys::{ReadMode, Scan, ScanOptions};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use schemars::JsonSchema;

@@ -4,7 +4,7 @@
 use std::ffi::OsString;
 use std::path::Path;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::printable;
 
 use crate::commands::shared::likely_mistake;

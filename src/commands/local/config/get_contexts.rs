@@ -1,6 +1,6 @@
 use clap::Args;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use super::output::ConfigContextsOutput;
 use super::read;

@@ -1,8 +1,8 @@
 //! `config import-env`: a context from the environment variables.
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::{Error, Result};
 
 use super::file;
 use super::output::ConfigChangeOutput;

@@ -5,10 +5,10 @@ use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Message, Outcome, Suggestion, message};
 use etcdtool_client::maintenance::status;
-use etcdtool_client::{Connection, Connector, Tunnel, file_on_host};
+use etcdtool_client::{Connection, Connector, Error, Result, Tunnel, file_on_host};
 use etcdtool_keys::KeySource;
 use etcdtool_kubernetes::etcd_access::{EtcdAccess, find, find_on_host};
 use etcdtool_kubernetes::{KeyRing, ObjectReader};

@@ -14,7 +14,7 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 
 use crate::output::Printer;
 use crate::settings::config::ConfigFile;

@@ -1,8 +1,7 @@
 use clap::Args;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::golang::boolean;
-use etcdtool_client::{ApiServer, Via, api_server, current_context};
+use etcdtool_client::{ApiServer, Error, Result, Via, api_server, current_context};
 
 use super::output::ConfigChangeOutput;
 use super::{file, read};

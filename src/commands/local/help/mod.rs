@@ -6,8 +6,8 @@ mod table;
 pub mod topics;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Message, Outcome, Suggestion, message, nearest};
+use etcdtool_client::{Error, Result};
 
 use crate::commands::shared::line::suggestion;
 use crate::output::Printer;

@@ -4,7 +4,7 @@ pub mod output;
 
 use clap::{Args, Subcommand, ValueEnum};
 use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbMember};
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::cluster;
 use etcdtool_client::maintenance;

@@ -8,9 +8,10 @@ use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{Backup, Catalog, Location, Verdict};
 use etcdtool_backups::changes::Changes;
 use etcdtool_backups::snapshot::Snapshot;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::Form;
 use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::{Error, Result};
 
 use super::SelectionArgs;
 use super::output::BackupListOutput;

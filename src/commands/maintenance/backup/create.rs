@@ -12,12 +12,12 @@ use etcdtool_backups::catalog::{BackupName, BackupRecord, Catalog, LastWrites, L
 use etcdtool_backups::changes::{ChangeListing, Changes};
 use etcdtool_backups::save::{self, Destination};
 use etcdtool_backups::snapshot::{damage_of, summarize};
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{Draft, Encoding, Form, Target};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Reporter, Suggestion, message, shell_word};
 use etcdtool_client::cluster::Position;
-use etcdtool_client::{Connection, kv, maintenance};
+use etcdtool_client::{Connection, Error, Result, kv, maintenance};
 
 use super::in_thread;
 use super::output::BackupCreateOutput;

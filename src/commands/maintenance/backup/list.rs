@@ -1,8 +1,8 @@
 //! `backup list`
 
 use clap::Args;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use super::output::BackupListOutput;
 use super::{SelectionArgs, mention_foreign};

@@ -16,7 +16,7 @@ use clap::{Args, Subcommand};
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{BackupName, Catalog, Location};
 use etcdtool_backups::snapshot::Snapshot;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, Suggestion, counted, message, printable};
 
 use crate::output::Printer;

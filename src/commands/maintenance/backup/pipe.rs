@@ -5,9 +5,10 @@ use std::ffi::OsStr;
 
 use etcdtool_backups::catalog::{BackupName, BackupRecord, Samples};
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::files::Encoding;
 use etcdtool_client::base::process::{self, Consumer, ConsumerError};
+use etcdtool_client::{Error, Result};
 
 use crate::commands::maintenance::snapshot::save::Source;
 use crate::settings::context::Context;

@@ -8,8 +8,8 @@ use etcdtool_backups::catalog::{
     Catalog, Location, PrunePlan, PruneStep, RetentionPolicy, Verdict,
 };
 use etcdtool_backups::changes::{ChangeFolder, ChangeListing};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::{Error, Result};
 
 use super::SelectionArgs;
 use super::output::BackupPruneOutput;

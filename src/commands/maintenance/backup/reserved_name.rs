@@ -6,7 +6,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use etcdtool_backups::catalog::{BackupName, Location};
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
+use etcdtool_client::{Error, Result};
 
 use super::in_thread;
 

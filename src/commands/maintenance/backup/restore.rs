@@ -5,9 +5,10 @@ use etcdtool_backups::catalog::{BackupName, Verdict};
 use etcdtool_backups::changes::{
     ChangeListing, Changes, ChosenBackup, Damage, Route, Selection, Target,
 };
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Outcome, Suggestion, message, time};
+use etcdtool_client::{Error, Result};
 
 use super::SelectionArgs;
 use crate::commands::maintenance::snapshot::restore::{RestoreOptions, restore};

@@ -2,7 +2,7 @@
 
 use etcdtool_backups::catalog::{BackupName, BackupRecord, Samples};
 use etcdtool_backups::save::{Check, Fetched};
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::files::Encoding;
 
 use crate::commands::maintenance::snapshot::save::{Source, encode};

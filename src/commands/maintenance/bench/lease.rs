@@ -3,10 +3,9 @@
 use std::cell::RefCell;
 
 use clap::Args;
-use etcdtool_client::Connection;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::lease::Renewals;
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::load::{Leases, LoadResult, Step};
 
 use super::session::{LoadOptions, Report, Session};

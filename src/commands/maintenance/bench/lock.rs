@@ -2,8 +2,8 @@
 
 use clap::Args;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::concurrency;
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::load::{Keys, LoadResult, MAX_CONCURRENT, Step, leases_left};
 use futures_util::{TryStreamExt, stream};
 

@@ -8,8 +8,8 @@ mod session;
 mod watch;
 
 use clap::Subcommand;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use crate::output::Printer;
 use crate::settings::context::Context;

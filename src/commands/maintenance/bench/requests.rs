@@ -2,8 +2,8 @@
 
 use clap::Args;
 use etcd_client::{GetOptions, KvClient, Txn, TxnOp};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::load::{Keys, LoadResult, Plan, Until};
 
 use super::session::{KeyOptions, LoadOptions, Report, Session};

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::load::{
     self, Cleaned, Distribution, Keys, Load, LoadResult, Measured, Part, Plan, Stop, Until,
 };

@@ -3,9 +3,9 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use etcdtool_client::Connection;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
 use etcdtool_cluster::metrics::Sample;
 use schemars::JsonSchema;

@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{Args, ValueHint};
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signals;
 use etcdtool_cluster::disk::{DiskCheck, WRITE_BYTES};
 use etcdtool_cluster::thresholds::RECOMMENDED_WAL_FSYNC;

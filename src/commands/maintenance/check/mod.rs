@@ -5,8 +5,8 @@ pub mod disk;
 pub mod perf;
 
 use clap::{Args, Subcommand, ValueEnum};
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::base::process::Signal;
 use etcdtool_cluster::defragmentation::Targets;
 use etcdtool_cluster::load::{Cleaned, Client, Keys, Load, Measured, Plan, Stop};

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use clap::Args;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::load::performance::{MAX_LATENCY, MAX_STDDEV, MIN_THROUGHPUT, Performance};
 use etcdtool_cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
 use schemars::JsonSchema;

@@ -6,8 +6,8 @@ use std::sync::atomic::AtomicBool;
 use std::time::{Duration, Instant};
 
 use etcdtool_backups::database_path;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_cluster::in_place::inside_data_dir;
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -9,10 +9,11 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use etcd_client::proto::PbStatusResponse;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::golang::{duration, humanize};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, counted, printable};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::defragmentation::{MinFree, Target, Targets};
 use etcdtool_cluster::health::risks_of_defragmenting;
 

@@ -4,9 +4,8 @@ use std::io::{self, Write};
 use std::time::Duration;
 
 use etcd_client::proto::PbStatusResponse;
-use etcdtool_client::Endpoint;
-use etcdtool_client::base::error::Error;
 use etcdtool_client::base::golang::humanize;
+use etcdtool_client::{Endpoint, Error};
 use etcdtool_cluster::defragmentation::Target;
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -5,8 +5,9 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::{Unit, time};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::Sources;
 use etcdtool_cluster::health::{Observation, has_quorum};
 use etcdtool_cluster::history;

@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_cluster::causes::{Diagnosis, NoteKind};
 use etcdtool_cluster::describe_copy;

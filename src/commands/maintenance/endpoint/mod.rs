@@ -8,11 +8,11 @@ use std::collections::BTreeSet;
 
 use clap::{Args, Subcommand};
 use etcd_client::proto::PbMember;
-use etcdtool_client::Endpoint;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster;
 use etcdtool_client::kv;
+use etcdtool_client::{Endpoint, Error, Result};
 
 use crate::output::Printer;
 use crate::settings::Format;

@@ -12,9 +12,10 @@ use clap::{Args, ValueEnum};
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::Location;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::exit::nagios;
 use etcdtool_client::base::files::Draft;
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::health::{
     self, CHECKS, Finding, Level, Observation, QUORUM, Scope, VERSIONS, Verdict,
 };

@@ -1,9 +1,9 @@
 //! `health --live` and `--ready`: probes of one member, for Kubernetes and load balancers.
 
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::maintenance;
-use etcdtool_client::{Address, Connection, Endpoint};
+use etcdtool_client::{Address, Connection, Endpoint, Error, Result};
 use etcdtool_cluster::alarms::alarms;
 use tokio::time::sleep;
 

@@ -7,9 +7,9 @@ use std::time::Duration;
 use clap::Args;
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::maintenance::{self, PingReport};
-use etcdtool_client::{Connection, Endpoint, Step};
+use etcdtool_client::{Connection, Endpoint, Error, Result, Step};
 use etcdtool_cluster::load::Measured;
 
 use self::output::PingOutput;

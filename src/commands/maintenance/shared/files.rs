@@ -3,7 +3,8 @@
 use std::io::ErrorKind;
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Kind, system_reason};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::{Suggestion, message};
 
 /// The error for a database that could not be changed.

@@ -131,7 +131,7 @@ pub(crate) fn milliseconds(seconds: f64) -> String {
 mod tests {
     use std::time::Duration;
 
-    use etcdtool_client::base::error::Error;
+    use etcdtool_client::Error;
 
     use super::*;
 

@@ -2,7 +2,8 @@
 
 use std::collections::HashSet;
 
-use etcdtool_client::base::error::{Error, Kind};
+use etcdtool_client::Error;
+use etcdtool_client::base::error::Kind;
 
 /// A word or two for the row of a member whose request has failed. The error itself follows the
 /// table.

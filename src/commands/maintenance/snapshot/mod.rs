@@ -9,8 +9,8 @@ pub mod save;
 pub mod status;
 
 use clap::Subcommand;
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 
 use self::check::{CheckArgs, check};
 use self::replay::ReplayArgs;

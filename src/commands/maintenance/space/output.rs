@@ -3,9 +3,8 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::PbStatusResponse;
-use etcdtool_client::Endpoint;
-use etcdtool_client::base::error::Error;
 use etcdtool_client::base::printable;
+use etcdtool_client::{Endpoint, Error};
 use etcdtool_cluster::alarms::Alarm;
 use etcdtool_cluster::quota::Quota;
 use etcdtool_keys::prefixes::{KeySizes, Prefix};

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_cluster::MemberStatus;
 use tokio::time::{Instant, sleep};
 

@@ -4,11 +4,11 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster;
 use etcdtool_client::kv;
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Deadline, Endpoint};
+use etcdtool_client::{Connection, Deadline, Endpoint, Result};
 use etcdtool_cluster::Survey;
 use etcdtool_cluster::health::{Metrics, Observation, Problem, Reading, Target};
 use etcdtool_cluster::metrics::Sample;

@@ -16,9 +16,10 @@ pub(super) mod writes;
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Reporter};
+use etcdtool_client::{Error, Result};
 
 use self::collect::{Collector, Options};
 use self::draw::Styles;

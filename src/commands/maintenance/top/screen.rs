@@ -3,7 +3,7 @@
 use std::pin::pin;
 use std::time::Instant;
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{ConnectionFlags, Outcome};
 
 use super::collect::{Collector, Options};

@@ -4,7 +4,7 @@
 use std::ffi::OsString;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 
 use super::etcdctl_errors::{self, command, text};
 use super::{etcdctl_code, lossy};

@@ -12,7 +12,7 @@ use std::ffi::OsString;
 
 use clap::error::{ContextKind, ErrorKind};
 use clap::{Command as Grammar, CommandFactory, FromArgMatches};
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::exit;
 use etcdtool_client::base::golang::boolean;
 use etcdtool_client::base::mode::Mode;

@@ -1,8 +1,8 @@
 //! A watch that the server has ended: it continues after a resync, or fails with the reason.
 
-use etcdtool_client::base::error::{Error, Result, ServerError, Stage};
+use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::watch::{Message, WatchNumber, WatchRequest};
-use etcdtool_client::{denied_keys, identify, refusal};
+use etcdtool_client::{Error, Result, denied_keys, identify, refusal};
 use etcdtool_keys::watch::{Gap, Missing, Resync};
 
 use super::{Canceled, End, Watches};

@@ -19,14 +19,14 @@ use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
 use self::queue::Queue;
 pub(super) use self::timeout::not_established;
-use etcdtool_client::Deadline;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signal;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{
     Message, RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher,
 };
+use etcdtool_client::{Deadline, Error, Result};
 use etcdtool_keys::KeyFilter;
 use etcdtool_keys::watch::{Missing, Tracker};
 

@@ -6,10 +6,10 @@ use std::thread;
 use std::time::Duration;
 
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::process::{Signal, Signals};
 use etcdtool_client::base::runtime::block_on;
 use etcdtool_client::watch::ProxyHandling;
+use etcdtool_client::{Error, Result};
 use futures_util::StreamExt;
 use tokio::sync::oneshot;
 use tokio::time::{sleep, timeout};

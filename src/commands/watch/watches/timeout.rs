@@ -3,10 +3,10 @@
 use std::ops::ControlFlow;
 use std::time::Duration;
 
-use etcdtool_client::Deadline;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::watch::{RetryPolicy, WatchResponse};
+use etcdtool_client::{Deadline, Error, Result};
 use futures_util::StreamExt;
 
 use super::{End, Watches};

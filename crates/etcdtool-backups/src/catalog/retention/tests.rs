@@ -152,7 +152,7 @@ fn backup_with_a_problem_does_not_hide_a_restore() {
     let unread = Backup {
         recorded_history: 0,
         has_record: false,
-        failure: Some(etcdtool_client::base::error::Error::failed("503")),
+        failure: Some(etcdtool_client::Error::failed("503")),
         ..damaged.clone()
     };
     for middle in [damaged, unread] {

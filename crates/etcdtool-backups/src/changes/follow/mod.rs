@@ -16,10 +16,10 @@ pub use self::snapshots::SavedSnapshot;
 use self::snapshots::Snapshots;
 pub use self::start::{Start, WatchedRevision};
 pub use self::timing::PROBE_INTERVAL;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Encoding;
 use etcdtool_client::base::time::date_and_time;
 use etcdtool_client::cluster::Position;
+use etcdtool_client::{Error, Result};
 
 use self::timing::Timing;
 use super::content::{Batch, EncodedEvents, ReceivedRevision};

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use fastrand::Rng;
 
 use super::cluster::Cluster;

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::{Error, Result};
 
 use super::cluster::{Confirmed, State};
 use crate::catalog::{

@@ -4,10 +4,10 @@
 use etcd_client::proto::PbStatusResponse;
 
 use super::Position;
-use crate::base::error::{Kind, Result};
+use crate::base::error::Kind;
 use crate::kv::{HEALTH_KEY, KeyRange};
 use crate::maintenance::status;
-use crate::{Connection, watch};
+use crate::{Connection, Result, watch};
 
 const MAX_MEMBERS: usize = 9;
 

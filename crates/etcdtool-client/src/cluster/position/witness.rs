@@ -5,11 +5,11 @@
 use etcd_client::GetOptions;
 use serde::{Deserialize, Serialize};
 
-use crate::Connection;
-use crate::base::error::{Error, Kind, Result, ServerError};
+use crate::base::error::{Kind, ServerError};
 use crate::base::golang::quote::{quote, unquote};
 use crate::kv::{KeyRange, Pair};
 use crate::watch::{DELETE, Message};
+use crate::{Connection, Error, Result};
 
 /// How many leading bytes of a value are hashed.
 const COMPARED: usize = 1024;

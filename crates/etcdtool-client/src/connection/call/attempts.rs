@@ -15,7 +15,8 @@ use tokio::time::{Instant, sleep, sleep_until};
 
 use super::call_error::{CallError, Failure};
 use super::retry::{self, Retry};
-use crate::base::error::{Error, Kind, ServerError};
+use crate::Error;
+use crate::base::error::{Kind, ServerError};
 use crate::connection::deadline::Deadline;
 use crate::rpc::Rpc;
 

@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use tonic::{Code, Status};
 
+use crate::Error;
 use crate::auth::denied::Denied;
-use crate::base::error::{Error, ServerError};
+use crate::base::error::ServerError;
 use crate::base::{no_response_within, printable};
 use crate::connection::cluster_id::WrongCluster;
 use crate::connection::http_status::HttpStatus;

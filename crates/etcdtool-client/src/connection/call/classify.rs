@@ -3,15 +3,15 @@
 use tonic::{Code, Status};
 
 use super::call_error::{CallError, Failure, TOO_LARGE, is_server_timeout, refuses_request};
-use crate::ConnectionSettings;
 use crate::auth::denied::{Denied, DeniedUser};
 use crate::auth::permission;
-use crate::base::error::{Error, Kind, ServerError, Stage};
+use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::{Message, Suggestion, exit, message, no_response_within, printable};
 use crate::connection::member_id::WrongMember;
 use crate::connection::refusals;
 use crate::kv::KeyRange;
 use crate::rpc::{self, Access, Rpc};
+use crate::{ConnectionSettings, Error};
 
 /// etcdctl's message for every timeout.
 const OUT_OF_TIME: &str = "context deadline exceeded";

@@ -24,7 +24,8 @@ use tower::Service;
 
 use self::attempts::{Attempts, Endpoints, Members, Rules};
 use self::call_error::{CallError, Failure};
-use crate::base::error::{Error, ServerError};
+use crate::Error;
+use crate::base::error::ServerError;
 use crate::base::no_response_within;
 use crate::connection::Connection;
 use crate::connection::deadline::Deadline;

@@ -9,8 +9,9 @@ use std::time::{Duration, Instant};
 
 use secrecy::{ExposeSecret, SecretString};
 
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::Stage;
 use crate::base::prompt;
+use crate::{Error, Result};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// How often to check whether the program has exited.

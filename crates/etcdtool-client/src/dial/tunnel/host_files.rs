@@ -4,8 +4,9 @@
 use memchr::memmem;
 
 use super::{Transport, Tunnel};
-use crate::base::error::{Error, Kind, Result};
+use crate::base::error::Kind;
 use crate::base::{printable, unix_word};
+use crate::{Error, Result};
 
 /// Marks the start of the command's output, because the shell's startup files can print before it.
 const BEGIN: &str = "etcdtool-output-begins";

@@ -20,12 +20,13 @@ use super::stream::Stream;
 use super::trace::{Step, Trace};
 use super::via::{Target, Via};
 use crate::base::Reporter;
-use crate::base::error::{Error, Kind, Result, Stage};
+use crate::base::error::{Kind, Stage};
 use crate::connection::deadline::Deadline;
 use crate::connection::protection::Protection;
 use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
 use crate::tls::Tls;
+use crate::{Error, Result};
 
 /// The tunnel that all connections of a command share. Its programs start with [`Tunnel::open`],
 /// restart after a failure, and exit when it is dropped.

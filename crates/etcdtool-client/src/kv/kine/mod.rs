@@ -16,7 +16,8 @@ use http_body_util::StreamBody;
 use prost::Message;
 use tonic::body::Body;
 
-use crate::base::error::{Error, ServerError, Stage};
+use crate::Error;
+use crate::base::error::{ServerError, Stage};
 use crate::cluster::MemberListRequest;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};

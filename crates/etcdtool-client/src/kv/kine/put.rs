@@ -6,7 +6,8 @@ use etcd_client::{Compare, CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
 
 use super::Result;
-use crate::base::error::{Error, Kind};
+use crate::Error;
+use crate::base::error::Kind;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::KeyRange;

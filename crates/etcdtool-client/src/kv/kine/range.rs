@@ -12,7 +12,8 @@ use etcd_client::{SortOrder, SortTarget};
 use prost::Message;
 
 use super::Result;
-use crate::base::error::{Error, ServerError, Stage};
+use crate::Error;
+use crate::base::error::{ServerError, Stage};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::{KeyRange, RangeRequest};

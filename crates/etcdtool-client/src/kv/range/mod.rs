@@ -18,7 +18,7 @@ pub use self::chunk::Chunk;
 use self::decoder::Decoder;
 pub use self::decoder::RangeSummary;
 pub use self::pair::Pair;
-use crate::base::error::Error;
+use crate::Error;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure, TOO_LARGE};
 use crate::connection::session::ENDPOINT;

@@ -16,12 +16,12 @@ use etcd_client::proto::PbResponseHeader;
 use tokio::time::{Instant, timeout};
 
 use super::{Message, Watch, WatchNumber, Watcher, Witness, current_state, reconnect};
-use crate::CallError;
-use crate::base::error::{Kind, Result};
+use crate::base::error::Kind;
 use crate::cluster::{Break, Continuity, Position, version_numbers};
 use crate::kv::KeyRange;
 use crate::maintenance::status;
 use crate::watch::WatchResponse;
+use crate::{CallError, Result};
 
 /// The first version that sends a deletion at the compacted revision. Some older patch releases do
 /// too; treating them as old costs a comparison of all keys. After an upgrade, a deletion that the

@@ -27,11 +27,10 @@ pub use self::proxy::ProxyHandling;
 use self::reconnect::Loss;
 use crate::auth::permission;
 use crate::base::Reporter;
-use crate::base::error::Result;
 use crate::cluster::{Position, Witness};
 use crate::kv::KeyRange;
 use crate::watch::{MAX_FRAGMENT, WatchRequest, WatchResponse, WatchStream};
-use crate::{CallError, Connection, Failure, rpc};
+use crate::{CallError, Connection, Failure, Result, rpc};
 
 /// The number of a watch in its [`Watcher`], from 0.
 pub type WatchNumber = usize;

@@ -9,9 +9,9 @@ use tonic::Status;
 use super::message::Fragments;
 use super::progress::Polling;
 use super::{Message, Watch, Watcher};
-use crate::base::error::{Error, Result, Stage};
+use crate::base::error::Stage;
 use crate::watch::WatchResponse;
-use crate::{CallError, Connection, Deadline, Failure, rpc};
+use crate::{CallError, Connection, Deadline, Error, Failure, Result, rpc};
 
 const PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(1);

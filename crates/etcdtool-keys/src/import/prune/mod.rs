@@ -7,9 +7,8 @@ mod tests;
 
 use std::time::Duration;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
+use etcdtool_client::{Connection, Result};
 
 use super::inspect::Inspected;
 use crate::diff::KeyDifference;

@@ -1,7 +1,8 @@
 //! The rules of `import --prune`: its prefix, its refusals and its warnings.
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{counted, printable};
+use etcdtool_client::{Error, Result};
 
 use super::{StaleKeys, mistakes};
 use crate::diff::KeyDifference;

@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{Draft, Locked};
+use etcdtool_client::{Error, Result};
 
 use super::data::CheckpointData;
 

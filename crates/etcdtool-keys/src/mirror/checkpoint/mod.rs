@@ -14,14 +14,14 @@ pub(super) use self::data::CheckpointData;
 use self::data::DestinationState;
 pub(crate) use self::data::is_checkpoint;
 pub use self::file::CheckpointFile;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{printable, to_hex};
 use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{
     Batch, Compare, GetRequest, KeyRange, NESTED_OPERATIONS, OPERATIONS, Write,
 };
 use etcdtool_client::watch::RetryPolicy;
+use etcdtool_client::{Connection, Error, Result};
 
 use super::{CHECKPOINT_PREFIX, SharedStats, write_error};
 use crate::retry::{can_retry, report_and_wait, retry_unreachable};

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch::{DELETE, Message, ProxyHandling, WatchRequest, Watcher};
+use etcdtool_client::{Error, Result};
 use tokio::time::Instant;
 
 use super::ContinuousMirror;

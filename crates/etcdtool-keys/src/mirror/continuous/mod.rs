@@ -6,12 +6,12 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use etcd_client::proto::PbRangeResponse;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Reporter, Suggestion, Unit, counted, message, printable};
 use etcdtool_client::cluster::{Position, list_members};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::RetryPolicy;
+use etcdtool_client::{Connection, Error, Result};
 use tokio::time::{Instant, sleep};
 
 use self::following::{Following, Gap};

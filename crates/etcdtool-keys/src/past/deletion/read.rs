@@ -1,10 +1,9 @@
 //! Reads just enough history to find the last deletion.
 
-use etcdtool_client::Connection;
 use etcdtool_client::base::Progress;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch::{self, DELETE};
+use etcdtool_client::{Connection, Result};
 
 use super::{Deleted, LastDeletion, find};
 use crate::past::history::History;

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use etcd_files::{Backend, Record};
 use etcdtool_backups::snapshot::error::{cannot_read, damaged};
 use etcdtool_backups::snapshot::{check_complete, damage_of};
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::kv::{KeyRange, KeyValue};
 use etcdtool_client::watch::{DELETE, Event, PUT};
 

@@ -23,14 +23,14 @@ use tokio::time::{sleep, timeout};
 pub use self::chosen::{ChosenHistory, Start};
 pub use self::file::each_change_in;
 pub use self::saved::SavedHistory;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::no_response_within;
 use etcdtool_client::cluster::list_members;
 use etcdtool_client::kv::{GetRequest, KeyRange, Sort};
 use etcdtool_client::watch::{
     self, Event, Message, RetryPolicy, WatchNumber, WatchRequest, Watcher,
 };
-use etcdtool_client::{Connection, refusal};
+use etcdtool_client::{Connection, Error, Result, refusal};
 
 use self::silence::Silence;
 use crate::{ReadMode, Scan, ScanOptions};

@@ -10,7 +10,7 @@ use std::ops::RangeInclusive;
 use bytes::Bytes;
 use etcd_files::Backend;
 use etcdtool_backups::snapshot::Snapshot;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::kv::{KeyRange, KeyValue};
 use etcdtool_client::watch::{DELETE, Event, PUT};
 

@@ -13,10 +13,10 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Result, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::kv::{GetRequest, KeyRange, OPERATIONS};
 use etcdtool_client::watch::WatchRequest;
+use etcdtool_client::{Connection, Error, Result};
 use tokio::time::Instant;
 
 use crate::{Scan, ScanOptions};

@@ -4,10 +4,11 @@
 use std::collections::{BTreeMap, HashSet};
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{DELETE, Event};
+use etcdtool_client::{Error, Result};
 
 use crate::diff::KeyDifference;
 use crate::past::earlier::differs;

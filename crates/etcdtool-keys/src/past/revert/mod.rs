@@ -6,9 +6,10 @@ pub mod changes;
 mod tests;
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Message, Suggestion, counted, message};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 
 use super::earlier::Changes;
 use super::restoration::Restoration;

@@ -3,9 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{MAX_LISTED_KEYS, counted, printable};
 use etcdtool_client::kv::Pair;
+use etcdtool_client::{Error, Result};
 
 use super::{Plan, Selection, Terms, describe_keys, is_part_of};
 use crate::Notice;

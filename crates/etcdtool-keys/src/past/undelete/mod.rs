@@ -4,9 +4,10 @@ pub mod log;
 #[cfg(test)]
 mod tests;
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{counted, printable};
 use etcdtool_client::kv::{KeyRange, Pair};
+use etcdtool_client::{Error, Result};
 
 use super::deletion::{Deletion, LastDeletion};
 use super::earlier::Changes;

@@ -2,9 +2,10 @@
 
 use etcd_files::{Action, Backend, Damage, LogEntry, Request};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::shell_word;
 use etcdtool_client::cluster::Minor;
+use etcdtool_client::{Error, Result};
 use memchr::memmem;
 
 use super::WriteAheadLog;

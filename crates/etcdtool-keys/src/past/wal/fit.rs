@@ -6,8 +6,8 @@ use std::sync::Arc;
 use etcd_files::model::{Base, Change, Model, Origin, Report, Truth, expected_revision};
 use etcd_files::{Action, Backend, MappedFile, Operation, Request};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{counted, printable};
+use etcdtool_client::{Error, Result};
 
 use super::WriteAheadLog;
 use super::continuation::Position;

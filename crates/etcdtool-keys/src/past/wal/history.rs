@@ -7,8 +7,9 @@ use etcd_files::{Alarm, Backend, MappedFile, Request};
 use etcdtool_backups::snapshot::error::{cannot_read, damaged, in_use};
 use etcdtool_backups::snapshot::{Snapshot, Verify, damage_of};
 use etcdtool_client::base::Unit;
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 
 use super::continuation::Position;
 use super::fit::Fit;

@@ -19,7 +19,8 @@ pub use self::writes::{Doubt, LoggedWrite, WriteOutcome};
 use etcdtool_backups::database_path;
 use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::error::{Kind, system_reason};
+use etcdtool_client::{Error, Result};
 
 /// How often to try reading the log. A running etcd can append to or remove a file mid-read; real
 /// damage shows up every time.

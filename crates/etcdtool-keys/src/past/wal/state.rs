@@ -7,8 +7,8 @@ use std::sync::Arc;
 use etcd_files::TemporaryDatabase;
 use etcd_files::model::{Candidate, Change, Truth};
 use etcdtool_backups::snapshot::Snapshot;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Error, Result};
 
 use super::history::may_lack;
 use super::{Doubt, LoggedHistory, LoggedWrite};

@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_client::base::{counted, printable};
 use etcdtool_cluster::recovery::{self, Step, Survivor};
 use schemars::JsonSchema;

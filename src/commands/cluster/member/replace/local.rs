@@ -7,9 +7,10 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
 use etcdtool_client::cluster::list_members;
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::safety;
 use etcdtool_cluster::in_place::{running, wrong_level};
 use etcdtool_cluster::join::{Facts, Join, OldData};

@@ -15,11 +15,11 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbMember;
-use etcdtool_client::Connection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Message, Outcome, Suggestion, message, printable, shell_word};
 use etcdtool_client::kv::read_from_majority;
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::join::Settings;
 use etcdtool_cluster::joining_member::{EnvironmentFile, JoiningMember};
 use etcdtool_cluster::plan::Plan;

@@ -2,9 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::{Draft, SavedFile};
 use etcdtool_client::base::shell_bytes;
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::join::{Change, Settings};
 use etcdtool_cluster::set_aside::free_name;
 

@@ -9,10 +9,10 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::error::{Error, Kind, Result, system_reason};
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::{Suggestion, message, printable, process};
 use etcdtool_client::maintenance::PeerPort;
-use etcdtool_client::{Connection, Endpoint};
+use etcdtool_client::{Connection, Endpoint, Error, Result};
 use etcdtool_cluster::join::{ClosedPeerPort, Settings};
 use etcdtool_cluster::member_files::read_ids;
 use tokio::time::sleep;

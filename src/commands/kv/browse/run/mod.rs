@@ -9,8 +9,9 @@ use std::time::Duration;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcdtool_client::auth;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::{Error, Result};
 use tokio::time::{Instant, sleep, sleep_until};
 
 use self::filter::Replaced;

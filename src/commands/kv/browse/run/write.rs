@@ -1,9 +1,9 @@
 //! Changing keys: prompts, confirmations, the editor and the writes.
 
-use etcdtool_client::Protection;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Message, message};
 use etcdtool_client::kv::{KeyRange, OPERATIONS};
+use etcdtool_client::{Error, Protection, Result};
 
 use super::Browser;
 use crate::commands::kv::browse::changes::{DiffText, diff_line};

@@ -5,7 +5,7 @@ use std::time::Duration;
 use etcdtool_backups::catalog::{BackupName, Catalog, Location};
 use etcdtool_backups::changes::follow::{Event, SavedSnapshot};
 use etcdtool_backups::changes::{ChangeFile, Changes};
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender};
 
 use super::metrics::Work;

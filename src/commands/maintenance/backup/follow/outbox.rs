@@ -10,7 +10,7 @@ use std::time::Duration;
 use etcdtool_backups::catalog::Location;
 use etcdtool_backups::changes::ChangeFile;
 use etcdtool_backups::save::check_room;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use tokio::sync::Notify;
 use tokio::time::sleep;
 

@@ -8,12 +8,11 @@ use etcdtool_backups::changes::follow::{
 };
 use etcdtool_backups::changes::{ChangeListing, Changes};
 use etcdtool_client::auth::auth_status;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::Encoding;
 use etcdtool_client::cluster::Position;
 use etcdtool_client::kv::{HEALTH_KEY, KeyRange, missing_in_kine};
 use etcdtool_client::lease::{list_leases, time_to_live};
-use etcdtool_client::{Connection, watch};
+use etcdtool_client::{Connection, Error, Result, watch};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use tokio::sync::mpsc::{Receiver, Sender, UnboundedReceiver, channel};

@@ -7,11 +7,11 @@ use std::time::Duration;
 
 use etcdtool_backups::changes::follow::{FollowState, Start, WatchedRevision};
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::{Result, ServerError};
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::cluster::Position;
 use etcdtool_client::kv::{GetRequest, HEALTH_KEY, KeyRange};
 use etcdtool_client::watch::{ProxyHandling, RetryPolicy, WatchRequest, WatchResponse, Watcher};
-use etcdtool_client::{Connection, refusal};
+use etcdtool_client::{Connection, Result, refusal};
 use etcdtool_keys::{ScanOptions, count_keys};
 use tokio::time::timeout;
 

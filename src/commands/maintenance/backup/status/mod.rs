@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use clap::Args;
 use etcdtool_backups::changes::{ChangeListing, Changes};
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, time};
 
 use self::output::{BackupStatusOutput, NewestBackup};

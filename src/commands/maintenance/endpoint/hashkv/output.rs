@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use etcd_client::proto::PbHashKvResponse;
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::{Message, Suggestion, message, printable};
 use etcdtool_cluster::comparison::{Hashes, Verdict, compacted_at, hashed_revision};
 use schemars::JsonSchema;

@@ -6,10 +6,10 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use etcd_client::proto::PbAlarmResponse;
-use etcdtool_client::Connection;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::maintenance;
+use etcdtool_client::{Connection, Result};
 use etcdtool_cluster::naming::Names;
 use futures_util::future::try_join;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::time::Duration;
 
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 

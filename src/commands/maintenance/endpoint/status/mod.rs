@@ -4,9 +4,8 @@ pub mod output;
 
 use clap::Args;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Result;
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Deadline, Endpoint};
+use etcdtool_client::{Connection, Deadline, Endpoint, Result};
 use etcdtool_cluster::quota::{Quota, Quotas};
 
 use self::output::EndpointStatusOutput;

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::PbStatusResponse;
-use etcdtool_client::base::error::Error;
+use etcdtool_client::Error;
 use etcdtool_client::base::golang::humanize;
 use etcdtool_cluster::alarms::{Alarm, alarms, is_alarm};
 use etcdtool_cluster::naming::Names;

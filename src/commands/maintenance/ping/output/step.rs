@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use etcdtool_client::Step;
 use etcdtool_client::base::ConnectionFlags;
-use etcdtool_client::base::error::{Error, Stage};
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::maintenance::{StepOutcome, StepReport};
+use etcdtool_client::{Error, Step};
 use schemars::JsonSchema;
 use serde::Serialize;
 

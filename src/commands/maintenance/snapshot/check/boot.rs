@@ -7,11 +7,11 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use etcd_files::{Backend, MappedFile, NewCluster, Restore, Summary};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::{self, Signals};
 use etcdtool_client::cluster::Minor;
 use etcdtool_client::kv::{GetRequest, KeyRange};
-use etcdtool_client::{Deadline, maintenance};
+use etcdtool_client::{Deadline, Error, Result, maintenance};
 use etcdtool_cluster::playground::{Cluster, Spec};
 use etcdtool_keys::{Scan, ScanOptions};
 

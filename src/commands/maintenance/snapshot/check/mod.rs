@@ -11,7 +11,7 @@ use etcdtool_backups::snapshot::error::in_use;
 use etcdtool_backups::snapshot::log_check::LogCheck;
 use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 
 use self::boot::boot;
 use self::output::SnapshotCheckOutput;

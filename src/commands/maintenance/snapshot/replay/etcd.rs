@@ -4,8 +4,8 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use etcd_files::{Backend, LogContent, MappedFile, Replay};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Reporter, Unit};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::playground::{Cluster, Spec};
 use etcdtool_keys::past::wal::WriteAheadLog;
 use tempfile::TempDir;

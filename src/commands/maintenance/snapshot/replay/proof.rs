@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use etcd_files::MappedFile;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::Result;
 use etcdtool_keys::past::wal::continuation::{Comparison, Position};
 
 use super::etcd::{Replayed, Replayer};

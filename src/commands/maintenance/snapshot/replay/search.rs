@@ -2,7 +2,8 @@
 //! replays.
 
 use etcd_files::MappedFile;
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::wal::continuation::Position;
 
 use super::etcd::{Replayed, Replayer};

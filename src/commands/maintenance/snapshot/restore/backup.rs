@@ -8,8 +8,8 @@ use std::thread;
 use etcd_files::{Backend, Checksum, EarlyCopy, MappedFile, Member, NewCluster, Summary};
 use etcdtool_backups::snapshot::error::{damaged, in_use};
 use etcdtool_backups::snapshot::{Snapshot, Verify, summarize_with};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::{Message, Reporter, Suggestion, message};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::contents::is_kubernetes;
 
 use super::bump::{Bump, BumpKind};

@@ -11,7 +11,8 @@ mod write;
 use clap::Args;
 use etcdtool_backups::catalog::Location;
 use etcdtool_backups::snapshot::Snapshot;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, is_shell_pipe, message};
 
 use self::backup::{Backup, notes};

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_files::{Member, NewCluster};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::shown_name;
 use etcdtool_client::base::{Reporter, Suggestion, is_shell_pipe, message, shell_bytes};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::in_place::InPlace;
 use etcdtool_cluster::new_members;
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf, absolute};
 
 use etcd_files::{Member, NewCluster, RestoreError};
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::{Error, Result};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::in_place::InPlace;
 use etcdtool_cluster::new_members::start_command;
 

@@ -6,10 +6,11 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use etcd_files::{EarlyCopy, MappedFile, NewCluster, Restore, RestoreError};
-use etcdtool_client::base::error::{Error, Result, system_reason};
+use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::files::sync_folder_of;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Reporter, Unit, message};
+use etcdtool_client::{Error, Result};
 use etcdtool_cluster::in_place::{InPlace, OldData, wrong_level};
 
 use super::output::RestoredMember;

@@ -2,9 +2,9 @@
 
 use clap::Args;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::files::{Encoding, Recipients};
 use etcdtool_client::base::nearest;
+use etcdtool_client::{Error, Result};
 
 /// Plausible environment variable names for `--encrypt-to`.
 const VARIABLES: [&str; 4] = ["ENCRYPT_TO", "ENCRYPT", "RECIPIENT", "AGE_RECIPIENTS"];

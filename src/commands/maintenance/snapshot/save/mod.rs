@@ -15,12 +15,12 @@ pub(in crate::commands) use self::source::Source;
 use etcdtool_backups::Address;
 use etcdtool_backups::save::{self, Check, Destination, Encoded, Fetched, Spool};
 use etcdtool_backups::store::Bucket;
-use etcdtool_client::base::error::{Error, Kind, Result, Stage};
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{Encoding, Form, Target, is_stdout};
 use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message};
-use etcdtool_client::{Connection, Deadline, Endpoint};
+use etcdtool_client::{Connection, Deadline, Endpoint, Error, Result};
 use etcdtool_keys::kubernetes::is_of_kubernetes;
 
 use crate::commands::shared::overwrite::OverwriteOptions;

@@ -3,9 +3,8 @@
 
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::save;
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::cluster::Position;
-use etcdtool_client::{Connection, Endpoint, MemberId, maintenance};
+use etcdtool_client::{Connection, Endpoint, Error, MemberId, Result, maintenance};
 
 use crate::settings::context::Context;
 

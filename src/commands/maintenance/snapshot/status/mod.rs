@@ -6,8 +6,9 @@ use clap::Args;
 use etcd_files::Backend;
 use etcdtool_backups::snapshot::error::damaged;
 use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::base::error::Kind;
 use etcdtool_keys::contents::Contents;
 
 use self::output::SnapshotStatusOutput;

@@ -5,11 +5,11 @@ pub mod output;
 use std::time::Duration;
 
 use clap::Args;
-use etcdtool_client::base::error::{Error, Kind, Result, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::kv::CompactRequest;
-use etcdtool_client::{Connection, Endpoint, cluster, maintenance};
+use etcdtool_client::{Connection, Endpoint, Error, Result, cluster, maintenance};
 use etcdtool_cluster::defragmentation::{Target, Targets};
 use etcdtool_cluster::quota::{Quota, Quotas};
 use etcdtool_cluster::{Survey, naming};

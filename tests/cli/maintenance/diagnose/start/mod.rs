@@ -15,9 +15,8 @@ use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use etcdtool_client::Deadline;
 use etcdtool_client::base::Reporter;
-use etcdtool_client::base::error::Result;
+use etcdtool_client::{Deadline, Result};
 use serde_json::Value;
 
 use super::recording;

@@ -4,7 +4,8 @@ use etcd_files::Backend;
 use etcdtool_backups::Storage;
 use etcdtool_backups::changes::{Damage, Target};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
-use etcdtool_client::base::error::{Error, Kind, Result};
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::{Error, Result};
 
 use super::ChosenHistory;
 

@@ -1,7 +1,8 @@
 //! Collects the facts needed to choose a history, and prints the resulting warnings.
 
 use etcdtool_backups::changes::Selection;
-use etcdtool_client::base::error::{Kind, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster::Position;
 
 use super::{ChosenHistory, Connected, Start, choose_cluster};

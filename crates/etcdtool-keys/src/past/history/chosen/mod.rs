@@ -7,9 +7,9 @@ mod find;
 
 use etcdtool_backups::catalog::{KnownTime, cluster_at};
 use etcdtool_backups::changes::{ChangeFile, Lineage, Route, Target};
-use etcdtool_client::base::error::{Error, Result};
 use etcdtool_client::base::time::date_and_time;
 use etcdtool_client::cluster::Position;
+use etcdtool_client::{Error, Result};
 
 use crate::past::backups::{AllBackups, CurrentCluster, OwnBackups};
 

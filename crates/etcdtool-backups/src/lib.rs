@@ -7,7 +7,7 @@
 //!
 //! - A *history* is the revisions of a cluster between two restores. A restored cluster reuses
 //!   revision numbers for other changes. The manual's word for this is "timeline".
-//! - A [`Timeline`](catalog::Timeline) is the good backups of one cluster in order of time, each
+//! - [`KnownTimes`](catalog::KnownTimes) are the good backups of one cluster in order of time, each
 //!   with its revision and its history.
 //! - A *lineage* is the change files of one history, in order.
 //! - A *route* is one snapshot, and the change files that lead from it to a time or a revision.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use etcdtool_client::base::error::Stage;
 use etcdtool_client::{Error, Result};
 
-use super::{Backup, BackupName, Catalog, Timeline};
+use super::{Backup, BackupName, Catalog, KnownTimes};
 
 impl Catalog {
     /// The backups that the store refuses to return and that are older than all good ones, as in an
@@ -52,15 +52,15 @@ impl Catalog {
     }
 
     /// The good backups of a cluster.
-    pub fn timeline(&self, cluster: u64) -> Timeline {
+    pub fn known_times(&self, cluster: u64) -> KnownTimes {
         let backups = self.backups.iter().filter(|it| it.name.cluster == cluster);
-        Timeline::new(backups, &self.location)
+        KnownTimes::new(backups, &self.location)
     }
 
     /// The good backups up to a time whose snapshots are in this location. Fails if they belong to
     /// several clusters, because the newest backup might then not be from the cluster that was
     /// lost.
-    pub fn restorable(&self, until: Option<i64>) -> Result<Timeline> {
+    pub fn restorable(&self, until: Option<i64>) -> Result<KnownTimes> {
         let archived = self.archived().last().map(|it| it.name);
         let backups = self.backups.iter().filter(|it| {
             let may_be_good =
@@ -69,7 +69,7 @@ impl Catalog {
         });
         let newest = BTreeMap::from_iter(backups.clone().map(|it| (it.name.cluster, it.name)));
         if newest.len() < 2 {
-            return Ok(Timeline::new(backups, &self.location));
+            return Ok(KnownTimes::new(backups, &self.location));
         }
         let error = Error::usage(format!("there are backups of {} clusters", newest.len()));
         let error = newest.values().fold(error, |error, name| {

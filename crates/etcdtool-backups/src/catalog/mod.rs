@@ -4,13 +4,13 @@
 mod backup;
 mod choice;
 mod histories;
+mod known_times;
 mod last_writes;
 mod location;
 mod name;
 mod prune;
 mod record;
 mod retention;
-mod timeline;
 mod verification;
 
 use std::collections::BTreeSet;
@@ -21,13 +21,13 @@ pub use self::backup::Backup;
 use self::backup::NO_RECORD;
 use self::histories::number_histories;
 pub(crate) use self::histories::number_histories_with;
+pub use self::known_times::{ClusterSpan, KnownTime, KnownTimes, cluster_at};
 pub use self::last_writes::{LastWrites, Samples};
 pub use self::location::{Files, Location};
 pub use self::name::BackupName;
 pub use self::prune::{PrunePlan, PruneStep};
 pub use self::record::{BackupRecord, Predecessor, RaftPosition};
 pub use self::retention::{Kept, RetentionPolicy};
-pub use self::timeline::{ClusterSpan, KnownTime, Timeline, cluster_at};
 pub use self::verification::Verdict;
 use etcdtool_client::Result;
 
@@ -293,7 +293,7 @@ impl Catalog {
     /// The snapshots that may belong to the cluster's current history: all except those whose JSON
     /// file shows otherwise.
     pub fn snapshots(&self, cluster: u64, storage: &Storage) -> Snapshots {
-        let history = self.timeline(cluster).history();
+        let history = self.known_times(cluster).history();
         let mut found = Snapshots::default();
         let mut files = self.unlisted();
         let listed: Vec<_> = self.backups.iter().map(|it| (it, it.file())).collect();

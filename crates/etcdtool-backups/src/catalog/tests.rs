@@ -44,9 +44,9 @@ fn hour(hour: i64) -> Option<i64> {
 #[test]
 fn time_selects_the_last_good_backup_of_its_cluster() {
     let catalog = catalog("01:a:10:0 02:a:20:0:piped 03:b:99:0 04:a:40:0:bad 05:a:50:0");
-    let timeline = catalog.timeline(0xa);
+    let known_times = catalog.known_times(0xa);
     let revisions = |time| {
-        let choice = timeline.last_before(time)?;
+        let choice = known_times.last_before(time)?;
         Some((choice.chosen.revision, choice.next.map(|it| it.revision)))
     };
     assert_eq!(revisions(Some(3599)), None);
@@ -60,25 +60,25 @@ fn time_selects_the_last_good_backup_of_its_cluster() {
 fn restore_needs_a_snapshot_and_one_cluster() {
     let catalog = catalog("01:a:10:0 02:a:20:0:piped 03:b:30:0:bad 04:b:40:0");
     assert!(catalog.restorable(None).is_err());
-    let timeline = catalog.restorable(hour(3)).unwrap();
-    let chosen = timeline.last_before(None).unwrap().chosen;
+    let known_times = catalog.restorable(hour(3)).unwrap();
+    let chosen = known_times.last_before(None).unwrap().chosen;
     assert_eq!(chosen.revision, 10);
     let skipped = catalog.skipped(chosen.name, hour(3));
     assert!(matches!(&*skipped, [a, b] if a.ends_with("a command") && b.ends_with("damaged")));
-    let timeline = catalog.of_cluster(Some(0xb)).restorable(None).unwrap();
-    assert_eq!(timeline.times().len(), 1);
+    let known_times = catalog.of_cluster(Some(0xb)).restorable(None).unwrap();
+    assert_eq!(known_times.times().len(), 1);
 }
 
 #[test]
 fn backups_from_before_a_restore_are_told_apart() {
-    let timeline = catalog("01:a:10:0 02:a:20:0 03:a:5:1 04:a:8:1").timeline(0xa);
-    let newest = timeline.last_before(None).unwrap();
+    let known_times = catalog("01:a:10:0 02:a:20:0 03:a:5:1 04:a:8:1").known_times(0xa);
+    let newest = known_times.last_before(None).unwrap();
     assert_eq!(newest.previous().unwrap().revision, 5);
     assert_eq!(newest.last_before_restore().unwrap().revision, 20);
     let at = |revision| etcdtool_client::cluster::Position { revision, ..Default::default() };
-    assert!(!timeline.is_before_restore(newest.chosen, Some(&at(8))));
-    assert!(timeline.is_before_restore(newest.chosen, Some(&at(7))));
-    let kept = timeline.since_last_restore(|it| Ok(it.revision != 8)).unwrap();
+    assert!(!known_times.is_before_restore(newest.chosen, Some(&at(8))));
+    assert!(known_times.is_before_restore(newest.chosen, Some(&at(7))));
+    let kept = known_times.since_last_restore(|it| Ok(it.revision != 8)).unwrap();
     assert!(matches!(kept.times(), [only] if only.revision == 5));
 }
 
@@ -148,8 +148,8 @@ fn revision_of_a_backup_with_a_problem_shows_an_unrecorded_restore() {
 #[test]
 fn later_name_with_a_lower_revision_is_skipped_and_named() {
     let catalog = catalog("01:a:10:0 02:a:9:0");
-    let timeline = catalog.timeline(0xa);
-    let chosen = timeline.last_before(None).unwrap().chosen;
+    let known_times = catalog.known_times(0xa);
+    let chosen = known_times.last_before(None).unwrap().chosen;
     assert_eq!(chosen.revision, 10);
     assert_eq!(catalog.skipped(chosen.name, None).len(), 1);
 }

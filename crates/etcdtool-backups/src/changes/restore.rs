@@ -27,8 +27,8 @@ impl<'a> ChosenBackup<'a> {
     /// Chooses the backup; `None` if there is no good one. Fails if a better one may exist, or if
     /// the cluster is ambiguous.
     pub fn of(catalog: &'a Catalog, at: Option<i64>) -> Result<Option<Self>> {
-        let timeline = catalog.restorable(at)?;
-        let choice = timeline.last_before(None);
+        let known_times = catalog.restorable(at)?;
+        let choice = known_times.last_before(None);
         catalog.check_newer(choice.as_ref().map(|choice| choice.chosen.name), at)?;
         Ok(choice.and_then(|choice| {
             let mut backups = catalog.backups().iter();

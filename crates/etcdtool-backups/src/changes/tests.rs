@@ -423,7 +423,7 @@ fn history_of_a_file_lacks_the_next_one_of_its_second() {
     location.catalog.backups_mut()[1].history = 1;
     let changes = location.changes();
     let lineage = changes.lineage(changes.file(2));
-    assert_eq!(location.catalog.timeline(1).until(110, lineage.history).times().len(), 1);
+    assert_eq!(location.catalog.known_times(1).until(110, lineage.history).times().len(), 1);
 }
 
 #[test]

@@ -2,7 +2,9 @@
 //! restore often gives a cluster a new ID.
 
 use etcdtool_backups::Address;
-use etcdtool_backups::catalog::{BackupName, Catalog, ClusterSpan, KnownTime, Location, Timeline};
+use etcdtool_backups::catalog::{
+    BackupName, Catalog, ClusterSpan, KnownTime, KnownTimes, Location,
+};
 use etcdtool_backups::changes::{ChangeListing, Changes, Selection};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::typed_time::TypedTime;
@@ -61,7 +63,7 @@ pub struct OwnBackups {
     pub cluster: u64,
     /// The whole catalog, including other clusters' backups.
     pub catalog: Catalog,
-    pub timeline: Timeline,
+    pub known_times: KnownTimes,
     pub changes: Changes,
     /// The backup that `--at` names.
     pub named: Option<BackupName>,
@@ -208,7 +210,7 @@ impl AllBackups {
         OwnBackups {
             cluster,
             catalog: self.catalog.clone(),
-            timeline: self.catalog.timeline(cluster),
+            known_times: self.catalog.known_times(cluster),
             changes: Changes::new(&self.listing, self.catalog.backups(), cluster),
             named: self.backup,
         }
@@ -243,7 +245,7 @@ impl OwnBackups {
     /// then refers to a different state.
     pub(super) fn check_history(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
         self.check_cluster(current)?;
-        if self.timeline.is_before_restore(known, current.position.as_ref()) {
+        if self.known_times.is_before_restore(known, current.position.as_ref()) {
             let message = format!("{} is {BEFORE_RESTORE}", known.name);
             return Err(Error::new(Kind::NotFound, message));
         }
@@ -256,13 +258,13 @@ impl OwnBackups {
             let (time, revision) = (time.name.timestamp(), time.revision);
             format!("{time} (revision {revision})")
         };
-        let choice = self.timeline.last_before(Some(at));
+        let choice = self.known_times.last_before(Some(at));
         let chosen = choice.as_ref().map(|it| it.chosen.name);
         let own = self.own();
         own.check_newer(chosen, Some(at))?;
         let Some(choice) = choice else {
             let time = time::date_and_time(at);
-            let oldest = self.timeline.times().first();
+            let oldest = self.known_times.times().first();
             let oldest = oldest
                 .map(|it| format!(": the oldest one is of {}", describe(it)))
                 .unwrap_or_default();

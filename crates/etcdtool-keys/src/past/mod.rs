@@ -12,7 +12,7 @@
 //! | `Purpose` | `key_file.rs` | whether the keys are shown, compared in a history or written to a cluster, which decides whether a checksum is verified |
 //! | `Address` | `address.rs` of etcdtool-backups | a file, standard input or an object; made once from an argument |
 //! | `Snapshot` | `snapshot/` of etcdtool-backups | the database at an address. `read` fails for damage; `inspect` returns the damage |
-//! | `Catalog`, `Timeline` | `catalog/` of etcdtool-backups | the backups of a location, and the rules that choose one |
+//! | `Catalog`, `KnownTimes` | `catalog/` of etcdtool-backups | the backups of a location, and the rules that choose one |
 //! | `Changes`, `Route` | `changes/` of etcdtool-backups | the files of `backup follow` with their links. `route` finds the snapshot and the files for a time or a revision, or names the gap; `Route::open` builds the database |
 //!
 //! Each command has its own default: `undelete` finds the last deletion and `revert` the last

@@ -83,7 +83,8 @@ impl Request<'_> {
 
     /// Whether a cluster's backups may have the revision, judging by their file names.
     fn may_have(&self, own: &OwnBackups) -> bool {
-        own.changes.has_revision(self.revision) || !own.timeline.reaching(self.revision).is_empty()
+        own.changes.has_revision(self.revision)
+            || !own.known_times.reaching(self.revision).is_empty()
     }
 
     fn warn_of_other(&self, choices: Option<String>) {
@@ -112,7 +113,7 @@ impl Request<'_> {
         let position = Position::ask(&connector.endless_connection()).await.ok();
         let file = own.changes.earlier_file_with(self.revision, position.as_ref());
         let snapshot = own
-            .timeline
+            .known_times
             .reaching(self.revision)
             .into_iter()
             .rfind(|it| own.check_history(it, &current).is_err());
@@ -198,7 +199,7 @@ impl Request<'_> {
                     .hint(ended.map(|it| it.choice()).unwrap_or_default())
             }
             Ok(Some(route)) => {
-                let base = own.timeline.times().iter().rfind(|it| it.name <= route.base.name);
+                let base = own.known_times.times().iter().rfind(|it| it.name <= route.base.name);
                 return Ok((route.open(u64::MAX, Damage::Report, storage)?, base));
             }
             Ok(None) => Error::new(Kind::NotFound, format!("no backup has revision {revision}")),
@@ -210,7 +211,7 @@ impl Request<'_> {
         // reveal.
         let after = ended.map(|it| it.until / 1000);
         let mut snapshots: Vec<_> = own
-            .timeline
+            .known_times
             .times()
             .iter()
             .filter(|it| it.revision >= revision && Some(it.name.time.as_second()) > after)
@@ -228,10 +229,10 @@ impl Request<'_> {
                     .reporter()
                     .status(&format!("revision {revision} in the snapshot of {time}"));
                 let other = own
-                    .timeline
+                    .known_times
                     .reaching(revision)
                     .into_iter()
-                    .rfind(|it| own.timeline.end_of(it) < own.timeline.end_of(known));
+                    .rfind(|it| own.known_times.end_of(it) < own.known_times.end_of(known));
                 let file = ended.map(|it| it.choice());
                 self.warn_of_other(file.or_else(|| Self::snapshot_choice(other?)));
                 return Ok((snapshot, Some(known)));

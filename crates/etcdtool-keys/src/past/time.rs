@@ -38,7 +38,7 @@ async fn choose_cluster(
     }
     // Warn if another cluster's backups start in between: this cluster may have been restored under
     // a new ID, and later switched back to its old data.
-    let own = all.catalog.timeline(chosen);
+    let own = all.catalog.known_times(chosen);
     let last = own.last_before(Some(at)).map_or(i64::MAX, |it| it.chosen.name.time.as_second());
     let is_later = |cluster| {
         all.spans
@@ -69,7 +69,7 @@ pub(super) async fn resolve(
     let connector = access.connector;
     let reporter = access.storage.reporter();
     let route = backups.changes.route(target)?;
-    let mut times = backups.timeline.times().iter();
+    let mut times = backups.known_times.times().iter();
     let base = route.as_ref().and_then(|route| times.rfind(|it| it.name <= route.base.name));
     let known = match base {
         Some(base) => base,

@@ -31,7 +31,7 @@ impl Saved {
             return Ok(Self { chosen, snapshots });
         }
         let found = own.catalog.snapshots(own.cluster, &cx.storage());
-        let listed = own.timeline.times().iter().filter_map(|it| it.snapshot.as_ref());
+        let listed = own.known_times.times().iter().filter_map(|it| it.snapshot.as_ref());
         let listed = HashSet::<String>::from_iter(listed.map(Address::to_string));
         let count = found.addresses.len();
         let unlisted = found.addresses.into_iter();

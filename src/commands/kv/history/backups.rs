@@ -65,8 +65,12 @@ pub(super) async fn show(
         (Some(at), None) => chosen.backups.before(at, reporter)?.revision + 1,
         (None, _) => args.rev,
     };
-    let times =
-        chosen.backups.timeline.times().iter().map(|time| (time.revision, time.name.timestamp()));
+    let times = chosen
+        .backups
+        .known_times
+        .times()
+        .iter()
+        .map(|time| (time.revision, time.name.timestamp()));
     let mut list = HistoryOutput::new(header, args.diff, times.collect());
     list.compact_revision = compacted;
     list.receipts = events.receipts;
@@ -99,12 +103,12 @@ fn add_snapshots(
     cx: &Context,
 ) -> Result<()> {
     let base = chosen.base().map(|it| it.name);
-    let timeline = &chosen.backups.timeline;
+    let known_times = &chosen.backups.known_times;
     let mut has_base = false;
     let mut left_out = 0;
     let mut damaged = 0;
     let has_changes = chosen.lineage.last_file().is_some();
-    let kept = timeline.since_last_restore(|time| {
+    let kept = known_times.since_last_restore(|time| {
         if has_base {
             return Ok(false);
         }
@@ -136,12 +140,12 @@ fn add_snapshots(
     })?;
     let mut kind = BEFORE_RESTORE.to_owned();
     if !has_base {
-        left_out = timeline.times().len() - kept.times().len() - damaged;
-        if let Some(first) = timeline.start_of_previous() {
+        left_out = known_times.times().len() - kept.times().len() - damaged;
+        if let Some(first) = known_times.start_of_previous() {
             kind += &format!("; --at {} selects that history", first.timestamp());
         }
     }
     warn_of_left_out(left_out, &kind, cx.reporter());
-    chosen.backups.timeline = kept;
+    chosen.backups.known_times = kept;
     Ok(())
 }

@@ -25,7 +25,7 @@ pub struct Start {
 }
 
 pub struct ChosenHistory {
-    /// The cluster's backups, with the timeline cut off at the end of this history.
+    /// The cluster's backups, with the known times cut off at the end of this history.
     pub backups: OwnBackups,
     pub lineage: Lineage,
     /// The route to the start time, if `lineage` covers that time.
@@ -82,7 +82,7 @@ fn choose_cluster(
     let cluster = cluster.or_else(|| cluster_at(&all.spans, id, at.filter(|_| start.selects)));
     let cluster = cluster.ok_or_else(|| all.undecided(connected.failure.clone()))?;
     let own = all.of(cluster);
-    let has_start = at.is_some() && own.timeline.last_before(at).is_some();
+    let has_start = at.is_some() && own.known_times.last_before(at).is_some();
     let is_obvious = all.named.is_some() || has_start && id == Some(cluster);
     Ok((own, !is_obvious))
 }
@@ -95,10 +95,10 @@ fn end_after(
     route: Option<&Route>,
     connected: &Connected,
 ) -> Option<End> {
-    let timeline = &own.timeline;
-    let known = timeline.last_before(Some(at)).map(|choice| choice.chosen);
-    let ended = known.filter(|known| timeline.is_before_restore(known, connected.position()));
-    let last_backup = ended.and_then(|known| timeline.end_of(known));
+    let known_times = &own.known_times;
+    let known = known_times.last_before(Some(at)).map(|choice| choice.chosen);
+    let ended = known.filter(|known| known_times.is_before_restore(known, connected.position()));
+    let last_backup = ended.and_then(|known| known_times.end_of(known));
     let Some(route) = route else {
         return Some(End {
             second: last_backup?,
@@ -141,7 +141,7 @@ impl ChosenHistory {
         let lineage = match &end {
             Some(end) => {
                 let lineage = own.changes.lineage(end.last_file);
-                own.timeline = own.timeline.until(end.second, lineage.history);
+                own.known_times = own.known_times.until(end.second, lineage.history);
                 lineage
             }
             None => own.changes.present_lineage(connected.position.as_ref()),
@@ -156,10 +156,10 @@ impl ChosenHistory {
             (None, None) => other.map(|error| error.message().to_owned()),
         };
         let is_restored = |newest: &&KnownTime| {
-            end.is_none() && own.timeline.is_before_restore(newest, connected.position())
+            end.is_none() && own.known_times.is_before_restore(newest, connected.position())
         };
         let before_restore = own
-            .timeline
+            .known_times
             .times()
             .last()
             .filter(is_restored)
@@ -191,9 +191,9 @@ impl ChosenHistory {
 
     /// The backups that belong to this history, judging by their names. Oldest first.
     pub fn own_times(&self) -> impl DoubleEndedIterator<Item = &KnownTime> {
-        let timeline = &self.backups.timeline;
-        timeline.times().iter().filter(move |it| {
-            !timeline.is_before_restore(it, None)
+        let known_times = &self.backups.known_times;
+        known_times.times().iter().filter(move |it| {
+            !known_times.is_before_restore(it, None)
                 && Some(it.name.time.as_second()) > self.restored_after
         })
     }

@@ -24,7 +24,7 @@ pub struct KnownTime {
 
 /// The good backups of one cluster, the oldest first.
 #[derive(Debug)]
-pub struct Timeline(Vec<KnownTime>);
+pub struct KnownTimes(Vec<KnownTime>);
 
 /// A backup with its neighbours.
 #[derive(Debug)]
@@ -80,7 +80,7 @@ pub fn cluster_at(spans: &[ClusterSpan], connected: Option<u64>, at: Option<i64>
     Some(own.filter(has_begun).or(then).or(own)?.cluster)
 }
 
-impl Timeline {
+impl KnownTimes {
     pub(super) fn new<'a>(backups: impl Iterator<Item = &'a Backup>, location: &Location) -> Self {
         let good = backups.filter(|backup| backup.problem.is_none());
         let times = good.filter_map(|backup| {

@@ -6,7 +6,7 @@
 //!
 //! [`plan`] and [`quorum`] predict what a change of the members does to the quorum. [`join`]
 //! decides how a machine replaces a member, and [`recovery`] rebuilds a cluster that has lost its
-//! majority from a *survivor*, a member whose files are left. [`history`] checks whether the
+//! majority from a *survivor*, a member whose files are left. [`write_check`] checks whether the
 //! cluster has the writes in a stopped member's files. [`in_place`] swaps the contents of a data
 //! directory.
 //!
@@ -24,7 +24,6 @@ pub mod defragmentation;
 pub mod disk;
 pub mod downgrade;
 pub mod health;
-pub mod history;
 pub mod in_place;
 pub mod join;
 pub mod joining_member;
@@ -45,6 +44,7 @@ pub mod set_aside;
 mod survey;
 pub mod thresholds;
 pub mod upgrade;
+pub mod write_check;
 
 pub(crate) use survey::Twins;
 pub use survey::{

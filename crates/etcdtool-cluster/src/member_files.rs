@@ -27,7 +27,7 @@ pub struct MemberFiles {
     pub disk: Disk,
     /// The types of the alarms in the database.
     pub alarms: Vec<i32>,
-    pub history: History,
+    pub write_verdict: WriteVerdict,
     /// A path that does not fit etcd's layout, which suggests that `member/` or the log directory
     /// is really something else.
     pub stray_path: Option<PathBuf>,
@@ -35,7 +35,7 @@ pub struct MemberFiles {
 
 /// Whether a cluster has the writes in the files, with the evidence or the reason.
 #[derive(Debug)]
-pub enum History {
+pub enum WriteVerdict {
     /// The cluster has each of the newest writes.
     Shared(String),
     /// The cluster has some of the newest writes. The rest cannot be compared, for example after a
@@ -50,7 +50,7 @@ pub enum History {
     Unknown(String),
 }
 
-impl Default for History {
+impl Default for WriteVerdict {
     fn default() -> Self {
         Self::Unknown("the files were not compared with a running cluster".to_owned())
     }
@@ -112,7 +112,7 @@ impl MemberFiles {
             applied_index: 0,
             state: State::Sound,
             alarms: Vec::new(),
-            history: History::default(),
+            write_verdict: WriteVerdict::default(),
             stray_path: None,
         };
         files.stray_path = files.find_stray_path();

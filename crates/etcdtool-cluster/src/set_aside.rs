@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use etcdtool_client::base::{message, shell_bytes};
 
 use crate::causes::safety::{self, Blocker};
-use crate::member_files::{History, MemberFiles, State};
+use crate::member_files::{MemberFiles, State, WriteVerdict};
 
 /// Warning for every move, because the files do not show the flags of the next start. For example,
 /// the first member of a kubeadm cluster lists only itself.
@@ -35,10 +35,12 @@ pub fn plan(
     force: bool,
     exists: impl Fn(&Path) -> bool,
 ) -> Result<Plan, Blocker> {
-    let doubt = match (&files.history, safety::check_history(files)) {
+    let doubt = match (&files.write_verdict, safety::check_writes(files)) {
         // Both results are common for a member that merely lags, so warn instead of stopping a
         // script.
-        (History::Incomplete(reason) | History::Unconfirmed(reason), _) => Some(reason.clone()),
+        (WriteVerdict::Incomplete(reason) | WriteVerdict::Unconfirmed(reason), _) => {
+            Some(reason.clone())
+        }
         (_, Ok(_)) => None,
         (_, Err(blocker)) if force => Some(blocker.reason),
         (_, Err(Blocker { reason, next })) => {
@@ -152,15 +154,15 @@ mod tests {
     }
 
     #[test]
-    fn each_result_but_a_shared_history_is_a_warning_or_a_refusal() {
+    fn each_result_but_shared_writes_is_a_warning_or_a_refusal() {
         let reason = || "REASON".to_owned();
-        for (history, needs_force) in [
-            (History::Incomplete(reason()), false),
-            (History::Unconfirmed(reason()), false),
-            (History::Unknown(reason()), true),
-            (History::Differs(reason()), true),
+        for (write_verdict, needs_force) in [
+            (WriteVerdict::Incomplete(reason()), false),
+            (WriteVerdict::Unconfirmed(reason()), false),
+            (WriteVerdict::Unknown(reason()), true),
+            (WriteVerdict::Differs(reason()), true),
         ] {
-            let files = MemberFiles { history, ..files() };
+            let files = MemberFiles { write_verdict, ..files() };
             let forced = plan(&files, true, |_| false).unwrap();
             assert!(forced.doubt.as_ref().unwrap().contains("REASON"));
             match plan(&files, false, |_| false) {

@@ -1,7 +1,7 @@
 //! Applies random files to random clusters in memory, with interruptions after any request.
 //!
 //! Always true: no user loses access that the file keeps, and a second run completes an interrupted
-//! one. A history can also continue with another file instead.
+//! one. A scenario can also continue with another file instead.
 
 mod random;
 mod store;

@@ -3,7 +3,7 @@ use etcdtool_client::base::simulation::for_each_seed;
 use fastrand::Rng;
 
 use super::*;
-use crate::member_files::{Disk, History, Ids};
+use crate::member_files::{Disk, Ids, WriteVerdict};
 
 const MEMBERS: &str = "m1=http://a:2380,m3=http://c:2380";
 
@@ -218,7 +218,7 @@ fn files(cluster: u64, id: u64, members: &[PbMember], rng: &mut Rng) -> MemberFi
         state: State::Sound,
         disk: Disk::default(),
         alarms: Vec::new(),
-        history: History::default(),
+        write_verdict: WriteVerdict::default(),
         stray_path: None,
     };
     match rng.u8(..4) {

@@ -151,7 +151,7 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
     count > 1 && survivors.iter().all(|it| count > it.voters / 2)
 }
 
-/// Picks the survivor with the most complete history, or the first one in a tie.
+/// Picks the survivor with the most complete log, or the first one in a tie.
 ///
 /// This follows raft's election rule: highest term, then longest log. But a later term can also
 /// come from a leader whose entries were dropped, so it matters more that a survivor has every

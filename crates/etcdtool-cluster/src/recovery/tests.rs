@@ -32,7 +32,7 @@ impl Node {
 }
 
 /// Raft with lost messages, and leaders that send only a part of their log.
-fn history(rng: &mut Rng) -> Vec<Node> {
+fn random_nodes(rng: &mut Rng) -> Vec<Node> {
     let mut nodes = vec![Node::default(); [3, 5][rng.usize(..2)]];
     let size = nodes.len();
     for term in 1..rng.u64(2..9) {
@@ -63,7 +63,7 @@ fn history(rng: &mut Rng) -> Vec<Node> {
 #[test]
 fn simulation_of_raft_finds_each_recorded_commit_in_the_best_survivor() {
     for_each_seed(30_000, |rng| {
-        let mut nodes = history(rng);
+        let mut nodes = random_nodes(rng);
         rng.shuffle(&mut nodes);
         nodes.truncate(rng.usize(2..=nodes.len()));
         let survivors = nodes.iter().enumerate().map(|(id, node)| node.survivor(id));

@@ -13,10 +13,10 @@ use etcdtool_client::base::{Suggestion, message, printable, time};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::safety::{self, Blocker};
 use etcdtool_cluster::health::{self, Scope};
-use etcdtool_cluster::history;
 use etcdtool_cluster::in_place::inside_data_dir;
 use etcdtool_cluster::member_files::MemberFiles;
 use etcdtool_cluster::set_aside::{self, Move, Plan};
+use etcdtool_cluster::write_check;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -117,7 +117,7 @@ pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> 
     let seen = health::collect(&Scope::default(), cx.connector()).await?;
     safety::check_member(files, id, &seen, time::now()).map_err(refusal)?;
     let cluster_id = seen.cluster_id.as_deref().unwrap_or_default();
-    files.history = Box::pin(history::compare(files, cluster_id, &cx.connection())).await;
+    files.write_verdict = Box::pin(write_check::compare(files, cluster_id, &cx.connection())).await;
     Ok(())
 }
 

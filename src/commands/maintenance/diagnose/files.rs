@@ -10,9 +10,9 @@ use etcdtool_client::base::{Unit, time};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::Sources;
 use etcdtool_cluster::health::{Observation, has_quorum};
-use etcdtool_cluster::history;
 use etcdtool_cluster::logs::LogOutput;
 use etcdtool_cluster::member_files::MemberFiles;
+use etcdtool_cluster::write_check;
 
 use crate::settings::Origin;
 use crate::settings::context::Context;
@@ -88,7 +88,7 @@ impl Files {
         if let Some((files, cluster_id)) = self.member.as_mut().zip(seen.cluster_id.as_ref())
             && seen.members.as_deref().is_ok_and(has_quorum)
         {
-            files.history = history::compare(files, cluster_id, &cx.connection()).await;
+            files.write_verdict = write_check::compare(files, cluster_id, &cx.connection()).await;
         }
     }
 

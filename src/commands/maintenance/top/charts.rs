@@ -1,4 +1,5 @@
-//! Draws the history: a chart for each member and metric. All members share the scale of a metric.
+//! Draws the recent values: a chart for each member and metric. All members share the scale of a
+//! metric.
 
 use std::time::Duration;
 
@@ -8,7 +9,7 @@ use ratatui::style::{Color, Modifier};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{RenderDirection, Sparkline};
 
-use super::history::{History, METRICS, Metric};
+use super::chart_points::{ChartPoints, METRICS, Metric};
 use super::output::MemberLoad;
 use crate::commands::shared::wrap::without_middle;
 use crate::output::human_duration;
@@ -70,7 +71,7 @@ impl<'a> Charts<'a> {
         &self,
         frame: &mut Frame<'_>,
         area: Rect,
-        history: &History,
+        chart_points: &ChartPoints,
         has_colors: bool,
     ) {
         let mut metrics = METRICS.iter().enumerate();
@@ -88,10 +89,11 @@ impl<'a> Charts<'a> {
                 frame.render_widget(Line::from(name), row);
             }
             for (column, (number, metric)) in columns.iter().zip(&mut metrics) {
-                let bars = self.members.iter().map(|it| history.bars(&it.id, number, self.bars()));
+                let bars =
+                    self.members.iter().map(|it| chart_points.bars(&it.id, number, self.bars()));
                 let color = if has_colors { metric.color } else { Color::Reset };
                 self.draw_metric(frame, *column, metric, &Vec::from_iter(bars), color);
-                self.draw_times(frame, *column, history.bar_time(self.bars()));
+                self.draw_times(frame, *column, chart_points.bar_time(self.bars()));
             }
         }
     }

@@ -8,9 +8,9 @@ use ratatui::style::{Color, Modifier, Style};
 use ratatui::text::{Line, Span, Text};
 use ratatui::widgets::{Paragraph, Row, Table};
 
+use super::chart_points::ChartPoints;
 use super::charts::Charts;
 use super::columns::{COLUMNS, Column, sorted};
-use super::history::History;
 use super::notes::notes;
 use super::output::{MemberLoad, TopOutput, Writes, rate, size};
 use super::state::State;
@@ -57,7 +57,7 @@ pub(super) fn draw(
     cluster: &str,
     flags: &ConnectionFlags,
     load: &TopOutput,
-    history: &History,
+    chart_points: &ChartPoints,
     state: &State,
     styles: Styles,
 ) {
@@ -97,11 +97,11 @@ pub(super) fn draw(
     let kept = [(rest.height / 3).clamp(MIN_WRITES, MAX_WRITES), MIN_WRITES];
     let fitting = |kept| Charts::fitting(&sorted, rest.width, rest.height.saturating_sub(kept));
     let charts = kept.into_iter().find_map(fitting);
-    if let Some(charts) = charts.filter(|_| state.shows_charts && !history.is_empty()) {
+    if let Some(charts) = charts.filter(|_| state.shows_charts && !chart_points.is_empty()) {
         let space = u16::from(rest.height - charts.lines() > 4);
         let layout = Layout::vertical([Constraint::Length(charts.lines()), Constraint::Fill(1)]);
         let [above, below] = layout.spacing(space).areas(rest);
-        charts.draw(frame, above, history, styles.has_colors);
+        charts.draw(frame, above, chart_points, styles.has_colors);
         writes = below;
     }
     draw_writes(frame, writes, load.writes.as_ref());

@@ -1,10 +1,10 @@
 //! `top`: the state and the load of all members, once per interval.
 
+mod chart_points;
 mod charts;
 mod collect;
 mod columns;
 mod draw;
-mod history;
 mod members;
 mod notes;
 pub mod output;

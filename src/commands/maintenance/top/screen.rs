@@ -6,9 +6,9 @@ use std::time::Instant;
 use etcdtool_client::Result;
 use etcdtool_client::base::{ConnectionFlags, Outcome};
 
+use super::chart_points::ChartPoints;
 use super::collect::{Collector, Options};
 use super::draw::{Styles, draw};
-use super::history::History;
 use super::state::{Action, State};
 use crate::commands::shared::screen::{Input, Screen};
 
@@ -25,9 +25,9 @@ pub(super) async fn run(
     let mut state = State::new(options);
     let mut load = None;
     let start = Instant::now();
-    let mut history = History::default();
-    // While paused, the charts show this frozen copy, and the history keeps recording.
-    let mut paused: Option<History> = None;
+    let mut chart_points = ChartPoints::default();
+    // While paused, the charts show this frozen copy, and `chart_points` keeps recording.
+    let mut paused: Option<ChartPoints> = None;
     loop {
         let options = state.options;
         let mut next = pin!(collector.next(options));
@@ -35,9 +35,11 @@ pub(super) async fn run(
         while state.options == options {
             if let Some(load) = &load {
                 let earlier = paused.take();
-                paused = state.is_paused.then(|| earlier.unwrap_or_else(|| history.clone()));
-                let history = paused.as_ref().unwrap_or(&history);
-                screen.draw(|frame| draw(frame, cluster, flags, load, history, &state, styles))?;
+                paused = state.is_paused.then(|| earlier.unwrap_or_else(|| chart_points.clone()));
+                let chart_points = paused.as_ref().unwrap_or(&chart_points);
+                screen.draw(|frame| {
+                    draw(frame, cluster, flags, load, chart_points, &state, styles)
+                })?;
             }
             tokio::select! {
                 input = screen.next() => match input? {
@@ -49,7 +51,7 @@ pub(super) async fn run(
                     Input::End(outcome) => return Ok(outcome),
                 },
                 new = &mut next => {
-                    history.add(&new.members, start.elapsed(), options.interval);
+                    chart_points.add(&new.members, start.elapsed(), options.interval);
                     let is_first = load.is_none();
                     if !state.is_paused || is_first {
                         load = Some(new);

@@ -1,4 +1,4 @@
-//! Random histories of a cluster, its followers and their store. After each step, a restore gives
+//! Random scenarios of a cluster, its followers and their store. After each step, a restore gives
 //! the true state of its time or names the gap, and `backup status` claims only what a restore
 //! delivers.
 //!
@@ -245,7 +245,7 @@ impl World {
     }
 }
 
-/// Prints the history of a failure, with milliseconds since the start.
+/// Prints the steps of a failure, with milliseconds since the start.
 impl Drop for World {
     #[expect(clippy::print_stderr)]
     fn drop(&mut self) {
@@ -279,7 +279,7 @@ fn random_policy(rng: &mut Rng) -> RetentionPolicy {
 #[test]
 fn restore_gives_the_true_state_or_names_the_gap() {
     let outcomes = for_each_seed_in_parallel(2000, |rng, outcomes| {
-        // With few kinds of faults in a history, each kind meets itself and the others more often.
+        // With few kinds of faults in a scenario, each kind meets itself and the others more often.
         let count = rng.usize(1..=5);
         let mut faults = rng.choose_multiple(FAULTS, count);
         if faults.contains(&Fault::Replaced(Origin::WayBack)) {

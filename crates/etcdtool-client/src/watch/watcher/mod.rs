@@ -1,9 +1,9 @@
 //! Runs watches on one stream. If the member fails, they resume at another one without losing or
 //! repeating events.
 
-mod history;
 mod kine;
 mod message;
+mod missed_changes;
 mod policy;
 mod progress;
 mod proxy;
@@ -18,9 +18,9 @@ use etcd_client::GetOptions;
 use etcd_client::proto::PbResponseHeader;
 use tokio::time::{Instant, timeout_at};
 
-use self::history::AtCompaction;
 use self::message::Fragments;
 pub use self::message::Message;
+use self::missed_changes::AtCompaction;
 pub use self::policy::RetryPolicy;
 use self::progress::Polling;
 pub use self::proxy::ProxyHandling;
@@ -62,7 +62,7 @@ pub struct Watcher {
     proxy_care: ProxyHandling,
     /// Whether the server is etcd's gRPC proxy; `None` until checked.
     is_proxy: Option<bool>,
-    /// Whether watches end rather than miss a deletion (`history.rs`).
+    /// Whether watches end rather than miss a deletion (`missed_changes.rs`).
     needs_all_events: bool,
     at_compaction: Option<AtCompaction>,
     reporter: Reporter,
@@ -101,7 +101,7 @@ struct Watch {
     /// Ignore progress up to this revision, because it may answer a request sent before this watch
     /// existed (`progress.rs`).
     uncovered_until: i64,
-    /// Whether the member sends all events of the next revision (`history.rs`).
+    /// Whether the member sends all events of the next revision (`missed_changes.rs`).
     is_exact: bool,
     /// Whether a "permission denied" was already retried once, in case it meant an expired token.
     was_denied: bool,

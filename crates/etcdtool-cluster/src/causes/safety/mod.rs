@@ -7,7 +7,7 @@ use etcdtool_client::base::{Message, Suggestion, message};
 
 use super::others_have_quorum;
 use crate::health::{Member, Observation};
-use crate::member_files::{History, MemberFiles, State};
+use crate::member_files::{MemberFiles, State, WriteVerdict};
 use crate::quorum::majority;
 
 /// How many seconds to trust an observed quorum. A saved report that is older may be out of date.
@@ -125,24 +125,24 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
 
 /// Returns the comparison's evidence, or a blocker if the other members may lack a write that is in
 /// the files.
-pub fn check_history(files: &MemberFiles) -> Result<&str, Blocker> {
-    match &files.history {
-        History::Shared(evidence) | History::Incomplete(evidence) => Ok(evidence),
-        History::Unconfirmed(reason) => Err(Blocker::new(
+pub fn check_writes(files: &MemberFiles) -> Result<&str, Blocker> {
+    match &files.write_verdict {
+        WriteVerdict::Shared(evidence) | WriteVerdict::Incomplete(evidence) => Ok(evidence),
+        WriteVerdict::Unconfirmed(reason) => Err(Blocker::new(
             reason,
             message!(
                 "check whether that write is needed: see `{}`",
                 Suggestion::local("help diagnose")
             ),
         )),
-        History::Differs(reason) => Err(Blocker::new(
+        WriteVerdict::Differs(reason) => Err(Blocker::new(
             format!("the files have writes that the others lack: {reason}"),
             message!(
                 "decide which data is right, and save the keys that are needed: see `{}`",
                 Suggestion::local("help diagnose")
             ),
         )),
-        History::Unknown(reason) => Err(Blocker::new(
+        WriteVerdict::Unknown(reason) => Err(Blocker::new(
             format!("the others were not shown to have the data: {reason}"),
             message!(
                 "check that the cluster was not restored or founded again: see `{}`",

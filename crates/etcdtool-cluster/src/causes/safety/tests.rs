@@ -15,7 +15,7 @@ pub(crate) fn files() -> MemberFiles {
         state: State::Sound,
         disk: Disk::default(),
         alarms: Vec::new(),
-        history: History::Shared("the cluster has them".to_owned()),
+        write_verdict: WriteVerdict::Shared("the cluster has them".to_owned()),
         stray_path: None,
     }
 }
@@ -137,14 +137,14 @@ fn directory_must_be_the_unused_data_of_that_member() {
 
 #[test]
 fn write_that_may_be_lost_is_an_obstacle() {
-    for (history, is_obstacle) in [
-        (History::Shared(String::new()), false),
-        (History::Incomplete(String::new()), false),
-        (History::Unconfirmed(String::new()), true),
-        (History::Differs(String::new()), true),
-        (History::default(), true),
+    for (write_verdict, is_obstacle) in [
+        (WriteVerdict::Shared(String::new()), false),
+        (WriteVerdict::Incomplete(String::new()), false),
+        (WriteVerdict::Unconfirmed(String::new()), true),
+        (WriteVerdict::Differs(String::new()), true),
+        (WriteVerdict::default(), true),
     ] {
-        let files = MemberFiles { history, ..files() };
-        assert_eq!(check_history(&files).is_err(), is_obstacle, "{files:?}");
+        let files = MemberFiles { write_verdict, ..files() };
+        assert_eq!(check_writes(&files).is_err(), is_obstacle, "{files:?}");
     }
 }

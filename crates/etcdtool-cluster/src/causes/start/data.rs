@@ -6,7 +6,7 @@ use etcdtool_client::base::{Suggestion, message};
 use super::case::Case;
 use crate::causes::{Cause, Step};
 use crate::logs::LogEvent;
-use crate::member_files::{History, State};
+use crate::member_files::{State, WriteVerdict};
 
 pub(super) const COPIED: &str = "data-of-other-member";
 const CHECK_PATHS: &str =
@@ -174,7 +174,7 @@ pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
 /// Detects intact files with the cluster's IDs but a different history, as when one side was
 /// restored.
 pub(super) fn other_history(case: &Case<'_>) -> Option<Cause> {
-    let History::Differs(reason) = &case.files?.history else {
+    let WriteVerdict::Differs(reason) = &case.files?.write_verdict else {
         return None;
     };
     case.listed?;

@@ -10,7 +10,7 @@ use super::deployment::{Deployment, real_data_dir};
 use crate::causes::safety::{self, Blocker};
 use crate::causes::{Cause, Step};
 use crate::logs::LogEvent;
-use crate::member_files::{History, State};
+use crate::member_files::{State, WriteVerdict};
 
 const AGAIN: &str = "run this command again";
 
@@ -131,7 +131,7 @@ impl Case<'_> {
         if flags.is_some_and(|it| it.wal_dir.is_some()) && files.wal_dir.is_none() {
             return Err(elsewhere("its write-ahead log was not checked".to_owned()));
         }
-        let evidence = safety::check_history(files)?;
+        let evidence = safety::check_writes(files)?;
         let mut command = Suggestion::on_cluster("member set-aside").arg(id);
         for (flag, path) in
             [("--data-dir", Some(&files.data_dir)), ("--wal-dir", files.wal_dir.as_ref())]
@@ -181,7 +181,8 @@ impl Case<'_> {
 
     /// The steps to take once it is clear that the member's data is not needed.
     fn later_steps(&self) -> Vec<Step> {
-        let differs = matches!(self.files.map(|it| &it.history), Some(History::Differs(_)));
+        let differs =
+            matches!(self.files.map(|it| &it.write_verdict), Some(WriteVerdict::Differs(_)));
         let condition = if differs {
             "only if the data of the others is the right one:"
         } else {

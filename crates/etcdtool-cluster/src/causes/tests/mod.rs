@@ -15,7 +15,7 @@ use etcdtool_client::base::time;
 use super::{Cause, Diagnosis, Sources, Step};
 use crate::health::{self, Observation};
 use crate::logs::LogOutput;
-use crate::member_files::{Disk, History, MemberFiles, State};
+use crate::member_files::{Disk, MemberFiles, State, WriteVerdict};
 
 /// A running cluster: its recording, all its causes as `ID MEMBER`, and the start of the first step
 /// of the remedy.
@@ -219,7 +219,7 @@ fn files_decide_between_causes_with_the_same_log() {
             state,
             disk: Disk::default(),
             alarms: Vec::new(),
-            history: History::default(),
+            write_verdict: WriteVerdict::default(),
             stray_path: None,
         };
         let found = of_start(incident, Some(&as_of_now(incident)), Some(&files));

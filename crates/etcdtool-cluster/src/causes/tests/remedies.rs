@@ -5,7 +5,7 @@ use etcdtool_client::base::{ConnectionFlags, FlagRole, time};
 use super::{as_of_now, gives_up_data, names, path};
 use crate::causes::{Diagnosis, Sources, Step, safety};
 use crate::logs::LogOutput;
-use crate::member_files::{History, Ids, MemberFiles, State};
+use crate::member_files::{Ids, MemberFiles, State, WriteVerdict};
 
 const INCIDENT: &str = "wal-corrupt";
 const DATA_DIR: &str = "/var/lib/etcd/m3";
@@ -64,14 +64,14 @@ fn assert_keeps_data(diagnosis: &Diagnosis) {
 #[test]
 fn data_is_moved_unless_the_cluster_may_lack_a_write() {
     let reason = || "REASON".to_owned();
-    for (history, is_moved) in [
-        (History::Shared(reason()), true),
-        (History::Incomplete(reason()), true),
-        (History::Unconfirmed(reason()), false),
-        (History::Unknown(reason()), false),
-        (History::Differs(reason()), false),
+    for (write_verdict, is_moved) in [
+        (WriteVerdict::Shared(reason()), true),
+        (WriteVerdict::Incomplete(reason()), true),
+        (WriteVerdict::Unconfirmed(reason()), false),
+        (WriteVerdict::Unknown(reason()), false),
+        (WriteVerdict::Differs(reason()), false),
     ] {
-        let files = MemberFiles { history, ..files() };
+        let files = MemberFiles { write_verdict, ..files() };
         let found = diagnose(&recorded_log(INCIDENT), Some(&files));
         let [now, then] = remedy(&found);
         let set_aside = "etcdtool --context prod member set-aside";

@@ -15,9 +15,9 @@ use etcdtool_cluster::causes::safety;
 use etcdtool_cluster::in_place::{running, wrong_level};
 use etcdtool_cluster::join::{Facts, Join, OldData};
 use etcdtool_cluster::joining_member::initial_cluster;
-use etcdtool_cluster::member_files::{History, MemberFiles, State};
+use etcdtool_cluster::member_files::{MemberFiles, State, WriteVerdict};
 use etcdtool_cluster::plan::Plan;
-use etcdtool_cluster::{Survey, history, naming, set_aside};
+use etcdtool_cluster::{Survey, naming, set_aside, write_check};
 
 use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
@@ -58,7 +58,7 @@ pub(super) async fn run(
         members: &members,
         files: files.as_ref(),
         own_revision: files.as_ref().map_or(0, MemberFiles::revision),
-        is_unwritten: files.as_ref().is_some_and(history::is_unwritten),
+        is_unwritten: files.as_ref().is_some_and(write_check::is_unwritten),
         configured_urls: file.settings.member_urls(),
         is_forced: args.change.is_forced(),
     };
@@ -283,9 +283,9 @@ async fn plan_moves(
     match data {
         OldData::Stays => return Ok(None),
         OldData::OfMember(id) => compare(files, &format!("{id:x}"), cx).await?,
-        OldData::Blank => files.history = History::Shared(String::new()),
+        OldData::Blank => files.write_verdict = WriteVerdict::Shared(String::new()),
         OldData::OfEarlierCluster => {
-            files.history = History::Incomplete(EARLIER_CLUSTER.to_owned())
+            files.write_verdict = WriteVerdict::Incomplete(EARLIER_CLUSTER.to_owned())
         }
     }
     safety::check_directory(files, &id).map_err(refusal)?;

@@ -67,7 +67,7 @@ fn drawn(width: u16, height: u16, state: &State, has_colors: bool) -> (Vec<Strin
                 "context prod",
                 &ConnectionFlags::default(),
                 &load(),
-                &History::default(),
+                &ChartPoints::default(),
                 state,
                 styles,
             )

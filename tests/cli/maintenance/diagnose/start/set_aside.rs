@@ -70,7 +70,7 @@ fn set_aside_moves_only_the_data_of_that_stopped_member() {
     insta::assert_snapshot!(transcript.text());
 }
 
-/// The histories of the simulation in `etcdtool_cluster::history`, on real files and servers.
+/// The scenarios of the simulation in `etcdtool_cluster::write_check`, on real files and servers.
 #[test]
 #[ignore = "slow: incident"]
 fn each_write_of_the_files_is_compared_with_the_cluster() {

@@ -1,9 +1,9 @@
-//! Histories that the random ones do not reach.
+//! Scenarios that the random ones do not reach.
 
 use etcd_files::Action;
 
 use super::{Bytes, Files, Store, name, put};
-use crate::member_files::History;
+use crate::member_files::WriteVerdict;
 
 fn puts(keys: &[Bytes], value: Bytes) -> Vec<Action<'static>> {
     keys.iter().map(|key| Action::Write(put(key, value))).collect()
@@ -21,9 +21,9 @@ fn heartbeats_do_not_push_a_lost_write_out_of_the_tail() {
     let mut files = Files::intact(own.collect());
     for applied in [files.applied, None] {
         files.applied = applied;
-        let history = cluster.judge(&files.tail());
-        let History::Differs(reason) = history else {
-            panic!("{history:?}");
+        let write_verdict = cluster.judge(&files.tail());
+        let WriteVerdict::Differs(reason) = write_verdict else {
+            panic!("{write_verdict:?}");
         };
         assert_eq!(reason, "the cluster lacks its last write of the key b");
     }
@@ -35,8 +35,8 @@ fn unreadable_key_is_a_refusal_only_among_the_newest() {
         let entries = [puts(&[b"a", b"b"], b"1"), puts(&numbered_keys(newer), b"1")].concat();
         let mut cluster = Store::after(&entries);
         cluster.denied = Some(b"b");
-        let history = cluster.judge(&Files::intact(entries).tail());
-        assert_eq!(name(&history), expected, "{newer}: {history:?}");
+        let write_verdict = cluster.judge(&Files::intact(entries).tail());
+        assert_eq!(name(&write_verdict), expected, "{newer}: {write_verdict:?}");
     }
 }
 
@@ -46,6 +46,6 @@ fn match_behind_many_overwritten_keys_is_found() {
     let entries = [puts(&[b"a"], b"1"), puts(&keys, b"1")].concat();
     let mut cluster = Store::after(&[entries.clone(), puts(&keys, b"2")].concat());
     cluster.compacted = cluster.revision;
-    let history = cluster.judge(&Files::intact(entries).tail());
-    assert_eq!(name(&history), "incomplete", "{history:?}");
+    let write_verdict = cluster.judge(&Files::intact(entries).tail());
+    assert_eq!(name(&write_verdict), "incomplete", "{write_verdict:?}");
 }

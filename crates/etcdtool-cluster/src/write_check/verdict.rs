@@ -10,7 +10,7 @@ use etcdtool_client::base::printable;
 use super::comparison::{Comparison, Outcome, Readings};
 use super::suspicion;
 use super::tail::Tail;
-use crate::member_files::History;
+use crate::member_files::WriteVerdict;
 
 /// The cluster's current revision and raft index.
 #[derive(Clone, Copy, Debug)]
@@ -21,9 +21,10 @@ pub(super) struct Position {
 
 /// Returns the verdict if the files alone decide it. `is_foreign` means that they carry another
 /// cluster's ID.
-pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<History> {
+pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<WriteVerdict> {
     if tail.may_have_keys() {
-        is_foreign.then(|| History::Differs("its files have keys of another cluster".to_owned()))
+        is_foreign
+            .then(|| WriteVerdict::Differs("its files have keys of another cluster".to_owned()))
     } else if is_foreign || tail.writes.is_empty() {
         Some(shared(tail, "its files have no keys".to_owned()))
     } else {
@@ -33,10 +34,10 @@ pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<History> {
 
 /// Returns `Differs` if the cluster's revision and raft index cannot be a continuation of the
 /// files.
-pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
+pub(super) fn of_position(tail: &Tail, position: Position) -> Option<WriteVerdict> {
     let (own, Position { revision, index }) = (tail.revision, position);
     if revision < own {
-        return Some(History::Differs(format!(
+        return Some(WriteVerdict::Differs(format!(
             "its files have revision {own}, and the cluster only {revision}"
         )));
     }
@@ -45,7 +46,7 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<History> {
     let since = if own > 0 { revision.abs_diff(own) } else { 0 };
     let own_index = tail.commit_index.max(tail.applied_index);
     (index < own_index.max(tail.applied_index.saturating_add(since))).then(|| {
-        History::Differs(format!(
+        WriteVerdict::Differs(format!(
             "the cluster's revision {revision} at log entry {index} does not continue its entry {own_index}, as after a restore"
         ))
     })
@@ -57,7 +58,7 @@ pub(super) fn of_readings(
     tail: &Tail,
     position: Position,
     readings: &[Option<Readings>],
-) -> History {
+) -> WriteVerdict {
     let comparisons: Vec<_> = tail
         .writes
         .iter()
@@ -65,7 +66,7 @@ pub(super) fn of_readings(
         .map(|(write, readings)| Comparison::new(write, *readings))
         .collect();
     if let Some(lost) = comparisons.iter().find(|own| own.is_lost()) {
-        return History::Differs(format!("the cluster lacks {}", lost.subject()));
+        return WriteVerdict::Differs(format!("the cluster lacks {}", lost.subject()));
     }
     // Pair each unverified write with the writes that are newer.
     let open: Vec<_> = comparisons
@@ -78,17 +79,17 @@ pub(super) fn of_readings(
     let has_evidence = !tail.may_have_keys() || comparisons.iter().any(Comparison::is_present_put);
     let is_complete = open.is_empty() && has_evidence && !tail.has_unread_entries;
     if !is_complete && let Some(reason) = suspicion::find(tail, &comparisons) {
-        return History::Unknown(reason);
+        return WriteVerdict::Unknown(reason);
     }
     let mut missing = open.iter().filter(|(own, _)| own.seems_missing());
     if let Some((missing, _)) = missing.find(|(own, newer)| own.is_last(newer)) {
-        return History::Unconfirmed(format!(
+        return WriteVerdict::Unconfirmed(format!(
             "the cluster seems to lack {}, which may have been confirmed to a client",
             missing.subject()
         ));
     }
     if let Some((newest, _)) = open.first() {
-        return History::Incomplete(format!(
+        return WriteVerdict::Incomplete(format!(
             "{} of its {} newest writes cannot be compared with the cluster, such as that of the key {}",
             open.len(),
             comparisons.len(),
@@ -102,11 +103,11 @@ pub(super) fn of_readings(
 }
 
 /// The verdict if the cluster has all writes that were read.
-fn shared(tail: &Tail, evidence: String) -> History {
+fn shared(tail: &Tail, evidence: String) -> WriteVerdict {
     if tail.has_unread_entries {
         let reason = "the end of its write-ahead log cannot be read, and can have further writes";
-        History::Incomplete(reason.to_owned())
+        WriteVerdict::Incomplete(reason.to_owned())
     } else {
-        History::Shared(evidence)
+        WriteVerdict::Shared(evidence)
     }
 }

@@ -1,8 +1,8 @@
-//! Random histories of a member and its cluster. No write is called present in the cluster unless
+//! Random scenarios of a member and its cluster. No write is called present in the cluster unless
 //! it is.
 //!
 //! `Store` applies requests as etcd does. `tests/cli/maintenance/diagnose/start/set_aside.rs` has
-//! such histories on real servers.
+//! such scenarios on real servers.
 
 mod cases;
 mod released;
@@ -16,7 +16,7 @@ use fastrand::Rng;
 use super::comparison::{KeyState, Reading, Readings, earlier_revision};
 use super::tail::{LoggedWrites, NewestRecords, Tail, Write, hash};
 use super::verdict::{self, Position};
-use crate::member_files::History;
+use crate::member_files::WriteVerdict;
 
 type Bytes = &'static [u8];
 
@@ -101,7 +101,7 @@ impl Store {
     }
 
     /// The verdict of this cluster, by the steps of `compare`.
-    fn judge(&self, tail: &Tail) -> History {
+    fn judge(&self, tail: &Tail) -> WriteVerdict {
         let position = Position { revision: self.revision, index: self.index };
         let early = verdict::of_files(tail, false).or_else(|| verdict::of_position(tail, position));
         early.unwrap_or_else(|| {
@@ -244,13 +244,13 @@ fn lost_changes(
     lost.collect()
 }
 
-fn name(history: &History) -> &'static str {
-    match history {
-        History::Shared(_) => "shared",
-        History::Incomplete(_) => "incomplete",
-        History::Unconfirmed(_) => "unconfirmed",
-        History::Differs(_) => "differs",
-        History::Unknown(_) => "unknown",
+fn name(write_verdict: &WriteVerdict) -> &'static str {
+    match write_verdict {
+        WriteVerdict::Shared(_) => "shared",
+        WriteVerdict::Incomplete(_) => "incomplete",
+        WriteVerdict::Unconfirmed(_) => "unconfirmed",
+        WriteVerdict::Differs(_) => "differs",
+        WriteVerdict::Unknown(_) => "unknown",
     }
 }
 
@@ -272,8 +272,8 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
                 cluster.compacted = rng.i64(cluster.compacted..=cluster.revision);
             }
             cluster.apply(&random_entry(rng));
-            let history = cluster.judge(&tail);
-            let verdict = name(&history);
+            let write_verdict = cluster.judge(&tail);
+            let verdict = name(&write_verdict);
             let lost = lost_changes(&member, &fork, files.purged, &cluster);
             let is_compacted = cluster.compacted > 0;
             let is_clean = files.applied == Some(files.entries.len()) && !tail.has_unread_entries;
@@ -286,7 +286,7 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
                 // With a whole database and the cluster's whole history, the answer is exact.
                 _ => (!is_clean || is_compacted) && is_compatible(),
             };
-            assert!(is_right, "{history:?}\nlost: {lost:?}\n{files:?}\n{cluster:?}");
+            assert!(is_right, "{write_verdict:?}\nlost: {lost:?}\n{files:?}\n{cluster:?}");
             let case = match (is_behind, is_compacted) {
                 (true, false) => "behind",
                 (true, true) => "behind, compacted",

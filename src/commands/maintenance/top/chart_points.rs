@@ -58,7 +58,7 @@ pub(super) const METRICS: [Metric; 4] = [
 
 /// The recent values of all members. Times are measured from the start of the command.
 #[derive(Clone, Default)]
-pub(super) struct History {
+pub(super) struct ChartPoints {
     /// The points of each member by ID, oldest first.
     members: HashMap<String, VecDeque<Point>>,
     now: Duration,
@@ -73,7 +73,7 @@ struct Point {
     values: [Option<f64>; METRICS.len()],
 }
 
-impl History {
+impl ChartPoints {
     /// Adds an interval that ends `now`, and forgets removed members.
     pub(super) fn add(&mut self, members: &[MemberLoad], now: Duration, interval: Duration) {
         let is_late = now > (self.now + MAX_DELAY).saturating_add(interval.saturating_mul(2));
@@ -136,34 +136,34 @@ mod tests {
 
     const SECOND: Duration = Duration::from_secs(1);
 
-    fn add(history: &mut History, second: u32, writes_per_second: Option<f64>) {
+    fn add(chart_points: &mut ChartPoints, second: u32, writes_per_second: Option<f64>) {
         let member = MemberLoad { writes_per_second, ..MemberLoad::default() };
-        history.add(&[member], SECOND * second, SECOND);
+        chart_points.add(&[member], SECOND * second, SECOND);
     }
 
     #[test]
     fn missing_values_and_stops_are_gaps_but_slow_intervals_are_not() {
-        let mut history = History::default();
+        let mut chart_points = ChartPoints::default();
         for (second, value) in [(1, Some(0.0)), (2, None), (4, Some(7.0)), (14, Some(1.0))] {
-            add(&mut history, second, value);
+            add(&mut chart_points, second, value);
         }
-        let bars = history.bars("", 0, 15);
+        let bars = chart_points.bars("", 0, 15);
         assert_eq!(bars[0], Some(1.0));
         assert_eq!(bars[1..10], [None; 9]);
         assert_eq!(bars[10..], [Some(7.0), Some(7.0), None, Some(0.0), None]);
     }
 
     #[test]
-    fn history_is_bounded_and_keeps_peaks() {
-        let mut history = History::default();
+    fn points_are_bounded_and_keep_peaks() {
+        let mut chart_points = ChartPoints::default();
         for second in 1..=5_000 {
             let value = if second == 4_993 { 9.0 } else { 1.0 };
-            add(&mut history, second, Some(value));
+            add(&mut chart_points, second, Some(value));
         }
-        assert_eq!(history.members[""].len(), MAX_POINTS);
-        assert_eq!(history.bar_time(30) * 30, PERIOD);
-        assert_eq!(history.bars("", 0, 30)[..3], [1.0, 9.0, 1.0].map(Some));
-        history.add(&[], SECOND * 5_001, SECOND);
-        assert!(history.is_empty());
+        assert_eq!(chart_points.members[""].len(), MAX_POINTS);
+        assert_eq!(chart_points.bar_time(30) * 30, PERIOD);
+        assert_eq!(chart_points.bars("", 0, 30)[..3], [1.0, 9.0, 1.0].map(Some));
+        chart_points.add(&[], SECOND * 5_001, SECOND);
+        assert!(chart_points.is_empty());
     }
 }

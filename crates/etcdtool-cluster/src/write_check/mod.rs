@@ -20,25 +20,29 @@ use futures_util::future::try_join_all;
 use self::comparison::{KeyState, Reading, Readings, earlier_revision};
 use self::tail::{Tail, Write, hash};
 use self::verdict::Position;
-use crate::member_files::{History, MemberFiles, State};
+use crate::member_files::{MemberFiles, State, WriteVerdict};
 
 const CONCURRENT_READS: usize = 16;
 
 /// Compares the files with the cluster whose hex ID is `cluster_id`. Changes nothing.
-pub async fn compare(files: &MemberFiles, cluster_id: &str, connection: &Connection) -> History {
+pub async fn compare(
+    files: &MemberFiles,
+    cluster_id: &str,
+    connection: &Connection,
+) -> WriteVerdict {
     if matches!(files.state, State::InUse | State::Unreadable(_)) {
-        return History::default();
+        return WriteVerdict::default();
     }
     let Some(tail) = files::read_tail(files) else {
-        return History::Unknown("its newest writes cannot be read from the files".to_owned());
+        return WriteVerdict::Unknown("its newest writes cannot be read from the files".to_owned());
     };
     let own = files.ids.map(|ids| format!("{:x}", ids.cluster));
-    if let Some(history) = verdict::of_files(&tail, own.is_some_and(|id| id != cluster_id)) {
-        return history;
+    if let Some(verdict) = verdict::of_files(&tail, own.is_some_and(|id| id != cluster_id)) {
+        return verdict;
     }
     let compared = compare_tail(&tail, cluster_id, connection).await;
     compared.unwrap_or_else(|error| {
-        History::Unknown(format!("the cluster cannot be read: {}", error.reason()))
+        WriteVerdict::Unknown(format!("the cluster cannot be read: {}", error.reason()))
     })
 }
 
@@ -55,7 +59,11 @@ pub fn is_unwritten(files: &MemberFiles) -> bool {
         && files::has_other_data(files) == Some(false)
 }
 
-async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) -> Result<History> {
+async fn compare_tail(
+    tail: &Tail,
+    cluster_id: &str,
+    connection: &Connection,
+) -> Result<WriteVerdict> {
     // Do a linearizable read first, so that the status below is up to date.
     kv::read_from_majority(&connection.with_command_timeout()).await?;
     let status = maintenance::status(&connection.with_command_timeout()).await?;
@@ -64,8 +72,8 @@ async fn compare_tail(tail: &Tail, cluster_id: &str, connection: &Connection) ->
         return Err(Error::failed("the endpoints belong to several clusters"));
     }
     let position = Position { revision: header.revision, index: status.raft_index };
-    if let Some(history) = verdict::of_position(tail, position) {
-        return Ok(history);
+    if let Some(verdict) = verdict::of_position(tail, position) {
+        return Ok(verdict);
     }
     let mut readings = Vec::new();
     for writes in tail.writes.chunks(CONCURRENT_READS) {
